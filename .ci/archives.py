@@ -19,7 +19,7 @@ from secretariat.application import Application
 from secretariat.db.store import Store
 from secretariat.features.meetings.convocation_printing import print_convocations
 from secretariat.features.meetings.minutes.commands import AddAnnex
-from secretariat.features.meetings.rules import MinutesState
+from secretariat.features.meetings.rules.states import MinutesState
 
 ROOT = Path(__file__).resolve().parents[1]
 STANDARDS = {"ua1": "PDF/UA-1", "3a": "PDF/A-3a"}

@@ -24,7 +24,7 @@ TESTS = (
     "tests/core/test_identifiers.py",
     "tests/application/test_undo.py",
     "tests/application/test_files.py",
-    "tests/whole/test_selftest.py",
+    "tests/system/test_selftest.py",
     "tests/ui/test_start.py",
 )
 

@@ -44,7 +44,7 @@ def main(argv: Sequence[str] | None = None) -> int:
         hide_command_line_passwords()
     arguments = [extract_passwords(argument) for argument in (sys.argv[1:] if argv is None else argv)]
     if arguments[:1] == ["--self-test"]:
-        from secretariat import selftest
+        from secretariat.startup import selftest
 
         selftest.main(arguments[1] if len(arguments) > 1 else "")
     from secretariat.core.i18n import set_language
@@ -64,7 +64,7 @@ def main(argv: Sequence[str] | None = None) -> int:
     # Collect garbage rarely: scanning imported modules for cycles took a fifth of the time of a short command.
     gc.set_threshold(300_000)
     atexit.register(gc.freeze)
-    from secretariat.cli.main import run
+    from secretariat.startup.cli.main import run
 
     outcome = run(
         arguments,
@@ -85,7 +85,7 @@ def _open_window(target: str | None, fill: Callable[[Application, Progress], Non
         sys.stderr.write(_(N_("No display is available. Use the command line (secretariat --help).")) + "\n")
         return 1
     from secretariat.core.workstation_settings import load_settings
-    from secretariat.ui.shell.app import run_window
+    from secretariat.startup.ui.app import run_window
 
     return run_window(
         load_settings(),
@@ -104,7 +104,7 @@ def _quit_running_instance() -> int:
     from secretariat.core.i18n import N_, _
 
     try:
-        from secretariat.ui.shell.single_instance import ask_to_quit
+        from secretariat.startup.ui.single_instance import ask_to_quit
     except ImportError:  # no Qt, hence no window
         return 0
     if ask_to_quit():

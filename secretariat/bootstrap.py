@@ -12,13 +12,13 @@ from secretariat.core.i18n import N_
 from secretariat.core.server_address import format_recent_target
 from secretariat.core.workstation_settings import Settings
 from secretariat.db.backup import find_other_database_files, is_backup
-from secretariat.db.engines_and_file_checks import is_server
+from secretariat.db.engines import is_server
 from secretariat.db.errors import ReadOnlyError
 from secretariat.db.file_encryption import confirm_file_protection
 from secretariat.db.key_history import remember_file_key
 from secretariat.db.shared_folder import SharedFolder, find_link, list_links
 from secretariat.db.store import Store
-from secretariat.features.meetings.minute_book.queries import record_latest_fingerprint
+from secretariat.features.meetings.minute_book.queries.seals import record_latest_fingerprint
 from secretariat.features.members.mutations.membership_states import apply_scheduled_states
 
 

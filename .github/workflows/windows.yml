@@ -36,8 +36,8 @@ jobs:
         run: |
           version=$(python -c 'import secretariat; print(secretariat.__version__)')
           mkdir -p dist
-          .run/venv/bin/python -m guide pdf "dist/Secretariat-$version-guide.pdf"
-          .run/venv/bin/python -m guide site build/guide
+          .run/venv/bin/python -m guide_builder pdf "dist/Secretariat-$version-guide.pdf"
+          .run/venv/bin/python -m guide_builder site build/guide
           python -m zipfile -c "dist/Secretariat-$version-guide-site.zip" build/guide
       - uses: actions/upload-artifact@v6
         with:
@@ -76,7 +76,7 @@ jobs:
       - name: Tests
         run: >-
           python -m pytest -n 2 -m "not postgresql" tests/core tests/pdf tests/formats tests/features
-          tests/ui/test_window.py tests/whole/test_selftest.py
+          tests/ui/test_window.py tests/system/test_selftest.py
         env:
           QT_QPA_PLATFORM: offscreen
           QT_QPA_FONTDIR: C:\Windows\Fonts

@@ -5,7 +5,7 @@ from __future__ import annotations
 import time
 
 from benchmarks.scenarios.driver import flush_painting, run_program, type_letter, wait_until, wait_until_open
-from secretariat.ui.shell.main_window import MainWindow
+from secretariat.startup.ui.main_window import MainWindow
 
 
 def start_to_list(file: str) -> float:

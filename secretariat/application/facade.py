@@ -36,35 +36,35 @@ if TYPE_CHECKING:
     from secretariat.features.association.service import AssociationService
     from secretariat.features.closing.service import ClosingService
     from secretariat.features.committees.service import CommitteesService
-    from secretariat.features.dues.service import DuesService
+    from secretariat.features.dues.service.dues import DuesService
     from secretariat.features.dues.service.letters import DuesLettersService
-    from secretariat.features.events.service import EventsService
-    from secretariat.features.events.service.attendance_badges_and_certificates import AttendanceService
+    from secretariat.features.events.service.attendance import AttendanceService
     from secretariat.features.events.service.event_mailings import EventLettersService
-    from secretariat.features.events.service.ticket_edits_and_payments import TicketsService
+    from secretariat.features.events.service.events import EventsService
+    from secretariat.features.events.service.tickets import TicketsService
     from secretariat.features.ledger.service import LedgerService
     from secretariat.features.mail.accounts import MailAccount
-    from secretariat.features.mail.bounces_and_unsubscribes import BounceAndUnsubscribeScanner
     from secretariat.features.mail.draft_files import DraftFiles
+    from secretariat.features.mail.mailbox_scanner import BounceAndUnsubscribeScanner
     from secretariat.features.mail.rows import DeliveryResult
     from secretariat.features.mail.sender import MailSender
-    from secretariat.features.mail.service import OutboxService
+    from secretariat.features.mail.service.outbox import OutboxService
     from secretariat.features.meetings.decisions.service import DecisionsService
-    from secretariat.features.meetings.live_meeting.service import LiveMeetingService
+    from secretariat.features.meetings.live_meeting.service.live_meeting import LiveMeetingService
     from secretariat.features.meetings.live_meeting.service.proxies import ProxiesService
-    from secretariat.features.meetings.minute_book.service import MinuteBookService
-    from secretariat.features.meetings.minutes.service import MinutesService
-    from secretariat.features.meetings.planning.service import MeetingPlanningService
-    from secretariat.features.meetings.service import MeetingsService
+    from secretariat.features.meetings.minute_book.service.minute_book import MinuteBookService
+    from secretariat.features.meetings.minutes.service.minutes import MinutesService
+    from secretariat.features.meetings.planning.service.planning import MeetingPlanningService
+    from secretariat.features.meetings.service.meetings import MeetingsService
     from secretariat.features.meetings.short_minutes.service import ShortMinutesService
     from secretariat.features.meetings.statutes.service import StatutesService
-    from secretariat.features.meetings.voting.service import VotingService
-    from secretariat.features.member_directory.service import MemberOverviewService
-    from secretariat.features.member_directory.service.member_letters import MemberLettersService
+    from secretariat.features.meetings.voting.service.voting import VotingService
     from secretariat.features.members.cards_service import CardsService, PrintedCards
     from secretariat.features.members.importing.service import MemberImportService
     from secretariat.features.members.photos_service import PhotosService
-    from secretariat.features.members.service import MembersService
+    from secretariat.features.members.service.members import MembersService
+    from secretariat.features.members_tab.service.member_letters import MemberLettersService
+    from secretariat.features.members_tab.service.overview import MemberOverviewService
     from secretariat.features.merge.service import MergeService
     from secretariat.features.privacy.rows import ErasureResult
     from secretariat.features.privacy.service import PrivacyService
@@ -131,7 +131,7 @@ class Application:
 
     @cached_property
     def members(self) -> MembersService:
-        from secretariat.features.members.service import MembersService
+        from secretariat.features.members.service.members import MembersService
 
         return self.service(MembersService)
 
@@ -155,7 +155,7 @@ class Application:
 
     @cached_property
     def dues(self) -> DuesService:
-        from secretariat.features.dues.service import DuesService
+        from secretariat.features.dues.service.dues import DuesService
 
         return self.service(DuesService)
 
@@ -185,19 +185,19 @@ class Application:
 
     @cached_property
     def events(self) -> EventsService:
-        from secretariat.features.events.service import EventsService
+        from secretariat.features.events.service.events import EventsService
 
         return self.service(EventsService)
 
     @cached_property
     def attendance(self) -> AttendanceService:
-        from secretariat.features.events.service.attendance_badges_and_certificates import AttendanceService
+        from secretariat.features.events.service.attendance import AttendanceService
 
         return self.service(AttendanceService)
 
     @cached_property
     def tickets(self) -> TicketsService:
-        from secretariat.features.events.service.ticket_edits_and_payments import TicketsService
+        from secretariat.features.events.service.tickets import TicketsService
 
         return self.service(TicketsService)
 
@@ -215,7 +215,7 @@ class Application:
 
     @cached_property
     def meetings(self) -> MeetingsService:
-        from secretariat.features.meetings.service import MeetingsService
+        from secretariat.features.meetings.service.meetings import MeetingsService
 
         return self.service(MeetingsService)
 
@@ -227,19 +227,19 @@ class Application:
 
     @cached_property
     def live_meeting(self) -> LiveMeetingService:
-        from secretariat.features.meetings.live_meeting.service import LiveMeetingService
+        from secretariat.features.meetings.live_meeting.service.live_meeting import LiveMeetingService
 
         return self.service(LiveMeetingService)
 
     @cached_property
     def planning(self) -> MeetingPlanningService:
-        from secretariat.features.meetings.planning.service import MeetingPlanningService
+        from secretariat.features.meetings.planning.service.planning import MeetingPlanningService
 
         return self.service(MeetingPlanningService)
 
     @cached_property
     def voting(self) -> VotingService:
-        from secretariat.features.meetings.voting.service import VotingService
+        from secretariat.features.meetings.voting.service.voting import VotingService
 
         return self.service(VotingService)
 
@@ -251,7 +251,7 @@ class Application:
 
     @cached_property
     def minute_book(self) -> MinuteBookService:
-        from secretariat.features.meetings.minute_book.service import MinuteBookService
+        from secretariat.features.meetings.minute_book.service.minute_book import MinuteBookService
 
         return self.service(MinuteBookService)
 
@@ -275,7 +275,7 @@ class Application:
 
     @cached_property
     def minutes(self) -> MinutesService:
-        from secretariat.features.meetings.minutes.service import MinutesService
+        from secretariat.features.meetings.minutes.service.minutes import MinutesService
 
         return self.service(MinutesService)
 
@@ -293,7 +293,7 @@ class Application:
 
     @cached_property
     def overview(self) -> MemberOverviewService:
-        from secretariat.features.member_directory.service import MemberOverviewService
+        from secretariat.features.members_tab.service.overview import MemberOverviewService
 
         return self.service(MemberOverviewService)
 
@@ -305,12 +305,12 @@ class Application:
 
     @cached_property
     def member_letters(self) -> MemberLettersService:
-        from secretariat.features.member_directory.service.member_letters import MemberLettersService
+        from secretariat.features.members_tab.service.member_letters import MemberLettersService
 
         return self.service(MemberLettersService)
 
     def _member_count(self) -> int:
-        from secretariat.features.members.queries import count_active_members
+        from secretariat.features.members.queries.members import count_active_members
 
         today = self.today
         with self.store.read() as unit:
@@ -335,7 +335,7 @@ class Application:
 
     @cached_property
     def outbox(self) -> OutboxService:
-        from secretariat.features.mail.service import OutboxService
+        from secretariat.features.mail.service.outbox import OutboxService
 
         return self.service(OutboxService)
 
@@ -367,7 +367,7 @@ class Application:
     @cached_property
     def mail_reader(self) -> BounceAndUnsubscribeScanner:
         """Return the reader of bounces in this workstation's mailboxes."""
-        from secretariat.features.mail.bounces_and_unsubscribes import BounceAndUnsubscribeScanner
+        from secretariat.features.mail.mailbox_scanner import BounceAndUnsubscribeScanner
 
         return BounceAndUnsubscribeScanner(self.outbox, lambda: self.accounts(), self.clock)
 

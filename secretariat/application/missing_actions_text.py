@@ -16,7 +16,7 @@ from secretariat.core.locale_formatting import (
     join_details,
 )
 from secretariat.db.backup import BACKUP_TIME_FORMAT
-from secretariat.db.engines_and_file_checks import SUFFIX
+from secretariat.db.engines import SUFFIX
 from secretariat.db.journal_actions import PROTECTED_MESSAGE, JournalAction
 from secretariat.db.kept_versions import MissingActionsReport
 from secretariat.db.typed_values import TypedValue

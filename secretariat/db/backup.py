@@ -21,7 +21,7 @@ from secretariat.core.file_names import ensure_folder, safe_file_name
 from secretariat.core.i18n import N_
 from secretariat.core.lock_preserving_file_reads import is_database
 from secretariat.core.user_dirs import backups_root
-from secretariat.db.engines_and_file_checks import SUFFIX, get_database_name
+from secretariat.db.engines import SUFFIX, get_database_name
 from secretariat.db.errors import DamagedFileError, WrongFileError, translate_access_error
 from secretariat.db.file_lineage_check import (
     JournalEntryKey,

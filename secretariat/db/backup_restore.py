@@ -15,8 +15,8 @@ from secretariat.core.file_names import find_unused_path
 from secretariat.core.i18n import N_
 from secretariat.core.tempfiles import register_temp_path
 from secretariat.db.backup import BACKUP_TIME_FORMAT, BEFORE_RESTORING, mark_backup_on_damage
-from secretariat.db.engines_and_file_checks import check_database_file, check_file_not_open
 from secretariat.db.errors import WrongFileError
+from secretariat.db.file_checks import check_database_file, check_file_not_open
 from secretariat.db.file_lineage_check import are_different_associations
 from secretariat.db.private_copy import readable_file
 from secretariat.db.raw_sqlite import read_file_key

@@ -27,8 +27,9 @@ from secretariat.db.backup import BEFORE_REPAIR, BEFORE_RESTORING, list_backups
 from secretariat.db.backup_mirror import list_mirrored_backups
 from secretariat.db.change_journal import journal_entry
 from secretariat.db.checksum import write_checksum
-from secretariat.db.engines_and_file_checks import check_database_file, check_file_not_open, create_sqlite_engine
+from secretariat.db.engines import create_sqlite_engine
 from secretariat.db.errors import translating_database_errors
+from secretariat.db.file_checks import check_database_file, check_file_not_open
 from secretariat.db.file_lineage_check import are_different_associations, read_last_entry_key
 from secretariat.db.journal_actions import KEY_CHANGED_MESSAGE, PROTECTED_MESSAGE, UNPROTECTED_MESSAGE
 from secretariat.db.kept_versions import list_conflicted_copies, list_version_files

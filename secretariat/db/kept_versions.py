@@ -24,7 +24,7 @@ from secretariat.core.encryption import KeyRequiredError
 from secretariat.core.file_names import ensure_folder
 from secretariat.core.user_dirs import versions_root
 from secretariat.db.action_log import LOST_SUFFIX, read_log
-from secretariat.db.engines_and_file_checks import SUFFIX
+from secretariat.db.engines import SUFFIX
 from secretariat.db.file_lineage_check import (
     JournalEntryKey,
     has_journal_entry,

@@ -12,7 +12,7 @@ from sqlalchemy import Connection, Engine, inspect, text
 
 from secretariat.core.errors import InfrastructureError
 from secretariat.core.i18n import N_
-from secretariat.db.engines_and_file_checks import is_server
+from secretariat.db.engines import is_server
 from secretariat.db.errors import WrongFileError
 
 _LOCK = 0x53435254  # advisory lock, so that two workstations never upgrade at once

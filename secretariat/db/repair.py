@@ -18,8 +18,9 @@ from secretariat.db.backup import BEFORE_REPAIR, find_intact_backup
 from secretariat.db.backup_restore import swap_database_file
 from secretariat.db.change_journal import counter, journal_change, journal_entry
 from secretariat.db.checksum import compute_database_checksum, has_checksum
-from secretariat.db.engines_and_file_checks import APPLICATION_ID, check_database_file, create_private_file
+from secretariat.db.engines import APPLICATION_ID, create_private_file
 from secretariat.db.errors import DamagedFileError, WrongFileError
+from secretariat.db.file_checks import check_database_file
 from secretariat.db.file_lineage_check import has_journal_entry, read_last_entry_key
 from secretariat.db.raw_sqlite import check_pages_read, connect_to_file, is_encrypted, raw_connection, read_file_key
 from secretariat.db.seen_actions import accept_replacement

@@ -10,7 +10,7 @@ from sqlalchemy import Connection, Engine, text
 from secretariat.core.errors import InfrastructureError, UserError, ValidationError
 from secretariat.core.i18n import N_
 from secretariat.core.roles import Role
-from secretariat.db.engines_and_file_checks import create_server_engine
+from secretariat.db.engines import create_server_engine
 from secretariat.db.errors import NO_ACCESS_MESSAGE, MissingDatabaseError, translating_database_errors
 
 _SHORTEST_PASSWORD = 8

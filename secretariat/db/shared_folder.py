@@ -30,8 +30,9 @@ from secretariat.core.questions import ActionQuestion, chooses_alternative
 from secretariat.core.tempfiles import register_temp_path
 from secretariat.core.unsafe_locations import detect_location_risk
 from secretariat.core.user_dirs import shared_root
-from secretariat.db.engines_and_file_checks import SUFFIX, check_file_not_open, create_private_file
+from secretariat.db.engines import SUFFIX, create_private_file
 from secretariat.db.errors import DAMAGED_FILE_MESSAGE, DamagedFileError, ReadOnlyError, WrongFileError
+from secretariat.db.file_checks import check_file_not_open
 from secretariat.db.file_encryption import KEY_MESSAGES, confirm_file_protection, rewrite_under_key
 from secretariat.db.file_lineage_check import (
     JournalEntryKey,

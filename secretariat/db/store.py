@@ -22,16 +22,13 @@ from secretariat.core.roles import Permission, Role
 from secretariat.db.change_feed import ChangeFeed, Changes
 from secretariat.db.change_journal import journal_entry
 from secretariat.db.checksum import ChecksumStatus, mark_altered, verify_checksum, write_checksum
-from secretariat.db.engines_and_file_checks import (
-    check_database_file,
+from secretariat.db.engines import (
     check_server_tables,
     create_database_file,
     create_server_engine,
     create_sqlite_engine,
     is_server,
-    is_unused_copy,
     normalize_database_target,
-    passes_integrity_check,
 )
 from secretariat.db.errors import (
     DAMAGED_FILE_MESSAGE,
@@ -45,6 +42,7 @@ from secretariat.db.errors import (
     translate_database_error,
     translating_database_errors,
 )
+from secretariat.db.file_checks import check_database_file, is_unused_copy, passes_integrity_check
 from secretariat.db.idempotency import RetryableOperation, get_current_operation
 from secretariat.db.idle_wal_checkpoint import IdleTaskRunner
 from secretariat.db.kept_versions import MissingActionsReport, list_missing_actions

@@ -28,18 +28,17 @@ from secretariat.core.tempfiles import register_temp_path
 from secretariat.db import migrate
 from secretariat.db.checksum import ChecksumStatus, verify_checksum, write_checksum
 from secretariat.db.column_types import Cents
-from secretariat.db.engines_and_file_checks import (
+from secretariat.db.engines import (
     APPLICATION_ID,
-    check_database_file,
     create_private_file,
     create_server_engine,
     create_sqlite_engine,
     get_database_name,
     is_server,
     normalize_database_target,
-    passes_integrity_check,
 )
 from secretariat.db.errors import DAMAGED_FILE_MESSAGE, DamagedFileError, WrongFileError, translating_database_errors
+from secretariat.db.file_checks import check_database_file, passes_integrity_check
 from secretariat.db.model_base import Base
 from secretariat.db.raw_sqlite import check_pages_read, connect_to_file, read_file_key
 from secretariat.db.server_lineage import mark_server_as_copy

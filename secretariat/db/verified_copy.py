@@ -29,8 +29,9 @@ from secretariat.db.checksum import (
     verify_checksum,
     write_checksum,
 )
-from secretariat.db.engines_and_file_checks import APPLICATION_ID, create_private_file, passes_integrity_check
+from secretariat.db.engines import APPLICATION_ID, create_private_file
 from secretariat.db.errors import WrongFileError, is_corruption_error, translate_access_error
+from secretariat.db.file_checks import passes_integrity_check
 from secretariat.db.raw_sqlite import connect_to_file, has_trigger_or_view, raw_connection, read_file_key
 
 _ALTERED = N_("“{name}” is damaged and was not backed up. Older backups are kept. Open it in Secrétariat to repair it.")

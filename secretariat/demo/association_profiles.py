@@ -8,7 +8,7 @@ from datetime import date
 from decimal import Decimal
 from random import Random
 
-from secretariat.core.date_parsing_and_holidays import is_working_day
+from secretariat.core.working_days import is_working_day
 from secretariat.demo import sample_names
 from secretariat.features.association.rules import Territory
 

@@ -15,7 +15,7 @@ if TYPE_CHECKING:
     from secretariat.application import Application
     from secretariat.features.committees.demo import DemoBoard
     from secretariat.features.committees.rows import CommitteePersonChoice
-    from secretariat.features.events.commands import BulkEvent
+    from secretariat.features.events.commands.events import BulkEvent
     from secretariat.features.members.commands import NewMemberData
 
 

@@ -10,6 +10,7 @@ from typing import TypeVar
 
 from secretariat.core.progress import Progress
 from secretariat.pdf.accessibility_tags import PARAGRAPH
+from secretariat.pdf.archive_metadata import build_factur_x_file
 from secretariat.pdf.atomic_file_output import Target
 from secretariat.pdf.block_layout import Block, BlockSlice, paginate
 from secretariat.pdf.canvas import PdfCanvas, SharedDrawing
@@ -33,7 +34,6 @@ from secretariat.pdf.letterhead import (
 )
 from secretariat.pdf.styles import MARGIN, PANEL, TEXT_WIDTH
 from secretariat.pdf.writer import MAX_FULLY_TAGGED, NothingToPrintError, PdfWriter, create_pdf
-from secretariat.pdf.xmp_and_embedded_files import build_factur_x_file
 
 _DATE_BASELINE = 103.0
 _FIRST_TOP = 106.0

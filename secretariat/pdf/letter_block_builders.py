@@ -42,7 +42,7 @@ from secretariat.pdf.letter_content import (
     ReplyCoupon,
 )
 from secretariat.pdf.qr import qr_code
-from secretariat.pdf.reply_and_proxy_form import draw_cut_line
+from secretariat.pdf.reply_page import draw_cut_line
 from secretariat.pdf.signature_blocks import DocumentSignatory, build_signature_strips
 from secretariat.pdf.styles import BORDER, INK, INK_SOFT, MARGIN, MM, RIGHT, TEXT_WIDTH, WHITE
 from secretariat.pdf.table_layout import Align, PdfColumn, PdfTableLayout, fit_column_widths

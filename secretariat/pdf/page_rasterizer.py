@@ -9,7 +9,7 @@ from typing import Any, NamedTuple
 from secretariat.core.progress import Progress
 from secretariat.core.sandbox import WorkerDiedError, run_in_sandbox
 from secretariat.pdf.atomic_file_output import is_generated_pdf
-from secretariat.pdf.merge_and_sanitize import A4, pdfium_lock
+from secretariat.pdf.enclosures import A4, pdfium_lock
 
 _TIMEOUT_SECONDS = 20
 _MAX_SIDE_PIXELS = 7_000

@@ -22,7 +22,7 @@ from secretariat.pdf.accessibility_tags import (
     fill_object_numbers,
     format_pdf_string,
 )
-from secretariat.pdf.xmp_and_embedded_files import ANNEX_RELATION, EmbeddedFile, build_xmp_packet, read_srgb_profile
+from secretariat.pdf.archive_metadata import ANNEX_RELATION, EmbeddedFile, build_xmp_packet, read_srgb_profile
 
 # Keep fonts and images binary: a fifth smaller than ASCII85, and no conversion is needed.
 rl_config.useA85 = 0

@@ -11,12 +11,12 @@ from typing import Any, BinaryIO
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_, get_language
 from secretariat.pdf.accessibility_tags import PageShape, PdfSection, SectionTemplate
+from secretariat.pdf.archive_metadata import EmbeddedFile
 from secretariat.pdf.atomic_file_output import Target, open_pdf_output, remember_generated_pdf
 from secretariat.pdf.canvas import PdfCanvas, PlacedDrawing, SharedDrawing
 from secretariat.pdf.font_subset_encoding import PdfTextEncoder
 from secretariat.pdf.fonts import subsetting_lock
 from secretariat.pdf.styles import MM, PAGE_HEIGHT, PAGE_WIDTH
-from secretariat.pdf.xmp_and_embedded_files import EmbeddedFile
 
 MAX_FULLY_TAGGED = 20
 """Number of fully tagged letters. A longer file is meant for printing, so the rest use brief tagging."""

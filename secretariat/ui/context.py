@@ -87,7 +87,7 @@ def _ask_save(*arguments: Any, **options: Any) -> Path | None:
 
 
 def _ask(*arguments: Any, **options: Any) -> bool:
-    from secretariat.ui.dialogs.confirmation_and_password import ask_question
+    from secretariat.ui.dialogs.confirmation_dialog import ask_question
 
     return ask_question(*arguments, **options)
 

@@ -82,7 +82,7 @@ def export_list_to_file(
 
 def preview_list_print(context: UiContext, owner: QWidget, table: ExportableList) -> None:
     """Render a list as a PDF and open the print preview."""
-    from secretariat.ui.pdf_preview_and_printing import preview_print
+    from secretariat.ui.pdf_output import preview_print
 
     app = context.app
     if app is not None:

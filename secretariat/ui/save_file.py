@@ -74,7 +74,7 @@ def notify_file_saved(context: UiContext, owner: QObject, message: str, target: 
 
     A PDF opens in the built-in preview, other files in the system's program.
     """
-    from secretariat.ui.pdf_preview_and_printing import find_parent_window, open_pdf
+    from secretariat.ui.pdf_output import find_parent_window, open_pdf
 
     window = find_parent_window(owner)
 

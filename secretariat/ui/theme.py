@@ -11,7 +11,7 @@ from PySide6.QtGui import QColor, QFont, QFontDatabase, QPalette
 from PySide6.QtWidgets import QApplication, QWidget
 
 from secretariat.core.resources import read_icon_svg, resource_path
-from secretariat.ui.design_tokens_and_stylesheet import high_contrast, load_design_tokens
+from secretariat.ui.design_tokens import high_contrast, load_design_tokens
 
 FAMILY = "Inter"
 FALLBACKS = ["Segoe UI Variable", "Segoe UI", "Noto Sans", "DejaVu Sans"]
@@ -161,7 +161,7 @@ class Theme(QObject):
 
     def restyle(self) -> None:
         """Apply the palette, fonts and style sheet to all widgets, then emit ``changed``."""
-        from secretariat.ui.design_tokens_and_stylesheet import build_stylesheet
+        from secretariat.ui.design_tokens import build_stylesheet
 
         app = _application()
         self._is_applying = True

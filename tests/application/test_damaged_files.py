@@ -41,8 +41,8 @@ import secretariat.formats.evoting_results_reader
 import secretariat.formats.table_reader
 import secretariat.formats.text_extraction
 import secretariat.net.link_preview
+import secretariat.pdf.enclosures
 import secretariat.pdf.image_sanitizing
-import secretariat.pdf.merge_and_sanitize
 import secretariat.pdf.page_rasterizer
 from secretariat.application import Application
 from secretariat.core.clock import FixedClock
@@ -63,7 +63,7 @@ from secretariat.formats.sandboxed_readers import open_list_file, open_table, op
 from secretariat.formats.table_writer import write_table
 from secretariat.formats.text_extraction import extract_all_text, extract_document_pages
 from secretariat.net import link_preview
-from secretariat.pdf.merge_and_sanitize import insert_enclosures
+from secretariat.pdf.enclosures import insert_enclosures
 from secretariat.pdf.page_rasterizer import render_pdf_page
 from tests.helpers import bounce_samples
 from tests.helpers.discovery import (
@@ -397,7 +397,7 @@ def test_a_damaged_photo_is_reduced_or_refused(app: Application, tmp_path: Path,
     tried(kind, buffer.getvalue(), read)
 
 
-@reads(secretariat.pdf.merge_and_sanitize.rewrite_pdf_in_sandbox, secretariat.pdf.page_rasterizer.rasterize_page)
+@reads(secretariat.pdf.enclosures.rewrite_pdf_in_sandbox, secretariat.pdf.page_rasterizer.rasterize_page)
 def test_a_damaged_pdf_is_drawn_and_goes_behind_letters_or_is_named(tmp_path: Path) -> None:
     canvas = Canvas(buffer := io.BytesIO(), pageCompression=0, invariant=1)  # damage reaches what the page draws
     canvas.beginForm("head")
@@ -483,7 +483,7 @@ DOCUMENT_BUILDERS = {"pdf": _build_pdf, "eml": _saved_email, "tsr": STAMP.read_b
 DOCUMENTS = {"pdf": _build_pdf, "docx": _build_docx, "xlsx": LISTS["xlsx"], "txt": LISTS["csv"], "eml": _saved_email}
 
 
-@reads(secretariat.pdf.merge_and_sanitize.extract_texts_in_sandbox)
+@reads(secretariat.pdf.enclosures.extract_texts_in_sandbox)
 def test_damaged_statutes_are_kept_or_refused(app: Application) -> None:
     create_association(app)
     tried("statutes", statutes_pdf(), lambda data: app.statutes.attach_pdf(data, "statuts.pdf", date(2026, 1, 1)))

@@ -18,11 +18,11 @@ from sqlalchemy.exc import OperationalError
 
 from secretariat.core.errors import InfrastructureError, SecretariatError
 from secretariat.core.workstation_settings import Settings
-from secretariat.db import engines_and_file_checks, errors
+from secretariat.db import engines, errors
 from secretariat.db.backup import list_backups, make_backup
 from secretariat.db.backup_restore import restore_backup
-from secretariat.db.engines_and_file_checks import passes_integrity_check
 from secretariat.db.errors import WrongFileError
+from secretariat.db.file_checks import passes_integrity_check
 from secretariat.db.store import Store
 from secretariat.db.verified_copy import copy_database
 from secretariat.features.members.models import Category
@@ -34,7 +34,7 @@ def test_a_file_held_by_another_program_is_busy_and_not_damaged(
     empty_file: Path, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     file = Path(shutil.copy(empty_file, tmp_path / "held.secretariat"))
-    monkeypatch.setattr(engines_and_file_checks, "BUSY_MS", 10)
+    monkeypatch.setattr(engines, "BUSY_MS", 10)
     holder = sqlite3.connect(file, isolation_level=None)
     holder.execute("PRAGMA locking_mode=EXCLUSIVE")
     holder.execute("BEGIN EXCLUSIVE")
@@ -51,7 +51,7 @@ def test_what_a_new_connection_meets_is_said_in_a_sentence(
     empty_file: Path, tmp_path: Path, monkeypatch: pytest.MonkeyPatch, is_read_only: bool, is_damaged: bool
 ) -> None:
     file = Path(shutil.copy(empty_file, tmp_path / "met.secretariat"))
-    monkeypatch.setattr(engines_and_file_checks, "BUSY_MS", 10)
+    monkeypatch.setattr(engines, "BUSY_MS", 10)
     store = Store.open(file, read_only=is_read_only)
     store.engine.dispose()
     holder = sqlite3.connect(file, isolation_level=None)

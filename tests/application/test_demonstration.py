@@ -20,19 +20,19 @@ from secretariat.core.i18n import get_language, set_language
 from secretariat.db.raw_sqlite import raw_connection
 from secretariat.db.store import Store
 from secretariat.demo.association_profiles import PROFILES, DemoProfile
-from secretariat.demo.build import build_demo, check_demo_member_count
-from secretariat.demo.event_and_assembly_dates import is_year_end_break, schedule_events
+from secretariat.demo.schedule import is_year_end_break, schedule_events
 from secretariat.features.association.rules import MeetingKind
 from secretariat.features.committees.rules import CommitteeKind, MandateFunction, MandateOrigin
-from secretariat.features.events.rules import EventStatus
+from secretariat.features.events.rules.events import EventStatus
 from secretariat.features.events.rules.repetition import NthWeekday
 from secretariat.features.meetings.live_meeting.rules import MovementKind
-from secretariat.features.meetings.rules import AttendanceStatus, MeetingState, MinutesState
-from secretariat.features.members.rules import Channel
+from secretariat.features.meetings.rules.states import AttendanceStatus, MeetingState, MinutesState
+from secretariat.features.members.rules.members import Channel
 from secretariat.features.newsletter.rules import IssueState
 from secretariat.features.newsletter.service import NewsletterService
 from secretariat.features.reports.rules import ReportCard
 from secretariat.features.volunteering.service import VolunteeringService
+from secretariat.startup.demo.build import build_demo, check_demo_member_count
 from tests.helpers.proofreading import extract_pdf_text
 from tests.helpers.services.clock import NOON
 from tests.helpers.setup_cache import build_file_once

@@ -16,8 +16,9 @@ from secretariat.application import Application
 from secretariat.core.errors import InfrastructureError, SecretariatError
 from secretariat.db.backup import export_database_copy, list_backups, make_backup, select_retained_backups
 from secretariat.db.backup_restore import restore_backup
-from secretariat.db.engines_and_file_checks import APPLICATION_ID, check_database_file
+from secretariat.db.engines import APPLICATION_ID
 from secretariat.db.errors import ReadOnlyError, WrongFileError
+from secretariat.db.file_checks import check_database_file
 from secretariat.db.store import Store
 from secretariat.db.verified_copy import copy_database
 from secretariat.features.members.models import Category
@@ -140,7 +141,7 @@ def test_a_file_broken_off_in_the_middle_of_a_change_opens_as_it_was_before(file
 
 
 def test_a_busy_file_says_so(file: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr("secretariat.db.engines_and_file_checks.BUSY_MS", 50)
+    monkeypatch.setattr("secretariat.db.engines.BUSY_MS", 50)
     monkeypatch.setattr("secretariat.db.raw_sqlite.BUSY_MS", 50)
     blocker = sqlite3.connect(file, isolation_level=None)
     blocker.execute("BEGIN IMMEDIATE")
@@ -203,7 +204,7 @@ def test_a_damaged_backup_is_not_restored(file: Path, tmp_path: Path) -> None:
 
 
 def test_a_restore_waits_for_other_windows(file: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr("secretariat.db.engines_and_file_checks.BUSY_MS", 50)
+    monkeypatch.setattr("secretariat.db.engines.BUSY_MS", 50)
     monkeypatch.setattr("secretariat.db.raw_sqlite.BUSY_MS", 50)
     backup = make_backup(file, now=datetime(2027, 6, 1, 12), member_count=0)
     busy = sqlite3.connect(file, isolation_level=None)

@@ -14,7 +14,7 @@ from secretariat.features.meetings.commands import SaveMinutes
 from secretariat.features.meetings.proxies.commands import RecordProxy
 from secretariat.features.meetings.voting.commands import SaveResolution
 from secretariat.features.members.commands import NewContact, NewMemberData
-from secretariat.features.members.rules import ContactRoleKind, State
+from secretariat.features.members.rules.members import ContactRoleKind, State
 from tests.helpers.meetings import generate_minutes
 from tests.helpers.minute_book import sealed_pdf
 from tests.helpers.pdf.pdf_samples import flat, texts

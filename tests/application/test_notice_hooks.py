@@ -17,13 +17,13 @@ from secretariat.db.change_feed import Changes
 from secretariat.features.committees.commands import SaveCommittee, SaveMandate
 from secretariat.features.committees.models import Mandate
 from secretariat.features.committees.rules import CommitteeKind
-from secretariat.features.events.commands import CreateEvent, EditEvent, PostponeEvent, RegisterParticipant
+from secretariat.features.events.commands.events import CreateEvent, EditEvent, PostponeEvent, RegisterParticipant
 from secretariat.features.meetings.commands import SaveAgendaItem
 from secretariat.features.meetings.proxies.commands import RecordProxy
-from secretariat.features.meetings.rules import Ballot, MeetingState
+from secretariat.features.meetings.rules.states import Ballot, MeetingState
 from secretariat.features.meetings.voting.commands import SaveElection, SaveResolution
 from secretariat.features.members.commands import ChangeState
-from secretariat.features.members.rules import State
+from secretariat.features.members.rules.members import State
 from tests.helpers.services.board_sample import prepare_board
 from tests.helpers.services.dues_sample import prepare_with_dues
 from tests.helpers.services.meetings_sample import HELD_ON, MeetingSample, build_assembly, prepare

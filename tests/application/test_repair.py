@@ -18,8 +18,8 @@ from secretariat.db.backup import find_intact_backup, find_original_database, li
 from secretariat.db.backup_mirror import list_mirrored_backups, set_backup_mirror, sync_backup_mirror
 from secretariat.db.backup_restore import restore_backup, stage_backup
 from secretariat.db.checksum import write_checksum
-from secretariat.db.engines_and_file_checks import passes_integrity_check
 from secretariat.db.errors import DamagedFileError, WrongFileError
+from secretariat.db.file_checks import passes_integrity_check
 from secretariat.db.raw_sqlite import connect_to_file
 from secretariat.db.repair import can_be_repaired, repair_file
 from secretariat.db.store import Store

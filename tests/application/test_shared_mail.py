@@ -15,10 +15,10 @@ from secretariat.db.shared_folder import NotPublishedError
 from secretariat.db.store import Store
 from secretariat.features.mail.correspondence import Correspondence
 from secretariat.features.mail.mail_merge import queue_mailing
-from secretariat.features.mail.rules import MessageState
+from secretariat.features.mail.rules.message_states import MessageState
 from secretariat.features.meetings.models import Meeting
 from secretariat.features.members.models import Erasure
-from secretariat.features.members.rules import Channel
+from secretariat.features.members.rules.members import Channel
 from tests.helpers.mail_server import USER
 from tests.helpers.services.dues_letters_sample import addressee, create_debtors
 from tests.helpers.services.mail_sample import add_association, add_recipient, build_email, queue_messages, states

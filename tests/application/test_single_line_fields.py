@@ -12,7 +12,7 @@ from secretariat.application import Application
 from secretariat.db.column_types import is_single_line_type
 from secretariat.db.model_base import Base, Record
 from secretariat.features.association.models import Association
-from secretariat.features.events.commands import CreateEvent, RegisterParticipant
+from secretariat.features.events.commands.events import CreateEvent, RegisterParticipant
 from secretariat.features.events.models import Event
 from secretariat.features.members.models import College
 from tests.helpers.pdf.pdf_samples import flat, texts

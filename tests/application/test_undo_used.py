@@ -12,8 +12,8 @@ from secretariat.db.errors import UndoDependencyError
 from secretariat.db.model_base import Record
 from secretariat.db.undo import NothingToUndoError
 from secretariat.features.dues.commands import RecordPayment
-from secretariat.features.events.commands import CreateEvent, RegisterParticipant
-from secretariat.features.events.rules import EventKind
+from secretariat.features.events.commands.events import CreateEvent, RegisterParticipant
+from secretariat.features.events.rules.events import EventKind
 from secretariat.features.ledger.models import Invoice, InvoiceItem
 from secretariat.features.members.commands import AddContact, AddMember, NewContact, SaveCategory
 from tests.helpers.services.undo_used import DAY, KINDS, make

@@ -10,7 +10,7 @@ import pytest
 from sqlalchemy import text
 
 from secretariat.db import migrate
-from secretariat.db.engines_and_file_checks import passes_integrity_check
+from secretariat.db.file_checks import passes_integrity_check
 from secretariat.db.store import Store
 
 ADD_COLUMN = f'''

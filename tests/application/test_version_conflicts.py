@@ -11,13 +11,13 @@ from pathlib import Path
 import pytest
 
 import secretariat.db.unit_of_work
-import secretariat.selftest
+import secretariat.startup.selftest
 from secretariat.application import Application
 from secretariat.core.clock import FixedClock
 from secretariat.core.errors import StaleRecordError
 from secretariat.db.model_base import Record
 from secretariat.db.store import Store
-from secretariat.features.events.commands import EditEvent
+from secretariat.features.events.commands.events import EditEvent
 from secretariat.features.meetings.commands import SaveMinutes
 from secretariat.features.members.models import Category
 from tests.helpers.discovery import (
@@ -59,7 +59,7 @@ def test_no_kind_of_record_refuses_a_window_its_own_earlier_change(shown: Applic
 
 def test_no_service_judges_versions_by_itself() -> None:
     judging = re.compile(r"\bversion (!=|==|<|>) (?!\d)|(!=|==|<|>) [\w.]*\bversion\b(?!\.)")
-    assert find_modules(judging) == {secretariat.db.unit_of_work, secretariat.selftest}  # versions of libraries
+    assert find_modules(judging) == {secretariat.db.unit_of_work, secretariat.startup.selftest}  # versions of libraries
 
 
 def test_a_step_of_the_meeting_is_no_change_by_somebody_else(app: Application) -> None:

@@ -14,13 +14,13 @@ from xlsxwriter import Workbook
 from secretariat import bootstrap
 from secretariat.application import Application
 from secretariat.core.workstation_settings import Settings
-from secretariat.db.engines_and_file_checks import create_database_file
+from secretariat.db.engines import create_database_file
 from secretariat.db.store import Store
 from secretariat.features.association.rules import Territory
 from secretariat.features.dues.commands import SaveScale
 from secretariat.features.dues.rules.scale_brackets import ScaleLineRow
 from secretariat.features.members.commands import AddMember, SaveCategory
-from secretariat.features.members.rules import ENDED, PartyKind
+from secretariat.features.members.rules.members import ENDED, PartyKind
 from tests.helpers.cli.runner import Run
 
 

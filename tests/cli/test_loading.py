@@ -6,7 +6,7 @@ import subprocess
 import sys
 from typing import Any
 
-from secretariat.cli.main import build_parser
+from secretariat.startup.cli.main import build_parser
 
 
 def _below(parser: Any) -> dict[str, Any]:

@@ -16,7 +16,7 @@ from unittest.mock import Mock
 
 import pytest
 
-import secretariat.pdf.merge_and_sanitize
+import secretariat.pdf.enclosures
 import secretariat.ui
 from secretariat.core import atomic_write
 from secretariat.core.atomic_write import build_write_error, replace_file, write_atomically
@@ -166,7 +166,7 @@ def test_settings_that_are_out_of_reach_for_now_are_not_written_over(
 def test_every_file_takes_its_place_in_the_way_that_waits() -> None:
     # Path.replace takes one argument, unlike str.replace; the screens' table models have such a method too.
     moving = find_modules(r"\.(replace|rename)\([\w.]+\)") - find_modules(r"\.replace\(", UI)
-    assert moving == {secretariat.pdf.merge_and_sanitize}  # within its own temporary folder
+    assert moving == {secretariat.pdf.enclosures}  # within its own temporary folder
     assert not find_modules(r"\b(partial|temporary)\w*\.(replace|rename)\(")
 
 

@@ -10,24 +10,26 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from secretariat.core.date_parsing_and_holidays import (
+from secretariat.core.date_parsing import (
     FIRST_DAY,
     LAST_DAY,
     DateTense,
     InvalidDateError,
     InvalidTimeError,
     add_months,
-    compute_public_holidays,
     find_year_errors,
-    holiday_name,
-    is_working_day,
-    next_working_day,
     parse_date,
     parse_time,
-    previous_working_day,
 )
 from secretariat.core.locale_formatting import format_date, format_long_date, format_short_date, format_time
 from secretariat.core.postcode_lookup import Territory
+from secretariat.core.working_days import (
+    compute_public_holidays,
+    holiday_name,
+    is_working_day,
+    next_working_day,
+    previous_working_day,
+)
 
 TODAY = date(2026, 11, 21)
 days = st.dates(min_value=date(1900, 1, 1), max_value=date(2199, 12, 31))

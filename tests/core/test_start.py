@@ -16,7 +16,7 @@ def _loaded(script: str) -> set[str]:
 
 def test_importing_the_base_layer_loads_no_heavy_library() -> None:
     loaded = _loaded(
-        "from secretariat.core import postal_addresses, date_parsing_and_holidays, locale_formatting, postcode_lookup, "
+        "from secretariat.core import postal_addresses, date_parsing, locale_formatting, postcode_lookup, "
         "identifier_validation, money, text_normalization"
     )
     assert "secretariat" in loaded

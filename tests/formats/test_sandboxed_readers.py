@@ -11,7 +11,7 @@ from typing import Any
 import pytest
 
 import secretariat.core.disk_backed_map
-import secretariat.features.association.ui.logo_and_signatory_settings
+import secretariat.features.association.ui.signatory_settings
 import secretariat.features.closing.documents
 import secretariat.features.grants.documents
 import secretariat.features.reports.ui.chapter_editor
@@ -20,8 +20,8 @@ import secretariat.formats.csv_reader
 import secretariat.formats.eml_reader
 import secretariat.formats.evoting_results_reader
 import secretariat.formats.facturx_xml_writer
+import secretariat.formats.markup_table_reader
 import secretariat.formats.pasted_rich_text
-import secretariat.formats.spreadsheetml_and_html_reader
 import secretariat.formats.statements.camt
 import secretariat.formats.table_reader
 import secretariat.formats.text_extraction
@@ -30,13 +30,13 @@ import secretariat.formats.workbook_reader
 import secretariat.formats.worksheet_annotations_reader
 import secretariat.net.link_preview
 import secretariat.pdf.docx_layout
+import secretariat.pdf.enclosures
 import secretariat.pdf.fonts
 import secretariat.pdf.image_sanitizing
-import secretariat.pdf.merge_and_sanitize
 import secretariat.pdf.page_rasterizer
 import secretariat.pdf.writer
-import secretariat.selftest
-import secretariat.ui.shell.about_dialog
+import secretariat.startup.selftest
+import secretariat.startup.ui.about_dialog
 import secretariat.ui.theme
 from secretariat.formats.csv_reader import read_delimited
 from secretariat.formats.sandboxed_readers import open_list_file
@@ -44,8 +44,8 @@ from secretariat.formats.table_reader import read_table
 from secretariat.formats.table_types import Row, UnreadableFileError
 from secretariat.formats.vcards import VCardAddress, VCardContactPoint, read_vcards
 from secretariat.formats.workbook_reader import read_workbook
+from secretariat.pdf.enclosures import rewrite_pdf_in_sandbox
 from secretariat.pdf.image_sanitizing import redraw_image_in_sandbox
-from secretariat.pdf.merge_and_sanitize import rewrite_pdf_in_sandbox
 from tests.helpers.discovery import (
     find_importers,
     find_modules,
@@ -107,7 +107,7 @@ SANDBOXED_MODULES = {
     secretariat.formats.csv_reader,
     secretariat.formats.worksheet_annotations_reader,
     secretariat.formats.statements.camt,
-    secretariat.formats.spreadsheetml_and_html_reader,
+    secretariat.formats.markup_table_reader,
     secretariat.formats.table_reader,
     secretariat.formats.vcards,
     secretariat.formats.workbook_reader,
@@ -123,14 +123,14 @@ OWN = {
     secretariat.core.disk_backed_map: "values written here a moment ago, in a file without a name",
     secretariat.features.closing.documents: "writes an archive, and reads none",
     secretariat.pdf.fonts: "the program's own fonts",
-    secretariat.pdf.merge_and_sanitize: ("counts and binds, unread, pages written here or anew by the process apart"),
+    secretariat.pdf.enclosures: ("counts and binds, unread, pages written here or anew by the process apart"),
     secretariat.pdf.writer: "pictures drawn anew when they were chosen",
     secretariat.formats.facturx_xml_writer: "writes XML, and reads none",
-    secretariat.selftest: "PDFs written here",
+    secretariat.startup.selftest: "PDFs written here",
     secretariat.features.grants.documents: "writes an archive, and reads none",
     secretariat.ui.theme: "the program's own fonts",
-    secretariat.ui.shell.about_dialog: "names libraries",
-    secretariat.features.association.ui.logo_and_signatory_settings: "pictures drawn anew when they were chosen",
+    secretariat.startup.ui.about_dialog: "names libraries",
+    secretariat.features.association.ui.signatory_settings: "pictures drawn anew when they were chosen",
 }
 
 

@@ -9,7 +9,7 @@ import pytest
 
 from secretariat.features.bank.reading.sandboxed_statement_reader import stream_statement
 from secretariat.features.bank.reading.statement_file import open_statement
-from secretariat.formats.statements.date_and_amount_parsing import (
+from secretariat.formats.statements.cell_parsing import (
     detect_date_order,
     detect_decimal_mark,
     parse_amount_cell,

@@ -26,7 +26,7 @@ from secretariat.features.bank.rules.matching_types import (
     UnmatchedDeposit,
     build_category_share,
 )
-from secretariat.features.ledger.rules import CategoryKey
+from secretariat.features.ledger.rules.kinds import CategoryKey
 
 YEAR = 2027
 CATEGORIES = {key: Counterpart(key.label, id_, key) for id_, key in enumerate(CategoryKey, 1)}

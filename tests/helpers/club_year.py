@@ -9,8 +9,8 @@ from typing import Any
 from secretariat.application import Application
 from secretariat.features.dues.commands import CancelPayment, RecordPayment
 from secretariat.features.ledger.commands import SaveAccount, SaveReceivable, SaveTransaction, SplitDraft
-from secretariat.features.ledger.rows import ReceivableFilter
-from secretariat.features.ledger.rules import AccountKind, CategoryKey, PaymentMethod, PaymentReversal
+from secretariat.features.ledger.rows.book import ReceivableFilter
+from secretariat.features.ledger.rules.kinds import AccountKind, CategoryKey, PaymentMethod, PaymentReversal
 from tests.helpers.backdating import on_day
 from tests.helpers.club import create_club
 from tests.helpers.families import add_person

@@ -3,8 +3,8 @@
 from __future__ import annotations
 
 from secretariat.application import Application
-from secretariat.features.dues.queries.deposit_slips_and_batches import load_slip_lines
-from secretariat.features.dues.rows.deposit_slips_and_batches import PaymentBatchLine
+from secretariat.features.dues.queries.deposits import load_slip_lines
+from secretariat.features.dues.rows.deposits import PaymentBatchLine
 
 
 def read_deposit_slip_lines(app: Application, slip_id: int) -> tuple[PaymentBatchLine, ...]:

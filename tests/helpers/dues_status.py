@@ -9,8 +9,8 @@ from decimal import Decimal
 
 from secretariat.core.i18n import _
 from secretariat.core.locale_formatting import format_date, format_money
-from secretariat.features.dues.rules import Charge, DuesStatusResult, Reason, compute_dues_status
-from secretariat.features.ledger.rules import ZERO
+from secretariat.features.dues.rules.settlement import Charge, DuesStatusResult, Reason, compute_dues_status
+from secretariat.features.ledger.rules.kinds import ZERO
 
 
 @dataclass(frozen=True, kw_only=True)

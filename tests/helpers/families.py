@@ -8,9 +8,9 @@ from typing import Any
 from secretariat.application import Application
 from secretariat.features.mail.mail_merge import queue_mailing
 from secretariat.features.mail.rows import OutgoingMessage
-from secretariat.features.mail.rules import MessageState
+from secretariat.features.mail.rules.message_states import MessageState
 from secretariat.features.members.commands import AddMember, NewGuardian
-from secretariat.features.members.rules import PartyKind
+from secretariat.features.members.rules.members import PartyKind
 
 SENDER = "chorale@example.org"
 

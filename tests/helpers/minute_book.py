@@ -16,11 +16,11 @@ from secretariat.features.meetings.minute_book.models import Seal, SignedDocumen
 from secretariat.features.meetings.minute_book.queries.snapshot_for_sealing import build_meeting_snapshot
 from secretariat.features.meetings.minute_book.rows import SealRow, SignedDocumentRow
 from secretariat.features.meetings.minute_book.rules import compute_chain_fingerprint, to_canonical_json
-from secretariat.features.meetings.minutes.documents import build_full_minutes
+from secretariat.features.meetings.minutes.documents.minutes import build_full_minutes
 from secretariat.features.meetings.models import Meeting, MeetingMinutes
 from secretariat.features.meetings.pdf.minutes import write_minutes
-from secretariat.features.meetings.rules import MinutesState
-from secretariat.features.members.rules import Channel
+from secretariat.features.meetings.rules.states import MinutesState
+from secretariat.features.members.rules.members import Channel
 
 
 def seal_minutes(app: Application, meeting_id: int) -> SealRow:

@@ -10,7 +10,7 @@ from datetime import date
 
 from secretariat.application import Application
 from secretariat.features.meetings.statutes.commands import AnswerQuestion
-from secretariat.features.meetings.statutes.rules import BlankValue, FillInSentence
+from secretariat.features.meetings.statutes.rules.interview import BlankValue, FillInSentence
 from secretariat.features.meetings.statutes.rules.questions import QUESTIONS
 
 SINCE = date(2020, 1, 1)

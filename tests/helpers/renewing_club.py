@@ -7,7 +7,7 @@ from secretariat.application import Application
 from secretariat.core.clock import FixedClock
 from secretariat.features.dues.commands import StartSeason
 from secretariat.features.dues.rules.rates import PricedActivity
-from secretariat.features.ledger.rules import PaymentMethod
+from secretariat.features.ledger.rules.kinds import PaymentMethod
 from tests.helpers.club import create_club
 from tests.helpers.families import add_person
 

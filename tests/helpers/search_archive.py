@@ -27,7 +27,7 @@ from secretariat.features.committees.rules import CommitteeKind
 from secretariat.features.events.models import Event
 from secretariat.features.ledger.models import Payment
 from secretariat.features.ledger.queries.accounts import load_default_account_id
-from secretariat.features.ledger.rules import TransactionKind
+from secretariat.features.ledger.rules.kinds import TransactionKind
 from secretariat.features.meetings.decisions.models import MeetingDecision
 from secretariat.features.meetings.models import Meeting, MeetingAgendaItem, MeetingDocument, MeetingMinutes
 from secretariat.features.members.models import Category, Contact, Membership, Party, PartyName

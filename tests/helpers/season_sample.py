@@ -7,8 +7,8 @@ from typing import Any
 from zoneinfo import ZoneInfo
 
 from secretariat.application import Application
-from secretariat.features.events.commands import BulkEvent, CreateEvent
-from secretariat.features.events.rules import EventKind
+from secretariat.features.events.commands.events import BulkEvent, CreateEvent
+from secretariat.features.events.rules.events import EventKind
 
 NOW = datetime(2027, 6, 1, 8, 40, tzinfo=ZoneInfo("Europe/Paris"))
 

@@ -39,7 +39,7 @@ from secretariat.core.progress import Progress
 from secretariat.core.questions import ActionQuestion, answering
 from secretariat.core.tempfiles import remove_stale_temp_files
 from secretariat.db.checksum import invalidate_checksum, write_checksum
-from secretariat.db.engines_and_file_checks import create_database_file, create_sqlite_engine
+from secretariat.db.engines import create_database_file, create_sqlite_engine
 from secretariat.db.file_encryption import change_file_key
 from secretariat.db.kept_versions import acknowledge_reports, list_missing_actions, list_version_files
 from secretariat.db.model_base import Base
@@ -50,10 +50,10 @@ from secretariat.db.verified_copy import is_intact
 from secretariat.features.mail.accounts import MailAccount
 from secretariat.features.mail.commands import QueueMailing
 from secretariat.features.mail.rows import OutgoingMessage
-from secretariat.features.mail.rules import QUEUED_STATES, HoldReason
+from secretariat.features.mail.rules.message_states import QUEUED_STATES, HoldReason
 from secretariat.features.mail.sender import MailSender
-from secretariat.features.mail.service import OutboxService
-from secretariat.features.members.rules import Channel
+from secretariat.features.mail.service.outbox import OutboxService
+from secretariat.features.members.rules.members import Channel
 from secretariat.net.smtp_client import SmtpOutcome, SmtpResult
 
 NAME = "Club.secretariat"

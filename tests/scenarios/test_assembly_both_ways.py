@@ -30,7 +30,7 @@ from secretariat.features.meetings.minutes.commands import (
     TypeUpElection,
 )
 from secretariat.features.meetings.proxies.commands import RecordProxy
-from secretariat.features.meetings.rules import AttendanceStatus
+from secretariat.features.meetings.rules.states import AttendanceStatus
 from secretariat.features.meetings.voting.commands import RecordCounts, RecordRound, SaveCandidate, SaveElection
 from secretariat.features.meetings.voting.rules.enums import BallotChoice, ElectionKind
 from secretariat.features.meetings.voting.rules.for_against_majority import VoteTally

@@ -17,30 +17,30 @@ from secretariat.core.member_kind import MemberKind
 from secretariat.core.text_normalization import collapse_spaces
 from secretariat.core.workstation_settings import Settings
 from secretariat.features.association.commands import CompleteSender, CreateAssociation
-from secretariat.features.association.rules.settings_and_statute_enums import MeetingKind
+from secretariat.features.association.rules.enums import MeetingKind
 from secretariat.features.bank.commands import MatchLine
 from secretariat.features.bank.service import BankService
 from secretariat.features.dues.commands import AdjustDuesToHeadcounts, RecordHeadcounts
 from secretariat.features.dues.dashboard import load_campaign_todos
-from secretariat.features.dues.rows import ScaleLineRow
-from secretariat.features.events.commands import CreateEvent, RegisterParticipant
-from secretariat.features.events.rules import EventKind
+from secretariat.features.dues.rules.scale_brackets import ScaleLineRow
+from secretariat.features.events.commands.events import CreateEvent, RegisterParticipant
+from secretariat.features.events.rules.events import EventKind
 from secretariat.features.evoting.commands import ImportOnlineVotes
 from secretariat.features.evoting.rules.import_preview import VoteImportOptions
 from secretariat.features.evoting.service import EvotingService
 from secretariat.features.invoices.commands import CreditInvoice, IssueInvoices
 from secretariat.features.invoices.service import InvoicesService
 from secretariat.features.ledger.queries.entries import load_entries
-from secretariat.features.ledger.rules import AccountingBasis
 from secretariat.features.ledger.rules.entries import TargetKind
 from secretariat.features.ledger.rules.invoice_tax import Taxation
+from secretariat.features.ledger.rules.kinds import AccountingBasis
 from secretariat.features.mail.account_storage import save_mail_account
 from secretariat.features.mail.correspondence import Correspondence
 from secretariat.features.mail.mail_merge import queue_mailing
 from secretariat.features.mail.sender import MailSender
 from secretariat.features.meetings.commands import SaveAgendaItem, SaveMeeting
 from secretariat.features.meetings.live_meeting.commands import MeetingCheckIn, OpenLiveMeeting
-from secretariat.features.meetings.text import format_notice_warning
+from secretariat.features.meetings.text.meeting_phrases import format_notice_warning
 from secretariat.features.meetings.voting.commands import RecordCounts
 from secretariat.features.meetings.voting.rules.for_against_majority import VoteTally
 from secretariat.features.meetings.voting.rules.result_snapshots import GroupTally

@@ -29,10 +29,10 @@ from secretariat.db.store import Store
 from secretariat.features.bank.service import BankService
 from secretariat.features.dues.commands import CancelPayment, RecordPayment, StartSeason
 from secretariat.features.dues.queries.due_balances import load_due_rows
-from secretariat.features.dues.rows import DueRow
+from secretariat.features.dues.rows.dues import DueRow
 from secretariat.features.dues.rules.rates import PricedActivity, Rate
 from secretariat.features.dues.service.enrolments import NobodyToEnrolError
-from secretariat.features.ledger.rules import PaymentMethod, PaymentReversal
+from secretariat.features.ledger.rules.kinds import PaymentMethod, PaymentReversal
 from secretariat.features.members.commands import EditMember
 from secretariat.features.members.importing.rows import ImportAnswers
 from secretariat.features.members.rules.discounts import Discount

@@ -15,29 +15,29 @@ from secretariat.application.facade import Application
 from secretariat.core.clock import FixedClock
 from secretariat.core.questions import answering
 from secretariat.db.store import Store
-from secretariat.features.association.rules.settings_and_statute_enums import MeetingKind
+from secretariat.features.association.rules.enums import MeetingKind
 from secretariat.features.bank.service import BankService
 from secretariat.features.committees.commands import NameOfficers
 from secretariat.features.committees.rules import CommitteeKind, MandateFunction
 from secretariat.features.dues.commands import CancelPayment, Cheque, RecordPayment, StartSeason
-from secretariat.features.dues.rules import DuesStatus, Prorata
 from secretariat.features.dues.rules.pricing import LateJoining
 from secretariat.features.dues.rules.rates import PricedActivity, Rate
+from secretariat.features.dues.rules.settlement import DuesStatus, Prorata
 from secretariat.features.ledger.commands import SaveAccount, SaveTransaction, SplitDraft
-from secretariat.features.ledger.rules import ZERO, AccountKind, CategoryKey, PaymentMethod, PaymentReversal
+from secretariat.features.ledger.rules.kinds import ZERO, AccountKind, CategoryKey, PaymentMethod, PaymentReversal
 from secretariat.features.mail.mail_merge import queue_mailing
-from secretariat.features.mail.rules import MessageState
+from secretariat.features.mail.rules.message_states import MessageState
 from secretariat.features.meetings.commands import RecordPresence, SaveAgendaItem, SaveMeeting
 from secretariat.features.meetings.minutes.commands import CorrectOpening, CorrectVote, StatedCandidate, TypeUpElection
 from secretariat.features.meetings.proxies.commands import RecordProxy
 from secretariat.features.meetings.proxies.rules import ProxyStatus
-from secretariat.features.meetings.rules import AttendanceStatus
+from secretariat.features.meetings.rules.states import AttendanceStatus
 from secretariat.features.meetings.voting.rules.for_against_majority import VoteTally
 from secretariat.features.meetings.voting.rules.result_snapshots import GroupTally
 from secretariat.features.meetings.voting.rules.stated_result import StatedResult
 from secretariat.features.members.commands import BulkChange, ChangeState
 from secretariat.features.members.importing.rows import ImportAnswers
-from secretariat.features.members.rules import Channel, State
+from secretariat.features.members.rules.members import Channel, State
 from tests.helpers.club import create_club
 from tests.helpers.mail_server import USER
 from tests.helpers.services.accounting_sample import add_invoicing_details

@@ -6,10 +6,10 @@ import pytest
 from pytestqt.qtbot import QtBot
 
 from secretariat.features.events.ui.checkin_widgets import CheckInResultBanner
-from secretariat.features.meetings.ui.live_meeting.quorum_and_checkin_pane import MeetingCheckInPanel
+from secretariat.features.meetings.ui.live_meeting.presence_column import MeetingCheckInPanel
 from secretariat.ui.context import Notice
 from secretariat.ui.theme import Theme
-from secretariat.ui.widgets.notice_and_footer_bars import NoticeBar
+from secretariat.ui.widgets.notice_bar import NoticeBar
 from tests.helpers.ui.screen_reader import listen
 
 

@@ -11,7 +11,7 @@ from PySide6.QtWidgets import QAbstractButton, QLabel
 import secretariat
 from secretariat.core import i18n
 from secretariat.core.catalogues import create_catalogue, extract_messages
-from secretariat.ui.shell.main_window import MainWindow
+from secretariat.startup.ui.main_window import MainWindow
 from tests.helpers.ui.screens import show
 from tests.helpers.ui.windows import settle
 

@@ -11,9 +11,9 @@ from PySide6.QtWidgets import QApplication
 
 from secretariat.application.backup_manager import BackupStatus
 from secretariat.features.dashboard.ui.page import HomePage
+from secretariat.startup.ui.main_window import MainWindow
+from secretariat.startup.ui.settings.backups import BackupsSection
 from secretariat.ui.backup_status_text import format_backup_status, format_last_backup
-from secretariat.ui.shell.main_window import MainWindow
-from secretariat.ui.shell.settings.backups import BackupsSection
 from tests.helpers.ui.menus import click_entry, list_entries
 from tests.helpers.ui.simulated_user import SimulatedUser
 from tests.helpers.ui.windows import settle
@@ -24,7 +24,7 @@ def test_a_second_place_is_chosen_once_and_the_first_page_says_when_a_copy_was_v
 ) -> None:
     stick = home / "CLE USB"
     stick.mkdir()
-    monkeypatch.setattr("secretariat.ui.shell.settings.backups.ask_folder", lambda *_given: stick)
+    monkeypatch.setattr("secretariat.startup.ui.settings.backups.ask_folder", lambda *_given: stick)
     dialog = opened.show_settings("backups")
     settle(opened)
     (section,) = dialog.findChildren(BackupsSection)

@@ -13,8 +13,8 @@ from secretariat.__main__ import main
 from secretariat.application import Application
 from secretariat.db.store import Store
 from secretariat.features.association.rules import ASSEMBLIES
-from secretariat.features.ledger.rules import PaymentMethod
-from secretariat.ui.shell.main_window import MainWindow
+from secretariat.features.ledger.rules.kinds import PaymentMethod
+from secretariat.startup.ui.main_window import MainWindow
 from tests.helpers.pdf.pdf_samples import texts
 from tests.helpers.ui.screen_texts import iter_all_screens, iter_screen_texts, iter_texts
 from tests.helpers.ui.screens import live_meeting, personal_data, show

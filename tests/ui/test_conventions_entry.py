@@ -11,10 +11,10 @@ from PySide6.QtTest import QTest
 from PySide6.QtWidgets import QPlainTextEdit, QTextEdit, QWidget
 from pytestqt.qtbot import QtBot
 
-from secretariat.ui.shell.main_window import MainWindow
-from secretariat.ui.shell.settings.dialog import SettingsDialog
-from secretariat.ui.widgets.count_and_money_fields import MoneyEdit
+from secretariat.startup.ui.main_window import MainWindow
+from secretariat.startup.ui.settings.dialog import SettingsDialog
 from secretariat.ui.widgets.validated_form_grid import FormWidget
+from secretariat.ui.widgets.value_edits import MoneyEdit
 from tests.helpers.ui.windows import settle
 
 pytestmark = pytest.mark.leaves_home

@@ -8,11 +8,11 @@ from pathlib import Path
 
 import pytest
 
-from secretariat.db.engines_and_file_checks import passes_integrity_check
+from secretariat.db.file_checks import passes_integrity_check
 from secretariat.db.repair import RepairResult
 from secretariat.features.association.commands import SetTemplate
-from secretariat.ui.shell.database_recovery import AlteredFileBanner, format_repair_summary
-from secretariat.ui.shell.main_window import MainWindow
+from secretariat.startup.ui.database_recovery import AlteredFileBanner, format_repair_summary
+from secretariat.startup.ui.main_window import MainWindow
 from tests.helpers.ui.windows import settle
 
 

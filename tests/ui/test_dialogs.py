@@ -19,7 +19,7 @@ from secretariat.features.accounts_tab.ui.transactions_page import ConversionNot
 from secretariat.features.dashboard.ui.handover_dialog import HandoverDialog
 from secretariat.features.dues.commands import RecordPayment
 from secretariat.features.dues.routes import CallMissingDuesRoute, NewCampaignRoute
-from secretariat.features.dues.rows.deposit_slips_and_batches import PaymentBatchLine
+from secretariat.features.dues.rows.deposits import PaymentBatchLine
 from secretariat.features.dues.ui.campaign_actions import RequestAnnualDuesDialog, RequestMissingDuesDialog
 from secretariat.features.dues.ui.deposit_slip_dialog import DepositSlipDialog
 from secretariat.features.dues.ui.rates_view import (
@@ -42,7 +42,7 @@ from secretariat.features.evoting.routes import OnlineVotingRoute
 from secretariat.features.evoting.ui.export_import_dialog import EvotingDialog
 from secretariat.features.grants.expense_import import propose_expense_columns
 from secretariat.features.grants.ui.dossier_dialog import GrantDossierDialog, GrantFilesDialog
-from secretariat.features.ledger.rules import PaymentMethod
+from secretariat.features.ledger.rules.kinds import PaymentMethod
 from secretariat.features.ledger.ui.shared.payment_means_picker import NewPaymentMeansDialog
 from secretariat.features.mail.ui.account_dialog import MailAccountDialog, open_account_dialog
 from secretariat.features.mail.ui.outbox_actions import (
@@ -66,44 +66,45 @@ from secretariat.features.meetings.ui.minutes.finishing import ApproveDialog, Fi
 from secretariat.features.meetings.ui.minutes.generic_fact_dialog import FactDialog
 from secretariat.features.meetings.ui.print_dialogs import ExtractDialog, PrefecturePackDialog
 from secretariat.features.meetings.ui.statutes.questionnaire_dialog import StatutesDialog
-from secretariat.features.member_directory.ui.address_labels_dialog import AddressLabelsDialog
-from secretariat.features.member_directory.ui.bulk_edit_dialogs import AdmissionDialog, BulkEditDialog
-from secretariat.features.member_directory.ui.edit_conflict_dialog import MemberConflictDialog
-from secretariat.features.member_directory.ui.import_wizard import MemberImportWizard
-from secretariat.features.member_directory.ui.membership_cards_dialog import MembershipCardsDialog
-from secretariat.features.member_directory.ui.merge_dialogs import (
+from secretariat.features.members.rules.members import Channel
+from secretariat.features.members_tab.ui.address_labels_dialog import AddressLabelsDialog
+from secretariat.features.members_tab.ui.bulk_edit_dialogs import AdmissionDialog, BulkEditDialog
+from secretariat.features.members_tab.ui.edit_conflict_dialog import MemberConflictDialog
+from secretariat.features.members_tab.ui.import_wizard import MemberImportWizard
+from secretariat.features.members_tab.ui.membership_cards_dialog import MembershipCardsDialog
+from secretariat.features.members_tab.ui.merge_dialogs import (
     MergeDialog,
     MergeTargetPicker,
     UnmergeDialog,
     open_merge_dialog,
     open_unmerge_dialog,
 )
-from secretariat.features.member_directory.ui.photo_actions import PhotoFolderDialog
-from secretariat.features.member_directory.ui.removal_dialog import RemovalDialog
-from secretariat.features.member_directory.ui.timeline import TimelineEntryDialog
-from secretariat.features.members.rules import Channel
+from secretariat.features.members_tab.ui.photo_actions import PhotoFolderDialog
+from secretariat.features.members_tab.ui.removal_dialog import RemovalDialog
+from secretariat.features.members_tab.ui.timeline import TimelineEntryDialog
 from secretariat.features.merge.commands import MergeRecords
 from secretariat.features.newsletter.routes import NewsletterRoute
 from secretariat.features.newsletter.ui.readers_dialog import NewsletterReadersDialog
-from secretariat.features.privacy.ui.retention_and_erasure import ErasureDialog, open_erasure_dialog
+from secretariat.features.privacy.ui.erasure_dialog import ErasureDialog, open_erasure_dialog
 from secretariat.features.related_members.ui import RelatedVotersDialog
 from secretariat.importing.ui.column_dialog import ColumnReviewDialog
+from secretariat.startup.ui.about_dialog import AboutDialog
+from secretariat.startup.ui.main_window import MainWindow
+from secretariat.startup.ui.missing_actions_dialog import MissingActionsDialog
+from secretariat.startup.ui.new_association_dialog import NewAssociationDialog
+from secretariat.startup.ui.protection import NewKeyDialog, ProtectionDialog
+from secretariat.startup.ui.server_dialog import ServerDialog
+from secretariat.startup.ui.settings.dialog import SettingsDialog
+from secretariat.startup.ui.sharing import SharingDialog
+from secretariat.startup.ui.unlock import UnlockDialog
+from secretariat.startup.ui.user_choice_dialog import UserChoiceDialog
 from secretariat.ui.dialogs.action_question import ActionQuestionDialog
 from secretariat.ui.dialogs.base import ModalDialog
-from secretariat.ui.dialogs.confirmation_and_password import ConfirmationDialog, PasswordDialog
+from secretariat.ui.dialogs.confirmation_dialog import ConfirmationDialog
 from secretariat.ui.dialogs.form import FormDialog
+from secretariat.ui.dialogs.password_dialog import PasswordDialog
 from secretariat.ui.dialogs.problem_report_dialog import ProblemReportDialog
-from secretariat.ui.pdf_preview_and_printing import PrintPreview
-from secretariat.ui.shell.about_dialog import AboutDialog
-from secretariat.ui.shell.main_window import MainWindow
-from secretariat.ui.shell.missing_actions_dialog import MissingActionsDialog
-from secretariat.ui.shell.new_association_dialog import NewAssociationDialog
-from secretariat.ui.shell.protection import NewKeyDialog, ProtectionDialog
-from secretariat.ui.shell.server_dialog import ServerDialog
-from secretariat.ui.shell.settings.dialog import SettingsDialog
-from secretariat.ui.shell.sharing import SharingDialog
-from secretariat.ui.shell.unlock import UnlockDialog
-from secretariat.ui.shell.user_choice_dialog import UserChoiceDialog
+from secretariat.ui.pdf_output import PrintPreview
 from tests.helpers.discovery import (
     UI,
     find_subclasses,

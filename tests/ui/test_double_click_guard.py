@@ -13,14 +13,14 @@ from PySide6.QtTest import QTest
 from PySide6.QtWidgets import QApplication, QComboBox, QMenu
 
 from secretariat.core.routes import DuesRoute
-from secretariat.features.dues.rows import DueRow
+from secretariat.features.dues.rows.dues import DueRow
 from secretariat.features.dues.ui.page import DuesPage
 from secretariat.features.dues.ui.season_view import SeasonView
 from secretariat.features.dues.ui.shared.payment_dialog import PaymentDialog
 from secretariat.features.invoices.service import InvoicesService
+from secretariat.startup.ui.main_window import MainWindow
 from secretariat.ui.dialogs.base import ModalDialog
 from secretariat.ui.double_click_guard import DoubleClickGuard
-from secretariat.ui.shell.main_window import MainWindow
 from secretariat.ui.widgets.basic_controls import button, column, wrap_layout
 from secretariat.ui.widgets.form_panel import FormPanel
 from secretariat.ui.widgets.labelled_search_combo_fields import ComboField

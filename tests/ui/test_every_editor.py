@@ -17,23 +17,23 @@ from PySide6.QtWidgets import QLineEdit, QPlainTextEdit
 from pytestqt.qtbot import QtBot
 
 import secretariat.features.accounts_tab.ui.accountant_page
-import secretariat.features.accounts_tab.ui.accounts_and_categories
+import secretariat.features.accounts_tab.ui.accounts_list
 import secretariat.features.accounts_tab.ui.transaction_forms
 import secretariat.features.association.ui.identity_settings
-import secretariat.features.association.ui.logo_and_signatory_settings
+import secretariat.features.association.ui.signatory_settings
 import secretariat.features.association.ui.user_settings
 import secretariat.features.charters.ui.forms
 import secretariat.features.committees.ui.editors
 import secretariat.features.committees.ui.page
 import secretariat.features.committees.ui.shared.mandates_page
 import secretariat.features.dues.ui.campaign_actions
-import secretariat.features.dues.ui.due_and_payment_side_forms
 import secretariat.features.dues.ui.payment_batch
 import secretariat.features.dues.ui.scale_editor
+import secretariat.features.dues.ui.side_forms
 import secretariat.features.events.ui.editor
 import secretariat.features.events.ui.event_actions
 import secretariat.features.events.ui.event_settings
-import secretariat.features.events.ui.registration_and_ticket_forms
+import secretariat.features.events.ui.registration_forms
 import secretariat.features.gifts.ui.forms
 import secretariat.features.grants.ui.forms
 import secretariat.features.ledger.ui.shared.payment_means_picker
@@ -54,28 +54,28 @@ import secretariat.features.meetings.ui.minutes.fact_dialogs
 import secretariat.features.meetings.ui.minutes.typed_up_dialogs
 import secretariat.features.meetings.ui.minutes.vote_dialogs
 import secretariat.features.meetings.ui.resolution_editor
-import secretariat.features.member_directory.ui.contact_dialog
-import secretariat.features.member_directory.ui.contact_transfer_death_dialogs
-import secretariat.features.member_directory.ui.filter_controller_and_dialog
-import secretariat.features.member_directory.ui.form_value_conversion
-import secretariat.features.member_directory.ui.household_and_guardian
-import secretariat.features.member_directory.ui.note_and_attachment_actions
-import secretariat.features.member_directory.ui.status_and_headcount_dialogs
-import secretariat.features.members.ui.category_and_college_settings
+import secretariat.features.members.ui.category_settings
 import secretariat.features.members.ui.custom_field_settings
+import secretariat.features.members_tab.ui.contact_dialog
+import secretariat.features.members_tab.ui.contact_transfer_death_dialogs
+import secretariat.features.members_tab.ui.family_fields
+import secretariat.features.members_tab.ui.filter_controller
+import secretariat.features.members_tab.ui.form_value_conversion
+import secretariat.features.members_tab.ui.notes_controller
+import secretariat.features.members_tab.ui.state_dialogs
 import secretariat.features.newsletter.ui.blocks
 import secretariat.features.newsletter.ui.page
 import secretariat.features.press.ui
 import secretariat.features.privacy.ui.data_requests
-import secretariat.features.privacy.ui.retention_and_erasure
+import secretariat.features.privacy.ui.retention
 import secretariat.features.projects.ui.workflow_step_forms
 import secretariat.features.related_members.ui
 import secretariat.features.tasks.ui.shared.note_composer
-import secretariat.features.tasks.ui.shared.task_and_note_dialogs
+import secretariat.features.tasks.ui.shared.task_dialogs
 import secretariat.features.volunteering.ui.hours
 import secretariat.features.volunteering.ui.page
+import secretariat.startup.ui.about_dialog
 import secretariat.ui
-import secretariat.ui.shell.about_dialog
 from secretariat.application import Application
 from secretariat.core.errors import UserError
 from secretariat.core.routes import CommitteesRoute
@@ -104,7 +104,7 @@ from secretariat.features.dues.commands import (
 )
 from secretariat.features.dues.models import Scale
 from secretariat.features.dues.ui.page import DuesPage
-from secretariat.features.events.commands import CreateEvent, DuplicateEvents, RegisterParticipant, SaveHalfDay
+from secretariat.features.events.commands.events import CreateEvent, DuplicateEvents, RegisterParticipant, SaveHalfDay
 from secretariat.features.events.commands.tickets import (
     ImportParticipants,
     ParticipantFile,
@@ -127,7 +127,7 @@ from secretariat.features.ledger.commands import (
     SaveTreasurerComment,
 )
 from secretariat.features.ledger.models import Account, Transaction
-from secretariat.features.ledger.rules import CategoryKey
+from secretariat.features.ledger.rules.kinds import CategoryKey
 from secretariat.features.meetings.commands import RecordPresence, SaveDocument
 from secretariat.features.meetings.decisions.commands import SaveDecision
 from secretariat.features.meetings.decisions.models import MeetingDecision
@@ -166,7 +166,6 @@ from secretariat.features.meetings.voting.commands import (
     SaveResolution,
 )
 from secretariat.features.meetings.voting.models import Election, Resolution
-from secretariat.features.member_directory.ui.contact_dialog import open_contact_dialog
 from secretariat.features.members.commands import (
     AddConsent,
     AddContact,
@@ -184,6 +183,7 @@ from secretariat.features.members.commands import (
     SetHeadcount,
 )
 from secretariat.features.members.models import Category, College, Contact, CustomField, Party
+from secretariat.features.members_tab.ui.contact_dialog import open_contact_dialog
 from secretariat.features.merge.commands import BecomeContact, MergeRecords
 from secretariat.features.newsletter.commands import AddBlock, SaveTender, SetBlock
 from secretariat.features.newsletter.models import Tender
@@ -192,7 +192,7 @@ from secretariat.features.newsletter.service import NewsletterService
 from secretariat.features.newsletter.ui.page import NewsletterPage
 from secretariat.features.press.models import PressContact
 from secretariat.features.privacy.commands import SaveDataRequest, SaveRetentionYears
-from secretariat.features.privacy.rules import DEFAULT_RETENTION_YEARS
+from secretariat.features.privacy.rules.data_rights import DEFAULT_RETENTION_YEARS
 from secretariat.features.projects.commands import NameRapporteurs, SaveFollowUp, ScheduleProjectReview, StopProject
 from secretariat.features.projects.models import Project
 from secretariat.features.projects.ui.workflow_step_forms import ProjectForms
@@ -202,8 +202,8 @@ from secretariat.features.tasks.commands import AddNote, SaveTask
 from secretariat.features.volunteering.commands import SetHourRate
 from secretariat.features.volunteering.models import VolunteerHours
 from secretariat.features.volunteering.routes import VolunteerHoursRoute
+from secretariat.startup.ui.main_window import MainWindow
 from secretariat.ui.kit.master_detail_page import build_identity_kwargs
-from secretariat.ui.shell.main_window import MainWindow
 from secretariat.ui.widgets.form_to_command import build_command_from_form
 from secretariat.ui.widgets.validated_form_grid import ORIGINAL_VALUES_KEY, FormWidget, set_control_value
 from tests.helpers.discovery import (
@@ -480,7 +480,7 @@ EDITORS = (
         opener=edit_transaction,
     ),
     Edited(
-        form_source=secretariat.features.accounts_tab.ui.accounts_and_categories,
+        form_source=secretariat.features.accounts_tab.ui.accounts_list,
         tab="accounts",
         kind=Account,
         typed="name",
@@ -504,7 +504,7 @@ EDITORS = (
         opener=edit_press_contact,
     ),
     Edited(
-        form_source=secretariat.features.member_directory.ui.form_value_conversion,
+        form_source=secretariat.features.members_tab.ui.form_value_conversion,
         tab="members",
         kind=Party,
         typed="city",
@@ -512,7 +512,7 @@ EDITORS = (
         opener=edit_member,
     ),
     Edited(
-        form_source=secretariat.features.member_directory.ui.contact_dialog,
+        form_source=secretariat.features.members_tab.ui.contact_dialog,
         tab="members",
         kind=Contact,
         typed="function",
@@ -528,7 +528,7 @@ EDITORS = (
         opener=edit_event,
     ),
     Edited(
-        form_source=secretariat.features.events.ui.registration_and_ticket_forms,
+        form_source=secretariat.features.events.ui.registration_forms,
         tab="events",
         kind=Registration,
         typed="note",
@@ -641,7 +641,7 @@ EDITORS = (
         opener=edit_settings("association", Association),
     ),
     Edited(
-        form_source=secretariat.features.members.ui.category_and_college_settings,
+        form_source=secretariat.features.members.ui.category_settings,
         tab="home",
         kind=Category,
         typed="name",
@@ -649,7 +649,7 @@ EDITORS = (
         opener=edit_settings("categories", Category),
     ),
     Edited(
-        form_source=secretariat.features.members.ui.category_and_college_settings,
+        form_source=secretariat.features.members.ui.category_settings,
         tab="home",
         kind=College,
         typed="name",
@@ -665,7 +665,7 @@ EDITORS = (
         opener=edit_custom_field,
     ),
     Edited(
-        form_source=secretariat.features.association.ui.logo_and_signatory_settings,
+        form_source=secretariat.features.association.ui.signatory_settings,
         tab="home",
         kind=AssociationSignatory,
         typed="name",
@@ -802,7 +802,7 @@ def _open_ticket_types(window: MainWindow) -> None:
 # The module, the way, what is typed, and what a colleague records in the same form meanwhile; a number is a person.
 OVERTAKEN: tuple[tuple[ModuleType, WindowAction, dict[str, Any], dict[str, Any]], ...] = (
     (
-        secretariat.features.events.ui.registration_and_ticket_forms,
+        secretariat.features.events.ui.registration_forms,
         _open_ticket_types,
         {"name_0": "Dîner"},
         {"name_0": "Étudiant", "late": False},
@@ -847,7 +847,7 @@ OVERTAKEN: tuple[tuple[ModuleType, WindowAction, dict[str, Any], dict[str, Any]]
     ),
     (secretariat.features.related_members.ui, the_limits, {"days": "33"}, {"sponsored": "9"}),
     (
-        secretariat.features.privacy.ui.retention_and_erasure,
+        secretariat.features.privacy.ui.retention,
         _years,
         {list(DEFAULT_RETENTION_YEARS)[1]: "7"},
         {list(DEFAULT_RETENTION_YEARS)[2]: "8"},
@@ -936,18 +936,16 @@ def test_a_small_form_that_was_overtaken_is_refused_and_then_keeps_both(
 
 ELSEWHERE = {
     secretariat.features.association.ui.user_settings: "a name and a role, on the same kind of card as a signatory",
-    secretariat.features.member_directory.ui.household_and_guardian: (
+    secretariat.features.members_tab.ui.family_fields: (
         "a guardian's name and address, refused when the record is no longer the same"
     ),
     secretariat.features.dues.ui.campaign_actions: "steps, nothing typed",
     secretariat.features.dues.ui.payment_batch: (
         "a line that was just typed: refused when the payment is no longer the same"
     ),
-    secretariat.features.dues.ui.due_and_payment_side_forms: (
-        "an amount and why: refused when the due is no longer the same"
-    ),
+    secretariat.features.dues.ui.side_forms: ("an amount and why: refused when the due is no longer the same"),
     secretariat.features.events.ui.event_actions: "steps, nothing typed",
-    secretariat.ui.shell.about_dialog: "the version of the program",
+    secretariat.startup.ui.about_dialog: "the version of the program",
     secretariat.features.mail.ui.outbox_actions: "one address, refused when the record is no longer the same",
     secretariat.features.meetings.ui.meeting_actions: "steps, nothing typed",
     secretariat.features.meetings.ui.election_dialog: "refused when it is no longer the same: test_office_elections.py",
@@ -956,13 +954,13 @@ ELSEWHERE = {
     secretariat.features.events.ui.event_settings: (
         "test_event_copies_and_kinds.py: cards like the categories, but a kind may have no row yet"
     ),
-    secretariat.features.member_directory.ui.note_and_attachment_actions: (
+    secretariat.features.members_tab.ui.notes_controller: (
         "one number, refused when the contact is no longer the same"
     ),
-    secretariat.features.tasks.ui.shared.task_and_note_dialogs: (
+    secretariat.features.tasks.ui.shared.task_dialogs: (
         "a note or a task, refused when it is no longer the same: test_notes.py"
     ),
-    secretariat.features.member_directory.ui.contact_transfer_death_dialogs: (
+    secretariat.features.members_tab.ui.contact_transfer_death_dialogs: (
         "read again while it is open: refused when the contact is no longer the same"
     ),
     secretariat.features.privacy.ui.data_requests: ("one line of the register, refused when it is no longer the same"),
@@ -1003,7 +1001,7 @@ EXPECTED_STATE_FIELDS = (
 BLIND = {
     # Adds, and replaces nothing.
     ReceiptFile,
-    (secretariat.features.accounts_tab.ui.accounts_and_categories, SaveAccount),
+    (secretariat.features.accounts_tab.ui.accounts_list, SaveAccount),
     (secretariat.features.accounts_tab.ui.transaction_forms, SaveFinanceCategory),
     (secretariat.features.ledger.ui.shared.payment_means_picker, SaveAccount),
     AddAnnex,
@@ -1033,7 +1031,7 @@ BLIND = {
     (secretariat.features.meetings.ui.election_setup_dialog, SaveCandidate),
     (secretariat.features.meetings.ui.live_meeting.actions, TakeNote),
     (secretariat.features.meetings.ui.live_meeting.current_item_pane, SaveResolution),
-    (secretariat.features.member_directory.ui.filter_controller_and_dialog, SaveList),
+    (secretariat.features.members_tab.ui.filter_controller, SaveList),
     (secretariat.features.privacy.ui.data_requests, SaveDataRequest),
     (secretariat.features.volunteering.ui.page, SaveMandate),
     # A step, judged by what stands then.
@@ -1058,7 +1056,7 @@ BLIND = {
     AcceptAgendaSuggestions,
     ImportOnlineVotes,
     UnlockAccounts,
-    (secretariat.features.member_directory.ui.status_and_headcount_dialogs, ChangeState),
+    (secretariat.features.members_tab.ui.state_dialogs, ChangeState),
     (secretariat.features.committees.ui.shared.mandates_page, EndMandate),
     (secretariat.features.mail.ui.template_list, SetTemplate),
     # Says it under another name.

@@ -25,16 +25,16 @@ from PySide6.QtWidgets import (
 from shiboken6 import isValid
 
 import secretariat.features.bank.ui.line_match_pane
-import secretariat.features.events.ui.registration_and_ticket_forms
+import secretariat.features.events.ui.registration_forms
 import secretariat.features.meetings.ui.minutes.finishing
-import secretariat.features.member_directory.ui.contact_transfer_death_dialogs
+import secretariat.features.members_tab.ui.contact_transfer_death_dialogs
 import secretariat.ui
 from secretariat.core.errors import UserError
 from secretariat.db.store import Store
 from secretariat.features.accounts_tab.ui.accountant_page import PeriodField
-from secretariat.features.accounts_tab.ui.accounts_and_categories import open_opening_balances_form
+from secretariat.features.accounts_tab.ui.accounts_list import open_opening_balances_form
 from secretariat.features.accounts_tab.ui.transaction_forms import BookForm
-from secretariat.features.bank.ui.statement_and_balance_pane import AccountPane
+from secretariat.features.bank.ui.account_pane import AccountPane
 from secretariat.features.committees.ui.page import CommitteesPage
 from secretariat.features.committees.ui.shared.officers_dialog import OfficersForm
 from secretariat.features.dashboard.ui.handover_dialog import HandoverDialog
@@ -49,19 +49,19 @@ from secretariat.features.mail.ui.account_dialog import DraftsFolderForm, MailAc
 from secretariat.features.mail.ui.composer.sender_dialog import ask_missing_sender
 from secretariat.features.meetings.ui.print_dialogs import ExtractDialog
 from secretariat.features.meetings.ui.statutes.other_rules_form import StatutesSection
-from secretariat.features.member_directory.ui.import_questions import ImportRateRow
-from secretariat.features.member_directory.ui.membership_cards_dialog import MembershipCardsDialog
 from secretariat.features.members.ui.shared.label_printing_dialog_base import LabelSheetDialog
+from secretariat.features.members_tab.ui.import_questions import ImportRateRow
+from secretariat.features.members_tab.ui.membership_cards_dialog import MembershipCardsDialog
 from secretariat.features.projects.ui.workflow_step_forms import ProjectForms
+from secretariat.startup.ui.main_window import MainWindow
+from secretariat.startup.ui.new_association_dialog import NewAssociationDialog
+from secretariat.startup.ui.settings.workstation import WorkstationSection
+from secretariat.startup.ui.unlock import KeyStepsDialog
 from secretariat.ui.kit.settings_card import RecordEditCard
-from secretariat.ui.shell.main_window import MainWindow
-from secretariat.ui.shell.new_association_dialog import NewAssociationDialog
-from secretariat.ui.shell.settings.user_name_language_and_theme import WorkstationSection
-from secretariat.ui.shell.unlock import KeyStepsDialog
-from secretariat.ui.widgets.count_and_money_fields import CountEdit, MoneyEdit
 from secretariat.ui.widgets.date_time_fields import DateEdit
 from secretariat.ui.widgets.form_footer import FormFooter
 from secretariat.ui.widgets.validated_form_grid import FormWidget
+from secretariat.ui.widgets.value_edits import CountEdit, MoneyEdit
 from tests.helpers.discovery import (
     UI,
     find_calls,

@@ -13,7 +13,7 @@ from secretariat.features.dues.ui.page import DuesPage
 from secretariat.features.meetings.routes import LiveMeetingRoute
 from secretariat.features.meetings.ui.election_setup_dialog import ElectionSetupDialog
 from secretariat.features.meetings.ui.live_meeting.page import LiveMeetingPage
-from secretariat.ui.shell.main_window import MainWindow
+from secretariat.startup.ui.main_window import MainWindow
 from tests.helpers.ui.forms import call_on_last_agenda_item, close_dialogs, find_open_form
 from tests.helpers.ui.simulated_user import SimulatedUser
 from tests.helpers.ui.windows import settle

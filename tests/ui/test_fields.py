@@ -17,17 +17,18 @@ from PySide6.QtGui import QFocusEvent, QIcon, QMouseEvent
 from PySide6.QtWidgets import QApplication, QLineEdit, QPlainTextEdit, QWidget
 from pytestqt.qtbot import QtBot
 
-from secretariat.core.date_parsing_and_holidays import DateTense
+from secretariat.core.date_parsing import DateTense
 from secretariat.core.errors import UserError, ValidationError
 from secretariat.core.money import XPF
 from secretariat.ui.form_drafts import FormDrafts
 from secretariat.ui.theme import Theme
-from secretariat.ui.widgets.count_and_money_fields import CountEdit, MoneyEdit, ValueEdit
+from secretariat.ui.widgets.commune_completer import CommuneCompleter
 from secretariat.ui.widgets.date_time_fields import DateEdit, TimeEdit
 from secretariat.ui.widgets.form_panel import FormPanel
 from secretariat.ui.widgets.labelled_search_combo_fields import ComboField, FieldRow, SearchField
-from secretariat.ui.widgets.tag_and_town_fields import CommuneCompleter, TagsEdit
+from secretariat.ui.widgets.tags_edit import TagsEdit
 from secretariat.ui.widgets.validated_form_grid import FormWidget
+from secretariat.ui.widgets.value_edits import CountEdit, MoneyEdit, ValueEdit
 from tests.helpers.ui.layout_checks import assert_accessible, assert_no_cut_text
 
 TODAY = date(2027, 6, 1)

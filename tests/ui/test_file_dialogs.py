@@ -8,8 +8,8 @@ import pytest
 from PySide6.QtWidgets import QFileDialog, QLabel
 from pytestqt.qtbot import QtBot
 
+from secretariat.startup.ui.main_window import MainWindow
 from secretariat.ui.dialogs.file_chooser import ask_folder, ask_open_file, ask_save_file, build_file_dialog
-from secretariat.ui.shell.main_window import MainWindow
 from tests.helpers.external_reader import holds_file_locks
 
 MODES = (QFileDialog.FileMode.ExistingFile, QFileDialog.FileMode.AnyFile, QFileDialog.FileMode.Directory)

@@ -6,10 +6,10 @@ from pathlib import Path
 
 import pytest
 
+from secretariat.startup.ui.main_window import MainWindow
+from secretariat.startup.ui.new_association_dialog import NewAssociationDialog
 from secretariat.ui.dialogs import file_chooser
 from secretariat.ui.dialogs.file_chooser import ask_save_file
-from secretariat.ui.shell.main_window import MainWindow
-from secretariat.ui.shell.new_association_dialog import NewAssociationDialog
 
 KINDS = (("Classeur Excel", "*.xlsx"), ("CSV pour Excel", "*.csv *.txt"))
 

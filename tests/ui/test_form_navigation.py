@@ -9,10 +9,10 @@ from PySide6.QtCore import QPoint
 from PySide6.QtWidgets import QLineEdit, QPlainTextEdit, QPushButton, QScrollArea, QWidget
 from shiboken6 import isValid
 
-from secretariat.ui.shell.main_window import MainWindow
-from secretariat.ui.widgets.count_and_money_fields import MoneyEdit
+from secretariat.startup.ui.main_window import MainWindow
 from secretariat.ui.widgets.date_time_fields import DateEdit
 from secretariat.ui.widgets.form_panel import FormPanel
+from secretariat.ui.widgets.value_edits import MoneyEdit
 from tests.helpers.ui.every_form import OPENERS
 from tests.helpers.ui.form_navigation import fronts, open_form, put_away
 from tests.helpers.ui.simulated_user import SimulatedUser

@@ -13,21 +13,21 @@ from PySide6.QtWidgets import QAbstractButton, QLabel, QLineEdit, QTableView, QW
 from secretariat import bootstrap
 from secretariat.application import Application
 from secretariat.core.workstation_settings import Settings
-from secretariat.demo.build import build_demo
 from secretariat.features.bank.service import BankService
 from secretariat.features.dues.commands import (
     AdjustDuesToHeadcounts,
     RecordHeadcounts,
     RecordPayment,
 )
-from secretariat.features.dues.documents import build_payment_instructions
+from secretariat.features.dues.documents.letter_blocks import build_payment_instructions
 from secretariat.features.invoices.commands import CreditInvoice, IssueInvoices
 from secretariat.features.invoices.service import InvoicesService
-from secretariat.features.ledger.rules import PaymentMethod
 from secretariat.features.ledger.rules.invoice_tax import Taxation
+from secretariat.features.ledger.rules.kinds import PaymentMethod
 from secretariat.pdf.letter_content import PaymentInstructions
 from secretariat.pdf.letter_to_email import render_letter_text
-from secretariat.ui.shell.main_window import MainWindow
+from secretariat.startup.demo.build import build_demo
+from secretariat.startup.ui.main_window import MainWindow
 from secretariat.ui.widgets.elided_label import ElidedLabel
 from tests.helpers.proofreading import extract_pdf_text
 from tests.helpers.services.accounting_sample import files_in, read_worksheet_rows

@@ -5,8 +5,8 @@ from __future__ import annotations
 from PySide6.QtCore import QTimer
 from PySide6.QtWidgets import QPushButton
 
+from secretariat.startup.ui.main_window import MainWindow
 from secretariat.ui.double_click_guard import allow_rapid_clicks
-from secretariat.ui.shell.main_window import MainWindow
 from tests.helpers.ui.simulated_user import SimulatedUser
 
 

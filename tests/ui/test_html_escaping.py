@@ -26,15 +26,15 @@ from PySide6.QtWidgets import (
 from sqlalchemy import String, Text
 
 import secretariat.features.mail.ui.composer.preview
+import secretariat.startup.ui.help_window
+import secretariat.startup.ui.main_window_menus
+import secretariat.startup.ui.missing_actions_dialog
 import secretariat.ui
-import secretariat.ui.shell.help_window
-import secretariat.ui.shell.main_window_menus
-import secretariat.ui.shell.missing_actions_dialog
 from secretariat import bootstrap
 from secretariat.core.workstation_settings import Settings
 from secretariat.db.model_base import Record
 from secretariat.features.meetings.ui.minutes.text_edit import MinutesTextEdit
-from secretariat.ui.shell.main_window import MainWindow
+from secretariat.startup.ui.main_window import MainWindow
 from secretariat.ui.widgets.ampersand_safe_controls import PlainMenu
 from secretariat.ui.widgets.basic_controls import button
 from secretariat.ui.widgets.elided_label import ElidedLabel
@@ -204,7 +204,7 @@ def test_an_ampersand_in_a_name_is_a_letter() -> None:
 
 def test_every_menu_shows_names_as_they_are() -> None:
     """Only the menu bar marks keys."""
-    assert find_modules(r"\bQMenu\(", UI) == {secretariat.ui.shell.main_window_menus}
+    assert find_modules(r"\bQMenu\(", UI) == {secretariat.startup.ui.main_window_menus}
 
 
 def test_no_screen_writes_markup_that_would_be_shown_as_it_is() -> None:
@@ -212,6 +212,6 @@ def test_no_screen_writes_markup_that_would_be_shown_as_it_is() -> None:
     markup = re.compile(r"</(qt|html|p|b|i|span|nobr)>|<br\b|html(\.| import )escape")
     assert find_modules(markup, UI) == {
         secretariat.features.mail.ui.composer.preview,  # reads its own marks of bold
-        secretariat.ui.shell.help_window,  # gives the guide to a browser of HTML
-        secretariat.ui.shell.missing_actions_dialog,  # gives escaped text to a browser of HTML
+        secretariat.startup.ui.help_window,  # gives the guide to a browser of HTML
+        secretariat.startup.ui.missing_actions_dialog,  # gives escaped text to a browser of HTML
     }

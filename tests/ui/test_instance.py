@@ -16,10 +16,10 @@ from pytestqt.qtbot import QtBot
 from secretariat.__main__ import main
 from secretariat.core.user_dirs import drafts_folder, instance_lock_file
 from secretariat.core.workstation_settings import load_settings
-from secretariat.features.member_directory.ui.page import MembersPage
-from secretariat.ui.shell import single_instance as instances
-from secretariat.ui.shell.main_window import MainWindow
-from secretariat.ui.shell.single_instance import SingleInstance, ask_to_quit
+from secretariat.features.members_tab.ui.page import MembersPage
+from secretariat.startup.ui import single_instance as instances
+from secretariat.startup.ui.main_window import MainWindow
+from secretariat.startup.ui.single_instance import SingleInstance, ask_to_quit
 from tests.helpers.ui.members_sample import type_in
 from tests.helpers.ui.windows import another_association, settle
 

@@ -20,7 +20,7 @@ import os
 from PySide6.QtCore import QEvent
 from PySide6.QtWidgets import QApplication, QLabel, QVBoxLayout, QWidget
 from secretariat.features.meetings.rows import AgendaRow
-from secretariat.features.meetings.rules import Ballot
+from secretariat.features.meetings.rules.states import Ballot
 from secretariat.features.meetings.ui.meeting_overview import AgendaList
 
 application = QApplication([])

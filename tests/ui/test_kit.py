@@ -16,20 +16,22 @@ from pytestqt.qtbot import QtBot
 import secretariat.ui
 from secretariat.core.errors import InfrastructureError, UserError
 from secretariat.core.progress import Progress
+from secretariat.startup.ui.qt_translations import install_translator
 from secretariat.ui.actions import act
 from secretariat.ui.background_jobs import Job, JobRunner
-from secretariat.ui.badge_and_gauge_painting import BarPart
 from secretariat.ui.context import Notice, UiChangeFeed, UiContext, make_context
-from secretariat.ui.dialogs.confirmation_and_password import ConfirmationDialog
+from secretariat.ui.dialogs.confirmation_dialog import ConfirmationDialog
 from secretariat.ui.dialogs.problem_report_dialog import ProblemReportDialog
 from secretariat.ui.dialogs.uncaught_exception_dialog import BugReporter
-from secretariat.ui.shell.qt_translations import install_translator
+from secretariat.ui.indicator_painting import BarPart
 from secretariat.ui.theme import Theme
 from secretariat.ui.widgets.filter_chips import Chip, ChipBar, SegmentedControl
 from secretariat.ui.widgets.job_progress_bar import JobProgressBar
-from secretariat.ui.widgets.notice_and_footer_bars import BulkActionBar, ListFooterStack, NoticeBar, StatusFooter
+from secretariat.ui.widgets.list_footer import BulkActionBar, ListFooterStack, StatusFooter
+from secretariat.ui.widgets.notice_bar import NoticeBar
 from secretariat.ui.widgets.pdf_preview import PdfPreview
-from secretariat.ui.widgets.stepper_and_timeline import ProgressStep, ProgressStepper, TimelineItem, TimelineWidget
+from secretariat.ui.widgets.progress_stepper import ProgressStep, ProgressStepper
+from secretariat.ui.widgets.timeline import TimelineItem, TimelineWidget
 from tests.helpers.ui.layout_checks import assert_accessible, assert_no_cut_text
 from tests.helpers.ui.widget_gallery import build_gallery
 

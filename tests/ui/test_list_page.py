@@ -9,10 +9,10 @@ import pytest
 from secretariat.application import Application
 from secretariat.features.members.commands import SaveCollege
 from secretariat.features.members.rows import CollegeRow
+from secretariat.startup.ui.main_window import MainWindow
 from secretariat.ui.kit.columns import Columns
 from secretariat.ui.kit.list_page import ListPage
 from secretariat.ui.kit.record_inspector import RecordSummary
-from secretariat.ui.shell.main_window import MainWindow
 from secretariat.ui.widgets.validated_form_grid import FormWidget, set_control_value
 from tests.helpers.ui.windows import settle
 

@@ -11,7 +11,7 @@ from PySide6.QtWidgets import QApplication, QWidget
 
 import secretariat.ui
 import secretariat.ui.widgets.autocomplete
-from secretariat.ui.shell.main_window import MainWindow
+from secretariat.startup.ui.main_window import MainWindow
 from secretariat.ui.theme import Theme
 from secretariat.ui.widgets.autocomplete import make_completer
 from secretariat.ui.widgets.labelled_search_combo_fields import ComboField

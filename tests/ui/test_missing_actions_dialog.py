@@ -12,11 +12,11 @@ from PySide6.QtWidgets import QLabel
 
 from secretariat.db.kept_versions import list_other_versions
 from secretariat.db.writer_note import get_note_file
-from secretariat.ui.shell.main_window import MainWindow
-from secretariat.ui.shell.missing_actions import MissingActionsBanner
-from secretariat.ui.shell.missing_actions_dialog import MissingActionsDialog
-from secretariat.ui.shell.settings.backups import BackupsSection
-from secretariat.ui.shell.sharing import ReadOnlyBanner
+from secretariat.startup.ui.main_window import MainWindow
+from secretariat.startup.ui.missing_actions import MissingActionsBanner
+from secretariat.startup.ui.missing_actions_dialog import MissingActionsDialog
+from secretariat.startup.ui.settings.backups import BackupsSection
+from secretariat.startup.ui.sharing import ReadOnlyBanner
 from tests.helpers.cli.runner import Run
 from tests.helpers.ui.windows import settle
 from tests.helpers.versions import (

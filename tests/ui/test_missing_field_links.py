@@ -11,8 +11,8 @@ from secretariat.core.routes import OfficerDetailsRoute
 from secretariat.features.association.models import Association
 from secretariat.features.meetings.models import Meeting
 from secretariat.features.meetings.routes import MeetingRoute, SendConvocationRoute
-from secretariat.features.members.queries import load_contacts
-from secretariat.ui.shell.main_window import MainWindow
+from secretariat.features.members.queries.members import load_contacts
+from secretariat.startup.ui.main_window import MainWindow
 from tests.helpers.ui.screens import assembly, get_app, show
 from tests.helpers.ui.simulated_user import SimulatedUser
 

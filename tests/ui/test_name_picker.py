@@ -9,10 +9,10 @@ from PySide6.QtWidgets import QLineEdit
 from pytestqt.qtbot import QtBot
 
 from secretariat.core.name_matching import NameChoice
-from secretariat.ui.shell.main_window import MainWindow
+from secretariat.startup.ui.main_window import MainWindow
 from secretariat.ui.theme import Theme
 from secretariat.ui.widgets.name_picker import NamePicker, Outsiders
-from secretariat.ui.widgets.tag_and_town_fields import NamesEdit
+from secretariat.ui.widgets.tags_edit import NamesEdit
 from secretariat.ui.widgets.validated_form_grid import FormWidget
 from tests.helpers.ui.every_form import ALL_OPENERS
 from tests.helpers.ui.forms import close_dialogs, find_open_form

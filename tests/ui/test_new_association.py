@@ -16,14 +16,14 @@ from secretariat.core.clock import SystemClock
 from secretariat.core.errors import UserError
 from secretariat.core.member_kind import MemberKind
 from secretariat.features.association.rules import MembershipYearKind, Territory
-from secretariat.features.dues.queries.payments_and_credits import load_called_dues
+from secretariat.features.dues.queries.payments import load_called_dues
 from secretariat.features.dues.queries.rates import load_rates
-from secretariat.features.member_directory.ui import import_wizard
 from secretariat.features.members.commands import NewMemberData, SaveCollege
 from secretariat.features.members.queries.dues_options import load_discounts
 from secretariat.features.members.rules.discounts import Discount
-from secretariat.ui.shell.main_window import MainWindow
-from secretariat.ui.shell.new_association_dialog import NewAssociationDialog
+from secretariat.features.members_tab.ui import import_wizard
+from secretariat.startup.ui.main_window import MainWindow
+from secretariat.startup.ui.new_association_dialog import NewAssociationDialog
 from tests.helpers.ui.layout_checks import assert_accessible, assert_no_cut_text
 from tests.helpers.ui.simulated_user import SimulatedUser
 from tests.helpers.ui.windows import settle
@@ -34,7 +34,7 @@ Create = Callable[[Callable[[NewAssociationDialog], object]], None]
 @pytest.fixture
 def create(window: MainWindow, home: Path, monkeypatch: pytest.MonkeyPatch) -> Create:
     """Return a function that opens the creation page and lets its argument answer it."""
-    monkeypatch.setattr("secretariat.ui.shell.new_association_dialog.get_default_database_folder", lambda: home)
+    monkeypatch.setattr("secretariat.startup.ui.new_association_dialog.get_default_database_folder", lambda: home)
 
     def run(answer: Callable[[NewAssociationDialog], object]) -> None:
         def execute(dialog: NewAssociationDialog) -> None:

@@ -18,10 +18,10 @@ from secretariat.core.progress import Progress
 from secretariat.features.association.rules import MeetingKind
 from secretariat.features.evoting.ui.export_import_dialog import open_evoting_dialog
 from secretariat.features.meetings.commands import SaveAgendaItem, SaveMeeting
-from secretariat.features.meetings.rules import Ballot
+from secretariat.features.meetings.rules.states import Ballot
 from secretariat.features.members.commands import SaveCollege
-from secretariat.ui.notice_and_progress_overlay import MARGIN, find_free_rect
-from secretariat.ui.shell.main_window import MainWindow
+from secretariat.startup.ui.main_window import MainWindow
+from secretariat.ui.notice_overlay import MARGIN, find_free_rect
 from secretariat.ui.widgets.basic_controls import KeyCap
 from tests.helpers.ui import screens_steps
 from tests.helpers.ui.screens import show

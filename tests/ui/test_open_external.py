@@ -9,8 +9,8 @@ import pytest
 from PySide6.QtGui import QDesktopServices
 
 import secretariat.ui.open_external
+from secretariat.startup.ui.main_window import MainWindow
 from secretariat.ui.open_external import open_file
-from secretariat.ui.shell.main_window import MainWindow
 from tests.helpers.discovery import (
     find_modules,
 )

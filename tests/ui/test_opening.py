@@ -13,8 +13,8 @@ from PySide6.QtTest import QTest
 from PySide6.QtWidgets import QPushButton
 from pytestqt.qtbot import QtBot
 
+import secretariat.startup.ui.window_navigation
 import secretariat.ui
-import secretariat.ui.shell.window_navigation
 from secretariat import bootstrap
 from secretariat.application import Application
 from secretariat.application.initial_setup import InitialSetup
@@ -25,16 +25,16 @@ from secretariat.db.errors import WrongPasswordError
 from secretariat.features.association.commands import CreateAssociation, SetTemplate
 from secretariat.features.association.ui.identity_settings import IdentitySection
 from secretariat.features.mail.ui.shared.background_sender import BackgroundMailSender
-from secretariat.features.member_directory.ui import import_wizard
 from secretariat.features.members.commands import SaveCollege
+from secretariat.features.members_tab.ui import import_wizard
+from secretariat.startup.ui.database_recovery import report_missing_file
+from secretariat.startup.ui.main_window import MainWindow
+from secretariat.startup.ui.new_association_dialog import NewAssociationDialog, NewAssociationRequest
+from secretariat.startup.ui.sharing import SharingDialog
+from secretariat.startup.ui.unsafe_database_location_banner import UnsafeLocationBanner
+from secretariat.startup.ui.welcome_page import WelcomePage
 from secretariat.ui.actions import act
 from secretariat.ui.context import UiContext
-from secretariat.ui.shell.database_recovery import report_missing_file
-from secretariat.ui.shell.main_window import MainWindow
-from secretariat.ui.shell.new_association_dialog import NewAssociationDialog, NewAssociationRequest
-from secretariat.ui.shell.sharing import SharingDialog
-from secretariat.ui.shell.unsafe_database_location_banner import UnsafeLocationBanner
-from secretariat.ui.shell.welcome_page import WelcomePage
 from tests.helpers.discovery import (
     UI,
     attribute_name,
@@ -65,7 +65,7 @@ def test_a_list_opened_on_the_welcome_page_founds_an_association_then_asks_to_im
     imported: list[Path | None] = []
     monkeypatch.setattr(window.context, "ask_open", lambda *_args: members_file)
     monkeypatch.setattr(
-        "secretariat.ui.shell.new_association_dialog.ask_new_association",
+        "secretariat.startup.ui.new_association_dialog.ask_new_association",
         lambda _window, _context, given: NewAssociationRequest(home / "amis.secretariat", SETUP, member_list=given),
     )
     record_imports(monkeypatch, imported)
@@ -89,7 +89,7 @@ def test_a_list_opened_beside_an_association_is_imported_into_it(
 def test_giving_up_the_assistant_leaves_the_welcome_page(
     window: MainWindow, members_file: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr("secretariat.ui.shell.new_association_dialog.ask_new_association", lambda *_args: None)
+    monkeypatch.setattr("secretariat.startup.ui.new_association_dialog.ask_new_association", lambda *_args: None)
     window.opening.open_or_import(members_file)
     settle(window)
     assert window.context.app is None
@@ -100,7 +100,7 @@ def test_a_picture_dropped_on_the_welcome_page_begins_no_association(
 ) -> None:
     asked: list[object] = []
     monkeypatch.setattr(
-        "secretariat.ui.shell.new_association_dialog.ask_new_association", lambda *given: asked.append(given)
+        "secretariat.startup.ui.new_association_dialog.ask_new_association", lambda *given: asked.append(given)
     )
     picture = home / "logo.png"
     picture.write_bytes(b"\x89PNG")
@@ -207,7 +207,7 @@ def test_a_file_created_in_a_synchronised_folder_is_offered_sharing(
     folder = home / "OneDrive - Amis"
     folder.mkdir()
     monkeypatch.setattr(
-        "secretariat.ui.shell.new_association_dialog.ask_new_association",
+        "secretariat.startup.ui.new_association_dialog.ask_new_association",
         lambda *_args: NewAssociationRequest(folder / "amis.secretariat", SETUP),
     )
     window.create_association()
@@ -272,8 +272,8 @@ def test_a_server_that_wants_another_password_has_it_typed_here(
         return "secret"
 
     monkeypatch.setattr(window.opening, "open_with", open_with)
-    monkeypatch.setattr("secretariat.ui.dialogs.confirmation_and_password.ask_password", answer)
-    monkeypatch.setattr("secretariat.ui.shell.association_opener.save_password", lambda *given: kept.append(given))
+    monkeypatch.setattr("secretariat.ui.dialogs.password_dialog.ask_password", answer)
+    monkeypatch.setattr("secretariat.startup.ui.association_opener.save_password", lambda *given: kept.append(given))
     window.open_target(address)
     settle(window)
     assert kept == [(address, "secret")]
@@ -382,7 +382,7 @@ def test_a_file_that_was_replaced_is_said_once_and_opened_again(opened: MainWind
 def test_an_association_is_left_in_one_way() -> None:
     """Whoever lets go of it by himself forgets the e-mails that leave, or what is typed."""
     closing = rf"\.{attribute_name(lambda: UiContext.app)} = None"
-    assert find_modules(closing, UI) == {secretariat.ui.shell.window_navigation}
+    assert find_modules(closing, UI) == {secretariat.startup.ui.window_navigation}
 
 
 def test_no_e_mail_leaves_from_an_association_that_was_left(
@@ -416,7 +416,7 @@ def test_a_file_that_is_gone_comes_back_from_its_last_backup_which_is_never_work
 ) -> None:
     """She opened the backup itself, recorded a payment, and closing thinned out the file that she worked in."""
     monkeypatch.setattr(
-        "secretariat.ui.shell.unsafe_database_location_banner.get_default_database_folder", lambda: home
+        "secretariat.startup.ui.unsafe_database_location_banner.get_default_database_folder", lambda: home
     )
     file = home / "demo.secretariat"
     backup = opened.context.opened.backup_manager.create_backup()
@@ -459,7 +459,7 @@ def test_the_window_of_a_copy_is_no_higher_than_a_small_screen(
     opened: MainWindow, home: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     area = QRect(0, 0, 911, 472)
-    monkeypatch.setattr("secretariat.ui.shell.window_geometry.work_areas", lambda: [area])
+    monkeypatch.setattr("secretariat.startup.ui.window_geometry.work_areas", lambda: [area])
     opened.opening.open_read_only_copy(home / "demo.secretariat", "Copie")
     settle(opened)
     (look,) = opened.looks

@@ -15,11 +15,11 @@ from secretariat.core.errors import UserError
 from secretariat.db.store import Store
 from secretariat.features.dues.ui.payment_form import PaymentForm
 from secretariat.features.dues.ui.shared.payment_dialog import open_payment_form
-from secretariat.features.ledger.rules import CategoryKey
+from secretariat.features.ledger.rules.kinds import CategoryKey
 from secretariat.features.members.commands import AddMember
-from secretariat.features.members.rules import PartyKind
-from secretariat.ui.shell.main_window import MainWindow
-from secretariat.ui.widgets.count_and_money_fields import MoneyEdit
+from secretariat.features.members.rules.members import PartyKind
+from secretariat.startup.ui.main_window import MainWindow
+from secretariat.ui.widgets.value_edits import MoneyEdit
 from tests.helpers.services.other_debts import add_sale
 from tests.helpers.ui.book_driver import TODAY, BookDriver
 from tests.helpers.ui.layout_checks import assert_accessible, assert_no_cut_text

@@ -18,13 +18,13 @@ from secretariat.core.signed_qr_codes import build_card_code
 from secretariat.features.association.rules import MeetingKind
 from secretariat.features.committees.commands import SaveCommittee, SaveMandate
 from secretariat.features.committees.rules import CommitteeKind, MandateFunction
-from secretariat.features.events.commands import CreateEvent, RegisterParticipant
-from secretariat.features.events.rules import RegistrationState
+from secretariat.features.events.commands.events import CreateEvent, RegisterParticipant
+from secretariat.features.events.rules.events import RegistrationState
 from secretariat.features.events.ui.page import EventsPage
 from secretariat.features.meetings.commands import SaveMeeting
 from secretariat.features.meetings.convocation_printing import print_convocations
-from secretariat.features.meetings.live_meeting.service.attendance_and_roll_corrections import NotOnRollError
-from secretariat.features.meetings.rules import AttendanceStatus
+from secretariat.features.meetings.live_meeting.service.check_in import NotOnRollError
+from secretariat.features.meetings.rules.states import AttendanceStatus
 from secretariat.features.meetings.ui.live_meeting.page import LiveMeetingPage
 from secretariat.features.meetings.ui.page import MeetingsPage
 from secretariat.features.members.commands import AddContact, NewContact

@@ -17,10 +17,10 @@ from secretariat.core.errors import OperationCancelledError, UserError
 from secretariat.core.progress import Progress
 from secretariat.pdf import page_rasterizer
 from secretariat.pdf.writer import PdfWriter
-from secretariat.ui import pdf_preview_and_printing, save_file
+from secretariat.startup.ui.main_window import MainWindow
+from secretariat.ui import pdf_output, save_file
 from secretariat.ui.context import Notice
-from secretariat.ui.pdf_preview_and_printing import PrintPreview, open_pdf, print_pdf, show_pdf
-from secretariat.ui.shell.main_window import MainWindow
+from secretariat.ui.pdf_output import PrintPreview, open_pdf, print_pdf, show_pdf
 from tests.helpers.ui.layout_checks import assert_accessible, assert_no_cut_text
 from tests.helpers.ui.windows import preview_shown, settle
 
@@ -74,8 +74,8 @@ class Dialog:
 @pytest.fixture
 def printer_output(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
     """Where the printer of the tests puts its pages."""
-    monkeypatch.setattr(pdf_preview_and_printing, "QPrinter", Office)
-    monkeypatch.setattr(pdf_preview_and_printing, "QPrintDialog", Dialog)
+    monkeypatch.setattr(pdf_output, "QPrinter", Office)
+    monkeypatch.setattr(pdf_output, "QPrintDialog", Dialog)
     monkeypatch.setattr(Office, "asked", "")
     monkeypatch.setattr(Office, "target", str(tmp_path / "paper.pdf"))
     return tmp_path / "paper.pdf"
@@ -308,4 +308,4 @@ def test_a_pdf_that_was_moved_away_is_said_in_one_sentence(window: MainWindow, t
     assert "parti.pdf" in notices[-1].text
     assert notices[-1].kind == "refused"
     with pytest.raises(UserError):
-        pdf_preview_and_printing._read(tmp_path / "parti.pdf")
+        pdf_output._read(tmp_path / "parti.pdf")

@@ -30,12 +30,12 @@ from secretariat.db.errors import ReadOnlyError
 from secretariat.db.file_encryption import change_file_key
 from secretariat.features.association.models import Association
 from secretariat.features.members.models import Party
+from secretariat.startup.ui.main_window import MainWindow
+from secretariat.startup.ui.protection import NewKeyDialog, ProtectionDialog
+from secretariat.startup.ui.sharing import SharingDialog, share_through
+from secretariat.startup.ui.unlock import KeyStepsDialog, UnlockDialog
 from secretariat.ui.dialogs import file_chooser
 from secretariat.ui.open_external import write_temporary_copy
-from secretariat.ui.shell.main_window import MainWindow
-from secretariat.ui.shell.protection import NewKeyDialog, ProtectionDialog
-from secretariat.ui.shell.sharing import SharingDialog, share_through
-from secretariat.ui.shell.unlock import KeyStepsDialog, UnlockDialog
 from tests.helpers.cli.runner import Run
 from tests.helpers.encrypted_files import encrypt_file
 from tests.helpers.protection import PASSWORD, find_readable_files, quick_passwords  # noqa: F401
@@ -261,7 +261,7 @@ def test_backups_are_protected_although_the_first_opening_was_cut_short(window: 
     file = create_club(home / "Club.secretariat", window.settings)
     backup = make_backup(file, now=datetime.now(UTC), member_count=1, is_manual=True).path
     key = encrypt_file(file)
-    with patch("secretariat.ui.shell.protection.reencrypt_copies", side_effect=OperationCancelledError):
+    with patch("secretariat.startup.ui.protection.reencrypt_copies", side_effect=OperationCancelledError):
         window.open_target(str(file))
         settle(window)
     window.opening.reopen()
@@ -442,7 +442,7 @@ def test_sheet_stays_out_of_the_shared_folder_and_the_others_are_mentioned(
 
     monkeypatch.setattr(SharingDialog, "exec", lambda _dialog: 1)
     monkeypatch.setattr(file_chooser, "choose_path", choose)
-    monkeypatch.setattr("secretariat.ui.shell.protection.documents_folder", lambda: shared / "papers")
+    monkeypatch.setattr("secretariat.startup.ui.protection.documents_folder", lambda: shared / "papers")
     share_through(opened, shared)
     settle(opened)
     opened.context.notices.posted.connect(lambda notice: notices.append(notice.text))

@@ -31,12 +31,12 @@ from secretariat.features.invoices.service import InvoicesService
 from secretariat.features.ledger.rules.invoice_tax import Taxation
 from secretariat.features.mail.routes import MailingRoute
 from secretariat.features.meetings.routes import MeetingRoute, MeetingStep
-from secretariat.features.member_directory.routes import MessageListedMembersRoute
-from secretariat.features.members.rules import Channel
+from secretariat.features.members.rules.members import Channel
+from secretariat.features.members_tab.routes import MessageListedMembersRoute
 from secretariat.features.press.service import PressService
 from secretariat.features.related_members.routes import RelatedVotersRoute
 from secretariat.hookspecs import window as hookspecs
-from secretariat.ui.shell.main_window import MainWindow
+from secretariat.startup.ui.main_window import MainWindow
 from tests.helpers.services.gifts import confirm_entitlement, give, issue
 from tests.helpers.ui.mail_page import write_to
 from tests.helpers.ui.simulated_user import SimulatedUser

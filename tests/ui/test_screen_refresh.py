@@ -16,20 +16,20 @@ from pytestqt.qtbot import QtBot
 from secretariat import bootstrap
 from secretariat.application import Application
 from secretariat.core.workstation_settings import Settings
-from secretariat.demo.build import build_demo
 from secretariat.features.association.commands import SetStatute
 from secretariat.features.association.rules import MeetingKind
 from secretariat.features.committees.commands import EndMandate
 from secretariat.features.dues.commands import RecordPayment
-from secretariat.features.events.commands import CreateEvent
+from secretariat.features.events.commands.events import CreateEvent
 from secretariat.features.grants.commands import SaveGrant
 from secretariat.features.grants.service import GrantsService
-from secretariat.features.ledger.rules import PaymentMethod
+from secretariat.features.ledger.rules.kinds import PaymentMethod
 from secretariat.features.meetings.decisions.commands import SaveDecision
 from secretariat.features.members.commands import EditMember, SaveCategory
-from secretariat.features.members.rules import Channel
+from secretariat.features.members.rules.members import Channel
+from secretariat.startup.demo.build import build_demo
+from secretariat.startup.ui.main_window import MainWindow
 from secretariat.ui.live_query import LiveQuery
-from secretariat.ui.shell.main_window import MainWindow
 from secretariat.ui.widgets.table_view import RowTableView
 from tests.helpers.ui.forms import close_dialogs
 from tests.helpers.ui.mail_page import write_to

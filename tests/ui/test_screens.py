@@ -7,9 +7,9 @@ from pathlib import Path
 
 import pytest
 
-from secretariat.features.member_directory.ui.import_wizard import open_member_import
-from secretariat.ui.shell.main_window import MainWindow
-from secretariat.ui.shell.new_association_dialog import NewAssociationDialog
+from secretariat.features.members_tab.ui.import_wizard import open_member_import
+from secretariat.startup.ui.main_window import MainWindow
+from secretariat.startup.ui.new_association_dialog import NewAssociationDialog
 from secretariat.ui.theme import Theme
 from tests.helpers.ui.layout_checks import assert_no_cut_text
 from tests.helpers.ui.screens import SCREENS, show

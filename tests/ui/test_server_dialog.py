@@ -10,8 +10,8 @@ from PySide6.QtWidgets import QPushButton
 
 from secretariat.core import credentials
 from secretariat.core.roles import Role
-from secretariat.ui.shell.main_window import MainWindow
-from secretariat.ui.shell.server_dialog import MovedFileBanner, ServerDialog
+from secretariat.startup.ui.main_window import MainWindow
+from secretariat.startup.ui.server_dialog import MovedFileBanner, ServerDialog
 from tests.helpers.office_server import REMOTE_HOST, OfficeServer, run_office_server
 from tests.helpers.ui.windows import settle
 

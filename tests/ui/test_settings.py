@@ -24,20 +24,20 @@ from secretariat.features.association.rules import (
     StatuteParameterSpec,
 )
 from secretariat.features.association.ui.identity_settings import IdentitySection
-from secretariat.features.association.ui.logo_and_signatory_settings import SignatoriesSection
+from secretariat.features.association.ui.signatory_settings import SignatoriesSection
 from secretariat.features.meetings.documents.sample_convocation import build_sample_convocation_values
 from secretariat.features.meetings.text.letter_templates import MERGE_FIELDS
 from secretariat.features.meetings.ui.statutes.other_rules_form import StatutesSection
 from secretariat.features.members.commands import EditMember, SaveCollege
-from secretariat.features.members.ui.category_and_college_settings import CategoriesSection, MemberCategoryCard
+from secretariat.features.members.ui.category_settings import CategoriesSection, MemberCategoryCard
+from secretariat.startup.ui.delete_demo import delete_demonstration
+from secretariat.startup.ui.main_window import MainWindow
+from secretariat.startup.ui.settings.backups import BackupsSection
+from secretariat.startup.ui.settings.dialog import SettingsDialog, list_sections
+from secretariat.startup.ui.settings.undo_history import HistorySection
+from secretariat.startup.ui.settings.workstation import WorkstationSection
+from secretariat.startup.ui.welcome_page import WelcomePage
 from secretariat.ui.kit.settings_card import RecordEditCard
-from secretariat.ui.shell.delete_demo import delete_demonstration
-from secretariat.ui.shell.main_window import MainWindow
-from secretariat.ui.shell.settings.backups import BackupsSection
-from secretariat.ui.shell.settings.dialog import SettingsDialog, list_sections
-from secretariat.ui.shell.settings.undo_history import HistorySection
-from secretariat.ui.shell.settings.user_name_language_and_theme import WorkstationSection
-from secretariat.ui.shell.welcome_page import WelcomePage
 from tests.helpers.ui.layout_checks import assert_no_cut_text
 from tests.helpers.ui.screens_steps import walk
 from tests.helpers.ui.windows import settle, until

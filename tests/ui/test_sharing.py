@@ -10,10 +10,10 @@ from PySide6.QtWidgets import QApplication, QLabel
 
 from secretariat.db.shared_folder import start_sharing
 from secretariat.features.tasks.ui.shared.note_composer import NoteComposer
+from secretariat.startup.ui.main_window import MainWindow
+from secretariat.startup.ui.missing_actions_dialog import MissingActionsDialog
+from secretariat.startup.ui.sharing import ReadOnlyBanner, SharingDialog
 from secretariat.ui.dialogs import file_chooser
-from secretariat.ui.shell.main_window import MainWindow
-from secretariat.ui.shell.missing_actions_dialog import MissingActionsDialog
-from secretariat.ui.shell.sharing import ReadOnlyBanner, SharingDialog
 from tests.helpers.shared_association import Volunteer, create_club, list_amounts, pay
 from tests.helpers.ui.layout_checks import assert_accessible, assert_no_cut_text
 from tests.helpers.ui.windows import settle

@@ -14,14 +14,14 @@ from pytestqt.qtbot import QtBot
 
 from secretariat import bootstrap
 from secretariat.application import Application
-from secretariat.cli.main import run
 from secretariat.core.progress import Progress
 from secretariat.core.workstation_settings import Settings
 from secretariat.features.association.commands import CreateAssociation
-from secretariat.ui.shell import app as start
-from secretariat.ui.shell.loading_page import LoadingPage
-from secretariat.ui.shell.main_window import MainWindow
-from secretariat.ui.shell.welcome_page import WelcomePage
+from secretariat.startup.cli.main import run
+from secretariat.startup.ui import app as start
+from secretariat.startup.ui.loading_page import LoadingPage
+from secretariat.startup.ui.main_window import MainWindow
+from secretariat.startup.ui.welcome_page import WelcomePage
 from tests.helpers.ui.windows import settle
 
 
@@ -143,7 +143,7 @@ def test_a_password_in_an_address_is_not_shown() -> None:
 _DROPPED = """
 import threading
 from PySide6.QtCore import QTimer
-from secretariat.ui.shell.app import make_application
+from secretariat.startup.ui.app import make_application
 from secretariat.ui.background_jobs import JobRunner
 
 class Dropped:

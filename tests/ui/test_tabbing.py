@@ -6,7 +6,7 @@ import pytest
 from PySide6.QtWidgets import QApplication, QWidget
 
 from secretariat.features.mail.ui.composer.page import MailComposerPage
-from secretariat.ui.shell.main_window import MainWindow
+from secretariat.startup.ui.main_window import MainWindow
 from tests.helpers.ui.screens import show
 from tests.helpers.ui.simulated_user import SimulatedUser
 

@@ -14,11 +14,11 @@ from PySide6.QtWidgets import QMenu, QWidget
 from pytestqt.qtbot import QtBot
 
 from secretariat.core.i18n import _
-from secretariat.features.events.commands import CreateEvent
+from secretariat.features.events.commands.events import CreateEvent
 from secretariat.features.members.commands import SaveCollege
 from secretariat.hookspecs.window import Tab
-from secretariat.ui.shell.main_window import MainWindow
-from secretariat.ui.shell.welcome_page import WelcomePage
+from secretariat.startup.ui.main_window import MainWindow
+from secretariat.startup.ui.welcome_page import WelcomePage
 from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
 from tests.helpers.ui.layout_checks import assert_accessible, assert_no_cut_text
 from tests.helpers.ui.simulated_user import SimulatedUser

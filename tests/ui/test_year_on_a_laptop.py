@@ -13,9 +13,9 @@ from secretariat.features.charters.routes import ChartersRoute
 from secretariat.features.grants.routes import GrantsRoute
 from secretariat.features.grants.ui.grant_detail_cards import GrantDossierCard
 from secretariat.features.volunteering.routes import VolunteerHoursRoute
-from secretariat.ui.shell.main_window import MainWindow
+from secretariat.startup.ui.main_window import MainWindow
 from secretariat.ui.widgets.basic_controls import button
-from secretariat.ui.widgets.stepper_and_timeline import ProgressStep, ProgressStepper
+from secretariat.ui.widgets.progress_stepper import ProgressStep, ProgressStepper
 from tests.helpers.ui.layout_checks import assert_no_cut_text
 from tests.helpers.ui.windows import settle, until
 

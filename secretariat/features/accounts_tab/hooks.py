@@ -17,7 +17,7 @@ from secretariat.features.accounts_tab.transaction_routes import (
 )
 from secretariat.features.closing.routes import AccountingRoute
 from secretariat.features.ledger.routes import FinancialReportRoute, NewTransactionRoute, TransactionsRoute
-from secretariat.features.ledger.rules import CategoryKind
+from secretariat.features.ledger.rules.kinds import CategoryKind
 from secretariat.features.reports.hookspecs import REPORT_FIGURES, ReportContribution
 from secretariat.hookspecs.dashboard import TODO_ITEMS, TodoItem, Urgency
 from secretariat.hookspecs.palette import PALETTE_COMMANDS, PALETTE_DETAILS, PaletteCommand

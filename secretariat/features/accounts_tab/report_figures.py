@@ -7,7 +7,7 @@ from collections.abc import Iterator
 from secretariat.core.i18n import N_
 from secretariat.features.ledger.queries.financial_report import load_category_totals
 from secretariat.features.ledger.routes import FinancialReportRoute
-from secretariat.features.ledger.rules import CategoryKey, CategoryKind
+from secretariat.features.ledger.rules.kinds import CategoryKey, CategoryKind
 from secretariat.features.ledger.rules.periods import AccountingPeriod
 from secretariat.features.reports.hookspecs import ReportContribution
 from secretariat.features.reports.queries.figure_builders import (

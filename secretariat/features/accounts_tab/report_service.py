@@ -23,9 +23,9 @@ from secretariat.features.ledger.rules.periods import choose_default_year
 from secretariat.features.ledger.service import render_financial_report
 from secretariat.features.meetings.commands import SaveDocument
 from secretariat.features.meetings.models import MeetingDocument
-from secretariat.features.meetings.rules.subjects_and_standard_resolutions import AgendaSubject, guess_subject
-from secretariat.features.meetings.service import MeetingsService
-from secretariat.features.reports.queries.draft_and_frozen_reports import find_next_report_assembly
+from secretariat.features.meetings.rules.agenda_subjects import AgendaSubject, guess_subject
+from secretariat.features.meetings.service.meetings import MeetingsService
+from secretariat.features.reports.queries.report_versions import find_next_report_assembly
 
 _AUDITOR = re.compile(r"commissaire|verificat|control|auditor")
 

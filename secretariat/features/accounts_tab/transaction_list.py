@@ -50,14 +50,15 @@ from secretariat.features.ledger.queries.entries import load_accounting_basis, l
 from secretariat.features.ledger.queries.receivables import load_receivable_rows
 from secretariat.features.ledger.queries.transactions import load_transaction_rows
 from secretariat.features.ledger.routes import TransactionsRoute
-from secretariat.features.ledger.rows import (
+from secretariat.features.ledger.rows.book import (
     ReceivableFilter,
     ReceivableRow,
     SplitRow,
     TransactionFilter,
     TransactionRow,
 )
-from secretariat.features.ledger.rules import (
+from secretariat.features.ledger.rules.entries import TargetKind
+from secretariat.features.ledger.rules.kinds import (
     ZERO,
     AccountKind,
     AdjustmentKind,
@@ -65,7 +66,6 @@ from secretariat.features.ledger.rules import (
     CategoryKind,
     ReceivableKind,
 )
-from secretariat.features.ledger.rules.entries import TargetKind
 from secretariat.features.ledger.rules.periods import DAY
 from secretariat.features.ledger.service import LedgerService, record_transaction
 from secretariat.features.members.models import Party

@@ -6,8 +6,8 @@ from dataclasses import dataclass, field
 
 from secretariat.core.roles import Permission
 from secretariat.core.routes import Route
-from secretariat.features.ledger.rows import ReceivableFilter
-from secretariat.features.ledger.rules import CategoryKind
+from secretariat.features.ledger.rows.book import ReceivableFilter
+from secretariat.features.ledger.rules.kinds import CategoryKind
 
 
 @dataclass(frozen=True)

@@ -8,8 +8,8 @@ from decimal import Decimal
 
 from secretariat.core.i18n import ngettext
 from secretariat.core.money import Currency
-from secretariat.features.ledger.rows import AccountRow, FinanceCategoryRow, ReceivableRow, TransactionRow
-from secretariat.features.ledger.rules import ZERO, AccountKind
+from secretariat.features.ledger.rows.book import AccountRow, FinanceCategoryRow, ReceivableRow, TransactionRow
+from secretariat.features.ledger.rules.kinds import ZERO, AccountKind
 from secretariat.features.members.rows import PayerRow
 
 VAT_ROW_ID = -1

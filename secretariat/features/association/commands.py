@@ -9,7 +9,8 @@ from typing import TYPE_CHECKING, Any
 from zoneinfo import ZoneInfo
 
 from secretariat.core.errors import UserError
-from secretariat.core.field_copying_and_validation import UNCHANGED, FieldValidator, Unchanged, with_optional_fields
+from secretariat.core.field_copying import UNCHANGED, Unchanged, with_optional_fields
+from secretariat.core.field_validation import FieldValidator
 from secretariat.core.i18n import N_
 from secretariat.core.identifier_validation import (
     check_bic,

@@ -5,8 +5,8 @@ from __future__ import annotations
 from datetime import date
 
 from secretariat.core import locale_formatting
-from secretariat.core.date_parsing_and_holidays import holiday_name
 from secretariat.core.i18n import _
+from secretariat.core.working_days import holiday_name
 from secretariat.features.association.rules import Territory
 
 

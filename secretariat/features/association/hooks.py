@@ -114,7 +114,7 @@ SETTINGS_SECTIONS.add(
 
 
 def _load_signatories_section() -> Callable[[UiContext], SettingsSection]:
-    from secretariat.features.association.ui.logo_and_signatory_settings import SignatoriesSection
+    from secretariat.features.association.ui.signatory_settings import SignatoriesSection
 
     return SignatoriesSection
 

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from secretariat.core.field_copying_and_validation import copy_fields
+from secretariat.core.field_copying import copy_fields
 from secretariat.core.i18n import _
 from secretariat.core.locale_formatting import NO_BREAK, format_phone, format_ridet, format_siret
 from secretariat.features.association.rows import AssociationDetail

@@ -6,7 +6,7 @@ from dataclasses import dataclass
 from datetime import date
 from typing import Any
 
-from secretariat.core.field_copying_and_validation import copy_fields
+from secretariat.core.field_copying import copy_fields
 from secretariat.core.member_kind import MemberKind
 from secretariat.core.postal_addresses import PostalAddress
 from secretariat.features.association.rules import MeetingKind, MembershipYearKind, Territory

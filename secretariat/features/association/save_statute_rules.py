@@ -6,7 +6,7 @@ from collections.abc import Iterable
 
 from sqlalchemy import select
 
-from secretariat.core.field_copying_and_validation import copy_fields
+from secretariat.core.field_copying import copy_fields
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.commands import SetStatute
 from secretariat.features.association.models import StatuteParameter

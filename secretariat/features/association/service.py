@@ -12,7 +12,7 @@ from typing import TYPE_CHECKING, Any
 from sqlalchemy import select
 
 from secretariat.core.errors import NotFoundError, UserError
-from secretariat.core.field_copying_and_validation import UNCHANGED, copy_fields
+from secretariat.core.field_copying import UNCHANGED, copy_fields
 from secretariat.core.i18n import N_, _
 from secretariat.core.member_kind import MemberKind
 from secretariat.core.registry import get_features, list_optional_features

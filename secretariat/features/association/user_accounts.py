@@ -10,7 +10,8 @@ from sqlalchemy.orm import Session
 
 from secretariat.core.credentials import save_password
 from secretariat.core.errors import UserError, ValidationError
-from secretariat.core.field_copying_and_validation import FieldValidator, copy_fields
+from secretariat.core.field_copying import copy_fields
+from secretariat.core.field_validation import FieldValidator
 from secretariat.core.i18n import N_
 from secretariat.core.roles import Permission, Role
 from secretariat.core.text_normalization import is_same_name, normalize

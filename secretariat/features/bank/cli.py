@@ -46,7 +46,7 @@ from secretariat.features.bank.text import (
     format_statement_issue,
 )
 from secretariat.features.dues.cli.dues import find_due_by_reference
-from secretariat.features.ledger.rules import AccountKind, CategoryKey
+from secretariat.features.ledger.rules.kinds import AccountKind, CategoryKey
 
 if TYPE_CHECKING:
     from secretariat.application import Application

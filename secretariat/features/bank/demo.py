@@ -9,7 +9,7 @@ from typing import TYPE_CHECKING
 from secretariat.core.text_normalization import normalize
 from secretariat.features.bank.rows import BankImportResult
 from secretariat.features.bank.service import BankService
-from secretariat.features.ledger.rows import TransactionFilter
+from secretariat.features.ledger.rows.book import TransactionFilter
 
 if TYPE_CHECKING:
     from secretariat.application import Application

@@ -25,15 +25,15 @@ from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.models import Association
 from secretariat.features.association.queries import load_currency, load_first_unlocked_date, load_today
 from secretariat.features.bank.rows import StatementImportResult
-from secretariat.features.bank.rules import find_opening_balance, is_same_account
 from secretariat.features.bank.rules.line_text_parsing import TICKET_PATTERN, are_line_texts_compatible
 from secretariat.features.bank.rules.matching_types import BankMovement
+from secretariat.features.bank.rules.statement_checks import find_opening_balance, is_same_account
 from secretariat.features.bank.text import PER_FILE_QUESTIONS, QUESTIONS, build_duplicates_question
 from secretariat.features.dues.service.online_orders import OrderRecorder
 from secretariat.features.ledger.bank_models import BankLayout, BankLine, BankStatement
 from secretariat.features.ledger.models import Account
 from secretariat.features.ledger.mutations import add_account
-from secretariat.features.ledger.rules import ZERO, AccountKind
+from secretariat.features.ledger.rules.kinds import ZERO, AccountKind
 from secretariat.formats.statements.statement_types import (
     StatementFile,
     StatementLine,

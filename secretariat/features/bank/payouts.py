@@ -23,7 +23,7 @@ from secretariat.features.dues.models import OrderItem
 from secretariat.features.ledger.bank_models import BankLine
 from secretariat.features.ledger.models import Account, Transaction
 from secretariat.features.ledger.queries.accounts import load_account_balances, load_default_account_id
-from secretariat.features.ledger.rules import ZERO, PaymentMethod
+from secretariat.features.ledger.rules.kinds import ZERO, PaymentMethod
 from secretariat.features.members.models import Party
 
 _MAX_LISTED_PAYMENTS = 8

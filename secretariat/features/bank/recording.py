@@ -22,7 +22,7 @@ from secretariat.features.bank.queries.matching_context import select_bank_movem
 from secretariat.features.bank.rules.line_text_parsing import CHEQUE_PATTERN, DIRECT_DEBIT_PATTERN, extract_payer_name
 from secretariat.features.bank.rules.matching_types import BankLineShare, BankMovement, Counterpart, MatchKind
 from secretariat.features.dues.queries import load_open_charges
-from secretariat.features.dues.rules import Charge, split_payment
+from secretariat.features.dues.rules.settlement import Charge, split_payment
 from secretariat.features.dues.service.due_changes import lock_due_creation
 from secretariat.features.dues.service.payer_enrolment import PayerEnrolment
 from secretariat.features.ledger.bank_matches import (
@@ -44,7 +44,7 @@ from secretariat.features.ledger.mutations import (
 from secretariat.features.ledger.queries.receivable_balances import BalanceSql
 from secretariat.features.ledger.receiving import MoneySource, receive_money
 from secretariat.features.ledger.refunds import find_returned_gift, refund_income
-from secretariat.features.ledger.rules import (
+from secretariat.features.ledger.rules.kinds import (
     LATEST,
     ZERO,
     AccountKind,

@@ -6,9 +6,9 @@ from dataclasses import dataclass
 from datetime import date
 from decimal import Decimal
 
-from secretariat.features.bank.rules import StatementFinding
 from secretariat.features.bank.rules.matching_types import BankLineShare, BankMatchProposal, BankMovement, Counterpart
-from secretariat.features.ledger.rules import CategoryKey
+from secretariat.features.bank.rules.statement_checks import StatementFinding
+from secretariat.features.ledger.rules.kinds import CategoryKey
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -19,7 +19,6 @@ from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.base_service import BaseService, query_method
 from secretariat.features.association.models import Association
 from secretariat.features.association.queries import load_currency, load_year_starting_in
-from secretariat.features.bank import queries
 from secretariat.features.bank.commands import MatchLine
 from secretariat.features.bank.importing import (
     StatementImporter,
@@ -27,11 +26,19 @@ from secretariat.features.bank.importing import (
     give_opening_balance,
     take_back_opening_balance,
 )
-from secretariat.features.bank.queries import get_shared_line_ids, reconciliation_lines
+from secretariat.features.bank.queries import reconciliation_lines
 from secretariat.features.bank.queries.matching_context import (
     load_offered_counterparts,
 )
 from secretariat.features.bank.queries.reconciliation_lines import load_unmatched_dates
+from secretariat.features.bank.queries.statements import (
+    get_shared_line_ids,
+    iter_statement_issues,
+    load_bank_accounts,
+    load_bank_lines,
+    load_bank_statements,
+    load_layout_answers,
+)
 from secretariat.features.bank.reading.statement_file import open_statement, propose_statement_columns
 from secretariat.features.bank.recording import BankMatchRecorder
 from secretariat.features.bank.rows import AccountFinding, BankImportResult, BankOverview, ReconciliationLineRow
@@ -193,10 +200,10 @@ class _DryRunRollbackError(OperationCancelledError):
 class BankService(ReconciliationActions):
     """Import bank statements and HelloAsso payments without duplicates, and match their lines."""
 
-    accounts = query_method(queries.load_bank_accounts)
+    accounts = query_method(load_bank_accounts)
     counterparts = query_method(load_offered_counterparts)
-    statements = query_method(queries.load_bank_statements)
-    lines = query_method(queries.load_bank_lines)
+    statements = query_method(load_bank_statements)
+    lines = query_method(load_bank_lines)
     unmatched_dates = query_method(load_unmatched_dates)
 
     def remove_statement(self, statement_id: int) -> None:
@@ -212,7 +219,7 @@ class BankService(ReconciliationActions):
     def statement_issues(self) -> tuple[AccountFinding, ...]:
         """Return the gaps and inconsistencies in the statements of all accounts."""
         with self._store.read() as unit:
-            return tuple(queries.iter_statement_issues(unit.session))
+            return tuple(iter_statement_issues(unit.session))
 
     def set_balance(self, statement_id: int, closing: Decimal) -> None:
         """Set the closing balance of a statement whose file had none."""
@@ -225,7 +232,7 @@ class BankService(ReconciliationActions):
     def propose_columns(self, source: Path, progress: Progress | None = None) -> ColumnProposal:
         """Return the columns of a bank file for review. Raises ``UserError`` if it is not a table."""
         with self._store.read() as unit:
-            remembered = queries.load_layout_answers(unit.session)
+            remembered = load_layout_answers(unit.session)
         return propose_statement_columns(source, remembered, progress)
 
     def import_file(
@@ -250,7 +257,7 @@ class BankService(ReconciliationActions):
         progress = progress or Progress()
         name = file_name or (source.name if isinstance(source, Path) else "?")
         with self._store.read() as unit:
-            remembered = queries.load_layout_answers(unit.session)
+            remembered = load_layout_answers(unit.session)
         content = read_import_file(source, progress) if isinstance(source, Path) else source
         file = open_statement(content, file_name=name, answers=answers, remembered=remembered, progress=progress)
         if file.question is not None:
@@ -263,7 +270,7 @@ class BankService(ReconciliationActions):
                 importer.store_original(content)
                 importer.remember_answers(answers or {})
                 write.session.flush()
-                findings = tuple(queries.iter_statement_issues(write.session))
+                findings = tuple(iter_statement_issues(write.session))
                 long_ago = write.now.date() - _MAX_PLAUSIBLE_AGE
                 if dry_run:
                     raise _DryRunRollbackError

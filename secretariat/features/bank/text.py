@@ -24,7 +24,6 @@ from secretariat.features.bank.rows import (
     ReconciliationLineRow,
     StatementImportResult,
 )
-from secretariat.features.bank.rules import FindingKind
 from secretariat.features.bank.rules.matching_types import (
     BankLineShare,
     BankMatchProposal,
@@ -33,7 +32,8 @@ from secretariat.features.bank.rules.matching_types import (
     MatchKind,
     MatchProof,
 )
-from secretariat.features.ledger.rules import CategoryKey
+from secretariat.features.bank.rules.statement_checks import FindingKind
+from secretariat.features.ledger.rules.kinds import CategoryKey
 from secretariat.formats.statements.statement_types import StatementQuestion
 
 QUESTIONS = {

@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING, Any
 
 from secretariat.cli.command_context import CommandContext, add_command, check_document_path
 from secretariat.cli.console import echo, echo_json, echo_saved, echo_table
-from secretariat.core.date_parsing_and_holidays import DateTense, parse_date
+from secretariat.core.date_parsing import DateTense, parse_date
 from secretariat.core.errors import NotFoundError, UserError
 from secretariat.core.i18n import N_, _
 from secretariat.core.locale_formatting import format_short_date
@@ -16,7 +16,7 @@ from secretariat.core.text_normalization import normalize
 from secretariat.features.charters.rules import CharterKind, SignatureStatus, SigningMethod, organisation_name_key
 from secretariat.features.mail.cli import send_letters, warn_of_missing_sender_details
 from secretariat.features.members.cli import find_member_id
-from secretariat.features.members.rules import Channel
+from secretariat.features.members.rules.members import Channel
 
 if TYPE_CHECKING:
     from secretariat.application import Application

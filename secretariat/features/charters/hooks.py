@@ -23,7 +23,7 @@ from secretariat.hookspecs.cli import CLI_COMMANDS, CliCommands
 from secretariat.hookspecs.dashboard import TODO_ITEMS, TodoItem
 from secretariat.hookspecs.database import MODELS
 from secretariat.hookspecs.demo import DEMO_STEPS
-from secretariat.hookspecs.member_directory import (
+from secretariat.hookspecs.members_tab import (
     MEMBER_DATE_FILTERS,
     MEMBER_RECORD_SECTIONS,
     MemberDateField,

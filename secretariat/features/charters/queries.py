@@ -13,7 +13,7 @@ from sqlalchemy import func, select
 from sqlalchemy.orm import Session
 
 from secretariat.core.errors import NotFoundError
-from secretariat.core.field_copying_and_validation import copy_fields
+from secretariat.core.field_copying import copy_fields
 from secretariat.core.i18n import N_
 from secretariat.core.text_normalization import sort_name
 from secretariat.features.association.models import Association
@@ -41,11 +41,11 @@ from secretariat.features.charters.rules import (
 )
 from secretariat.features.mail.models import Mailing, Message
 from secretariat.features.mail.queries import PendingMessage
-from secretariat.features.mail.rules import IN_PROGRESS_STATES, SENT_STATES, UNSENT_STATES
+from secretariat.features.mail.rules.message_states import IN_PROGRESS_STATES, SENT_STATES, UNSENT_STATES
 from secretariat.features.members.models import Consent, Membership, Party
-from secretariat.features.members.queries import select_joined_members
 from secretariat.features.members.queries.addressees import find_contact_by_role, load_role_holders
-from secretariat.features.members.rules import ENDED, ContactRoleKind, PartyKind, Purpose, State
+from secretariat.features.members.queries.members import select_joined_members
+from secretariat.features.members.rules.members import ENDED, ContactRoleKind, PartyKind, Purpose, State
 from secretariat.hookspecs.people import ExternalPerson
 
 _PARTY_COLUMNS = (Party.id, Party.name, Party.sort_key, Party.kind, Party.city, Party.website)

@@ -35,7 +35,7 @@ from secretariat.features.charters.rows import (
 from secretariat.features.charters.rules import CharterKind, SignatureStatus, organisation_name_key
 from secretariat.features.mail.models import Mailing
 from secretariat.features.tasks.mutations import load_writable_party
-from secretariat.hookspecs.member_directory import MemberDateField
+from secretariat.hookspecs.members_tab import MemberDateField
 
 _FUTURE_DATE_MESSAGE = N_("This date is in the future. Enter today or an earlier date.")
 

@@ -13,7 +13,7 @@ from secretariat.cli.command_context import (
     parse_year_argument,
 )
 from secretariat.cli.console import ConsoleProgress, echo, echo_json, echo_json_rows, echo_table
-from secretariat.core.date_parsing_and_holidays import DateTense, add_months, parse_date
+from secretariat.core.date_parsing import DateTense, add_months, parse_date
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_, _, pgettext
 from secretariat.core.locale_formatting import format_money, format_short_date

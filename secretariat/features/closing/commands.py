@@ -8,7 +8,7 @@ from dataclasses import dataclass
 from datetime import date
 
 from secretariat.core.errors import UserError, ValidationError
-from secretariat.core.field_copying_and_validation import FieldValidator
+from secretariat.core.field_validation import FieldValidator
 from secretariat.core.i18n import N_
 from secretariat.features.closing.rules.chart_of_accounts import LedgerAccount
 from secretariat.features.ledger.rules.periods import AccountingPeriod

@@ -22,7 +22,7 @@ from secretariat.db.model_base import Record
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.models import PeriodLock
 from secretariat.features.association.queries import load_and_hold_active_locks, load_enabled_features
-from secretariat.features.closing.rules import LockedDateError, PeriodLockedError
+from secretariat.features.closing.rules.errors import LockedDateError, PeriodLockedError
 from secretariat.features.dues.models import Campaign, Instalment
 from secretariat.features.ledger.models import (
     Account,
@@ -35,7 +35,7 @@ from secretariat.features.ledger.models import (
     Transaction,
 )
 from secretariat.features.ledger.queries.allocations import is_booked, select_splits
-from secretariat.features.ledger.rules import AccountKind, ReceivableKind, TransactionKind
+from secretariat.features.ledger.rules.kinds import AccountKind, ReceivableKind, TransactionKind
 from secretariat.features.ledger.rules.periods import DAY
 
 _CHUNK = 500

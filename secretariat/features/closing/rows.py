@@ -12,9 +12,9 @@ from typing import NamedTuple
 from secretariat.features.association.rows import AssociationDetail
 from secretariat.features.association.rules import Territory
 from secretariat.features.closing.rules.chart_of_accounts import JournalCode, LedgerAccount
-from secretariat.features.ledger.rows import ReceivableRow
+from secretariat.features.ledger.rows.book import ReceivableRow
 from secretariat.features.ledger.rows.invoices import InvoiceRow
-from secretariat.features.ledger.rules import ZERO, AccountingBasis, PaymentMethod
+from secretariat.features.ledger.rules.kinds import ZERO, AccountingBasis, PaymentMethod
 from secretariat.features.ledger.rules.periods import AccountingPeriod
 
 

@@ -29,11 +29,17 @@ from secretariat.features.association.queries import (
     load_locked_until,
     load_logo,
 )
-from secretariat.features.closing import queries
 from secretariat.features.closing.commands import SetAccountNumbers, UnlockAccounts
-from secretariat.features.closing.documents import AccountantArchive
+from secretariat.features.closing.documents.accountant_archive import AccountantArchive
 from secretariat.features.closing.models import AccountantExport, AccountNumber
 from secretariat.features.closing.queries.closing_checks import find_balance_issues
+from secretariat.features.closing.queries.period_accounts import (
+    load_account_numbers,
+    load_first_date,
+    load_original_statements,
+    load_period_accounts,
+    load_period_exports,
+)
 from secretariat.features.closing.rows import AccountantExportResult, AccountingDocumentKind, PeriodAccounts
 from secretariat.features.closing.text import format_accounting_period, format_closing_issue
 from secretariat.features.ledger.models import Account
@@ -88,7 +94,7 @@ class PeriodLockActions(BaseService):
             for lock in lifted:
                 lock.unlocked_on = self._today(unit)
                 lock.reason = command.reason
-            has_past = (queries.load_first_date(unit.session) or date.max) <= day_before
+            has_past = (load_first_date(unit.session) or date.max) <= day_before
             if has_past and all(lock.until != day_before for lock in locks):
                 unit.add(
                     PeriodLock(
@@ -125,7 +131,7 @@ class EmptyPeriodError(UserError):
 class ClosingService(PeriodLockActions):
     """Derive the accounts, export them for the accountant and lock periods."""
 
-    account_numbers = query_method(queries.load_account_numbers)
+    account_numbers = query_method(load_account_numbers)
 
     def balance_warnings(self, span: AccountingPeriod) -> list[str]:
         """Return a sentence for each reason to doubt the balances of a period."""
@@ -137,12 +143,12 @@ class ClosingService(PeriodLockActions):
     def accounts(self, span: AccountingPeriod | None = None) -> PeriodAccounts:
         """Return the accounts of a period; by default last year while it awaits closing, else this year."""
         with self._store.read() as unit:
-            return queries.load_period_accounts(unit.session, span, self._today(unit))
+            return load_period_accounts(unit.session, span, self._today(unit))
 
     def set_account_numbers(self, command: SetAccountNumbers) -> None:
         """Save the account numbers used by the accountant; they apply to all periods."""
         with self._store.write(N_("Account numbers changed")) as unit:
-            check_value_unchanged(command.over, queries.load_account_numbers(unit.session))
+            check_value_unchanged(command.over, load_account_numbers(unit.session))
             rows = {row.account: row for row in unit.session.scalars(select(AccountNumber))}
             for account, number in command.numbers.items():
                 if account in rows:
@@ -163,13 +169,13 @@ class ClosingService(PeriodLockActions):
         unchanged. Raises ``EmptyPeriodError``, ``InfrastructureError`` or ``OperationCancelledError``.
         """
         with self._store.read() as unit:
-            accounts = queries.load_period_accounts(unit.session, span, self._today(unit))
+            accounts = load_period_accounts(unit.session, span, self._today(unit))
             if accounts.is_empty:
                 raise EmptyPeriodError(
                     N_("There are no transactions {span}. Choose another period."), span=format_accounting_period(span)
                 )
             with_statements = AccountingDocumentKind.LINES in pieces and "bank" in accounts.features
-            originals = queries.load_original_statements(unit.session, span) if with_statements else ()
+            originals = load_original_statements(unit.session, span) if with_statements else ()
             receipts = [
                 (f"{receipt.piece} {receipt.file_name}", load_attachment_content(unit.session, receipt.digest))
                 for receipt in (accounts.receipts if AccountingDocumentKind.RECEIPTS in pieces else ())
@@ -215,7 +221,7 @@ class ClosingService(PeriodLockActions):
 
 
 def _find_reusable_archive(session: Session, accounts: PeriodAccounts, contents: str, fingerprint: str) -> bytes | None:
-    for export in queries.load_period_exports(session, accounts.span):
+    for export in load_period_exports(session, accounts.span):
         is_final = (
             accounts.locking is not None and export.made_on > export.last_on and export.figures == accounts.figures
         )

@@ -14,7 +14,7 @@ from secretariat.core.locale_formatting import (
 )
 from secretariat.features.association.rules import Territory
 from secretariat.features.closing.rows import ClosingIssue, ClosingIssueKind, PeriodAccounts
-from secretariat.features.ledger.rules import ZERO, AccountingBasis
+from secretariat.features.ledger.rules.kinds import ZERO, AccountingBasis
 from secretariat.features.ledger.rules.periods import AccountingPeriod, compute_tax_receipt_deadline
 
 _GIFTS = "754"

@@ -7,7 +7,7 @@ from dataclasses import dataclass, field
 from datetime import date
 
 from secretariat.core.errors import UserError, ValidationError
-from secretariat.core.field_copying_and_validation import FieldValidator
+from secretariat.core.field_validation import FieldValidator
 from secretariat.core.i18n import N_
 from secretariat.features.committees.rules import CommitteeKind, MandateFunction, MandateOrigin, SignaturePower
 

@@ -14,8 +14,8 @@ from secretariat.demo.sample_names import FIRST_NAMES
 from secretariat.features.committees.commands import EndMandate, SaveCommittee, SaveMandate
 from secretariat.features.committees.rows import CommitteePersonChoice
 from secretariat.features.committees.rules import CommitteeKind, MandateFunction, MandateOrigin, SignaturePower
-from secretariat.features.events.rules import EventKind
-from secretariat.features.members.rules import State
+from secretariat.features.events.rules.events import EventKind
+from secretariat.features.members.rules.members import State
 
 if TYPE_CHECKING:
     from secretariat.application import Application

@@ -44,6 +44,6 @@ def _build_bureau_notices(unit: WriteUnit) -> Iterator[str]:
     """Yield notices about people who leave the board at a renewal but keep a bureau mandate."""
     created_ids = (id_ for id_, (before, _after) in unit.find_changed_rows(Mandate, "starts_on").items() if not before)
     for day in {unit.get(Mandate, id_).starts_on for id_ in created_ids}:
-        from secretariat.features.committees.queries.officers_and_declarations import build_remaining_bureau_notices
+        from secretariat.features.committees.queries.officers import build_remaining_bureau_notices
 
         yield from build_remaining_bureau_notices(unit.session, day)

@@ -17,8 +17,8 @@ from secretariat.db.statement_cache import load_records_by
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.models import AssociationSignatory
 from secretariat.features.association.rules.statutes_in_force import SINCE_ALWAYS
-from secretariat.features.committees import queries
 from secretariat.features.committees.models import Committee, Mandate
+from secretariat.features.committees.queries.mandates import find_committee_by_name, load_committee_mandates
 from secretariat.features.committees.rules import (
     GOVERNING_KINDS,
     MAX_GAP,
@@ -84,7 +84,7 @@ def get_or_create_bureau(unit: WriteUnit, kind: CommitteeKind = CommitteeKind.BU
     """Return the bureau, or the committee of another kind, created if needed. Raises ``CommitteeNameTakenError``."""
     name = _(kind.label)
     bureau = unit.session.scalar(select(Committee).where(Committee.kind == kind).order_by(Committee.id))
-    if bureau is None and queries.find_committee_by_name(unit.session, name) is not None:
+    if bureau is None and find_committee_by_name(unit.session, name) is not None:
         raise CommitteeNameTakenError(N_("A committee named “{name}” already exists. Choose another name."), name=name)
     return bureau or unit.add(Committee(kind=kind, name=name))
 
@@ -119,7 +119,7 @@ def find_successor_start(unit: WriteUnit, mandate: Mandate, after: date) -> date
     return min(
         (
             other.starts_on
-            for other in queries.load_committee_mandates(unit.session, mandate.body_id)
+            for other in load_committee_mandates(unit.session, mandate.body_id)
             if other.starts_on > after
             and other.id != mandate.id
             and (other.person_id == mandate.person_id or offices & _get_offices(other))

@@ -8,13 +8,14 @@ from dataclasses import dataclass
 from datetime import date, timedelta
 from typing import Any, TypeVar
 
-from secretariat.core.date_parsing_and_holidays import add_months, next_working_day
+from secretariat.core.date_parsing import add_months
 from secretariat.core.i18n import N_, TextChoices, _, get_choice_labels, pgettext
 from secretariat.core.locale_formatting import format_list
 from secretariat.core.text_normalization import normalize
+from secretariat.core.working_days import next_working_day
 from secretariat.features.association.rules import Territory
 from secretariat.features.association.rules.statutes_in_force import SINCE_ALWAYS
-from secretariat.features.members.rules import Gender, infer_gender
+from secretariat.features.members.rules.members import Gender, infer_gender
 
 M = TypeVar("M", bound=Any)
 

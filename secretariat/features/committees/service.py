@@ -19,7 +19,7 @@ from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association import queries as association_queries
 from secretariat.features.association.base_service import BaseService, query_method
 from secretariat.features.association.rules.statutes_in_force import SINCE_ALWAYS
-from secretariat.features.committees import documents, queries
+from secretariat.features.committees import documents
 from secretariat.features.committees.commands import (
     EndMandate,
     NameOfficers,
@@ -37,10 +37,18 @@ from secretariat.features.committees.officer_changes import (
     get_or_create_bureau,
     resolve_officers,
 )
-from secretariat.features.committees.queries import composition_and_vacancies, officers_and_declarations
-from secretariat.features.committees.queries.composition_and_vacancies import (
-    find_company_group,
-    load_committee_statutes,
+from secretariat.features.committees.queries import composition, officers
+from secretariat.features.committees.queries.composition import find_company_group, load_committee_statutes
+from secretariat.features.committees.queries.mandates import (
+    find_committee_by_name,
+    find_overlapping_mandate,
+    has_mandates,
+    is_mandate_replaced,
+    load_committee_mandates,
+    load_committee_rows,
+    load_mandate_rows,
+    load_person_choices,
+    propose_officers,
 )
 from secretariat.features.committees.rows import CommitteeDetail, CommitteeRow, DeclarationRow, MandateRow, OfficerRow
 from secretariat.features.committees.rules import (
@@ -151,7 +159,7 @@ def _load_concurrent_mandates(session: Session, command: SaveMandate, end_on: da
     period = (command.starts_on, get_mandate_end(end_on, command.ended_on))
     return [
         mandate
-        for mandate in queries.load_committee_mandates(session, command.body_id)
+        for mandate in load_committee_mandates(session, command.body_id)
         if mandate.id != command.mandate_id
         and mandate.person_id != command.person_id
         and do_periods_overlap((mandate.starts_on, get_mandate_end(mandate.planned_end_on, mandate.ended_on)), period)
@@ -161,7 +169,7 @@ def _load_concurrent_mandates(session: Session, command: SaveMandate, end_on: da
 def _check_no_overlap(unit: WriteUnit, body: Committee, command: SaveMandate, end_on: date | None, person: str) -> None:
     assert command.person_id is not None
     assert command.starts_on is not None
-    other = queries.find_overlapping_mandate(
+    other = find_overlapping_mandate(
         unit.session,
         body_id=command.body_id,
         person_id=command.person_id,
@@ -197,14 +205,14 @@ class MandateDateOrderError(UserError):
 class CommitteesService(BaseService):
     """Provide one method per action on committees, mandates and declarations."""
 
-    person_choices = query_method(queries.load_person_choices)
-    proposed_officers = query_method(queries.propose_officers)
-    officers_change = query_method(officers_and_declarations.load_officers_change)
+    person_choices = query_method(load_person_choices)
+    proposed_officers = query_method(propose_officers)
+    officers_change = query_method(officers.load_officers_change)
 
     def committees(self, on: date | None = None) -> tuple[CommitteeRow, ...]:
         """Return all committees, with the number of people in office on a date (default: today)."""
         with self._store.read() as unit:
-            return queries.load_committee_rows(unit.session, on or self._today(unit))
+            return load_committee_rows(unit.session, on or self._today(unit))
 
     def mandates(self, body_id: int | None = None, on: date | None = None) -> tuple[MandateRow, ...]:
         """Return the mandates of one committee or of all, past ones included.
@@ -212,14 +220,14 @@ class CommitteesService(BaseService):
         ``is_sitting`` is evaluated on the date ``on`` (default: today).
         """
         with self._store.read() as unit:
-            return queries.load_mandate_rows(unit.session, on or self._today(unit), body_id)
+            return load_mandate_rows(unit.session, on or self._today(unit), body_id)
 
     def save_committee(self, command: SaveCommittee) -> int:
         """Add or update a committee and return its id. Raises ``CommitteeNameTakenError``."""
         name = collapse_spaces(command.name)
         label = N_("Committee “{name}” created") if command.body_id is None else N_("Committee “{name}” saved")
         with self._store.write(label, name=name) as unit:
-            existing = queries.find_committee_by_name(unit.session, name)
+            existing = find_committee_by_name(unit.session, name)
             if existing is not None and existing.id != command.body_id:
                 raise CommitteeNameTakenError(
                     N_("A committee named “{name}” already exists. Choose another name."), name=name
@@ -231,7 +239,7 @@ class CommitteesService(BaseService):
         with self._store.write("") as unit:
             body = unit.load(Committee, body_id, version)
             unit.label(N_("Committee “{name}” deleted"), name=body.name)
-            if queries.has_mandates(unit.session, body_id):
+            if has_mandates(unit.session, body_id):
                 raise CommitteeInUseError(
                     N_("“{name}” has mandates and cannot be deleted. End its mandates instead."), name=body.name
                 )
@@ -271,7 +279,7 @@ class CommitteesService(BaseService):
         """
         with self._store.write(N_("Officers recorded")) as unit:
             body = unit.get(Committee, command.body_id) if command.body_id else get_or_create_bureau(unit, command.kind)
-            if any(row.starts_on == SINCE_ALWAYS for row in queries.load_committee_mandates(unit.session, body.id)):
+            if any(row.starts_on == SINCE_ALWAYS for row in load_committee_mandates(unit.session, body.id)):
                 raise UserError(N_("The officers are already recorded. Use “New mandate” to add a person."))
             needs_signatory = body.kind in GOVERNING_KINDS and not association_queries.load_signatories(unit.session)
             for person_id, offices in resolve_officers(unit, command.officers).items():
@@ -323,7 +331,7 @@ class CommitteesService(BaseService):
             mandate = unit.load(Mandate, mandate_id, version)
             person = unit.get(Party, mandate.person_id)
             unit.label(N_("Mandate of {person} removed"), person=person.name)
-            if queries.is_mandate_replaced(unit.session, mandate_id):
+            if is_mandate_replaced(unit.session, mandate_id):
                 raise CommitteeInUseError(
                     N_("This mandate cannot be deleted, because somebody took over the seat of {person}."),
                     person=person.name,
@@ -337,7 +345,7 @@ class CommitteesService(BaseService):
         ``assembly_on`` is the date of the next general assembly, if known.
         """
         with self._store.read() as unit:
-            return composition_and_vacancies.load_committee_details(unit.session, on or self._today(unit), assembly_on)
+            return composition.load_committee_details(unit.session, on or self._today(unit), assembly_on)
 
     def overview(self) -> tuple[CommitteeDetail, ...]:
         """Return today's details of each committee, with the next assembly and the warnings that meetings know of."""
@@ -351,31 +359,31 @@ class CommitteesService(BaseService):
                     warnings[body_id].append(warning)
             return tuple(
                 replace(detail, warnings=(*detail.warnings, *warnings[detail.body.id]))
-                for detail in composition_and_vacancies.load_committee_details(session, today, assembly_on)
+                for detail in composition.load_committee_details(session, today, assembly_on)
             )
 
     def committees_in_use(self) -> tuple[CommitteeRow, ...]:
         """Return the committees that forms offer: commissions and clubs only if the association follows them."""
         with self._store.read() as unit:
             has_commissions = "volunteering" in association_queries.load_enabled_features(unit.session)
-            committees = queries.load_committee_rows(unit.session, self._today(unit))
+            committees = load_committee_rows(unit.session, self._today(unit))
         return tuple(body for body in committees if has_commissions or body.kind not in JOINABLE_KINDS)
 
     def officers(self, on: date | None = None) -> tuple[OfficerRow, ...]:
         """Return the officers at the end of a date (default: today), with the details for the prefecture."""
         with self._store.read() as unit:
-            return officers_and_declarations.load_officers(unit.session, on or self._today(unit))
+            return officers.load_officers(unit.session, on or self._today(unit))
 
     def declarations(self, on: date | None = None) -> tuple[DeclarationRow, ...]:
         """Return the declared and undeclared changes of officers, latest first."""
         with self._store.read() as unit:
             territory = association_queries.load_association_detail(unit.session).territory
-            return officers_and_declarations.load_declarations(unit.session, territory, on or self._today(unit))
+            return officers.load_declarations(unit.session, territory, on or self._today(unit))
 
     def record_declaration(self, command: RecordDeclaration) -> int:
         """Save the date and receipt of a declaration to the prefecture, and return its id."""
         with self._store.write(N_("Declaration of the officers recorded")) as unit:
-            row = officers_and_declarations.find_declaration(unit.session, command.changed_on)
+            row = officers.find_declaration(unit.session, command.changed_on)
             row = row or Declaration(changed_on=command.changed_on)
             row.declared_on = command.declared_on
             row.receipt = collapse_spaces(command.receipt)
@@ -389,8 +397,6 @@ class CommitteesService(BaseService):
             association = association_queries.load_association_detail(unit.session)
             logo = association_queries.load_logo(unit.session)
             signatories = association_queries.load_signatories(unit.session)
-            change = officers_and_declarations.load_officers_change(
-                unit.session, changed_on - timedelta(days=1), changed_on
-            )
+            change = officers.load_officers_change(unit.session, changed_on - timedelta(days=1), changed_on)
         document = documents.build_officers_list(association, logo, change, signatories)
         return write_officers(target, document, progress=progress, invariant=invariant)

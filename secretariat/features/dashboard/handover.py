@@ -19,15 +19,15 @@ from secretariat.core.locale_formatting import format_date, format_money, format
 from secretariat.core.roles import Role
 from secretariat.features.association.queries import load_currency
 from secretariat.features.association.user_accounts import SaveUserAccount
-from secretariat.features.committees.queries import load_mandate_rows
-from secretariat.features.committees.queries.officers_and_declarations import load_officers
+from secretariat.features.committees.queries.mandates import load_mandate_rows
+from secretariat.features.committees.queries.officers import load_officers
 from secretariat.features.committees.rules import GOVERNING_KINDS, MandateFunction
 from secretariat.features.dashboard.todos import sort_todos
 from secretariat.features.ledger.queries.receivables import load_unsettled_rows
-from secretariat.features.ledger.rules import ZERO, ReceivableKind
+from secretariat.features.ledger.rules.kinds import ZERO, ReceivableKind
 from secretariat.features.meetings.dashboard import iter_minutes_todos
 from secretariat.features.meetings.planning.rules import DeadlineStatus, PlanningStep
-from secretariat.features.members.queries import count_active_members
+from secretariat.features.members.queries.members import count_active_members
 from secretariat.features.tasks.queries import load_tasks
 from secretariat.hookspecs.dashboard import TODO_ITEMS, TodoItem
 from secretariat.pdf.sectioned_summary import SectionedSummaryContent, SummarySection, write_summary

@@ -10,17 +10,17 @@ from pathlib import Path
 from typing import NamedTuple
 
 from secretariat.core.errors import UserError, ValidationError
-from secretariat.core.field_copying_and_validation import FieldValidator
+from secretariat.core.field_validation import FieldValidator
 from secretariat.core.i18n import N_
-from secretariat.features.dues.rows import SeasonDraft
-from secretariat.features.dues.rules import Prorata
+from secretariat.features.dues.rows.dues import SeasonDraft
 from secretariat.features.dues.rules.expected_payments import ScheduledInstalment
 from secretariat.features.dues.rules.pricing import LateJoining
 from secretariat.features.dues.rules.rates import PricedActivity, Rate
 from secretariat.features.dues.rules.reductions import REDUCTION_PARAMETERS, Reduction
 from secretariat.features.dues.rules.scale_brackets import ScaleLineRow, find_bracket_errors
+from secretariat.features.dues.rules.settlement import Prorata
 from secretariat.features.ledger.commands import clean_cheque_number
-from secretariat.features.ledger.rules import ZERO, AdjustmentKind, CategoryKey, PaymentMethod, PaymentReversal
+from secretariat.features.ledger.rules.kinds import ZERO, AdjustmentKind, CategoryKey, PaymentMethod, PaymentReversal
 from secretariat.features.members.commands import SetHeadcount
 from secretariat.features.members.rules.discounts import Discount
 

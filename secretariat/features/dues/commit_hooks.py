@@ -18,9 +18,9 @@ from secretariat.features.association.models import Association
 from secretariat.features.association.queries import load_time_zone
 from secretariat.features.dues.models import Due
 from secretariat.features.ledger.models import Invoice, Payment, Split
-from secretariat.features.ledger.rules import ZERO, TransactionKind
+from secretariat.features.ledger.rules.kinds import ZERO, TransactionKind
 from secretariat.features.mail.models import Message
-from secretariat.features.mail.rules import MessageState
+from secretariat.features.mail.rules.message_states import MessageState
 from secretariat.features.members.models import (
     Headcount,
     HouseholdMember,
@@ -103,7 +103,7 @@ def _build_bracket_notices(unit: WriteUnit) -> Iterator[str]:
         return
     from secretariat.features.dues.queries import load_campaign_rows
     from secretariat.features.dues.queries.declared_headcounts import load_bracket_changes
-    from secretariat.features.dues.text import HEADCOUNT_RECORDED, HEADCOUNTS_RECORDED
+    from secretariat.features.dues.text.dues_phrases import HEADCOUNT_RECORDED, HEADCOUNTS_RECORDED
 
     if unit.message in (HEADCOUNT_RECORDED, HEADCOUNTS_RECORDED) or not (campaigns := load_campaign_rows(unit.session)):
         return

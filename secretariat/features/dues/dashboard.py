@@ -29,16 +29,16 @@ from secretariat.features.dues.routes import (
     SendRemindersRoute,
     SendRenewalLettersRoute,
 )
-from secretariat.features.dues.rows import CampaignDetail, CampaignRow
 from secretariat.features.dues.rows.debts import DebtRow, DebtsDetail, count_owing_members
-from secretariat.features.dues.rows.deposit_slips_and_batches import UndepositedCheques
-from secretariat.features.dues.rows.scales_and_headcounts import HeadcountTally
+from secretariat.features.dues.rows.deposits import UndepositedCheques
+from secretariat.features.dues.rows.dues import CampaignDetail, CampaignRow
+from secretariat.features.dues.rows.headcounts import HeadcountTally
 from secretariat.features.dues.rows.season_list import SeasonTotals
 from secretariat.features.dues.rules.headcount_corrections import REQUEST
 from secretariat.features.dues.rules.reminder_schedule import CALL
 from secretariat.features.dues.rules.season_change import is_ending
-from secretariat.features.dues.text import format_held_cheque, format_signed_money
-from secretariat.features.ledger.rules import ZERO
+from secretariat.features.dues.text.dues_phrases import format_held_cheque, format_signed_money
+from secretariat.features.ledger.rules.kinds import ZERO
 from secretariat.features.mail.rows import MailingRow
 from secretariat.hookspecs.dashboard import (
     ChartShare,

@@ -11,9 +11,9 @@ from typing import TYPE_CHECKING, Any
 
 from secretariat.application import Application
 from secretariat.features.dues.commands import CallDues, CallMissingDues, RecordPayment, SaveScale
-from secretariat.features.dues.rules import Prorata
 from secretariat.features.dues.rules.scale_brackets import ScaleLineRow
-from secretariat.features.ledger.rules import PaymentMethod
+from secretariat.features.dues.rules.settlement import Prorata
+from secretariat.features.ledger.rules.kinds import PaymentMethod
 
 if TYPE_CHECKING:
     from secretariat.core.progress import Progress

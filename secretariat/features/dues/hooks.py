@@ -124,7 +124,7 @@ def _iter_notices(unit: WriteUnit) -> Iterator[str]:
 
 @UNDO_HANDLERS.implement(FEATURE)
 def _get_undo_handlers() -> dict[str, UndoHandler]:
-    from secretariat.features.dues.service.deposit_slips_and_batches import DEPOSIT_SLIP_COUNTER, cancel_deposit_slip
+    from secretariat.features.dues.service.deposits import DEPOSIT_SLIP_COUNTER, cancel_deposit_slip
     from secretariat.features.dues.service.payments import PAYMENTS_COUNTER, undo_payments
 
     return {PAYMENTS_COUNTER: undo_payments, DEPOSIT_SLIP_COUNTER: cancel_deposit_slip}
@@ -139,7 +139,7 @@ def _has_amounts(session: Session) -> bool:
 
 @WRITE_OFF_DEBTS.implement(FEATURE)
 def _write_off_dues(unit: WriteUnit, party_id: int, on: date, reason: str) -> None:
-    from secretariat.features.dues.service.due_adjustment_and_collection import write_off_dues
+    from secretariat.features.dues.service.collection import write_off_dues
 
     write_off_dues(unit, party_id, on, reason)
 
@@ -155,10 +155,10 @@ def _read_listed_payments(session: Session, source: ListedDuesSource) -> ListedP
 
 
 def _add_commands(commands: Any) -> None:
-    from secretariat.features.dues.cli import dues, payments, scales_and_headcounts
+    from secretariat.features.dues.cli import dues, dues_basis, payments
 
     dues.add_commands(commands)
-    scales_and_headcounts.add_commands(commands)
+    dues_basis.add_commands(commands)
     payments.add_commands(commands)
     payments.add_deposit_slip_commands(commands)
     dues.add_letter_commands(commands)

@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING
 
 from secretariat.core.i18n import N_
 from secretariat.core.routes import Route
-from secretariat.features.dues.queries.letter_recipients_and_staleness import (
+from secretariat.features.dues.queries.stale_letters import (
     has_cancelled_invoice,
     has_debt_changed,
     has_new_headcounts,
@@ -33,7 +33,7 @@ from secretariat.features.dues.text.letter_template_types import (
 from secretariat.features.mail.composer_hookspecs import MAX_SAMPLE_RECIPIENTS, LetterTemplate
 from secretariat.features.mail.correspondence import Correspondence
 from secretariat.features.mail.hookspecs import MailingKind, StaleChecks
-from secretariat.features.mail.rules import COPY_MAILING_KIND, StaleReason
+from secretariat.features.mail.rules.message_states import COPY_MAILING_KIND, StaleReason
 from secretariat.features.mail.stale_mail import MEMBERS_ONLY
 from secretariat.features.mail.text.template_engine import MergeField, MergeFieldOrigin, TemplateType
 

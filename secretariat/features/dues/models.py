@@ -16,10 +16,10 @@ from secretariat.db.personal_data import (
     kept_column,
     ownerless_tables,
 )
-from secretariat.features.dues.rules import DuesOrigin, Prorata
 from secretariat.features.dues.rules.reductions import ReductionKind
+from secretariat.features.dues.rules.settlement import DuesOrigin, Prorata
 from secretariat.features.ledger.models import Receivable
-from secretariat.features.ledger.rules import ZERO, PaymentMethod, ReceivableKind
+from secretariat.features.ledger.rules.kinds import ZERO, PaymentMethod, ReceivableKind
 from secretariat.features.mail.models import Message
 from secretariat.features.members.models import FOLLOWS_MERGE, MERGED_BY_OWN_RULE, Membership, MembershipState
 from secretariat.features.members.rules.discounts import Discount

@@ -21,10 +21,10 @@ from secretariat.features.association.queries import load_currency
 from secretariat.features.dues.models import Due
 from secretariat.features.dues.routes import LateDuesRoute, MemberDuesRoute, PaymentRoute, SendRemindersRoute
 from secretariat.features.dues.rows.debts import DebtRow, count_owing_members
-from secretariat.features.dues.text import PAYMENT_METHOD_LABELS
+from secretariat.features.dues.text.dues_phrases import PAYMENT_METHOD_LABELS
 from secretariat.features.ledger.models import Payment
 from secretariat.features.ledger.named_means import build_means_name
-from secretariat.features.ledger.rules import ZERO
+from secretariat.features.ledger.rules.kinds import ZERO
 from secretariat.features.members.models import (
     Party,
 )

@@ -10,11 +10,11 @@ from zoneinfo import ZoneInfo
 from sqlalchemy import select
 from sqlalchemy.orm import Session
 
-from secretariat.core.field_copying_and_validation import copy_fields
+from secretariat.core.field_copying import copy_fields
 from secretariat.core.i18n import _
 from secretariat.features.events.models import Event
-from secretariat.features.events.queries import load_zone_and_currency
-from secretariat.features.events.rules import EventState, local_time_to_utc
+from secretariat.features.events.queries.events import load_zone_and_currency
+from secretariat.features.events.rules.events import EventState, local_time_to_utc
 from secretariat.formats.icalendar_writer import CalendarEvent, write_calendar
 
 

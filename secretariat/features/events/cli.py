@@ -18,11 +18,11 @@ from secretariat.cli.command_context import (
     parse_year_argument,
 )
 from secretariat.cli.console import ConsoleProgress, echo, echo_error, echo_json, echo_json_rows, echo_table
-from secretariat.core.date_parsing_and_holidays import DateTense, parse_date
+from secretariat.core.date_parsing import DateTense, parse_date
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_, _, ngettext
 from secretariat.core.locale_formatting import format_date, format_money, format_short_date, format_time
-from secretariat.features.events.commands import DuplicateEvents
+from secretariat.features.events.commands.events import DuplicateEvents
 from secretariat.features.events.rules import repetition
 from secretariat.features.events.rules.repetition import Frequency
 

@@ -13,9 +13,9 @@ from secretariat.core.locale_formatting import format_short_date
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association import queries as association_queries
 from secretariat.features.association.date_warnings import format_date_warning
-from secretariat.features.events import queries
 from secretariat.features.events.models import Event, Registration
-from secretariat.features.events.rules import (
+from secretariat.features.events.queries.events import load_registration_states
+from secretariat.features.events.rules.events import (
     EXPECTED,
     OCCUPYING_STATES,
     EventState,
@@ -25,7 +25,7 @@ from secretariat.features.events.rules import (
 from secretariat.features.ledger.models import ReceivableAdjustment, Split, TicketReceivable, Transaction
 from secretariat.features.ledger.queries.allocations import select_splits
 from secretariat.features.ledger.queries.receivable_balances import BalanceSql
-from secretariat.features.ledger.rules import LATEST
+from secretariat.features.ledger.rules.kinds import LATEST
 from secretariat.features.members.commit_hooks import find_departures
 
 _CALLED_OFF = frozenset({EventState.CANCELLED, EventState.POSTPONED})
@@ -111,7 +111,7 @@ def build_events_notices(unit: WriteUnit) -> Iterator[str]:
         if before and not _CALLED_OFF.isdisjoint((before["state"], after["state"]))
     }
     for event_id in sorted(moved):
-        count = sum(state in _STATES_TO_NOTIFY for state in queries.load_registration_states(unit.session, event_id))
+        count = sum(state in _STATES_TO_NOTIFY for state in load_registration_states(unit.session, event_id))
         if count and unit.get(Event, event_id).ends_at > unit.now:
             yield ngettext(
                 "Remember to notify {count} registered person.",
@@ -120,7 +120,7 @@ def build_events_notices(unit: WriteUnit) -> Iterator[str]:
             )
     for event_id in unit.find_changed_rows(Event, "capacity"):
         capacity = unit.get(Event, event_id).capacity
-        count = sum(state in OCCUPYING_STATES for state in queries.load_registration_states(unit.session, event_id))
+        count = sum(state in OCCUPYING_STATES for state in load_registration_states(unit.session, event_id))
         if capacity is not None and count > capacity:
             yield ngettext(
                 "{count} person is registered for {places}.",

@@ -7,7 +7,7 @@ from datetime import date, timedelta
 from itertools import groupby
 
 from secretariat.core import locale_formatting
-from secretariat.core.date_parsing_and_holidays import add_months
+from secretariat.core.date_parsing import add_months
 from secretariat.core.i18n import _, ngettext
 from secretariat.core.locale_formatting import join_details
 from secretariat.core.routes import (
@@ -15,8 +15,8 @@ from secretariat.core.routes import (
     EventsRoute,
 )
 from secretariat.features.association.rules import MembershipPeriod
-from secretariat.features.events.rows import EventRow, RegistrationBalanceRow
-from secretariat.features.events.rules import EventMode, EventStatus
+from secretariat.features.events.rows.events import EventRow, RegistrationBalanceRow
+from secretariat.features.events.rules.events import EventMode, EventStatus
 from secretariat.features.events.rules.tickets import ZERO
 from secretariat.hookspecs.dashboard import (
     KeyFigure,

@@ -11,18 +11,12 @@ from typing import NamedTuple
 from zoneinfo import ZoneInfo
 
 from secretariat.application import Application
-from secretariat.core.field_copying_and_validation import copy_fields
+from secretariat.core.field_copying import copy_fields
 from secretariat.demo.association_profiles import METROPOLE, DemoProfile
 from secretariat.demo.context import DemoContext
-from secretariat.demo.event_and_assembly_dates import (
-    SERIES,
-    DemoEventSeries,
-    compute_report_year,
-    is_year_end_break,
-    schedule_events,
-)
-from secretariat.features.events.commands import BulkEvent, BulkRegistration, EventFields
-from secretariat.features.events.rules import CHARGED_STATES, EventKind, EventMode, EventState, RegistrationState
+from secretariat.demo.schedule import SERIES, DemoEventSeries, compute_report_year, is_year_end_break, schedule_events
+from secretariat.features.events.commands.events import BulkEvent, BulkRegistration, EventFields
+from secretariat.features.events.rules.events import CHARGED_STATES, EventKind, EventMode, EventState, RegistrationState
 from secretariat.features.members.commands import NewMemberData
 
 _LOOKAHEAD = timedelta(days=50)

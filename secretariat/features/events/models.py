@@ -18,7 +18,7 @@ from secretariat.db.personal_data import (
     ownerless_tables,
     pseudonym_column,
 )
-from secretariat.features.events.rules import EventGroup, EventKind, EventMode, EventState, RegistrationState
+from secretariat.features.events.rules.events import EventGroup, EventKind, EventMode, EventState, RegistrationState
 from secretariat.features.events.rules.tickets import RegistrationChannel
 from secretariat.features.ledger.models import (
     Invoice,

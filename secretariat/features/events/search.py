@@ -21,7 +21,7 @@ from secretariat.features.association.queries import load_time_zone
 from secretariat.features.events.letter_templates import REMINDER
 from secretariat.features.events.models import CustomEventKind, Event, Registration
 from secretariat.features.events.routes import WriteToParticipantsRoute
-from secretariat.features.events.rules import NOT_COUNTED, RegistrationState
+from secretariat.features.events.rules.events import NOT_COUNTED, RegistrationState
 from secretariat.hookspecs.palette import PaletteSuggestion
 from secretariat.hookspecs.search import SearchEntry, SearchEntrySource, SearchGroup, SearchRank, build_note_entry
 

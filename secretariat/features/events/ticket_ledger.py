@@ -16,7 +16,7 @@ from secretariat.db.column_types import Cents
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.queries import load_first_unlocked_date, load_today
 from secretariat.features.events.models import Event, Registration
-from secretariat.features.events.rules import CHARGED_STATES, EventKind, EventState
+from secretariat.features.events.rules.events import CHARGED_STATES, EventKind, EventState
 from secretariat.features.ledger.commands import SplitDraft
 from secretariat.features.ledger.invoicing import check_not_invoiced, credit_active_invoice
 from secretariat.features.ledger.models import (
@@ -33,7 +33,7 @@ from secretariat.features.ledger.queries.accounts import (
 from secretariat.features.ledger.queries.allocations import select_splits
 from secretariat.features.ledger.queries.receivable_balances import load_amount_and_paid
 from secretariat.features.ledger.receiving import IncomingMoney, get_online_account_id, receive_money_in_bulk
-from secretariat.features.ledger.rules import (
+from secretariat.features.ledger.rules.kinds import (
     ZERO,
     AdjustmentKind,
     CategoryKey,

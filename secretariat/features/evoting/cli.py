@@ -81,7 +81,7 @@ def import_votes(context: CommandContext, arguments: Any) -> None:
     from dataclasses import replace
 
     from secretariat.features.evoting.commands import ImportOnlineVotes
-    from secretariat.features.evoting.rules.ballot_parsing_and_validity import BallotStatus, format_ballot_status
+    from secretariat.features.evoting.rules.ballot_lines import BallotStatus, format_ballot_status
     from secretariat.features.evoting.rules.import_preview import VoteImportOptions, preview_vote_import
     from secretariat.features.meetings.voting.rules.enums import VoteChannel
     from secretariat.features.meetings.voting.text import format_turnout

@@ -28,7 +28,7 @@ CLI_COMMANDS.add(FEATURE, CliCommands(("votes",), _add_commands))
 
 
 def _accepts_online_votes(meeting: MeetingDetail) -> bool:
-    from secretariat.features.meetings.rules import MeetingState
+    from secretariat.features.meetings.rules.states import MeetingState
     from secretariat.features.meetings.voting.rules.electorate import get_allowed_advance_channels
 
     is_held = meeting.state not in (MeetingState.CANCELLED, MeetingState.QUORUM_FAILED)

@@ -8,7 +8,7 @@ from datetime import date, datetime
 from sqlalchemy import select
 from sqlalchemy.orm import Session
 
-from secretariat.core.field_copying_and_validation import copy_fields
+from secretariat.core.field_copying import copy_fields
 from secretariat.core.i18n import N_
 from secretariat.core.signed_qr_codes import compute_code_signature
 from secretariat.db.statement_cache import load_records_by
@@ -20,14 +20,13 @@ from secretariat.features.evoting.rules.import_context import (
     VoterContact,
     VoterLookup,
 )
-from secretariat.features.meetings import queries as meeting_queries
 from secretariat.features.meetings.live_meeting import queries as live_meeting_queries
 from secretariat.features.meetings.live_meeting.rows import LiveMeetingDetail
 from secretariat.features.meetings.models import Meeting
 from secretariat.features.meetings.queries.convocation_recipients import load_convocation_recipients
 from secretariat.features.meetings.queries.electoral_roll import load_roll_detail
-from secretariat.features.meetings.rules.subjects_and_standard_resolutions import AgendaSubject
-from secretariat.features.meetings.voting import queries
+from secretariat.features.meetings.queries.meetings import load_agenda_records, load_meeting_statutes
+from secretariat.features.meetings.rules.agenda_subjects import AgendaSubject
 from secretariat.features.meetings.voting.models import Election, OnlineBox, OnlineVote
 from secretariat.features.meetings.voting.queries import elections as election_queries
 from secretariat.features.meetings.voting.queries.imported_ballots import (
@@ -37,6 +36,14 @@ from secretariat.features.meetings.voting.queries.imported_ballots import (
     load_round_ballot_boxes,
     load_vote_imports,
     map_givers_to_holders,
+)
+from secretariat.features.meetings.voting.queries.resolutions import (
+    add_advance_voters,
+    load_ballot_marks,
+    load_counting_rules,
+    load_counts,
+    load_named_votes,
+    load_resolution_rows,
 )
 from secretariat.features.meetings.voting.rules.election_winners import count_vacant_seats
 from secretariat.features.meetings.voting.rules.electorate import build_electorate
@@ -48,15 +55,15 @@ from secretariat.features.meetings.voting.rules.enums import (
 )
 from secretariat.features.meetings.voting.rules.imported_ballots import VoteImportSummary
 from secretariat.features.members.models import Party
-from secretariat.features.members.queries import load_contacts
 from secretariat.features.members.queries.former_identities import load_former_identities
+from secretariat.features.members.queries.members import load_contacts
 
 _TOKEN_LENGTH = 15  # Same length as LimeSurvey's own tokens.
 
 
 def load_vote_import_context(session: Session, meeting: Meeting, *, now: datetime, today: date) -> VoteImportContext:
     """Load the polls, voter identifiers and earlier imports needed to import a meeting's e-voting file."""
-    live_meeting = queries.add_advance_voters(
+    live_meeting = add_advance_voters(
         session, live_meeting_queries.load_live_meeting_detail(session, meeting, now=now, today=today)
     )
     roll = load_roll_detail(session, meeting, live_meeting.statutes, today)
@@ -137,14 +144,14 @@ def _derive_voter_token(live_meeting: LiveMeetingDetail, party_id: int) -> str:
 
 def _iter_resolution_polls(session: Session, meeting: Meeting, live_meeting: LiveMeetingDetail) -> Iterator[Poll]:
     moment = live_meeting.snapshot()
-    agenda = meeting_queries.load_agenda_records(session, meeting.id)
+    agenda = load_agenda_records(session, meeting.id)
     to_elect = {item.id for item in agenda if item.subject is AgendaSubject.ELECTION}
-    for row in queries.load_resolution_rows(session, meeting.id):
+    for row in load_resolution_rows(session, meeting.id):
         is_barred = live_meeting.statutes.advance_for_elections_only and row.election_id is None
         blocked_reason = N_("the statutes only allow this for elections") if is_barred else ""
         recused = frozenset(recusal.party_id for recusal in row.recused)
-        cast = {party_id: vote.counted_as for party_id, vote in queries.load_named_votes(session, row.id).items()}
-        marks = queries.load_ballot_marks(session, resolution_id=row.id)
+        cast = {party_id: vote.counted_as for party_id, vote in load_named_votes(session, row.id).items()}
+        marks = load_ballot_marks(session, resolution_id=row.id)
         cast |= {party_id: mark.counted_as for party_id, mark in marks.items()}
         boxes = load_records_by(session, OnlineBox.resolution_id, row.id, OnlineBox.id) if cast else []
         is_empty = not (row.election_id or row.text.strip() or cast)
@@ -154,7 +161,7 @@ def _iter_resolution_polls(session: Session, meeting: Meeting, live_meeting: Liv
             id=row.id,
             title=row.title,
             number=row.number,
-            scales=queries.load_counting_rules(session, meeting, row.rule, build_electorate(moment, recused)),
+            scales=load_counting_rules(session, meeting, row.rule, build_electorate(moment, recused)),
             is_secret=row.method is VoteProcedure.SECRET,
             blocked_reason=blocked_reason
             if row.state in (ResolutionState.PENDING, ResolutionState.OPEN)
@@ -164,12 +171,12 @@ def _iter_resolution_polls(session: Session, meeting: Meeting, live_meeting: Liv
             recused=recused,
             cast=cast,
             carried=frozenset(map_givers_to_holders(boxes)),
-            counted=queries.load_counts(session, row.id),
+            counted=load_counts(session, row.id),
         )
 
 
 def _iter_election_polls(session: Session, meeting: Meeting, live_meeting: LiveMeetingDetail) -> Iterator[Poll]:
-    statutes = meeting_queries.load_meeting_statutes(session, meeting)
+    statutes = load_meeting_statutes(session, meeting)
     for election in load_records_by(session, Election.meeting_id, meeting.id, Election.id):
         if election.kind is ElectionKind.TOGETHER:
             continue
@@ -186,7 +193,7 @@ def _iter_election_polls(session: Session, meeting: Meeting, live_meeting: LiveM
         boxes = load_round_ballot_boxes(session, election.id, number)
         cast = {voter[0]: channel for box, channel in boxes for voter in box.voters}
         if is_running:
-            marks = queries.load_ballot_marks(session, round_id=rounds[-1].id)
+            marks = load_ballot_marks(session, round_id=rounds[-1].id)
             cast |= {party_id: mark.counted_as for party_id, mark in marks.items()}
         yield Poll(
             id=election.id,

@@ -12,7 +12,7 @@ from zoneinfo import ZoneInfo
 
 from secretariat.core.atomic_write import write_atomically
 from secretariat.core.errors import NotFoundError, UserError
-from secretariat.core.field_copying_and_validation import copy_fields
+from secretariat.core.field_copying import copy_fields
 from secretariat.core.i18n import N_, _
 from secretariat.db import attachments
 from secretariat.db.unit_of_work import WriteUnit
@@ -34,12 +34,11 @@ from secretariat.features.evoting.rules.voter_list_export import (
     build_voters_table,
     format_voter_list,
 )
-from secretariat.features.meetings import queries as meeting_queries
 from secretariat.features.meetings.live_meeting.rules import PresenceSnapshot
 from secretariat.features.meetings.models import Meeting
-from secretariat.features.meetings.rules import AssemblyPart
-from secretariat.features.meetings.service.roll_and_attendance import save_frozen_roll
-from secretariat.features.meetings.voting import queries
+from secretariat.features.meetings.queries.meetings import load_roll_record
+from secretariat.features.meetings.rules.states import AssemblyPart
+from secretariat.features.meetings.service.roll import save_frozen_roll
 from secretariat.features.meetings.voting.models import (
     BallotMark,
     Candidate,
@@ -54,14 +53,15 @@ from secretariat.features.meetings.voting.models import (
 from secretariat.features.meetings.voting.queries import elections as election_queries
 from secretariat.features.meetings.voting.queries import imported_ballots as vote_import_queries
 from secretariat.features.meetings.voting.queries.imported_ballots import build_ruling_key, compute_text_digest
+from secretariat.features.meetings.voting.queries.resolutions import (
+    load_ballot_marks,
+    load_count_records,
+    load_named_votes,
+)
 from secretariat.features.meetings.voting.rules.electorate import ADVANCE_CHANNELS
 from secretariat.features.meetings.voting.rules.enums import VoteChannel, VoteProcedure
 from secretariat.features.meetings.voting.rules.for_against_majority import VoteTally
 from secretariat.features.meetings.voting.rules.imported_ballots import CHOICES_BY_COUNT_KEY
-from secretariat.features.meetings.voting.service.base_and_state_checks import (
-    VotingNotAllowedError,
-    check_quorum_reached,
-)
 from secretariat.features.meetings.voting.service.election_results import end_election
 from secretariat.features.meetings.voting.service.election_rounds import RoundActions
 from secretariat.features.meetings.voting.service.imported_election_ballots import (
@@ -74,6 +74,7 @@ from secretariat.features.meetings.voting.service.resolution_vote_lifecycle impo
     ResolutionVotingActions,
     check_resolution_votable,
 )
+from secretariat.features.meetings.voting.service.service_base import VotingNotAllowedError, check_quorum_reached
 from secretariat.features.meetings.voting.text import format_late_count_note
 from secretariat.formats.table_writer import escape_csv_cell, write_table
 
@@ -169,7 +170,7 @@ class EvotingService(ResolutionVotingActions, RoundActions):
                 unit.label(N_("Totals of the vote recorded"))
             else:
                 unit.label(N_("List of those who voted recorded: {count}"), count=preview.voter_count)
-            if meeting_queries.load_roll_record(unit.session, meeting.id) is None:
+            if load_roll_record(unit.session, meeting.id) is None:
                 save_frozen_roll(unit, meeting, self._load_roll(unit, meeting))
             for box in preview.replacing_boxes:
                 _remove_earlier_import(unit, preview, box, channel)
@@ -251,7 +252,7 @@ def _save_ballot_box(unit: WriteUnit, file: OnlineVote, box: BallotBox, context:
         unit.insert_rows(NamedVote, [{**row, "choice": choice} for row, choice in zip(rows, choices, strict=True)])
     else:
         unit.insert_rows(BallotMark, rows)
-    existing = queries.load_count_records(unit.session, poll.id)
+    existing = load_count_records(unit.session, poll.id)
     if not voters:  # Totals without voters are the attendees' count and replace any earlier one.
         for row in existing:
             if row.counted_as not in ADVANCE_CHANNELS:
@@ -285,9 +286,9 @@ def _remove_earlier_import(unit: WriteUnit, preview: VoteImportPreview, box: Bal
         return
     if poll.seats is None:
         cast: list[VoteCount | NamedVote | BallotMark] = [
-            *queries.load_count_records(unit.session, poll.id),
-            *queries.load_named_votes(unit.session, poll.id).values(),
-            *queries.load_ballot_marks(unit.session, resolution_id=poll.id).values(),
+            *load_count_records(unit.session, poll.id),
+            *load_named_votes(unit.session, poll.id).values(),
+            *load_ballot_marks(unit.session, resolution_id=poll.id).values(),
         ]
         for row in cast:
             if row.counted_as is channel:

@@ -7,14 +7,14 @@ from datetime import date
 from pathlib import Path
 
 from secretariat.core.errors import UserError
-from secretariat.core.field_copying_and_validation import FieldValidator
+from secretariat.core.field_validation import FieldValidator
 from secretariat.core.i18n import N_
 from secretariat.core.identifier_validation import check_email, check_rna
 from secretariat.core.postal_addresses import parse_country_code
 from secretariat.core.postcode_lookup import check_postcode
 from secretariat.features.gifts.rows import DonorDetails
 from secretariat.features.gifts.rules import BeneficiaryQuality
-from secretariat.features.ledger.rules import PaymentMethod
+from secretariat.features.ledger.rules.kinds import PaymentMethod
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -15,7 +15,7 @@ from secretariat.features.association.queries import add_switch_hint, load_today
 from secretariat.features.gifts.models import TaxReceipt, TaxReceiptLine
 from secretariat.features.gifts.rules import TaxReceiptError
 from secretariat.features.ledger.models import FinanceCategory, Refund, Split, Transaction
-from secretariat.features.ledger.rules import CategoryKey
+from secretariat.features.ledger.rules.kinds import CategoryKey
 from secretariat.features.members.models import PartyMerge
 
 UNDO_RECEIPTS = "gifts.cancel_receipts"

@@ -10,9 +10,9 @@ from secretariat.core.amount_in_words import spell_amount
 from secretariat.core.i18n import _, pgettext
 from secretariat.core.locale_formatting import format_date, format_list, format_money, format_short_date
 from secretariat.core.money import EUR
-from secretariat.features.dues.text import format_means
+from secretariat.features.dues.text.dues_phrases import format_means
 from secretariat.features.gifts.rows import TaxReceiptRow, find_signature
-from secretariat.features.ledger.rules import ZERO
+from secretariat.features.ledger.rules.kinds import ZERO
 from secretariat.features.mail.correspondence import LetterCorrespondence
 from secretariat.features.mail.rows import Addressee
 from secretariat.features.mail.text.merge_fields import format_place_and_date

@@ -14,12 +14,12 @@ from secretariat.features.gifts.routes import GiftsRoute, NewGiftRoute, SendTaxR
 from secretariat.features.mail.composer_hookspecs import COMPOSER_LETTERS
 from secretariat.features.mail.hookspecs import MAILING_KINDS, MailingKind
 from secretariat.features.mail.routes import ComposerRoute
-from secretariat.features.member_directory.hookspecs import TIMELINE_ENTRIES
+from secretariat.features.members_tab.hookspecs import TIMELINE_ENTRIES
 from secretariat.hookspecs.cli import CLI_COMMANDS, CliCommands
 from secretariat.hookspecs.dashboard import TODO_ITEMS, TodoItem
 from secretariat.hookspecs.database import COMMIT_VALIDATORS, MODELS, NOTICES, UNDO_HANDLERS
 from secretariat.hookspecs.demo import DEMO_STEPS
-from secretariat.hookspecs.member_directory import MEMBER_RECORD_SECTIONS, MemberRecordSection
+from secretariat.hookspecs.members_tab import MEMBER_RECORD_SECTIONS, MemberRecordSection
 from secretariat.hookspecs.palette import PALETTE_COMMANDS, PaletteCommand
 from secretariat.hookspecs.people import EXTERNAL_PEOPLE, MERGE_COUNTERS, PERSONAL_DATA, ExternalPerson, RowCounter
 from secretariat.hookspecs.search import SEARCH_SOURCES, SearchEntry
@@ -34,7 +34,7 @@ if TYPE_CHECKING:
     from secretariat.db.unit_of_work import WriteUnit
     from secretariat.demo.context import DemoContext
     from secretariat.features.mail.correspondence import Correspondence
-    from secretariat.features.member_directory.rows import MemberTimelineEntry
+    from secretariat.features.members_tab.rows import MemberTimelineEntry
     from secretariat.ui.context import UiContext
     from secretariat.ui.page_base import Page
     from secretariat.ui.widgets.inspector_items import ListEntry

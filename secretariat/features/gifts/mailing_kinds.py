@@ -16,7 +16,7 @@ from secretariat.features.mail.composer_hookspecs import LetterTemplate
 from secretariat.features.mail.correspondence import Correspondence
 from secretariat.features.mail.models import Message
 from secretariat.features.mail.queries import PendingMessage
-from secretariat.features.mail.rules import StaleReason
+from secretariat.features.mail.rules.message_states import StaleReason
 from secretariat.features.mail.text.template_engine import TemplateType
 
 if TYPE_CHECKING:

@@ -19,7 +19,7 @@ from secretariat.db.personal_data import (
     pseudonym_column,
 )
 from secretariat.features.gifts.rules import BeneficiaryQuality
-from secretariat.features.ledger.rules import PaymentMethod
+from secretariat.features.ledger.rules.kinds import PaymentMethod
 from secretariat.features.members.models import FOLLOWS_MERGE
 
 

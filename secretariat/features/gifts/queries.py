@@ -11,7 +11,7 @@ from decimal import Decimal
 from sqlalchemy import ColumnElement, func, select
 from sqlalchemy.orm import Session
 
-from secretariat.core.field_copying_and_validation import copy_fields
+from secretariat.core.field_copying import copy_fields
 from secretariat.core.text_normalization import search_key, sort_name
 from secretariat.db.column_types import Cents
 from secretariat.db.statement_cache import alias
@@ -40,13 +40,13 @@ from secretariat.features.ledger.queries.accounts import load_category_id
 from secretariat.features.ledger.queries.allocations import is_booked, original_payment_id, select_splits
 from secretariat.features.ledger.queries.payers import PayingAdults
 from secretariat.features.ledger.queries.transactions import load_transaction_rows
-from secretariat.features.ledger.rows import TransactionFilter, TransactionRow
-from secretariat.features.ledger.rules import ZERO, CategoryKey, PaymentMethod, TransactionKind
+from secretariat.features.ledger.rows.book import TransactionFilter, TransactionRow
+from secretariat.features.ledger.rules.kinds import ZERO, CategoryKey, PaymentMethod, TransactionKind
 from secretariat.features.ledger.rules.periods import compute_tax_receipt_deadline
 from secretariat.features.members.models import Erasure, Party
-from secretariat.features.members.rules import PartyKind
 from secretariat.features.members.rules.age import is_minor
-from secretariat.features.privacy.rules import format_pseudonym
+from secretariat.features.members.rules.members import PartyKind
+from secretariat.features.privacy.rules.data_rights import format_pseudonym
 from secretariat.hookspecs.people import ExternalPerson
 
 GiftsByKey = Mapping[tuple[int, date], Gift]

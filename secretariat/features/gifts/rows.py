@@ -13,7 +13,7 @@ from secretariat.core.text_normalization import name_key
 from secretariat.features.association.rows import SignatoryRow
 from secretariat.features.association.rules import MembershipPeriod
 from secretariat.features.gifts.rules import BeneficiaryQuality, ReceiptNeed
-from secretariat.features.ledger.rules import ZERO, PaymentMethod
+from secretariat.features.ledger.rules.kinds import ZERO, PaymentMethod
 
 DonorKey = int | str
 """A party id, or else the folded name of the payer; empty for an anonymous gift."""

@@ -9,7 +9,7 @@ from datetime import date
 from sqlalchemy import select
 
 from secretariat.core.errors import NotFoundError, StaleRecordError, UserError, ValidationError
-from secretariat.core.field_copying_and_validation import copy_fields
+from secretariat.core.field_copying import copy_fields
 from secretariat.core.i18n import N_, _
 from secretariat.core.locale_formatting import format_money, join_details
 from secretariat.core.postal_addresses import PostalAddress, format_address_lines
@@ -58,13 +58,13 @@ from secretariat.features.gifts.summaries import iter_todo_items
 from secretariat.features.gifts.templates import TAX_RECEIPT
 from secretariat.features.ledger.models import Transaction
 from secretariat.features.ledger.queries.allocations import is_of_payments
-from secretariat.features.ledger.rules import ZERO
+from secretariat.features.ledger.rules.kinds import ZERO
 from secretariat.features.mail.queries import load_messages_by_document
 from secretariat.features.mail.rows import Addressee, build_addressee, build_guest_recipient, find_already_sent_reason
 from secretariat.features.mail.service.common_letter_data import LetterServiceBase
 from secretariat.features.members.queries.addressees import DUES_RECIPIENT_ROLES, load_addressees
 from secretariat.features.members.rows import MemberAddressee
-from secretariat.features.members.rules import Channel
+from secretariat.features.members.rules.members import Channel
 from secretariat.hookspecs.dashboard import TodoItem
 from secretariat.pdf.atomic_file_output import Target
 

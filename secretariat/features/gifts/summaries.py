@@ -16,7 +16,7 @@ from secretariat.features.gifts.models import TaxReceipt
 from secretariat.features.gifts.queries import load_declaration, load_receipt_rows
 from secretariat.features.gifts.routes import TaxReceiptsRoute
 from secretariat.features.gifts.rows import GiftDeclaration, TaxReceiptRow
-from secretariat.features.member_directory.rows import MemberTimelineEntry, MemberTimelineTopic
+from secretariat.features.members_tab.rows import MemberTimelineEntry, MemberTimelineTopic
 from secretariat.hookspecs.dashboard import TodoItem, Urgency
 from secretariat.hookspecs.search import SearchEntry, SearchEntrySource, SearchGroup
 

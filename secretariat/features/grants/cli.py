@@ -231,7 +231,7 @@ def record_grant_step(context: CommandContext, arguments: Any) -> None:
 
     Omitted options keep their values. A received advance is matched with an expected one if possible.
     """
-    from secretariat.core.date_parsing_and_holidays import DateTense, parse_date
+    from secretariat.core.date_parsing import DateTense, parse_date
     from secretariat.features.grants.commands import (
         RecordGrantAgreement,
         RecordGrantDecision,

@@ -23,7 +23,7 @@ from secretariat.features.grants.commands import (
 from secretariat.features.grants.rules import GAP_KEY_PREFIX, GrantDocumentKind, GrantStepKind
 from secretariat.features.grants.service import GrantsService
 from secretariat.features.ledger.commands import SaveTransaction, SplitDraft
-from secretariat.features.ledger.rules import CategoryKey
+from secretariat.features.ledger.rules.kinds import CategoryKey
 
 _MAIN = "Animation de la filière"
 _FAIR = "Salon du numérique"

@@ -32,7 +32,7 @@ from secretariat.features.grants.rules import (
     GrantStepKind,
 )
 from secretariat.features.grants.text import format_pending_document_line, format_warning_line, list_dossier_warnings
-from secretariat.pdf.merge_and_sanitize import concatenate_pdfs
+from secretariat.pdf.enclosures import concatenate_pdfs
 from secretariat.pdf.sectioned_summary import SectionedSummaryContent, SummarySection, write_summary
 from secretariat.pdf.table_layout import Align, PdfColumn
 

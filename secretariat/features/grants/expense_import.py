@@ -10,7 +10,7 @@ from decimal import Decimal
 from itertools import accumulate
 from typing import Any, NamedTuple
 
-from secretariat.core.date_parsing_and_holidays import DateTense, parse_date
+from secretariat.core.date_parsing import DateTense, parse_date
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_, _
 from secretariat.core.money import Currency, check_amount, parse_amount

@@ -16,9 +16,9 @@ from secretariat.core.money import check_amount, round_half_up
 from secretariat.core.text_normalization import name_key
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.queries import load_first_unlocked_date
-from secretariat.features.grants import queries
 from secretariat.features.grants.models import ActionBudget, Funder, Grant
 from secretariat.features.grants.queries import book
+from secretariat.features.grants.queries.grants import IS_FUNDABLE, load_financial_year, load_grant_currency
 from secretariat.features.grants.rows import GrantRow
 from secretariat.features.grants.rules import ZERO, AidType, GrantStepKind
 from secretariat.features.ledger.commands import SaveTransaction, SplitDraft
@@ -27,10 +27,10 @@ from secretariat.features.ledger.models import GrantReceivable, ReceivableAdjust
 from secretariat.features.ledger.mutations import add_receivable, replace_splits
 from secretariat.features.ledger.queries.accounts import load_category_id
 from secretariat.features.ledger.queries.receivable_balances import load_amount_and_paid
-from secretariat.features.ledger.rules import AdjustmentKind, CategoryKey, PaymentMethod
+from secretariat.features.ledger.rules.kinds import AdjustmentKind, CategoryKey, PaymentMethod
 from secretariat.features.ledger.service import record_transaction
 from secretariat.features.tasks.models import Task
-from secretariat.features.tasks.rules import TaskTerm
+from secretariat.features.tasks.rules.tasks import TaskTerm
 
 
 def get_or_create_funder(unit: WriteUnit, name: str) -> Funder:
@@ -42,7 +42,7 @@ def get_or_create_funder(unit: WriteUnit, name: str) -> Funder:
 
 def get_or_create_action(unit: WriteUnit, name: str) -> Task:
     """Return the task that stands for the funded action with this name, compared loosely; create it if missing."""
-    tasks = unit.session.scalars(select(Task).where(queries.IS_FUNDABLE).order_by(Task.id)).all()
+    tasks = unit.session.scalars(select(Task).where(IS_FUNDABLE).order_by(Task.id)).all()
     namesakes = (task for task in tasks if name_key(task.text) == name_key(name))
     return next(namesakes, None) or unit.add(Task(text=name, term=TaskTerm.SHORT, author=unit.actor))
 
@@ -51,7 +51,7 @@ def check_amounts(unit: WriteUnit, command: object, *fields: str) -> None:
     """Raise ``ValidationError`` if a field's amount is not valid in the association's currency."""
     for field in fields:
         try:
-            check_amount(getattr(command, field) or Decimal(0), queries.load_grant_currency(unit.session))
+            check_amount(getattr(command, field) or Decimal(0), load_grant_currency(unit.session))
         except UserError as error:
             raise ValidationError({field: error}) from error
 
@@ -121,7 +121,7 @@ def set_award(unit: WriteUnit, row: GrantRow, granted: Decimal | None) -> None:
         if not amount and not changes and not session.scalar(select(Split.id).filter_by(receivable_id=receivable.id)):
             unit.delete(receivable)
             continue
-        period = queries.load_financial_year(session, min(year, row.year_to))
+        period = load_financial_year(session, min(year, row.year_to))
         receivable.amount += difference
         receivable.counterparty = row.funder
         receivable.description = f"{row.action} {period.label}"

@@ -14,20 +14,19 @@ from secretariat.core.i18n import N_, _
 from secretariat.core.locale_formatting import format_list, format_short_money, join_details
 from secretariat.features.association.queries import load_association
 from secretariat.features.grants.models import Grant
-from secretariat.features.grants.queries import load_grants
 from secretariat.features.grants.queries.book import load_grant_income
+from secretariat.features.grants.queries.grants import load_grants
 from secretariat.features.grants.routes import GrantsRoute
 from secretariat.features.grants.rows import GrantIncomeRow
 from secretariat.features.ledger.rules.periods import AccountingPeriod
 from secretariat.features.reports.hookspecs import ChapterSource, ReportContribution
-from secretariat.features.reports.queries.attendance_and_membership_sql import (
+from secretariat.features.reports.queries.counted_records import (
     load_held_events,
     load_membership_periods,
     load_participations,
     load_year_span,
     members_on,
 )
-from secretariat.features.reports.queries.draft_and_frozen_reports import to_association_date
 from secretariat.features.reports.queries.figure_builders import (
     CountedFigure,
     ReportContext,
@@ -36,6 +35,7 @@ from secretariat.features.reports.queries.figure_builders import (
     to_hundredths,
 )
 from secretariat.features.reports.queries.figures import count_dues
+from secretariat.features.reports.queries.report_versions import to_association_date
 from secretariat.features.reports.rules import FigureSourceLine, FigureUnit, Indicator, ReportCard
 from secretariat.features.reports.service import load_frozen_headlines
 from secretariat.features.reports.text import format_bullets, format_entry

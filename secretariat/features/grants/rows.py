@@ -21,7 +21,7 @@ from secretariat.features.grants.rules import (
     compute_grant_payment_due_date,
     compute_report_due_date,
 )
-from secretariat.features.ledger.rows import AccountRow, FinanceCategoryRow
+from secretariat.features.ledger.rows.book import AccountRow, FinanceCategoryRow
 
 
 def sum_optional_amounts(amounts: Iterable[Decimal | None]) -> Decimal:

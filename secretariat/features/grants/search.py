@@ -11,7 +11,7 @@ from secretariat.core.i18n import _
 from secretariat.core.locale_formatting import (
     join_details,
 )
-from secretariat.features.grants.queries import load_grants
+from secretariat.features.grants.queries.grants import load_grants
 from secretariat.features.grants.routes import GrantsRoute
 from secretariat.hookspecs.search import (
     SearchEntry,

@@ -30,9 +30,7 @@ from secretariat.db.attachments import (
 from secretariat.db.unit_of_work import ReadUnit, WriteUnit
 from secretariat.features.association.base_service import BaseService
 from secretariat.features.association.queries import load_association_detail, load_first_unlocked_date, load_logo
-from secretariat.features.committees.queries.officers_and_declarations import load_officers
-from secretariat.features.grants import queries
-from secretariat.features.grants import queries as grant_details
+from secretariat.features.committees.queries.officers import load_officers
 from secretariat.features.grants.commands import (
     RecordGrantAgreement,
     RecordGrantDecision,
@@ -56,7 +54,16 @@ from secretariat.features.grants.mutations import (
     set_award,
     set_budget,
 )
-from secretariat.features.grants.queries import book, dossier_readiness, get_grant_row, load_financial_year, load_grants
+from secretariat.features.grants.queries import book, dossier_readiness
+from secretariat.features.grants.queries.grants import (
+    get_grant_row,
+    load_financial_year,
+    load_grant_deadlines,
+    load_grant_detail,
+    load_grants,
+    load_grants_overview,
+    load_unlinked_income,
+)
 from secretariat.features.grants.report_figures import load_grant_year_figures
 from secretariat.features.grants.rows import (
     DossierFile,
@@ -87,7 +94,7 @@ from secretariat.features.grants.text import draft_grant_narrative
 from secretariat.features.ledger.models import Transaction
 from secretariat.features.ledger.mutations import delete_transaction
 from secretariat.features.ledger.service import withdraw_transaction
-from secretariat.features.members.queries import count_active_members
+from secretariat.features.members.queries.members import count_active_members
 from secretariat.features.reports.service import render_frozen_report
 
 if TYPE_CHECKING:
@@ -339,7 +346,7 @@ class GrantDossierActions(GrantServiceBase):
     def dossier(self, subsidy_id: int, step: GrantStepKind | None = None) -> GrantDossier:
         """Load the document checklist of a grant's application or report; by default the current one."""
         with self._store.read() as unit:
-            detail = grant_details.load_grant_detail(unit.session, subsidy_id, self._today(unit))
+            detail = load_grant_detail(unit.session, subsidy_id, self._today(unit))
             return dossier_readiness.load_grant_dossier(
                 unit.session, detail, step or detail.row.dossier_step, self._load_activity
             )
@@ -354,7 +361,7 @@ class GrantDossierActions(GrantServiceBase):
             grant = unit.load(Grant, command.subsidy_id, command.version)
             answers = {**grant.answers, **command.answers}
             if story := command.answers.get(STORY_KEY):
-                detail = grant_details.load_grant_detail(unit.session, grant.id, self._today(unit))
+                detail = load_grant_detail(unit.session, grant.id, self._today(unit))
                 proposed = draft_grant_narrative(detail, self._load_activity(unit.session, detail.row.year_to))
                 answers[REVIEWED_COST_KEY] = (
                     PROPOSED if story.split() == proposed.split() else f"{detail.actual_cost:.2f}"
@@ -384,7 +391,7 @@ class GrantDossierActions(GrantServiceBase):
 
         Raises ``UserError`` or ``InfrastructureError``, and can be cancelled.
         """
-        from secretariat.pdf.merge_and_sanitize import is_pdf, sanitize_pdf
+        from secretariat.pdf.enclosures import is_pdf, sanitize_pdf
 
         files = [(path.name, read_attachment_file(path, progress)) for path in paths]
         for name, content in files:
@@ -484,7 +491,7 @@ class GrantDossierActions(GrantServiceBase):
 
         Can be cancelled through ``progress``.
         """
-        from secretariat.pdf.merge_and_sanitize import count_pdf_pages, is_pdf, sanitize_pdf
+        from secretariat.pdf.enclosures import count_pdf_pages, is_pdf, sanitize_pdf
 
         sources: list[tuple[GrantDocumentKind, str, bytes, bool]] = []
         with self._store.read() as unit:
@@ -552,17 +559,17 @@ class GrantsService(GrantDossierActions, ExpenseActions):
     def overview(self) -> GrantsOverview:
         """Load all grants with the yearly totals, and what their forms offer."""
         with self._store.read() as unit:
-            return queries.load_grants_overview(unit.session, self._today(unit))
+            return load_grants_overview(unit.session, self._today(unit))
 
     def detail(self, subsidy_id: int) -> GrantDetail:
         """Load one grant with its expenses, files and answers."""
         with self._store.read() as unit:
-            return grant_details.load_grant_detail(unit.session, subsidy_id, self._today(unit))
+            return load_grant_detail(unit.session, subsidy_id, self._today(unit))
 
     def deadlines(self, days: int = AHEAD_DAYS) -> tuple[GrantDeadline, ...]:
         """Load the grant deadlines that are overdue or due within ``days``."""
         with self._store.read() as unit:
-            return queries.load_grant_deadlines(unit.session, self._today(unit), days)
+            return load_grant_deadlines(unit.session, self._today(unit), days)
 
     def save_grant(self, command: SaveGrant) -> int:
         """Create or update a grant application and return its id.
@@ -774,7 +781,7 @@ def _check_instalment(
     unit: WriteUnit, row: GrantRow, command: SaveGrantInstalment, existing: GrantStepRow, left: Decimal
 ) -> None:
     """Raise ``UserError`` unless ``command`` may replace ``existing`` while ``left`` is still to receive."""
-    unlinked_ids = {income.id for income in queries.load_unlinked_income(unit.session)}
+    unlinked_ids = {income.id for income in load_unlinked_income(unit.session)}
     allowed_ids = {existing.transaction_id} if existing.transaction_id else {None, *unlinked_ids}
     if command.id != existing.id or command.transaction_id not in allowed_ids:
         raise UserError(N_("This payment no longer exists. Open the grant again."))

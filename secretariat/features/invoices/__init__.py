@@ -6,7 +6,7 @@ from secretariat.core.roles import Permission
 
 FEATURE = Feature(
     package=__name__,
-    depends_on=("association", "dues", "ledger", "mail", "member_directory", "members"),
+    depends_on=("association", "dues", "ledger", "mail", "members", "members_tab"),
     permission=Permission.MONEY,
     is_optional=True,
     title=N_("Invoices"),

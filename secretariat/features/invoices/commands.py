@@ -4,14 +4,14 @@ from __future__ import annotations
 
 from dataclasses import dataclass
 
-from secretariat.core.field_copying_and_validation import FieldValidator
+from secretariat.core.field_validation import FieldValidator
 from secretariat.core.identifier_validation import check_email, check_siret
 from secretariat.core.postal_addresses import parse_country_code
 from secretariat.core.postcode_lookup import check_postcode
 from secretariat.features.dues.commands import REASON_REQUIRED
 from secretariat.features.invoices.rows import DebtorDetails
 from secretariat.features.ledger.rules.invoice_tax import Taxation
-from secretariat.features.members.rules import PartyKind
+from secretariat.features.members.rules.members import PartyKind
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -10,7 +10,7 @@ from typing import Any
 
 from secretariat.core.i18n import N_, _
 from secretariat.core.locale_formatting import format_date, format_money
-from secretariat.features.dues.documents import build_payment_instructions
+from secretariat.features.dues.documents.letter_blocks import build_payment_instructions
 from secretariat.features.dues.text.letter_template_types import PAYMENT_INSTRUCTIONS
 from secretariat.features.invoices.rows import InvoicedDebt
 from secretariat.features.invoices.templates import INVOICE_LINES, PARTIES

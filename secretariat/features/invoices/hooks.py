@@ -13,7 +13,7 @@ from secretariat.features.ledger.routes import InvoiceReceivablesRoute
 from secretariat.features.mail.composer_hookspecs import COMPOSER_LETTERS
 from secretariat.features.mail.hookspecs import MAILING_KINDS, MailingKind
 from secretariat.features.mail.routes import ComposerRoute
-from secretariat.features.member_directory.hookspecs import TIMELINE_ENTRIES
+from secretariat.features.members_tab.hookspecs import TIMELINE_ENTRIES
 from secretariat.hookspecs.cli import CLI_COMMANDS, CliCommands
 from secretariat.hookspecs.palette import PALETTE_COMMANDS, PaletteCommand
 from secretariat.hookspecs.search import SEARCH_SOURCES, SearchEntry
@@ -27,7 +27,7 @@ if TYPE_CHECKING:
     from secretariat.application import Application
     from secretariat.features.dues.ui.shared.hookspecs import DuesView
     from secretariat.features.mail.correspondence import Correspondence
-    from secretariat.features.member_directory.rows import MemberTimelineEntry
+    from secretariat.features.members_tab.rows import MemberTimelineEntry
     from secretariat.ui.context import UiContext
     from secretariat.ui.page_base import Page
 

@@ -9,7 +9,7 @@ from decimal import Decimal
 from secretariat.features.association.rules import Territory
 from secretariat.features.ledger.rows.invoices import InvoiceRow
 from secretariat.features.ledger.rules.invoice_tax import Taxation
-from secretariat.features.members.rules import PartyKind
+from secretariat.features.members.rules.members import PartyKind
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -10,10 +10,10 @@ from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_, _
 from secretariat.core.money import Currency, round_half_up
 from secretariat.core.text_normalization import normalize
-from secretariat.features.dues.rules import compute_vat
+from secretariat.features.dues.rules.settlement import compute_vat
 from secretariat.features.invoices.rows import InvoiceBook, InvoicedDebt
-from secretariat.features.ledger.rules import ZERO
 from secretariat.features.ledger.rules.invoice_tax import Taxation
+from secretariat.features.ledger.rules.kinds import ZERO
 
 
 def get_invoice_key(debt: InvoicedDebt) -> tuple[int | None, int | str]:

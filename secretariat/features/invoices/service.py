@@ -14,7 +14,7 @@ from sqlalchemy.orm import Session
 
 from secretariat.core import locale_formatting
 from secretariat.core.errors import NotFoundError, UserError, ValidationError
-from secretariat.core.field_copying_and_validation import copy_fields
+from secretariat.core.field_copying import copy_fields
 from secretariat.core.i18n import N_, _
 from secretariat.core.locale_formatting import format_date, format_money
 from secretariat.core.money import get_currency
@@ -34,8 +34,8 @@ from secretariat.features.association.queries import (
 from secretariat.features.association.rows import AssociationDetail
 from secretariat.features.dues import queries
 from secretariat.features.dues.models import Campaign, Due, Enrolment, EnrolmentActivity
-from secretariat.features.dues.rows import DueRow
-from secretariat.features.dues.text import format_due_period
+from secretariat.features.dues.rows.dues import DueRow
+from secretariat.features.dues.text.dues_phrases import format_due_period
 from secretariat.features.invoices.commands import CreditInvoice, IssueInvoices, SaveDebtor
 from secretariat.features.invoices.documents import InvoiceLetters
 from secretariat.features.invoices.routes import SendInvoicesRoute
@@ -67,17 +67,17 @@ from secretariat.features.ledger.queries.allocations import load_allocations
 from secretariat.features.ledger.queries.invoices import load_invoice_rows, select_invoiced
 from secretariat.features.ledger.queries.receivable_balances import BalanceSql, load_amount_and_paid
 from secretariat.features.ledger.rows.invoices import InvoiceRow
-from secretariat.features.ledger.rules import LATEST, ZERO, AdjustmentKind, ReceivableKind
 from secretariat.features.ledger.rules.invoice_tax import Taxation
+from secretariat.features.ledger.rules.kinds import LATEST, ZERO, AdjustmentKind, ReceivableKind
 from secretariat.features.mail.queries import load_messages_by_document, load_personal_document
 from secretariat.features.mail.rows import Addressee, MessageRow, build_addressee, find_already_sent_reason
 from secretariat.features.mail.service.common_letter_data import LetterServiceBase
-from secretariat.features.member_directory.rows import MemberTimelineEntry, MemberTimelineTopic
 from secretariat.features.members.models import Activity, Membership, Party
 from secretariat.features.members.mutations.edit_member import set_departement, update_party_names
 from secretariat.features.members.queries.addressees import DUES_RECIPIENT_ROLES, load_addressees
 from secretariat.features.members.rows import MemberAddressee
-from secretariat.features.members.rules import PartyKind
+from secretariat.features.members.rules.members import PartyKind
+from secretariat.features.members_tab.rows import MemberTimelineEntry, MemberTimelineTopic
 from secretariat.formats.facturx_xml_writer import FacturXParty
 
 _LINE_LABELS = {

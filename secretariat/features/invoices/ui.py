@@ -9,14 +9,14 @@ from typing import TYPE_CHECKING, Any, TypeVar
 
 from PySide6.QtWidgets import QPushButton, QWidget
 
-from secretariat.core.field_copying_and_validation import copy_fields
+from secretariat.core.field_copying import copy_fields
 from secretariat.core.i18n import N_, _, ngettext, pgettext
 from secretariat.core.locale_formatting import format_money, format_short_date
 from secretariat.core.roles import Permission
 from secretariat.core.routes import DuesRoute, MemberRoute, Route
 from secretariat.features.association.routes import IdentitySettingsRoute
 from secretariat.features.association.rules import Territory
-from secretariat.features.dues.rows import DueRow
+from secretariat.features.dues.rows.dues import DueRow
 from secretariat.features.dues.ui.shared.hookspecs import DueMenuAction
 from secretariat.features.dues.ui.shared.payment_dialog import open_payment_form
 from secretariat.features.invoices.commands import CreditInvoice, IssueInvoices, SaveDebtor
@@ -26,19 +26,19 @@ from secretariat.features.invoices.rules import format_undeliverable_invoice_war
 from secretariat.features.invoices.service import InvoicesService
 from secretariat.features.ledger.routes import InvoiceReceivablesRoute
 from secretariat.features.ledger.rows.invoices import InvoiceRow
-from secretariat.features.ledger.rules import ZERO
 from secretariat.features.ledger.rules.invoice_tax import Taxation
-from secretariat.features.members.rules import PartyKind
+from secretariat.features.ledger.rules.kinds import ZERO
+from secretariat.features.members.rules.members import PartyKind
 from secretariat.ui.actions import act
-from secretariat.ui.badge_and_gauge_painting import PillSpec
 from secretariat.ui.context import UiContext
 from secretariat.ui.form_drafts import FormDrafts
+from secretariat.ui.indicator_painting import PillSpec
 from secretariat.ui.kit.columns import Columns
 from secretariat.ui.kit.list_page import ListPage
 from secretariat.ui.kit.menus import MenuItem
 from secretariat.ui.kit.record_inspector import RecordSummary
 from secretariat.ui.live_query import LiveQuery
-from secretariat.ui.pdf_preview_and_printing import preview_print
+from secretariat.ui.pdf_output import preview_print
 from secretariat.ui.permissions import needs
 from secretariat.ui.widgets.basic_controls import button, label
 from secretariat.ui.widgets.form_panel import FormPanel

@@ -35,7 +35,7 @@ from secretariat.features.ledger.mutations import (
 from secretariat.features.ledger.queries.accounts import load_default_account_id
 from secretariat.features.ledger.queries.allocations import is_booked, is_of_payments, load_allocations
 from secretariat.features.ledger.queries.receivable_balances import load_amount_and_paid
-from secretariat.features.ledger.rules import ZERO, AccountKind, PaymentMethod
+from secretariat.features.ledger.rules.kinds import ZERO, AccountKind, PaymentMethod
 
 UNMATCH_ACTION = "bank.unmatch"
 _RELEASED = "released bank lines"

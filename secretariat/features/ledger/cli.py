@@ -15,7 +15,7 @@ from secretariat.cli.command_context import (
     parse_year_argument,
 )
 from secretariat.cli.console import echo, echo_error, echo_json, echo_json_rows, echo_table
-from secretariat.core.date_parsing_and_holidays import DateTense, parse_date
+from secretariat.core.date_parsing import DateTense, parse_date
 from secretariat.core.errors import NotFoundError, UserError
 from secretariat.core.i18n import N_, _
 from secretariat.core.locale_formatting import format_money
@@ -34,9 +34,9 @@ from secretariat.features.ledger.report_tables import (
     format_report_dates,
     format_report_title,
 )
-from secretariat.features.ledger.rows import AccountRow, FinanceCategoryRow
+from secretariat.features.ledger.rows.book import AccountRow, FinanceCategoryRow
 from secretariat.features.ledger.rows.financial_report import FinancialReport
-from secretariat.features.ledger.rules import AccountingBasis, AccountKind, CategoryKind
+from secretariat.features.ledger.rules.kinds import AccountingBasis, AccountKind, CategoryKind
 
 if TYPE_CHECKING:
     from secretariat.application import Application

@@ -8,9 +8,9 @@ from datetime import date
 from decimal import Decimal
 from typing import TYPE_CHECKING, NamedTuple
 
-from secretariat.core.field_copying_and_validation import FieldValidator
+from secretariat.core.field_validation import FieldValidator
 from secretariat.core.i18n import N_
-from secretariat.features.ledger.rules import ZERO, AccountKind, CategoryKind, PaymentMethod
+from secretariat.features.ledger.rules.kinds import ZERO, AccountKind, CategoryKind, PaymentMethod
 
 if TYPE_CHECKING:
     from secretariat.features.ledger.queries.allocations import Allocation

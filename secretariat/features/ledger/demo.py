@@ -8,12 +8,12 @@ from datetime import timedelta
 from decimal import Decimal
 from typing import TYPE_CHECKING, NamedTuple
 
-from secretariat.core.date_parsing_and_holidays import add_months
+from secretariat.core.date_parsing import add_months
 from secretariat.core.i18n import N_
 from secretariat.features.ledger.commands import SaveAccount, SaveReceivable, SaveTransaction, SplitDraft
 from secretariat.features.ledger.models import Budget
-from secretariat.features.ledger.rows import TransactionFilter, TransactionRow
-from secretariat.features.ledger.rules import ZERO, AccountKind, CategoryKey, PaymentMethod
+from secretariat.features.ledger.rows.book import TransactionFilter, TransactionRow
+from secretariat.features.ledger.rules.kinds import ZERO, AccountKind, CategoryKey, PaymentMethod
 from secretariat.features.ledger.rules.periods import AccountingPeriod, list_years_since
 from secretariat.features.ledger.service import record_transaction
 

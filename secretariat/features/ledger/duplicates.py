@@ -15,7 +15,7 @@ from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.queries import load_currency
 from secretariat.features.ledger.models import GrantReceivable, Receivable, Split, Transaction
 from secretariat.features.ledger.queries.receivable_balances import load_amount_and_paid
-from secretariat.features.ledger.rules import ZERO, PaymentMethod, ReceivableKind, TransactionKind
+from secretariat.features.ledger.rules.kinds import ZERO, PaymentMethod, ReceivableKind, TransactionKind
 from secretariat.features.members.models import Party
 
 _TRANSFER_WINDOW = timedelta(days=10)  # delay in entering a transfer; instalments are further apart

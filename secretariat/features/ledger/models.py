@@ -22,7 +22,8 @@ from secretariat.db.personal_data import (
     ownerless_tables,
     pseudonym_column,
 )
-from secretariat.features.ledger.rules import (
+from secretariat.features.ledger.rules.invoice_tax import Taxation
+from secretariat.features.ledger.rules.kinds import (
     ZERO,
     AccountKind,
     AdjustmentKind,
@@ -33,7 +34,6 @@ from secretariat.features.ledger.rules import (
     ReceivableKind,
     TransactionKind,
 )
-from secretariat.features.ledger.rules.invoice_tax import Taxation
 from secretariat.features.members.models import FOLLOWS_MERGE, MERGED_BY_OWN_RULE, Membership, MembershipState
 
 

@@ -40,7 +40,7 @@ from secretariat.features.ledger.queries.allocations import (
     is_of_payments,
     select_splits,
 )
-from secretariat.features.ledger.rules import ZERO, AccountKind, PaymentMethod, PaymentReversal
+from secretariat.features.ledger.rules.kinds import ZERO, AccountKind, PaymentMethod, PaymentReversal
 
 T = TypeVar("T", bound=Transaction)
 R = TypeVar("R", bound=Receivable)

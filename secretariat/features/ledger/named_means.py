@@ -9,7 +9,7 @@ from sqlalchemy import ColumnElement, case, select
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.ledger.models import Account
 from secretariat.features.ledger.mutations import add_account
-from secretariat.features.ledger.rules import AccountKind, PaymentMethod
+from secretariat.features.ledger.rules.kinds import AccountKind, PaymentMethod
 from secretariat.features.ledger.rules.means_names import find_common_means, is_same_means
 
 

@@ -15,7 +15,7 @@ from secretariat.features.ledger.duplicates import check_new_cheques, check_not_
 from secretariat.features.ledger.models import Account, Credit, Payment, Split, Transaction
 from secretariat.features.ledger.mutations import add_account, build_credit_values, replace_splits, take_payment_number
 from secretariat.features.ledger.queries.accounts import load_account_id_for, load_default_account_id
-from secretariat.features.ledger.rules import AccountKind, PaymentMethod, TransactionKind
+from secretariat.features.ledger.rules.kinds import AccountKind, PaymentMethod, TransactionKind
 
 T = TypeVar("T", bound=Transaction)
 

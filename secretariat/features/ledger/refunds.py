@@ -26,8 +26,8 @@ from secretariat.features.ledger.queries.allocations import (
 )
 from secretariat.features.ledger.queries.payers import PayingAdults
 from secretariat.features.ledger.queries.transactions import load_transaction_rows
-from secretariat.features.ledger.rows import TransactionFilter, TransactionRow
-from secretariat.features.ledger.rules import ZERO, CategoryKey
+from secretariat.features.ledger.rows.book import TransactionFilter, TransactionRow
+from secretariat.features.ledger.rules.kinds import ZERO, CategoryKey
 
 _MAX_QUESTIONS = 3
 

@@ -9,9 +9,9 @@ from typing import NamedTuple
 
 from secretariat.core.i18n import _, pgettext
 from secretariat.core.locale_formatting import format_date, format_short_date
-from secretariat.features.ledger.rows import ReceivableFilter, TransactionFilter
+from secretariat.features.ledger.rows.book import ReceivableFilter, TransactionFilter
 from secretariat.features.ledger.rows.financial_report import CategoryFigures, FinancialReport
-from secretariat.features.ledger.rules import ZERO, AccountingBasis, BookFigure, CategoryKind
+from secretariat.features.ledger.rules.kinds import ZERO, AccountingBasis, BookFigure, CategoryKind
 
 
 class ReportCell(NamedTuple):

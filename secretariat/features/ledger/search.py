@@ -13,8 +13,8 @@ from secretariat.core.locale_formatting import format_money, join_details
 from secretariat.features.association.queries import load_currency, load_enabled_features
 from secretariat.features.ledger.models import Transaction
 from secretariat.features.ledger.routes import TransactionsRoute
-from secretariat.features.ledger.rows import TransactionFilter
-from secretariat.features.ledger.rules import TransactionKind
+from secretariat.features.ledger.rows.book import TransactionFilter
+from secretariat.features.ledger.rules.kinds import TransactionKind
 from secretariat.features.members.models import Party
 from secretariat.hookspecs.search import SearchEntry, SearchEntrySource, SearchGroup
 

@@ -14,7 +14,7 @@ from typing import TYPE_CHECKING, Any
 from sqlalchemy import select
 from sqlalchemy.orm import Session
 
-from secretariat.core.date_parsing_and_holidays import add_months
+from secretariat.core.date_parsing import add_months
 from secretariat.core.errors import UserError, ValidationError
 from secretariat.core.i18n import N_, _
 from secretariat.core.locale_formatting import format_money, format_short_date
@@ -85,9 +85,9 @@ from secretariat.features.ledger.queries.receivables import load_receivable_rows
 from secretariat.features.ledger.queries.transactions import count_unbalanced_transactions, load_transaction_rows
 from secretariat.features.ledger.receiving import receive_money
 from secretariat.features.ledger.refunds import check_expense_refund, refund_income
-from secretariat.features.ledger.rows import TransactionFilter
+from secretariat.features.ledger.rows.book import TransactionFilter
 from secretariat.features.ledger.rows.financial_report import FinancialReport
-from secretariat.features.ledger.rules import (
+from secretariat.features.ledger.rules.kinds import (
     EDITABLE_KINDS,
     STATEMENT_ACCOUNT_KINDS,
     ZERO,

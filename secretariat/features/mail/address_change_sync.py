@@ -9,7 +9,7 @@ from sqlalchemy import select
 from secretariat.core.i18n import ngettext
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.mail.models import Message
-from secretariat.features.mail.rules import QUEUED_STATES
+from secretariat.features.mail.rules.message_states import QUEUED_STATES
 from secretariat.features.members.models import Contact, Party
 from secretariat.features.members.queries.addressees import load_addressees
 

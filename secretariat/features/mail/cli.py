@@ -18,7 +18,7 @@ from secretariat.cli.command_context import (
 )
 from secretariat.cli.console import ConsoleProgress, echo, echo_error, echo_json, echo_json_rows, echo_table
 from secretariat.core.credentials import save_password
-from secretariat.core.date_parsing_and_holidays import DateTense, parse_date
+from secretariat.core.date_parsing import DateTense, parse_date
 from secretariat.core.errors import InfrastructureError, UserError
 from secretariat.core.file_names import find_unused_path, safe_file_name
 from secretariat.core.i18n import N_, _, ngettext
@@ -26,9 +26,9 @@ from secretariat.core.locale_formatting import format_short_date, format_time
 from secretariat.core.lock_preserving_file_reads import read_user_file
 from secretariat.core.roles import Permission
 from secretariat.features.mail.rows import MailingRow, MessageRow
-from secretariat.features.mail.rules import MessageState, SendingHaltReason
+from secretariat.features.mail.rules.message_states import MessageState, SendingHaltReason
 from secretariat.features.mail.rules.smtp import RELAYS
-from secretariat.features.members.rules import Channel
+from secretariat.features.members.rules.members import Channel
 
 if TYPE_CHECKING:
     from secretariat.application import Application

@@ -6,9 +6,9 @@ from collections.abc import Iterable
 from dataclasses import dataclass
 from typing import Any
 
-from secretariat.core.field_copying_and_validation import FieldValidator
+from secretariat.core.field_validation import FieldValidator
 from secretariat.core.i18n import N_
-from secretariat.features.mail.rules import SEND_DELAY_S
+from secretariat.features.mail.rules.message_states import SEND_DELAY_S
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

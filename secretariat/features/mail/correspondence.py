@@ -27,7 +27,7 @@ from secretariat.features.mail.family_letters import (
     number_envelope_letters,
 )
 from secretariat.features.mail.rows import Addressee, Enclosure, MailAttachment
-from secretariat.features.mail.rules import BILLING_MAILING_KINDS, NEWS_MAILING_KINDS
+from secretariat.features.mail.rules.message_states import BILLING_MAILING_KINDS, NEWS_MAILING_KINDS
 from secretariat.features.mail.sender_details import SenderDetail, find_missing_sender_details
 from secretariat.features.mail.text.merge_fields import (
     MEMBER_FACT_FIELDS,
@@ -51,7 +51,7 @@ from secretariat.features.mail.text.template_parser import (
     find_personal_conditions,
 )
 from secretariat.features.members.rows import MemberAddressee
-from secretariat.features.members.rules import Channel, infer_gender
+from secretariat.features.members.rules.members import Channel, infer_gender
 from secretariat.pdf.atomic_file_output import Target
 from secretariat.pdf.bulk_letter_writer import build_letter_pdfs, write_letters
 from secretariat.pdf.letter_content import Letter, LetterParagraphs, LetterPart
@@ -420,7 +420,7 @@ class LetterCorrespondence(Correspondence):
         self, target: Target, addressees: Sequence[Addressee], keys: Collection[str], progress: Progress | None = None
     ) -> None:
         """Write the letters to one printable PDF; the selected PDF enclosures follow the last one of each envelope."""
-        from secretariat.pdf.merge_and_sanitize import is_pdf, write_with_enclosures
+        from secretariat.pdf.enclosures import is_pdf, write_with_enclosures
 
         printed_keys = self.filter_printed_keys(keys)
         printed: list[Addressee] = []

@@ -8,7 +8,7 @@ from datetime import datetime, timedelta
 from secretariat.core.i18n import _, ngettext
 from secretariat.features.mail.routes import FailedDeliveriesRoute, LettersToPostRoute, MailRoute
 from secretariat.features.mail.rows import MailingRow
-from secretariat.features.mail.rules import NEEDS_REVIEW_STATES, QUEUED_STATES, MessageState
+from secretariat.features.mail.rules.message_states import NEEDS_REVIEW_STATES, QUEUED_STATES, MessageState
 from secretariat.hookspecs.dashboard import (
     TodoItem,
     Urgency,

@@ -12,8 +12,8 @@ from itertools import takewhile
 from secretariat.core.i18n import _
 from secretariat.core.locale_formatting import format_list
 from secretariat.features.mail.rows import Addressee
-from secretariat.features.members.rules import Channel
 from secretariat.features.members.rules.family_mail import FamilyMail, format_joint_names, join_family_mail
+from secretariat.features.members.rules.members import Channel
 from secretariat.pdf.letter_content import Letter, LetterList, LetterListItem, LetterParagraphs, LetterPart
 
 _WEB_ADDRESS = re.compile(r"(?i:https?://|\bwww\.)[^\s<]*[^\s<.,)]|\b(?:[\w-]+\.)+[a-z]{2,}/[^\s<]*[^\s<.,)]")

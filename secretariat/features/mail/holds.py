@@ -10,7 +10,7 @@ from sqlalchemy.orm import Session
 
 from secretariat.db.store import Store
 from secretariat.features.mail.models import Message
-from secretariat.features.mail.rules import QUEUED_STATES, HoldReason
+from secretariat.features.mail.rules.message_states import QUEUED_STATES, HoldReason
 
 CLOCK_TOLERANCE = timedelta(hours=1)
 # A clock that is ahead cannot be told from a long absence, so both lead to the same question.

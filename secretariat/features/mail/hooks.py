@@ -78,14 +78,14 @@ def _iter_notices(unit: WriteUnit) -> Iterator[str]:
 
 @UNDO_HANDLERS.implement(FEATURE)
 def _get_undo_handlers() -> dict[str, UndoHandler]:
-    from secretariat.features.mail.service.enqueue_pause_and_withdraw import WITHDRAW_ACTION, undo_mailing
+    from secretariat.features.mail.service.queueing import WITHDRAW_ACTION, undo_mailing
 
     return {WITHDRAW_ACTION: undo_mailing}
 
 
 @UNDO_GUARDS.implement(FEATURE)
 def _check_replay(unit: WriteUnit, changes: Sequence[RowChange]) -> None:
-    from secretariat.features.mail.service.enqueue_pause_and_withdraw import guard_sent_messages
+    from secretariat.features.mail.service.queueing import guard_sent_messages
 
     guard_sent_messages(unit, changes)
 
@@ -161,7 +161,7 @@ def _open_account(window: QWidget, context: UiContext, _route: MailAccountRoute)
 
 
 def _import_email(context: UiContext, file: Path) -> None:
-    from secretariat.features.mail.ui.bounces_and_unsubscribes import import_dropped_email
+    from secretariat.features.mail.ui.bounce_watcher import import_dropped_email
 
     import_dropped_email(context, file)
 

@@ -17,7 +17,7 @@ if TYPE_CHECKING:
     from secretariat.features.mail.models import Mailing
     from secretariat.features.mail.queries import PendingMessage
     from secretariat.features.mail.rows import MailingRow
-    from secretariat.features.mail.rules import StaleReason
+    from secretariat.features.mail.rules.message_states import StaleReason
 
 StaleChecks = Mapping[Callable[["PendingMessage"], bool], "StaleReason"]
 

@@ -15,18 +15,13 @@ from secretariat.core.progress import Progress
 from secretariat.features.association.letterhead_data import build_letterhead
 from secretariat.features.association.queries import load_stationery
 from secretariat.features.mail.rows import MailAttachment, MessageRow, OutgoingMessage, format_delivery_mention
-from secretariat.features.mail.rules import MessageState
+from secretariat.features.mail.rules.message_states import MessageState
 from secretariat.features.mail.text.merge_fields import format_place_and_date
-from secretariat.features.members.rules import Channel
+from secretariat.features.members.rules.members import Channel
 from secretariat.pdf.atomic_file_output import Target
 from secretariat.pdf.bulk_letter_writer import write_letters
+from secretariat.pdf.enclosures import concatenate_pdfs, is_pdf, sanitize_enclosure, write_with_enclosures
 from secretariat.pdf.letter_content import Letter, LetterParagraphs
-from secretariat.pdf.merge_and_sanitize import (
-    concatenate_pdfs,
-    is_pdf,
-    sanitize_enclosure,
-    write_with_enclosures,
-)
 
 if TYPE_CHECKING:
     from secretariat.application.facade import Application

@@ -24,14 +24,14 @@ from secretariat.features.mail.commands import QueueMailing
 from secretariat.features.mail.correspondence import Correspondence
 from secretariat.features.mail.family_letters import address_together, group_addressees, hide_typed_links
 from secretariat.features.mail.rows import Addressee, ClaimedEmail, MailAttachment, OutgoingMessage
-from secretariat.features.mail.rules import SEND_DELAY_S
+from secretariat.features.mail.rules.message_states import SEND_DELAY_S
 from secretariat.features.mail.sender import build_outbox_mail
-from secretariat.features.members.rules import Channel
+from secretariat.features.members.rules.members import Channel
 from secretariat.formats.eml_writer import build_eml_bytes, generate_message_id
 from secretariat.pdf.atomic_file_output import PdfWriteError
+from secretariat.pdf.enclosures import is_pdf, sanitize_pdf
 from secretariat.pdf.letter_content import LetterParagraphs
 from secretariat.pdf.letter_to_email import render_letter_html, render_letter_text
-from secretariat.pdf.merge_and_sanitize import is_pdf, sanitize_pdf
 
 if TYPE_CHECKING:
     from secretariat.application.facade import Application

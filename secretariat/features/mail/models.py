@@ -14,9 +14,9 @@ from secretariat.db.personal_data import (
     erased_column,
     kept_column,
 )
-from secretariat.features.mail.rules import MessageState
+from secretariat.features.mail.rules.message_states import MessageState
 from secretariat.features.members.models import FOLLOWS_MERGE
-from secretariat.features.members.rules import Channel
+from secretariat.features.members.rules.members import Channel
 
 
 class Mailing(Record):

@@ -15,7 +15,7 @@ from zoneinfo import ZoneInfo
 from sqlalchemy import ColumnElement, Select, bindparam, case, distinct, exists, func, select
 from sqlalchemy.orm import Session
 
-from secretariat.core.field_copying_and_validation import copy_fields
+from secretariat.core.field_copying import copy_fields
 from secretariat.core.text_normalization import MAX_SEARCH_LENGTH, normalize
 from secretariat.db.attachment_chunk_deduplication import assemble_blobs, prefetch_small_blob_pieces
 from secretariat.db.change_journal import journal_change
@@ -24,7 +24,7 @@ from secretariat.db.statement_cache import alias, cache_statement
 from secretariat.features.association.queries import load_time_zone
 from secretariat.features.mail.models import Mailing, Message, MessageFile
 from secretariat.features.mail.rows import MailAttachment, MailingRow, MessageRow, OutgoingMessage
-from secretariat.features.mail.rules import (
+from secretariat.features.mail.rules.message_states import (
     BILLING_MAILING_KINDS,
     NEEDS_REVIEW_STATES,
     REMINDER_MAILING_KINDS,
@@ -39,7 +39,7 @@ from secretariat.features.members.queries.addressees import (
     load_addressees,
 )
 from secretariat.features.members.rows import MemberAddressee
-from secretariat.features.members.rules import Channel, ContactRoleKind
+from secretariat.features.members.rules.members import Channel, ContactRoleKind
 from secretariat.net.smtp_replies import BounceReason, classify_reply
 
 TEXT_MEDIA_TYPE = "text/plain"

@@ -11,10 +11,10 @@ from secretariat.core.i18n import N_, Reason, _
 from secretariat.core.locale_formatting import format_date
 from secretariat.core.postal_addresses import PostalAddress
 from secretariat.core.text_normalization import sort_name
-from secretariat.features.mail.rules import HoldReason, MessageState, SendingHaltReason
+from secretariat.features.mail.rules.message_states import HoldReason, MessageState, SendingHaltReason
 from secretariat.features.members.rows import MemberAddressee
-from secretariat.features.members.rules import Channel
 from secretariat.features.members.rules.family_mail import FamilyMail
+from secretariat.features.members.rules.members import Channel
 from secretariat.features.members.rules.name_parsing import split_full_name
 from secretariat.net.smtp_replies import TOO_LARGE_REPLY, BounceReason
 

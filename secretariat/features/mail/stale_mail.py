@@ -15,11 +15,11 @@ from secretariat.features.association.queries import load_time_zone
 from secretariat.features.mail.hookspecs import StaleChecks, find_mailing_kinds
 from secretariat.features.mail.models import Mailing, Message
 from secretariat.features.mail.queries import PendingMessage, has_other_readers, load_message_content
-from secretariat.features.mail.rules import StaleReason
+from secretariat.features.mail.rules.message_states import StaleReason
 from secretariat.features.members.models import Contact, Guardianship, HouseholdMember, Membership, Party
-from secretariat.features.members.queries import is_absorbed
 from secretariat.features.members.queries.addressees import load_addressees, load_contact_emails
-from secretariat.features.members.rules import ENDED, State
+from secretariat.features.members.queries.members import is_absorbed
+from secretariat.features.members.rules.members import ENDED, State
 
 DEATH_RECORDED = N_("Death of {person} recorded")
 """Only this journal message distinguishes a contact's death from a departure (decision 053)."""

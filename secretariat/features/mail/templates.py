@@ -28,7 +28,7 @@ from secretariat.features.mail.text.member_templates import (
 )
 from secretariat.features.mail.text.template_engine import TemplateType, check_template, find_custom_merge_fields
 from secretariat.features.members.rows import MemberAddressee
-from secretariat.features.members.rules import Channel
+from secretariat.features.members.rules.members import Channel
 
 if TYPE_CHECKING:
     from secretariat.application import Application

@@ -5,14 +5,14 @@ from __future__ import annotations
 from dataclasses import dataclass
 from datetime import date, datetime, time, timedelta
 
-from secretariat.core.date_parsing_and_holidays import compute_end_datetime
+from secretariat.core.date_parsing import compute_end_datetime
 from secretariat.core.errors import UserError, ValidationError
-from secretariat.core.field_copying_and_validation import FieldValidator
+from secretariat.core.field_validation import FieldValidator
 from secretariat.core.i18n import N_
 from secretariat.features.association.rules import MeetingKind
-from secretariat.features.meetings.rules import AssemblyPart, AttendanceStatus, Ballot
-from secretariat.features.meetings.rules.subjects_and_standard_resolutions import AgendaSubject
-from secretariat.features.members.rules.field_definitions_and_defaults import LOCATION_FACTS
+from secretariat.features.meetings.rules.agenda_subjects import AgendaSubject
+from secretariat.features.meetings.rules.states import AssemblyPart, AttendanceStatus, Ballot
+from secretariat.features.members.rules.field_definitions import LOCATION_FACTS
 
 VENUE_FIELDS = ("starts", "room", *LOCATION_FACTS)
 """The fields that the next meeting of a committee takes from the last."""

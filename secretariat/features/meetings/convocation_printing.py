@@ -9,7 +9,7 @@ from typing import TYPE_CHECKING
 from secretariat.core.i18n import _
 from secretariat.core.progress import Progress
 from secretariat.features.mail.mail_merge import queue_mailing
-from secretariat.features.members.rules import Channel
+from secretariat.features.members.rules.members import Channel
 
 if TYPE_CHECKING:
     from secretariat.application.facade import Application

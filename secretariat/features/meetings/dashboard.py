@@ -19,10 +19,10 @@ from secretariat.features.meetings.planning.rules import DeadlineStatus, Meeting
 from secretariat.features.meetings.planning.text import format_deadline_rule, format_deadline_status
 from secretariat.features.meetings.routes import LiveMeetingRoute, MeetingRoute, MeetingStep
 from secretariat.features.meetings.rows import MeetingDetail, MeetingRow
-from secretariat.features.meetings.rules import LOCKED_MINUTES, MeetingState, MinutesState
+from secretariat.features.meetings.rules.states import LOCKED_MINUTES, MeetingState, MinutesState
 from secretariat.features.meetings.statutes.rows import StatutesInterview
 from secretariat.features.meetings.statutes.text import format_unanswered_count
-from secretariat.features.meetings.text import format_notice_period
+from secretariat.features.meetings.text.meeting_phrases import format_notice_period
 from secretariat.hookspecs.dashboard import (
     ChartShare,
     KeyFigure,

@@ -154,13 +154,13 @@ def _add_meeting_commands(commands: Any) -> None:
 
 
 def _add_assembly_commands(commands: Any) -> None:
-    from secretariat.features.meetings.cli.assembly_proxies_and_decisions import add_commands
+    from secretariat.features.meetings.cli.general_assembly import add_commands
 
     add_commands(commands)
 
 
 def _add_vote_commands(commands: Any) -> None:
-    from secretariat.features.meetings.cli.resolutions_and_elections import add_commands
+    from secretariat.features.meetings.cli.votes import add_commands
 
     add_commands(commands)
 
@@ -393,7 +393,7 @@ MAILING_TOPICS.add(
 
 @ASSEMBLY_DATES.implement(FEATURE)
 def _load_assembly_dates(session: Session, since: date) -> list[date]:
-    from secretariat.features.meetings.queries import load_assembly_dates
+    from secretariat.features.meetings.queries.meetings import load_assembly_dates
 
     return load_assembly_dates(session, since)
 

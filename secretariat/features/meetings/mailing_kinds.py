@@ -13,14 +13,14 @@ from secretariat.features.association.queries import load_stationery
 from secretariat.features.association.rules import ASSEMBLIES, MeetingKind, Statutes
 from secretariat.features.mail.composer_hookspecs import MAX_SAMPLE_RECORDS, LetterTemplate
 from secretariat.features.mail.correspondence import Correspondence
-from secretariat.features.mail.rules import StaleReason
+from secretariat.features.mail.rules.message_states import StaleReason
 from secretariat.features.mail.stale_mail import MEMBERS_ONLY
 from secretariat.features.mail.text.template_engine import MergeField, MergeFieldOrigin, TemplateType
 from secretariat.features.meetings.documents.convocation_letters import ConvocationLetters, build_convocation_letters
 from secretariat.features.meetings.documents.sample_convocation import SAMPLE_DRAFT, build_sample_convocation_values
 from secretariat.features.meetings.minute_book.mailing_check import check_mailed_minutes_current
 from secretariat.features.meetings.routes import MeetingRoute
-from secretariat.features.meetings.rules import LOCKED_MINUTES, MinutesState
+from secretariat.features.meetings.rules.states import LOCKED_MINUTES, MinutesState
 from secretariat.features.meetings.service.convocations import (
     check_convocation_mailing,
     is_convocation_stale,

@@ -11,7 +11,8 @@ from secretariat.core.roles import Permission
 from secretariat.db.column_types import EnumType, Json, NormalizedString, UtcDateTime
 from secretariat.db.model_base import ANNOUNCED, DERIVED, Record
 from secretariat.features.association.rules import MeetingKind
-from secretariat.features.meetings.rules import (
+from secretariat.features.meetings.rules.agenda_subjects import AgendaSubject
+from secretariat.features.meetings.rules.states import (
     AssemblyPart,
     AttendanceStatus,
     Ballot,
@@ -19,7 +20,6 @@ from secretariat.features.meetings.rules import (
     MeetingState,
     MinutesState,
 )
-from secretariat.features.meetings.rules.subjects_and_standard_resolutions import AgendaSubject
 from secretariat.features.members.models import MERGED_BY_OWN_RULE
 
 

@@ -7,7 +7,7 @@ from dataclasses import dataclass
 from datetime import date, datetime, time
 from typing import Any
 
-from secretariat.core.i18n import N_
+from secretariat.core.i18n import N_, Reason
 from secretariat.core.locale_formatting import format_list, format_short_date
 from secretariat.core.postal_addresses import PostalAddress
 from secretariat.features.association.rows import AssociationDetail, SignatoryRow
@@ -15,21 +15,20 @@ from secretariat.features.association.rules import ASSEMBLIES, MeetingKind, Stat
 from secretariat.features.mail.rows import Addressee
 from secretariat.features.meetings.live_meeting.rules import QuorumCount
 from secretariat.features.meetings.proxies.rules import EvaluatedProxy
-from secretariat.features.meetings.rules import (
+from secretariat.features.meetings.rules.agenda_subjects import AgendaSubject
+from secretariat.features.meetings.rules.convocation import ConvocationDeadline
+from secretariat.features.meetings.rules.electoral_roll import RollEntry
+from secretariat.features.meetings.rules.quorum import QuorumFigures
+from secretariat.features.meetings.rules.states import (
     AssemblyPart,
     AttendanceStatus,
     Ballot,
-    ConvocationDeadline,
     DocumentState,
     MeetingState,
     MinutesState,
-    QuorumFigures,
-    Reason,
-    RollEntry,
 )
-from secretariat.features.meetings.rules.subjects_and_standard_resolutions import AgendaSubject
-from secretariat.features.members.rules import Channel
 from secretariat.features.members.rules.family_mail import FamilyMail
+from secretariat.features.members.rules.members import Channel
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -26,12 +26,13 @@ from secretariat.features.meetings.dashboard import list_meetings_to_convene
 from secretariat.features.meetings.decisions.models import MeetingDecision
 from secretariat.features.meetings.minute_book.models import SignedDocument
 from secretariat.features.meetings.minute_book.rules import SealKind
-from secretariat.features.meetings.minutes.queries import load_rendered_minutes
+from secretariat.features.meetings.minutes.queries.minutes import load_rendered_minutes
 from secretariat.features.meetings.minutes.rules.fact_placeholders import has_references
 from secretariat.features.meetings.models import Annex, Meeting, MeetingAgendaItem, MeetingDocument, MeetingMinutes
 from secretariat.features.meetings.routes import DecisionsRoute, MeetingRoute, MeetingStep
-from secretariat.features.meetings.rules import HELD_MEETING_STATES, LOCKED_MINUTES, MeetingState, MinutesState
-from secretariat.features.meetings.text import format_minutes_state
+from secretariat.features.meetings.rules.electoral_roll import HELD_MEETING_STATES
+from secretariat.features.meetings.rules.states import LOCKED_MINUTES, MeetingState, MinutesState
+from secretariat.features.meetings.text.meeting_phrases import format_minutes_state
 from secretariat.features.meetings.voting.models import Resolution
 from secretariat.features.meetings.voting.rules.enums import ResolutionState
 from secretariat.features.members.models import (

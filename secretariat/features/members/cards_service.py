@@ -9,7 +9,7 @@ from pathlib import Path
 
 from sqlalchemy import select
 
-from secretariat.core.field_copying_and_validation import copy_fields
+from secretariat.core.field_copying import copy_fields
 from secretariat.core.i18n import N_, _
 from secretariat.core.locale_formatting import format_short_date
 from secretariat.core.progress import Progress
@@ -23,7 +23,7 @@ from secretariat.features.members.membership_card_pdf import CardIssuer, Members
 from secretariat.features.members.queries.card_fields import MAX_CARD_FIELDS
 from secretariat.features.members.queries.membership_cards import load_cards_draft, load_default_card_ids
 from secretariat.features.members.rows import CardRow, CardsDraft
-from secretariat.features.members.rules import get_category_title
+from secretariat.features.members.rules.members import get_category_title
 
 
 def build_card_issuer(draft: CardsDraft) -> CardIssuer:

@@ -6,7 +6,8 @@ from dataclasses import dataclass, replace
 from datetime import date
 from typing import TYPE_CHECKING, Any
 
-from secretariat.core.field_copying_and_validation import UNCHANGED, FieldValidator, Unchanged, with_optional_fields
+from secretariat.core.field_copying import UNCHANGED, Unchanged, with_optional_fields
+from secretariat.core.field_validation import FieldValidator
 from secretariat.core.i18n import N_
 from secretariat.core.identifier_validation import (
     check_ape,
@@ -20,7 +21,11 @@ from secretariat.core.identifier_validation import (
 from secretariat.core.postcode_lookup import check_postcode
 from secretariat.core.text_normalization import collapse_spaces, normalize
 from secretariat.features.association.rules import Territory
-from secretariat.features.members.rules import (
+from secretariat.features.members.rules.discounts import Discount
+from secretariat.features.members.rules.extra_fields import ExtraKind
+from secretariat.features.members.rules.field_definitions import AddressFacts, MemberFacts, PersonFacts
+from secretariat.features.members.rules.filter_criteria import Criterion
+from secretariat.features.members.rules.members import (
     DECIDED,
     ENDED,
     AddressKind,
@@ -30,10 +35,6 @@ from secretariat.features.members.rules import (
     State,
     parse_exact_share,
 )
-from secretariat.features.members.rules.discounts import Discount
-from secretariat.features.members.rules.extra_fields import ExtraKind
-from secretariat.features.members.rules.field_definitions_and_defaults import AddressFacts, MemberFacts, PersonFacts
-from secretariat.features.members.rules.filter_criteria import Criterion
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

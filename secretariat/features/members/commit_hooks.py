@@ -12,8 +12,8 @@ from secretariat.core.i18n import _, ngettext
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.members.models import Contact, ContactRole, Guardianship, Membership, MembershipState, Party
 from secretariat.features.members.queries.households import load_guardian
-from secretariat.features.members.rules import ENDED, ContactRoleKind, State
 from secretariat.features.members.rules.age import is_minor
+from secretariat.features.members.rules.members import ENDED, ContactRoleKind, State
 
 
 def build_members_notices(unit: WriteUnit) -> Iterator[str]:

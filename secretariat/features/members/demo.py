@@ -15,7 +15,7 @@ from secretariat.demo.association_profiles import DemoProfile, generate_headcoun
 from secretariat.features.association.rules import Territory
 from secretariat.features.members.commands import NewConsent, NewContact, NewMemberData, SaveCategory, SaveCollege
 from secretariat.features.members.models import Headcount
-from secretariat.features.members.rules import Channel, ContactRoleKind, PartyKind, Purpose, State
+from secretariat.features.members.rules.members import Channel, ContactRoleKind, PartyKind, Purpose, State
 
 if TYPE_CHECKING:
     from secretariat.application import Application

@@ -87,7 +87,7 @@ def _check_member_kind(session: Session, kind: MemberKind) -> None:
 
 
 def _load_categories_section() -> Callable[[UiContext], SettingsSection]:
-    from secretariat.features.members.ui.category_and_college_settings import CategoriesSection
+    from secretariat.features.members.ui.category_settings import CategoriesSection
 
     return CategoriesSection
 

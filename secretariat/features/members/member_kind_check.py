@@ -9,7 +9,7 @@ from secretariat.core.errors import UserError, ValidationError
 from secretariat.core.i18n import N_
 from secretariat.core.member_kind import MemberKind
 from secretariat.features.members.models import Guardianship, Household, Membership, Party
-from secretariat.features.members.rules import ENDED, PartyKind
+from secretariat.features.members.rules.members import ENDED, PartyKind
 
 
 def check_member_kind(session: Session, kind: MemberKind) -> None:

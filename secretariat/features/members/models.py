@@ -12,8 +12,8 @@ from secretariat.core.i18n import N_
 from secretariat.core.roles import Permission
 from secretariat.db.column_types import Cents, EnumType, Json, NameKeyType, NormalizedString
 from secretariat.db.model_base import FREE_FIELDS, Record
-from secretariat.features.members.rules import AddressKind, Channel, ContactRoleKind, PartyKind, State
 from secretariat.features.members.rules.extra_fields import ExtraKind
+from secretariat.features.members.rules.members import AddressKind, Channel, ContactRoleKind, PartyKind, State
 
 
 class OnMerge(enum.Enum):

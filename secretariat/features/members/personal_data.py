@@ -39,7 +39,7 @@ from secretariat.features.members.models import (
     PartyName,
     SavedList,
 )
-from secretariat.features.members.rules.field_definitions_and_defaults import (
+from secretariat.features.members.rules.field_definitions import (
     ADDRESS_FACTS,
     CONTACT_DETAIL,
     PARTY_FACTS,

@@ -17,7 +17,7 @@ from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.base_service import BaseService
 from secretariat.features.members.models import MemberPhoto, Party
 from secretariat.features.members.queries.photos import PhotoOwnerFinder
-from secretariat.features.members.rules import PartyKind
+from secretariat.features.members.rules.members import PartyKind
 from secretariat.pdf.image_sanitizing import crop_portrait
 
 PICTURE_EXTENSIONS = (".jpg", ".jpeg", ".jfif", ".png", ".heic", ".heif", ".webp", ".gif", ".bmp", ".tif", ".tiff")

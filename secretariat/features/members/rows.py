@@ -10,12 +10,12 @@ from typing import Any
 from secretariat.core.i18n import Reason, _
 from secretariat.core.postal_addresses import PostalAddress
 from secretariat.features.association.rows import AssociationDetail
-from secretariat.features.members.rules import AddressKind, Channel, ContactRoleKind, PartyKind, State
 from secretariat.features.members.rules.discounts import Discount
 from secretariat.features.members.rules.extra_fields import ExtraField, format_extra_value
 from secretariat.features.members.rules.family_mail import FamilyMail
-from secretariat.features.members.rules.field_definitions_and_defaults import AddressFacts, PartyFacts, PersonFacts
+from secretariat.features.members.rules.field_definitions import AddressFacts, PartyFacts, PersonFacts
 from secretariat.features.members.rules.filter_criteria import Criterion
+from secretariat.features.members.rules.members import AddressKind, Channel, ContactRoleKind, PartyKind, State
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -30,10 +30,10 @@ from secretariat.features.members.models import (
     PartyMerge,
     PartyName,
 )
-from secretariat.features.members.queries import select_current_memberships
+from secretariat.features.members.queries.members import select_current_memberships
 from secretariat.features.members.routes import ActivityMembersRoute
-from secretariat.features.members.rules import ENDED, State
 from secretariat.features.members.rules.extra_fields import format_extra_value, get_extra_title
+from secretariat.features.members.rules.members import ENDED, State
 from secretariat.hookspecs.palette import PaletteSuggestion
 from secretariat.hookspecs.search import SearchEntry, SearchEntrySource, SearchGroup, SearchRank, build_note_entry
 

@@ -6,7 +6,7 @@ from fractions import Fraction
 from secretariat.core.i18n import _
 from secretariat.core.locale_formatting import format_money, format_percent, format_year_containing
 from secretariat.core.money import Currency
-from secretariat.features.association.rules.quorum_and_statutory_dates import MembershipPeriod
+from secretariat.features.association.rules.statutory_dates import MembershipPeriod
 from secretariat.features.members.rules.discounts import Discount
 
 

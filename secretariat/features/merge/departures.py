@@ -25,21 +25,26 @@ from secretariat.features.association.rules import ASSEMBLIES, MeetingKind
 from secretariat.features.committees.models import Committee, Mandate
 from secretariat.features.committees.rules import JOINABLE_KINDS, JOINING_LABELS, format_mandate_title
 from secretariat.features.events.models import Event, Registration
-from secretariat.features.events.rules import EXPECTED, EventState, RegistrationState, local_time_to_utc
-from secretariat.features.events.service.registration_and_check_in import promote_waiting
+from secretariat.features.events.rules.events import EXPECTED, EventState, RegistrationState, local_time_to_utc
+from secretariat.features.events.service.registrations import promote_waiting
 from secretariat.features.ledger.models import Split
 from secretariat.features.ledger.queries.allocations import is_booked, select_splits
 from secretariat.features.mail.models import Message
 from secretariat.features.mail.stale_mail import DEATH_RECORDED
 from secretariat.features.meetings.models import Meeting, MeetingAgendaItem, RollLine
-from secretariat.features.meetings.queries import load_roll_record
 from secretariat.features.meetings.queries.convocation_send_log import select_current_convocations
-from secretariat.features.meetings.service.agenda_and_documents import insert_agenda_item
-from secretariat.features.members import queries as members
+from secretariat.features.meetings.queries.meetings import load_roll_record
+from secretariat.features.meetings.service.agenda import insert_agenda_item
 from secretariat.features.members.models import Consent, Contact, Membership, Party
 from secretariat.features.members.mutations.edit_member import end_contact, set_roles
 from secretariat.features.members.mutations.membership_states import change_membership_state
-from secretariat.features.members.rules import ENDED, ContactRoleKind, PartyKind, State
+from secretariat.features.members.queries.members import (
+    load_contacts,
+    load_member_detail,
+    resolve_merged_party_id,
+    select_current_memberships,
+)
+from secretariat.features.members.rules.members import ENDED, ContactRoleKind, PartyKind, State
 from secretariat.features.merge.commands import BecomeContact, ChangeFirm, RecordDeath
 from secretariat.features.merge.policies import UPCOMING_STATES
 from secretariat.features.merge.queries import build_record_card
@@ -59,7 +64,7 @@ def load_departure_impact(
     contact = session.get(Contact, contact_id)
     if contact is None:
         raise NotFoundError(N_("This record no longer exists: it was deleted elsewhere."))
-    firm = members.load_member_detail(session, contact.organisation_id, max(on, today))
+    firm = load_member_detail(session, contact.organisation_id, max(on, today))
     departing = next(row for row in firm.contacts if row.id == contact_id)
     others = (row for row in firm.contacts if row.person_id != departing.person_id and row.is_present(max(on, today)))
     colleagues = [
@@ -67,7 +72,7 @@ def load_departure_impact(
     ]
     assembly = find_next_meeting(session, max(on, today), Meeting.kind.in_(ASSEMBLIES))
     sent = select_current_convocations(assembly.id if assembly else 0, Message.id).where(Message.party_id == firm.id)
-    joins = members.select_current_memberships(Membership.state).where(Membership.party_id == joins_id)
+    joins = select_current_memberships(Membership.state).where(Membership.party_id == joins_id)
     is_member = joins_id is None or session.scalar(joins) is State.ACTIVE
     current_mandates = load_current_mandates(
         session, on, Mandate.person_id == departing.person_id, Mandate.organisation_id == firm.id
@@ -286,7 +291,7 @@ _MAX_TASK_LENGTH = 200
 
 def add_person_as_contact(unit: WriteUnit, person: Party, command: ChangeFirm | BecomeContact) -> Party:
     """Make a person a contact of an organisation and return it. Raises ``ValidationError``."""
-    firm = unit.get(Party, members.resolve_merged_party_id(unit.session, command.organisation_id))
+    firm = unit.get(Party, resolve_merged_party_id(unit.session, command.organisation_id))
     contacts = unit.session.query(Contact).filter_by(organisation_id=firm.id).all()
     if firm.kind is not PartyKind.ORGANISATION:
         raise _build_field_error("organisation_id", N_("“{name}” is a person: choose an organisation."), name=firm.name)
@@ -388,7 +393,7 @@ def replace_representative(
     """
     successor = next((colleague for colleague in impact.colleagues if colleague.id == successor_id), None)
     if successor is not None:
-        contacts = members.load_contacts(unit.session, max(since, today), organisation_ids=[impact.former_firm.id])
+        contacts = load_contacts(unit.session, max(since, today), organisation_ids=[impact.former_firm.id])
         roles = (
             role
             for contact in contacts

@@ -30,14 +30,15 @@ from secretariat.features.committees.rules import get_mandate_end
 from secretariat.features.dues.models import Due
 from secretariat.features.dues.service.enrolment_upkeep import merge_enrolments, repair_enrolments
 from secretariat.features.events.models import Registration
-from secretariat.features.events.rules import EXPECTED, RegistrationState
+from secretariat.features.events.rules.events import EXPECTED, RegistrationState
 from secretariat.features.ledger.models import Receivable, Transaction
 from secretariat.features.ledger.mutations import reassign_to_party
 from secretariat.features.ledger.queries.receivable_balances import load_amount_and_paid
 from secretariat.features.mail.models import Message
-from secretariat.features.mail.rules import QUEUED_STATES, UNDELIVERED_STATES, MessageState
+from secretariat.features.mail.rules.message_states import QUEUED_STATES, UNDELIVERED_STATES, MessageState
 from secretariat.features.meetings.models import Attendance, RollLine
-from secretariat.features.meetings.rules import MERGED, AttendanceStatus
+from secretariat.features.meetings.rules.electoral_roll import MERGED
+from secretariat.features.meetings.rules.states import AttendanceStatus
 from secretariat.features.members.models import (
     Consent,
     Contact,
@@ -57,8 +58,8 @@ from secretariat.features.members.mutations.edit_member import (
     update_party_names,
 )
 from secretariat.features.members.mutations.households import merge_family_links
-from secretariat.features.members.queries import load_former_names
-from secretariat.features.members.rules import ENDED, AddressKind, ContactRoleKind, State
+from secretariat.features.members.queries.members import load_former_names
+from secretariat.features.members.rules.members import ENDED, AddressKind, ContactRoleKind, State
 from secretariat.features.merge.policies import belongs_to_final_meeting, get_merge_policies
 from secretariat.features.merge.queries import (
     CATEGORY,

@@ -11,7 +11,7 @@ from sqlalchemy import ColumnElement, exists, func, or_, select
 from sqlalchemy.orm import Session
 
 from secretariat.core.errors import NotFoundError
-from secretariat.core.field_copying_and_validation import copy_fields
+from secretariat.core.field_copying import copy_fields
 from secretariat.core.i18n import N_, _, ngettext
 from secretariat.core.locale_formatting import format_date, format_list, format_money, format_number, format_short_date
 from secretariat.core.text_normalization import name_key
@@ -25,7 +25,7 @@ from secretariat.features.committees.models import Mandate
 from secretariat.features.dues.models import Due
 from secretariat.features.dues.queries import load_due_rows, load_invoice_rows
 from secretariat.features.events.models import Event, Registration
-from secretariat.features.events.rules import EXPECTED, RegistrationState
+from secretariat.features.events.rules.events import EXPECTED, RegistrationState
 from secretariat.features.ledger.models import (
     Invoice,
     InvoiceItem,
@@ -36,12 +36,11 @@ from secretariat.features.ledger.models import (
     Transaction,
 )
 from secretariat.features.ledger.queries.allocations import original_payment_id
-from secretariat.features.ledger.rules import LATEST, ZERO, ReceivableKind, TransactionKind
+from secretariat.features.ledger.rules.kinds import LATEST, ZERO, ReceivableKind, TransactionKind
 from secretariat.features.mail.models import Message
 from secretariat.features.meetings.models import Attendance, Meeting, Roll, RollLine
 from secretariat.features.meetings.proxies.models import Proxy
 from secretariat.features.meetings.queries.members_to_convene import load_convened_ids
-from secretariat.features.members import queries as members
 from secretariat.features.members.importing.existing_member_values import format_field_value
 from secretariat.features.members.importing.importable_fields import BILLING, BY_KEY, POSTAL
 from secretariat.features.members.models import (
@@ -54,10 +53,14 @@ from secretariat.features.members.models import (
     Party,
     PartyMerge,
 )
+from secretariat.features.members.queries.members import (
+    find_party_by_number,
+    load_member_detail,
+    resolve_merged_party_id,
+)
 from secretariat.features.members.rows import ContactRow, MemberDetail
-from secretariat.features.members.rules import ENDED, AddressKind, ContactRoleKind, PartyKind, State
 from secretariat.features.members.rules.extra_fields import format_extra_value, get_extra_title
-from secretariat.features.members.rules.field_definitions_and_defaults import (
+from secretariat.features.members.rules.field_definitions import (
     ADDRESS_FACTS,
     CONTACT_DETAIL,
     PARTY_FACTS,
@@ -65,6 +68,7 @@ from secretariat.features.members.rules.field_definitions_and_defaults import (
     PartyFacts,
     list_fields_tagged,
 )
+from secretariat.features.members.rules.members import ENDED, AddressKind, ContactRoleKind, PartyKind, State
 from secretariat.features.merge.policies import (
     SEALED_TABLES,
     UPCOMING_STATES,
@@ -102,12 +106,12 @@ def load_mergeable_pair(session: Session, one_id: int, other_id: int, on: date) 
 
     Raises ``CannotMergeError``, ``PartyKindMismatchError`` or ``NotFoundError``.
     """
-    first = members.load_member_detail(session, one_id, on)
-    second = members.load_member_detail(session, other_id, on)
+    first = load_member_detail(session, one_id, on)
+    second = load_member_detail(session, other_id, on)
     if first.id == second.id:
         raise CannotMergeError(N_("You chose the same record twice. Choose another one."))
     for record in (first, second):
-        if (kept_id := members.resolve_merged_party_id(session, record.id)) != record.id:
+        if (kept_id := resolve_merged_party_id(session, record.id)) != record.id:
             kept = session.scalar(select(Party.name).where(Party.id == kept_id))
             raise CannotMergeError(N_("“{name}” was merged with “{kept}” already."), name=record.name, kept=kept)
     if first.kind is not second.kind:
@@ -187,7 +191,7 @@ def load_merges(session: Session, party_id: int | None = None) -> tuple[MergeRow
 
 def find_id_by_member_number(session: Session, number: str) -> int:
     """Return the id of the record that has a member number. Raises ``NotFoundError``."""
-    if (party_id := members.find_party_by_number(session, number.strip())) is None:
+    if (party_id := find_party_by_number(session, number.strip())) is None:
         raise NotFoundError(N_("No member has the number “{number}”: look for the name."), number=number)
     return party_id
 

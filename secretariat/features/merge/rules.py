@@ -7,7 +7,7 @@ from typing import Protocol
 
 from secretariat.core.errors import UserError
 from secretariat.core.text_normalization import name_key
-from secretariat.features.members.rules import ENDED, State
+from secretariat.features.members.rules.members import ENDED, State
 
 
 class CannotMergeError(UserError):

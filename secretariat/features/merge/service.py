@@ -13,15 +13,15 @@ from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.base_service import BaseService, query_method
 from secretariat.features.dues.models import Due
 from secretariat.features.dues.queries.due_balances import load_unpaid_dues
-from secretariat.features.dues.service.due_adjustment_and_collection import merge_dues
+from secretariat.features.dues.service.collection import merge_dues
 from secretariat.features.dues.service.due_changes import use_credits
 from secretariat.features.dues.service.record_following import follow_merge
 from secretariat.features.ledger.models import Invoice
-from secretariat.features.members import queries as members
 from secretariat.features.members.models import NonDuplicatePair, Party, PartyMerge
 from secretariat.features.members.mutations.edit_member import load_latest_membership
 from secretariat.features.members.mutations.membership_states import change_membership_state
-from secretariat.features.members.rules import PartyKind, State
+from secretariat.features.members.queries.members import load_member_detail
+from secretariat.features.members.rules.members import PartyKind, State
 from secretariat.features.merge import queries
 from secretariat.features.merge.commands import BecomeContact, ChangeFirm, MergeRecords, RecordDeath
 from secretariat.features.merge.departures import (
@@ -97,7 +97,7 @@ class MergeService(BaseService):
             for one_id, other_id in (both for both in shared if both[0] != both[1]):
                 differences = compare_fields(
                     session,
-                    *(members.load_member_detail(session, person_id, today) for person_id in (one_id, other_id)),
+                    *(load_member_detail(session, person_id, today) for person_id in (one_id, other_id)),
                 )[0]
                 contact_merge = PartyMerge(kept_id=one_id, absorbed_id=other_id, merged_on=today, within_id=merge.id)
                 apply_merge(unit, unit.add(contact_merge), [field.key for field in differences if not field.kept.text])

@@ -11,18 +11,15 @@ from datetime import datetime, timedelta
 from typing import TYPE_CHECKING, Any
 
 from secretariat.core.errors import InfrastructureError, NotFoundError, StaleRecordError, UserError
-from secretariat.core.field_copying_and_validation import copy_fields
+from secretariat.core.field_copying import copy_fields
 from secretariat.core.i18n import N_, _, ngettext
 from secretariat.core.locale_formatting import format_money, format_time
 from secretariat.core.signed_qr_codes import UNKNOWN_CODE_MESSAGE, CodeRejectedError, is_scanned_code
 from secretariat.core.text_normalization import collapse_spaces
 from secretariat.db.idempotency import RetryableOperation
-from secretariat.features.events.commands import RegisterParticipant
-from secretariat.features.events.rows import EventCheckInResult, EventDetail, PromotedParticipant
-from secretariat.features.events.service.registration_and_check_in import (
-    ParticipantAlreadyPresentError,
-    ParticipantNotPresentError,
-)
+from secretariat.features.events.commands.events import RegisterParticipant
+from secretariat.features.events.rows.events import EventCheckInResult, EventDetail, PromotedParticipant
+from secretariat.features.events.service.registrations import ParticipantAlreadyPresentError, ParticipantNotPresentError
 
 if TYPE_CHECKING:
     from secretariat.application import Application

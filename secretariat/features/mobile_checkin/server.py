@@ -13,8 +13,8 @@ from secretariat.core.errors import InfrastructureError, NotFoundError, UserErro
 from secretariat.core.i18n import N_, _
 from secretariat.core.roles import Permission
 from secretariat.db.change_feed import Changes
-from secretariat.features.events.rows import PromotedParticipant
-from secretariat.features.events.rules import EventState
+from secretariat.features.events.rows.events import PromotedParticipant
+from secretariat.features.events.rules.events import EventState
 from secretariat.features.mobile_checkin.phone_actions import (
     MalformedRequestError,
     PhoneActionHandler,

@@ -16,9 +16,9 @@ from secretariat.core.i18n import _, get_language, ngettext, pgettext
 from secretariat.core.locale_formatting import format_money, format_time
 from secretariat.core.resources import resource_path
 from secretariat.core.text_normalization import search_key
-from secretariat.features.events.documents import format_event_schedule, last_name_sort_key
-from secretariat.features.events.rows import EventDetail, RegistrationRow
-from secretariat.features.events.rules import EXPECTED, RegistrationState
+from secretariat.features.events.documents.event_phrases import format_event_schedule
+from secretariat.features.events.rows.events import EventDetail, RegistrationRow, last_name_sort_key
+from secretariat.features.events.rules.events import EXPECTED, RegistrationState
 from secretariat.features.mobile_checkin.phone_actions import MAX_ACTIONS, MAX_TEXT_LENGTH
 from secretariat.net.local_web_server import HttpResponse
 

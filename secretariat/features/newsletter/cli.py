@@ -6,12 +6,12 @@ from typing import TYPE_CHECKING, Any
 
 from secretariat.cli.command_context import CommandContext, add_command, add_command_group, check_document_path
 from secretariat.cli.console import echo, echo_json, echo_table
-from secretariat.core.date_parsing_and_holidays import DateTense, parse_date
+from secretariat.core.date_parsing import DateTense, parse_date
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_, _, ngettext
 from secretariat.core.locale_formatting import format_list, format_short_date, format_time
 from secretariat.features.mail.cli import send_letters, warn_of_missing_sender_details
-from secretariat.features.members.rules import Channel
+from secretariat.features.members.rules.members import Channel
 from secretariat.features.newsletter.commands import SaveTender
 
 if TYPE_CHECKING:

@@ -5,7 +5,8 @@ from __future__ import annotations
 from dataclasses import dataclass
 from datetime import date
 
-from secretariat.core.field_copying_and_validation import UNCHANGED, FieldValidator, Unchanged
+from secretariat.core.field_copying import UNCHANGED, Unchanged
+from secretariat.core.field_validation import FieldValidator
 from secretariat.core.i18n import N_
 from secretariat.features.newsletter.rules import STANDARD_BLOCKS, BlockKind
 

@@ -7,10 +7,10 @@ from datetime import date, datetime, time, timedelta
 
 from secretariat.application import Application
 from secretariat.core.clock import FixedClock
-from secretariat.core.date_parsing_and_holidays import previous_working_day
 from secretariat.core.locale_formatting import format_day_month
+from secretariat.core.working_days import previous_working_day
 from secretariat.demo.association_profiles import DemoProfile
-from secretariat.demo.event_and_assembly_dates import compute_next_assembly_date
+from secretariat.demo.schedule import compute_next_assembly_date
 from secretariat.features.mail.mail_merge import queue_mailing
 from secretariat.features.newsletter.commands import SaveTender, SetBlock
 from secretariat.features.newsletter.rules import BlockKind, monday_of_week, standard_block_id

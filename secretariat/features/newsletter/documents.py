@@ -16,7 +16,7 @@ from secretariat.features.mail.correspondence import LetterCorrespondence
 from secretariat.features.mail.rows import Addressee, MailAttachment
 from secretariat.features.mail.text.merge_fields import format_place_and_date
 from secretariat.features.mail.text.template_engine import compile_template, render_subject
-from secretariat.features.members.rules import Channel, Gender, Purpose, infer_gender
+from secretariat.features.members.rules.members import Channel, Gender, Purpose, infer_gender
 from secretariat.features.newsletter.rows import BlockRow, IssueDetail, NewsletterProgrammeLine, TenderRow
 from secretariat.features.newsletter.rules import BlockKind, standard_block_id
 from secretariat.features.newsletter.text import UNSUBSCRIBE_SUBJECTS, format_programme_date

@@ -95,7 +95,7 @@ def _load_newsletter_todos(app: Application, _now: datetime) -> Iterable[TodoIte
 
 @MAILING_KINDS.implement(FEATURE, order=100)
 def _list_mailing_kinds() -> Sequence[MailingKind]:
-    from secretariat.features.mail.rules import StaleReason
+    from secretariat.features.mail.rules.message_states import StaleReason
     from secretariat.features.mail.stale_mail import MEMBERS_ONLY
     from secretariat.features.newsletter.service import is_newsletter_opted_out, on_newsletter_queued
     from secretariat.features.newsletter.text import NEWSLETTER

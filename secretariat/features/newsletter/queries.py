@@ -12,30 +12,30 @@ from zoneinfo import ZoneInfo
 from sqlalchemy import ColumnElement, select
 from sqlalchemy.orm import Session
 
-from secretariat.core.field_copying_and_validation import copy_fields
+from secretariat.core.field_copying import copy_fields
 from secretariat.db.change_journal import journal_change, journal_entry, load_journal_history
 from secretariat.db.statement_cache import find_record_by
 from secretariat.features.association import queries as association_queries
 from secretariat.features.association.queries import load_member_kind
 from secretariat.features.association.rules import ASSEMBLIES
 from secretariat.features.events.models import Event, Registration
-from secretariat.features.events.queries import load_event_rows
-from secretariat.features.events.rules import OCCUPYING_STATES, EventState, EventStatus, RegistrationState
+from secretariat.features.events.queries.events import load_event_rows
+from secretariat.features.events.rules.events import OCCUPYING_STATES, EventState, EventStatus, RegistrationState
 from secretariat.features.mail.models import Mailing, Message
-from secretariat.features.mail.rules import MessageState
+from secretariat.features.mail.rules.message_states import MessageState
 from secretariat.features.mail.text.template_engine import render_subject
 from secretariat.features.meetings.models import Meeting
 from secretariat.features.meetings.queries.members_to_convene import load_convened_ids
-from secretariat.features.meetings.rules import MeetingState
+from secretariat.features.meetings.rules.states import MeetingState
 from secretariat.features.members.models import CompetenceDomain, Consent, Contact, Membership, Party, PartyDomain
-from secretariat.features.members.queries import select_joined_members
 from secretariat.features.members.queries.addressees import (
     AddressBook,
     FamilyDirectory,
     load_addressees,
 )
+from secretariat.features.members.queries.members import select_joined_members
 from secretariat.features.members.rows import MemberAddressee
-from secretariat.features.members.rules import ContactRoleKind, Purpose, State
+from secretariat.features.members.rules.members import ContactRoleKind, Purpose, State
 from secretariat.features.newsletter.models import Issue, IssueBlock, Tender
 from secretariat.features.newsletter.rows import BlockRow, IssueDetail, Newcomer, NewsletterProgrammeLine, TenderRow
 from secretariat.features.newsletter.rules import (

@@ -5,7 +5,7 @@ from __future__ import annotations
 from dataclasses import dataclass
 from datetime import date, datetime, time
 
-from secretariat.features.members.rules import Purpose
+from secretariat.features.members.rules.members import Purpose
 from secretariat.features.newsletter.rules import BlockKind, IssueState
 
 

@@ -7,7 +7,7 @@ from collections.abc import Collection
 from contextlib import suppress
 from datetime import date, timedelta
 
-from secretariat.core.date_parsing_and_holidays import DateTense, InvalidDateError, parse_date
+from secretariat.core.date_parsing import DateTense, InvalidDateError, parse_date
 from secretariat.core.i18n import N_, TextChoices
 from secretariat.core.text_normalization import normalize
 

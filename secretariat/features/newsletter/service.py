@@ -11,7 +11,7 @@ from sqlalchemy import func, select
 from sqlalchemy.orm import Session
 
 from secretariat.core.errors import NotFoundError, StaleRecordError, UserError
-from secretariat.core.field_copying_and_validation import UNCHANGED
+from secretariat.core.field_copying import UNCHANGED
 from secretariat.core.i18n import N_, _
 from secretariat.core.locale_formatting import format_list
 from secretariat.core.sandbox import WorkerDiedError
@@ -25,7 +25,7 @@ from secretariat.features.mail.service.common_letter_data import LetterServiceBa
 from secretariat.features.mail.text.template_engine import compile_template
 from secretariat.features.members.models import Contact, Party
 from secretariat.features.members.mutations.consent_withdrawal import withdraw_party_consent
-from secretariat.features.members.rules import Purpose
+from secretariat.features.members.rules.members import Purpose
 from secretariat.features.newsletter import queries
 from secretariat.features.newsletter.commands import AddBlock, SaveTender, SetBlock
 from secretariat.features.newsletter.documents import NewsletterLetters

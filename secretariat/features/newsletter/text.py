@@ -9,7 +9,7 @@ from secretariat.core.i18n import N_, _
 from secretariat.core.text_normalization import normalize
 from secretariat.features.mail.text.merge_fields import add_common_fields
 from secretariat.features.mail.text.template_engine import MergeField, TemplateType
-from secretariat.features.members.rules import Purpose
+from secretariat.features.members.rules.members import Purpose
 
 NEWSLETTER = TemplateType(
     name="newsletter",

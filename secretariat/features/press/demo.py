@@ -9,7 +9,7 @@ from typing import Any
 from secretariat.application import Application
 from secretariat.core.clock import FixedClock
 from secretariat.demo.association_profiles import DemoProfile
-from secretariat.demo.event_and_assembly_dates import compute_report_year, find_next_thursday
+from secretariat.demo.schedule import compute_report_year, find_next_thursday
 from secretariat.features.association.rules import Territory
 from secretariat.features.mail.mail_merge import queue_mailing
 from secretariat.features.press.letters import PressDocumentsService

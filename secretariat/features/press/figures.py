@@ -15,7 +15,7 @@ from secretariat.features.press.queries import load_coverage
 from secretariat.features.press.records import PressFigures
 from secretariat.features.press.routes import PressRoute
 from secretariat.features.reports.hookspecs import ReportContribution
-from secretariat.features.reports.queries.attendance_and_membership_sql import load_year_span
+from secretariat.features.reports.queries.counted_records import load_year_span
 from secretariat.features.reports.queries.figure_builders import CountedFigure, ReportContext, build_count_figure
 from secretariat.features.reports.rules import FigureSourceLine, Indicator, ReportCard
 from secretariat.features.reports.service import compute_current_headlines, load_frozen_headlines

@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING
 from secretariat.core.routes import Route
 from secretariat.features.mail.composer_hookspecs import MAX_SAMPLE_RECORDS, LetterTemplate
 from secretariat.features.mail.correspondence import Correspondence
-from secretariat.features.mail.rules import StaleReason
+from secretariat.features.mail.rules.message_states import StaleReason
 from secretariat.features.mail.text.template_engine import MergeField, MergeFieldOrigin, TemplateType
 from secretariat.features.press import FEATURE
 from secretariat.features.press.queries import has_release_changed, is_release_unwanted

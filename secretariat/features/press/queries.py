@@ -11,13 +11,13 @@ from zoneinfo import ZoneInfo
 from sqlalchemy import Select, func, select
 from sqlalchemy.orm import Session
 
-from secretariat.core.field_copying_and_validation import copy_fields
+from secretariat.core.field_copying import copy_fields
 from secretariat.core.text_normalization import name_key, normalize
 from secretariat.db.journal_reading import load_deleted_rows
 from secretariat.features.association.queries import load_time_zone
 from secretariat.features.mail.models import Mailing, Message
 from secretariat.features.mail.queries import PendingMessage
-from secretariat.features.mail.rules import IN_PROGRESS_STATES, SENT_STATES, UNSENT_STATES
+from secretariat.features.mail.rules.message_states import IN_PROGRESS_STATES, SENT_STATES, UNSENT_STATES
 from secretariat.features.press.models import PressContact, PressCoverage, PressRelease
 from secretariat.features.press.records import CoverageRow, PressContactRow, ReleaseRow, article_key, is_stale
 from secretariat.hookspecs.people import ExternalPerson

@@ -8,7 +8,7 @@ from datetime import date, datetime, time
 from urllib.parse import parse_qsl, urlencode, urlsplit
 
 from secretariat.core.errors import UserError
-from secretariat.core.field_copying_and_validation import FieldValidator
+from secretariat.core.field_validation import FieldValidator
 from secretariat.core.i18n import N_, TextChoices
 from secretariat.core.identifier_validation import check_email
 from secretariat.core.text_normalization import name_key

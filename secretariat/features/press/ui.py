@@ -11,7 +11,7 @@ from PySide6.QtGui import QGuiApplication
 from PySide6.QtWidgets import QLineEdit, QPlainTextEdit, QWidget
 
 from secretariat.application import Application
-from secretariat.core.date_parsing_and_holidays import DateTense
+from secretariat.core.date_parsing import DateTense
 from secretariat.core.file_names import safe_file_name
 from secretariat.core.i18n import N_, _, ngettext
 from secretariat.core.locale_formatting import (
@@ -39,15 +39,15 @@ from secretariat.features.press.routes import NewPressReleaseRoute, PressRoute, 
 from secretariat.features.press.service import PressService
 from secretariat.features.press.text import format_coverage_counts, format_embargo, format_quote_warning
 from secretariat.ui.actions import act
-from secretariat.ui.badge_and_gauge_painting import PillSpec
 from secretariat.ui.context import UiContext
 from secretariat.ui.dialogs.form import FormDialog
+from secretariat.ui.indicator_painting import PillSpec
 from secretariat.ui.kit.columns import Columns
 from secretariat.ui.kit.list_page import ListGroupPage, ListPage
 from secretariat.ui.kit.menus import MenuItem
 from secretariat.ui.kit.record_inspector import RecordSummary
 from secretariat.ui.open_external import open_external_url
-from secretariat.ui.pdf_preview_and_printing import preview_print
+from secretariat.ui.pdf_output import preview_print
 from secretariat.ui.widgets.basic_controls import button
 from secretariat.ui.widgets.name_picker import build_text_picker
 from secretariat.ui.widgets.validated_form_grid import FormWidget, set_control_value

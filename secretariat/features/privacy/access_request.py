@@ -25,8 +25,8 @@ from secretariat.db.personal_data import PersonalColumnSpec, PersonalDataSpec, g
 from secretariat.features.association.queries import load_association_detail, load_stationery
 from secretariat.features.association.rules.statutes_in_force import SINCE_ALWAYS
 from secretariat.features.committees.models import Mandate
-from secretariat.features.dues.text import PAYMENT_METHOD_LABELS
-from secretariat.features.ledger.rules import PaymentMethod
+from secretariat.features.dues.text.dues_phrases import PAYMENT_METHOD_LABELS
+from secretariat.features.ledger.rules.kinds import PaymentMethod
 from secretariat.features.mail.rows import MailAttachment, build_guest_recipient
 from secretariat.features.members.importing.existing_member_values import format_field_value
 from secretariat.features.members.importing.importable_fields import BY_KEY
@@ -34,9 +34,9 @@ from secretariat.features.members.models import Consent, MemberPhoto, Party, Par
 from secretariat.features.members.queries.addressees import AddressBook
 from secretariat.features.members.queries.households import load_housemates
 from secretariat.features.members.rows import ConsentRow, MemberAddressee
-from secretariat.features.members.rules import Purpose
 from secretariat.features.members.rules.extra_fields import format_extra_value, get_extra_title
-from secretariat.features.members.rules.field_definitions_and_defaults import PARTY_FACTS
+from secretariat.features.members.rules.field_definitions import PARTY_FACTS
+from secretariat.features.members.rules.members import Purpose
 from secretariat.features.privacy.documents import build_dossier_json, build_dossier_pdf
 from secretariat.features.privacy.models import DataRequest
 from secretariat.features.privacy.queries.data_subjects import (
@@ -50,7 +50,7 @@ from secretariat.features.privacy.queries.rows_mentioning_people import (
     load_rows_by_column,
 )
 from secretariat.features.privacy.rows import DataSubjectRow, DossierSection, PersonalDataDossier
-from secretariat.features.privacy.rules.pii_matching_and_redaction import collect_strings
+from secretariat.features.privacy.rules.personal_traces import collect_strings
 from secretariat.features.tasks.models import PartyFile
 from secretariat.pdf.atomic_file_output import PdfWriteError
 

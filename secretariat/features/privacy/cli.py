@@ -16,13 +16,13 @@ from secretariat.cli.command_context import (
     parse_year_argument,
 )
 from secretariat.cli.console import ConsoleProgress, echo, echo_error, echo_json, echo_json_rows, echo_saved, echo_table
-from secretariat.core.date_parsing_and_holidays import DateTense, parse_date
+from secretariat.core.date_parsing import DateTense, parse_date
 from secretariat.core.errors import NotFoundError, UserError
-from secretariat.core.field_copying_and_validation import copy_fields
+from secretariat.core.field_copying import copy_fields
 from secretariat.core.i18n import N_, _
 from secretariat.core.locale_formatting import format_list, format_short_date
 from secretariat.core.text_normalization import is_same_name, matches_search_key, search_key
-from secretariat.features.privacy.rules import DataSubjectRight, RetentionCategory
+from secretariat.features.privacy.rules.data_rights import DataSubjectRight, RetentionCategory
 
 if TYPE_CHECKING:
     from collections.abc import Sequence

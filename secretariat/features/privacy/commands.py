@@ -7,10 +7,10 @@ from dataclasses import dataclass
 from datetime import date
 
 from secretariat.core.errors import UserError, ValidationError
-from secretariat.core.field_copying_and_validation import FieldValidator
+from secretariat.core.field_validation import FieldValidator
 from secretariat.core.i18n import N_
 from secretariat.core.identifier_validation import check_email
-from secretariat.features.privacy.rules import MAX_RETENTION_YEARS, DataSubjectRight, RetentionCategory
+from secretariat.features.privacy.rules.data_rights import MAX_RETENTION_YEARS, DataSubjectRight, RetentionCategory
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

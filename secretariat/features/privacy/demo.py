@@ -7,7 +7,7 @@ from typing import Any
 
 from secretariat.application import Application
 from secretariat.features.privacy.commands import SaveDataRequest
-from secretariat.features.privacy.rules import DataSubjectRight
+from secretariat.features.privacy.rules.data_rights import DataSubjectRight
 
 
 def create_demo_privacy_request(app: Application, person: Any, today: date) -> None:

@@ -102,7 +102,7 @@ SETTINGS_SECTIONS.add(
 
 
 def _load_lapsed_section() -> Callable[[UiContext], SettingsSection]:
-    from secretariat.features.privacy.ui.retention_and_erasure import ExpiredRetentionSection
+    from secretariat.features.privacy.ui.retention import ExpiredRetentionSection
 
     return ExpiredRetentionSection
 
@@ -123,7 +123,7 @@ SETTINGS_SECTIONS.add(
 
 
 def _load_years_section() -> Callable[[UiContext], SettingsSection]:
-    from secretariat.features.privacy.ui.retention_and_erasure import RetentionPeriodsSection
+    from secretariat.features.privacy.ui.retention import RetentionPeriodsSection
 
     return RetentionPeriodsSection
 

@@ -11,9 +11,9 @@ from secretariat.core.text_normalization import is_same_name
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.queries import load_time_zone
 from secretariat.features.mail.models import Mailing, Message
-from secretariat.features.mail.rules import ACCESS_ANSWER_KIND, SENT_STATES
+from secretariat.features.mail.rules.message_states import ACCESS_ANSWER_KIND, SENT_STATES
 from secretariat.features.privacy.models import DataRequest
-from secretariat.features.privacy.rules import DataSubjectRight
+from secretariat.features.privacy.rules.data_rights import DataSubjectRight
 
 
 def mark_access_requests_answered(unit: WriteUnit, mailing: Mailing) -> None:

@@ -16,7 +16,7 @@ from secretariat.db.personal_data import (
     pseudonym_column,
 )
 from secretariat.features.members.models import FOLLOWS_MERGE
-from secretariat.features.privacy.rules import DataSubjectRight, RetentionCategory
+from secretariat.features.privacy.rules.data_rights import DataSubjectRight, RetentionCategory
 
 
 class DataRequest(Record):

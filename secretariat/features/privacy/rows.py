@@ -10,10 +10,10 @@ from typing import TYPE_CHECKING, Any
 from secretariat.core.i18n import N_, Reason, _
 from secretariat.core.text_normalization import search_key
 from secretariat.features.members.rows import ConsentRow
-from secretariat.features.privacy.rules import DataSubjectRight, RetentionCategory, compute_answer_deadline
+from secretariat.features.privacy.rules.data_rights import DataSubjectRight, RetentionCategory, compute_answer_deadline
 
 if TYPE_CHECKING:
-    from secretariat.features.privacy.rules.pii_matching_and_redaction import TraceMatcher
+    from secretariat.features.privacy.rules.personal_traces import TraceMatcher
 
 STILL_A_CONTACT = N_("{name} is still a contact of {firm}: remove this contact from its record first.")
 

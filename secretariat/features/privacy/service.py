@@ -19,11 +19,10 @@ from secretariat.db.version_conflicts import check_value_unchanged
 from secretariat.features.association.base_service import BaseService, query_method
 from secretariat.features.events.models import Event, Registration
 from secretariat.features.members.models import Contact, Membership, Party
-from secretariat.features.members.rules import ENDED, State
-from secretariat.features.privacy import queries
+from secretariat.features.members.rules.members import ENDED, State
 from secretariat.features.privacy.commands import SaveDataRequest, SaveRetentionYears
 from secretariat.features.privacy.models import DataRequest, Retention, RetentionExtension
-from secretariat.features.privacy.queries import load_data_requests, load_retention_years
+from secretariat.features.privacy.queries.data_requests import load_data_requests, load_retention_years
 from secretariat.features.privacy.rows import (
     DataSubjectRow,
     ErasurePlan,
@@ -31,7 +30,7 @@ from secretariat.features.privacy.rows import (
     PersonalDataDossier,
     PrivacyReminders,
 )
-from secretariat.features.privacy.rules import RetentionCategory, years_after
+from secretariat.features.privacy.rules.data_rights import RetentionCategory, years_after
 from secretariat.hookspecs.people import EXTERNAL_PEOPLE
 
 
@@ -92,8 +91,8 @@ class PrivacyService(BaseService):
     Code that the dashboard does not need is imported lazily.
     """
 
-    requests = query_method(queries.load_data_requests)
-    retention_years = query_method(queries.load_retention_years)
+    requests = query_method(load_data_requests)
+    retention_years = query_method(load_retention_years)
 
     def reminders(self) -> PrivacyReminders:
         """Return the open requests and the number of people due for the yearly erasure review."""
@@ -198,7 +197,7 @@ class PrivacyService(BaseService):
     def save_retention_years(self, command: SaveRetentionYears) -> None:
         """Save the retention period of each category of people."""
         with self._store.write(N_("Retention periods changed")) as unit:
-            current = queries.load_retention_years(unit.session)
+            current = load_retention_years(unit.session)
             check_value_unchanged(command.over, current)
             rows = {row.tie: row for row in unit.session.scalars(select(Retention))}
             for category, years in command.years.items():

@@ -150,7 +150,7 @@ def show_project(context: CommandContext, arguments: Any) -> None:
 
 def show_deadlines(context: CommandContext, arguments: Any) -> None:
     """Print the review deadlines computed back from the closing date of a call for projects."""
-    from secretariat.core.date_parsing_and_holidays import DateTense, parse_date
+    from secretariat.core.date_parsing import DateTense, parse_date
     from secretariat.features.projects.rules import compute_project_deadlines
 
     app = context.app

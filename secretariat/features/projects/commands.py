@@ -6,7 +6,7 @@ from dataclasses import dataclass, fields
 from datetime import date, time
 from decimal import Decimal
 
-from secretariat.core.field_copying_and_validation import FieldValidator
+from secretariat.core.field_validation import FieldValidator
 from secretariat.core.i18n import N_
 from secretariat.core.text_normalization import collapse_spaces, normalize
 from secretariat.features.committees.rows import CommitteePersonChoice

@@ -11,7 +11,7 @@ from typing import Any, NamedTuple
 
 from secretariat.application import Application
 from secretariat.core.clock import FixedClock
-from secretariat.core.date_parsing_and_holidays import next_working_day, previous_working_day
+from secretariat.core.working_days import next_working_day, previous_working_day
 from secretariat.features.association.commands import SetStatute
 from secretariat.features.association.rules import MeetingKind
 from secretariat.features.committees.demo import RAPPORTEUR_SEATS, DemoBoard
@@ -19,7 +19,7 @@ from secretariat.features.committees.rules import CommitteeKind
 from secretariat.features.mail.mail_merge import queue_mailing
 from secretariat.features.meetings.demo.simulation import SECRETARY, LiveMeetingSimulator
 from secretariat.features.meetings.live_meeting.commands import OpenLiveMeeting
-from secretariat.features.members.rules import State
+from secretariat.features.members.rules.members import State
 from secretariat.features.projects.commands import (
     NameRapporteurs,
     SaveFollowUp,

@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING
 
 from secretariat.features.mail.composer_hookspecs import MAX_SAMPLE_RECORDS, LetterTemplate
 from secretariat.features.mail.correspondence import Correspondence
-from secretariat.features.mail.rules import StaleReason
+from secretariat.features.mail.rules.message_states import StaleReason
 from secretariat.features.mail.text.template_engine import TemplateType
 from secretariat.features.projects import FEATURE
 from secretariat.features.projects.service import ProjectsService, is_project_letter_stale

@@ -13,7 +13,7 @@ from secretariat.db.unit_of_work import ReadUnit, WriteUnit
 from secretariat.features.meetings.models import Meeting, MeetingAgendaItem
 from secretariat.features.meetings.queries.members_to_convene import load_meeting_mandates
 from secretariat.features.meetings.voting.models import Recusal, Resolution
-from secretariat.features.meetings.voting.queries import find_recusal
+from secretariat.features.meetings.voting.queries.resolutions import find_recusal
 from secretariat.features.meetings.voting.rules.enums import ResolutionState
 from secretariat.features.projects import text as projects_text
 from secretariat.features.projects.models import Examination, Project

@@ -10,8 +10,9 @@ from fractions import Fraction
 from math import floor
 from typing import Any
 
-from secretariat.core.date_parsing_and_holidays import add_months, previous_working_day
+from secretariat.core.date_parsing import add_months
 from secretariat.core.i18n import N_, TextChoices, _
+from secretariat.core.working_days import previous_working_day
 
 MAX_MARK = 5
 DISPUTE_GAP = 2

@@ -31,24 +31,24 @@ from secretariat.features.mail.service.common_letter_data import LetterServiceBa
 from secretariat.features.mail.text.template_engine import TemplateType
 from secretariat.features.meetings.commands import SaveMeeting
 from secretariat.features.meetings.models import Meeting, MeetingAgendaItem
-from secretariat.features.meetings.queries import load_agenda_records
+from secretariat.features.meetings.queries.meetings import load_agenda_records
 from secretariat.features.meetings.queries.members_to_convene import load_meeting_mandates
-from secretariat.features.meetings.rules import Ballot
-from secretariat.features.meetings.service import add_meeting
-from secretariat.features.meetings.service.agenda_and_documents import (
+from secretariat.features.meetings.rules.states import Ballot
+from secretariat.features.meetings.service.agenda import (
     check_agenda_not_fixed,
     insert_agenda_item,
     renumber_agenda_items,
 )
-from secretariat.features.meetings.service.base_and_state_checks import check_meeting_editable
+from secretariat.features.meetings.service.meetings import add_meeting
+from secretariat.features.meetings.service.service_base import check_meeting_editable
 from secretariat.features.meetings.voting.models import Recusal, Resolution
-from secretariat.features.meetings.voting.queries import load_recusal_rows, load_resolutions
+from secretariat.features.meetings.voting.queries.resolutions import load_recusal_rows, load_resolutions
 from secretariat.features.meetings.voting.rules.enums import ResolutionState
 from secretariat.features.meetings.voting.service.resolution_setup import add_resolution, delete_votes
 from secretariat.features.members.models import Membership, Party
-from secretariat.features.members.queries import select_current_memberships
 from secretariat.features.members.queries.addressees import load_addressees
-from secretariat.features.members.rules import State
+from secretariat.features.members.queries.members import select_current_memberships
+from secretariat.features.members.rules.members import State
 from secretariat.features.projects import documents, queries
 from secretariat.features.projects import text as projects_text
 from secretariat.features.projects.commands import (

@@ -12,7 +12,7 @@ from sqlalchemy.orm import Session
 
 from secretariat.core import locale_formatting
 from secretariat.core.errors import UserError
-from secretariat.core.field_copying_and_validation import copy_fields
+from secretariat.core.field_copying import copy_fields
 from secretariat.core.i18n import N_
 from secretariat.core.mail_domains import get_private_domain
 from secretariat.core.text_normalization import name_key, split_words
@@ -34,15 +34,15 @@ from secretariat.features.ledger.queries.allocations import (
     original_payment_id,
     select_splits,
 )
-from secretariat.features.ledger.rules import AccountKind
+from secretariat.features.ledger.rules.kinds import AccountKind
 from secretariat.features.meetings.live_meeting.queries import load_live_meeting_detail
 from secretariat.features.meetings.live_meeting.rows import LiveMeetingDetail
 from secretariat.features.meetings.live_meeting.rules import PresenceSnapshot, count_quorum
 from secretariat.features.meetings.models import Meeting
 from secretariat.features.meetings.proxies.rules import ProxyStatus
 from secretariat.features.members.models import Contact, ContactRole, Membership, Party
-from secretariat.features.members.queries import select_current_memberships
-from secretariat.features.members.rules import ContactRoleKind, PartyKind
+from secretariat.features.members.queries.members import select_current_memberships
+from secretariat.features.members.rules.members import ContactRoleKind, PartyKind
 from secretariat.features.related_members import text as related_members_text
 from secretariat.features.related_members.commands import SetRelatedMembersLimits
 from secretariat.features.related_members.models import RelatedMembersSettings

@@ -18,7 +18,7 @@ from secretariat.ui.dialogs.base import ModalDialog
 from secretariat.ui.dialogs.form import FormDialog
 from secretariat.ui.live_query import LiveQuery
 from secretariat.ui.page_base import Page
-from secretariat.ui.pdf_preview_and_printing import preview_print
+from secretariat.ui.pdf_output import preview_print
 from secretariat.ui.permissions import needs
 from secretariat.ui.widgets.basic_controls import (
     Pill,
@@ -29,9 +29,9 @@ from secretariat.ui.widgets.basic_controls import (
     show_added_widgets,
     with_accessible_name,
 )
-from secretariat.ui.widgets.count_and_money_fields import CountEdit
 from secretariat.ui.widgets.layout_containers import Panel, ScrollColumn
 from secretariat.ui.widgets.validated_form_grid import FormWidget
+from secretariat.ui.widgets.value_edits import CountEdit
 
 
 class RelatedVotersDialog(ModalDialog):

@@ -6,7 +6,7 @@ from sqlalchemy import select
 
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.meetings.models import Meeting, MeetingAgendaItem
-from secretariat.features.meetings.rules.subjects_and_standard_resolutions import AgendaSubject
+from secretariat.features.meetings.rules.agenda_subjects import AgendaSubject
 from secretariat.features.meetings.voting.models import Resolution
 from secretariat.features.meetings.voting.rules.enums import ResolutionState
 
@@ -26,18 +26,18 @@ def sync_report_approvals(unit: WriteUnit) -> None:
 
 
 def _sync_approval(unit: WriteUnit, item: MeetingAgendaItem, meeting: Meeting) -> None:
-    from secretariat.features.reports.queries import draft_and_frozen_reports
+    from secretariat.features.reports.queries import report_versions
 
     session = unit.session
-    year = draft_and_frozen_reports.find_meeting_report_year(session, meeting, item)
-    version = draft_and_frozen_reports.find_attached_version(session, meeting, year)
+    year = report_versions.find_meeting_report_year(session, meeting, item)
+    version = report_versions.find_attached_version(session, meeting, year)
     if version is None:
         return  # The assembly heard a report written elsewhere.
     states = session.scalars(select(Resolution.state).where(Resolution.agenda_item_id == item.id))
-    document = draft_and_frozen_reports.find_report_document(session, meeting.id)
+    document = report_versions.find_report_document(session, meeting.id)
     if ResolutionState.ADOPTED not in set(states):
         version.approved_on = None
-    elif draft_and_frozen_reports.is_version_file(document, version):  # It may have been replaced or removed.
+    elif report_versions.is_version_file(document, version):  # It may have been replaced or removed.
         version.meeting_id = meeting.id
         version.approved_on = meeting.held_on
     session.flush()

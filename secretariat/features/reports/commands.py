@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from dataclasses import dataclass
 
-from secretariat.core.field_copying_and_validation import FieldValidator
+from secretariat.core.field_validation import FieldValidator
 from secretariat.core.i18n import N_
 from secretariat.features.reports.rules import LONGEST_SENTENCE, ReportCard
 

@@ -7,12 +7,12 @@ from datetime import UTC, datetime, time, timedelta
 from typing import TYPE_CHECKING
 
 from secretariat.demo.context import DemoContext
-from secretariat.demo.event_and_assembly_dates import compute_report_year
+from secretariat.demo.schedule import compute_report_year
 from secretariat.features.meetings.demo.meetings import find_last_assembly
 from secretariat.features.reports.commands import SaveReportChapter
 from secretariat.features.reports.mutations import freeze
-from secretariat.features.reports.queries.attendance_and_membership_sql import load_held_events, load_year_span
-from secretariat.features.reports.queries.draft_and_frozen_reports import load_report_versions
+from secretariat.features.reports.queries.counted_records import load_held_events, load_year_span
+from secretariat.features.reports.queries.report_versions import load_report_versions
 from secretariat.features.reports.rules import PRESIDENT_CHAPTER
 
 if TYPE_CHECKING:

@@ -12,7 +12,7 @@ from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.models import Association
 from secretariat.features.association.queries import load_year_starting_in
 from secretariat.features.reports.models import ReportChapter, ReportFigure, ReportPhoto, ReportText, ReportVersion
-from secretariat.features.reports.queries import chapters, draft_and_frozen_reports
+from secretariat.features.reports.queries import chapters, report_versions
 from secretariat.features.reports.rules import ReportCard
 
 
@@ -27,11 +27,9 @@ def get_or_create_report_version(unit: WriteUnit, year: int) -> ReportVersion:
     """
     session = unit.session
     session.execute(select(Association.id).with_for_update())
-    if existing := draft_and_frozen_reports.load_report_versions(session, year):
+    if existing := report_versions.load_report_versions(session, year):
         return existing[-1]
-    draft_and_frozen_reports.load_elapsed_span(
-        session, year, draft_and_frozen_reports.to_association_date(session, unit.now)
-    )
+    report_versions.load_elapsed_span(session, year, report_versions.to_association_date(session, unit.now))
     return unit.add(ReportVersion(year=year, number=1))
 
 
@@ -109,21 +107,17 @@ def add_next_version(unit: WriteUnit, last: ReportVersion) -> ReportVersion:
 
 def is_outdated_partial_version(unit: WriteUnit, version: ReportVersion) -> bool:
     """Return whether a version was frozen before the end of its year, which is now over."""
-    if version.frozen_at is None or draft_and_frozen_reports.is_frozen_full_year(version):
+    if version.frozen_at is None or report_versions.is_frozen_full_year(version):
         return False
     return (
-        draft_and_frozen_reports.find_association_year(
-            unit.session, draft_and_frozen_reports.to_association_date(unit.session, unit.now)
-        )
+        report_versions.find_association_year(unit.session, report_versions.to_association_date(unit.session, unit.now))
         > version.year
     )
 
 
 def freeze(unit: WriteUnit, version: ReportVersion, compared_year: int | None = None) -> None:
     """Store the current figures, sentences and lists of a draft report and mark it as frozen."""
-    report, _lines = draft_and_frozen_reports.compute_report(
-        unit.session, unit.now, version.year, compared_year, version
-    )
+    report, _lines = report_versions.compute_report(unit.session, unit.now, version.year, compared_year, version)
     unit.insert_rows(
         ReportFigure,
         [

@@ -19,12 +19,13 @@ from secretariat.db.attachments import read_attachment_file, store_attachment
 from secretariat.features.association import queries as association
 from secretariat.features.association.base_service import BaseService
 from secretariat.features.meetings.models import Meeting, MeetingDocument
-from secretariat.features.meetings.rules import ENDED_MEETING_STATES, DocumentState
+from secretariat.features.meetings.rules.electoral_roll import ENDED_MEETING_STATES
+from secretariat.features.meetings.rules.states import DocumentState
 from secretariat.features.reports import mutations
 from secretariat.features.reports.commands import SaveReportChapter, SaveReportSentence
 from secretariat.features.reports.models import ReportChapter, ReportPhoto, ReportText, ReportVersion
-from secretariat.features.reports.queries import chapters, draft_and_frozen_reports
-from secretariat.features.reports.queries.attendance_and_membership_sql import load_participations
+from secretariat.features.reports.queries import chapters, report_versions
+from secretariat.features.reports.queries.counted_records import load_participations
 from secretariat.features.reports.queries.figure_builders import ReportContext
 from secretariat.features.reports.queries.figures import count_events, count_members
 from secretariat.features.reports.rows import AnnualReport, ReportChapterRow, ReportDetail
@@ -53,10 +54,10 @@ HEADLINES = (
 
 def compute_current_headlines(session: Session, now: datetime) -> dict[str, int]:
     """Compute the headline figures of the current year up to today, by key."""
-    today = draft_and_frozen_reports.to_association_date(session, now)
-    year = draft_and_frozen_reports.find_association_year(session, today)
-    span = draft_and_frozen_reports.load_elapsed_span(session, year, today)
-    year_versions = draft_and_frozen_reports.load_report_versions(session, year)
+    today = report_versions.to_association_date(session, now)
+    year = report_versions.find_association_year(session, today)
+    span = report_versions.load_elapsed_span(session, year, today)
+    year_versions = report_versions.load_report_versions(session, year)
     context = ReportContext(session, now, counts_managers=bool(year_versions and year_versions[-1].counts_managers))
     sources = (count_members, count_events)
     values = {figure.key: figure.value for source in sources for figure in source(context, span)}
@@ -65,23 +66,23 @@ def compute_current_headlines(session: Session, now: datetime) -> dict[str, int]
 
 def load_frozen_headlines(session: Session, year: int) -> dict[str, int] | None:
     """Return the known headline figures of a year's frozen full-year report, or None without one."""
-    if (version := draft_and_frozen_reports.find_official_version(session, year)) is None:
+    if (version := report_versions.find_official_version(session, year)) is None:
         return None
-    report = draft_and_frozen_reports.load_frozen_report(session, version)
+    report = report_versions.load_frozen_report(session, version)
     return {key: report.value(key) for key in HEADLINES if report.get(key)}
 
 
 def render_frozen_report(session: Session, year: int) -> tuple[str, bytes] | None:
     """Return the file name and PDF of a year's frozen full-year report, or None without one."""
-    version = draft_and_frozen_reports.find_official_version(session, year)
+    version = report_versions.find_official_version(session, year)
     if version is None or version.frozen_at is None:
         return None
-    report = draft_and_frozen_reports.load_frozen_report(session, version)
+    report = report_versions.load_frozen_report(session, version)
     return format_report_file_name(report), _render_pdf(_build_document(session, version.frozen_at, report))
 
 
 def _load_chapters(session: Session, now: datetime, report: AnnualReport) -> tuple[ReportChapterRow, ...]:
-    version = draft_and_frozen_reports.find_report_version(session, report)
+    version = report_versions.find_report_version(session, report)
     return chapters.load_chapters(session, now, version, report.span)
 
 
@@ -116,23 +117,21 @@ class ReportsService(BaseService):
         keeps its comparison year. Raises ``UserError`` or ``NotFoundError``.
         """
         with self._store.read() as unit:
-            return draft_and_frozen_reports.load_report_detail(
+            return report_versions.load_report_detail(
                 unit.session, self._store.clock.now(), year, compared_year, number
             )
 
     def report(self, year: int, *, compared_year: int | None = None, number: int | None = None) -> AnnualReport:
         """Return the figures and sentences of a year's report, by default its latest version."""
         with self._store.read() as unit:
-            return draft_and_frozen_reports.load_report(
-                unit.session, self._store.clock.now(), year, compared_year, number
-            )
+            return report_versions.load_report(unit.session, self._store.clock.now(), year, compared_year, number)
 
     def reporting_year(self, meeting_id: int | None = None) -> int:
         """Return the year currently being reported on, or the one that a given meeting reports on."""
         with self._store.read() as unit:
             if meeting_id is not None:
-                return draft_and_frozen_reports.find_meeting_report_year(unit.session, unit.get(Meeting, meeting_id))
-            return draft_and_frozen_reports.find_reporting_year(unit.session, self._today(unit))
+                return report_versions.find_meeting_report_year(unit.session, unit.get(Meeting, meeting_id))
+            return report_versions.find_reporting_year(unit.session, self._today(unit))
 
     def chapters(self, report: AnnualReport) -> tuple[ReportChapterRow, ...]:
         """Return the chapters of a report in order, including those that are empty or left out."""
@@ -263,19 +262,13 @@ class ReportsService(BaseService):
             session = unit.session
             meeting = unit.get(Meeting, meeting_id)
             version = mutations.get_or_create_report_version(unit, year)
-            if (
-                meeting.kind not in draft_and_frozen_reports.REPORT_MEETING_KINDS
-                or meeting.state in ENDED_MEETING_STATES
-            ):
+            if meeting.kind not in report_versions.REPORT_MEETING_KINDS or meeting.state in ENDED_MEETING_STATES:
                 raise UserError(
                     N_("The report can only be attached to an upcoming ordinary general assembly. Create one first.")
                 )
             if version.approved_on is not None:
                 raise UserError(N_("This version is already approved. Choose “Create a new version” to make changes."))
-            if (
-                version.meeting_id == meeting.id
-                and draft_and_frozen_reports.load_report_assembly(session, meeting).is_joined
-            ):
+            if version.meeting_id == meeting.id and report_versions.load_report_assembly(session, meeting).is_joined:
                 return
             if version.meeting_id != meeting.id and mutations.is_outdated_partial_version(unit, version):
                 raise UserError(
@@ -290,12 +283,12 @@ class ReportsService(BaseService):
                 other.meeting_id = None
             version.meeting_id = meeting.id
             version.assembly_on = meeting.held_on
-            report = draft_and_frozen_reports.load_frozen_report(session, version)
+            report = report_versions.load_frozen_report(session, version)
             if not (report.figures or any(row.is_written for row in _load_chapters(session, unit.now, report))):
                 raise UserError(NO_FIGURES, year=report.label)
             pdf = _render_pdf(_build_document(session, unit.now, report))
             last = select(func.max(MeetingDocument.position)).where(MeetingDocument.meeting_id == meeting.id)
-            document = draft_and_frozen_reports.find_report_document(session, meeting.id) or MeetingDocument(
+            document = report_versions.find_report_document(session, meeting.id) or MeetingDocument(
                 meeting_id=meeting.id, position=(session.scalar(last) or 0) + 1, title=_("Activity report")
             )
             digest = store_attachment(

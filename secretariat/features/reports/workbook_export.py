@@ -7,7 +7,7 @@ from decimal import Decimal
 
 from secretariat.core.i18n import _
 from secretariat.features.reports import text as reports_text
-from secretariat.features.reports.queries.attendance_and_membership_sql import EventParticipation
+from secretariat.features.reports.queries.counted_records import EventParticipation
 from secretariat.features.reports.rows import AnnualReport, IndicatorFigure
 from secretariat.features.reports.rules import (
     SHARE_CARDS,

@@ -23,19 +23,19 @@ from secretariat.features.association.rules import ASSEMBLIES
 from secretariat.features.dues.queries import load_member_dues
 from secretariat.features.events.models import Event, Registration
 from secretariat.features.events.queries.tickets import load_party_registration_balances
-from secretariat.features.events.rows import format_ticket_balance
-from secretariat.features.events.rules import EXPECTED, NOT_COUNTED, RegistrationState
-from secretariat.features.ledger.rules import ZERO
+from secretariat.features.events.rows.events import format_ticket_balance
+from secretariat.features.events.rules.events import EXPECTED, NOT_COUNTED, RegistrationState
+from secretariat.features.ledger.rules.kinds import ZERO
 from secretariat.features.meetings.models import Meeting
 from secretariat.features.meetings.proxies.models import Proxy
 from secretariat.features.meetings.routes import MeetingRoute
-from secretariat.features.meetings.rules import MeetingState
+from secretariat.features.meetings.rules.states import MeetingState
 from secretariat.features.members.models import Membership, Party
-from secretariat.features.members.rules import State
+from secretariat.features.members.rules.members import State
 from secretariat.features.search.rows import CallerBriefingLine
 from secretariat.features.tasks.models import Note
 from secretariat.features.tasks.queries import load_tasks
-from secretariat.features.tasks.rules import NoteKind
+from secretariat.features.tasks.rules.tasks import NoteKind
 from secretariat.hookspecs.search import STORED_FILES, SearchEntry, SearchEntrySource, SearchGroup
 
 _ROUTES_BY_TABLE: dict[str, Callable[[int], Route]] = {

@@ -12,7 +12,7 @@ from secretariat.core.i18n import N_, _
 from secretariat.core.locale_formatting import format_short_date
 from secretariat.core.text_normalization import name_key
 from secretariat.features.members.cli import find_member_id
-from secretariat.features.tasks.rules import EDITABLE_NOTE_KINDS, TaskTerm
+from secretariat.features.tasks.rules.tasks import EDITABLE_NOTE_KINDS, TaskTerm
 
 
 def add_commands(commands: Any) -> None:
@@ -86,7 +86,7 @@ def list_tasks(context: CommandContext, arguments: Any) -> None:
 
 def add_task(context: CommandContext, arguments: Any) -> None:
     """Create a task. Without ``--due``, a date mentioned in its text becomes the due date."""
-    from secretariat.core.date_parsing_and_holidays import DateTense, parse_date
+    from secretariat.core.date_parsing import DateTense, parse_date
     from secretariat.features.tasks.commands import SaveTask
     from secretariat.features.tasks.rules.task_extraction_from_notes import split_due_date
 
@@ -127,8 +127,8 @@ def remove_task(context: CommandContext, arguments: Any) -> None:
 def add_note(context: CommandContext, arguments: Any) -> None:
     """Add a note to a member and create the tasks detected in its text."""
     from secretariat.features.tasks.commands import AddNote, SaveTask
-    from secretariat.features.tasks.rules import format_task_preview
     from secretariat.features.tasks.rules.task_extraction_from_notes import extract_tasks
+    from secretariat.features.tasks.rules.tasks import format_task_preview
 
     app = context.app
     party_id = find_member_id(context.app, arguments.member)

@@ -5,9 +5,9 @@ from __future__ import annotations
 from dataclasses import dataclass
 from datetime import date
 
-from secretariat.core.field_copying_and_validation import FieldValidator
+from secretariat.core.field_validation import FieldValidator
 from secretariat.core.i18n import N_
-from secretariat.features.tasks.rules import MAX_NOTE_LENGTH, MAX_TASK_LENGTH, NoteKind, TaskState, TaskTerm
+from secretariat.features.tasks.rules.tasks import MAX_NOTE_LENGTH, MAX_TASK_LENGTH, NoteKind, TaskState, TaskTerm
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

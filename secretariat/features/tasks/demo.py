@@ -9,9 +9,9 @@ from typing import Any
 
 from secretariat.application import Application
 from secretariat.core.text_normalization import sort_name
-from secretariat.features.members.rules import State
+from secretariat.features.members.rules.members import State
 from secretariat.features.tasks.commands import AddNote, EditObjective, SaveTask
-from secretariat.features.tasks.rules import NoteKind, TaskState, TaskTerm
+from secretariat.features.tasks.rules.tasks import NoteKind, TaskState, TaskTerm
 
 _SHORT, _MEDIUM, _LONG = TaskTerm
 _TO_DO, _RUNNING, _DONE, _DROPPED = TaskState

@@ -14,7 +14,7 @@ from secretariat.db.personal_data import (
     kept_column,
 )
 from secretariat.features.members.models import DELETE_WITH_PARTY, FOLLOWS_MERGE
-from secretariat.features.tasks.rules import NoteKind, TaskState, TaskTerm
+from secretariat.features.tasks.rules.tasks import NoteKind, TaskState, TaskTerm
 
 
 class Note(Record):

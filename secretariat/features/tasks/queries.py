@@ -5,7 +5,7 @@ from __future__ import annotations
 from sqlalchemy import ColumnElement, select, union
 from sqlalchemy.orm import Session
 
-from secretariat.core.field_copying_and_validation import copy_fields
+from secretariat.core.field_copying import copy_fields
 from secretariat.core.text_normalization import NamesakeGroups, normalize
 from secretariat.db.attachments import attachment
 from secretariat.db.change_journal import journal_entry

@@ -6,7 +6,7 @@ from dataclasses import dataclass
 from datetime import date, datetime
 
 from secretariat.core.text_normalization import is_same_name
-from secretariat.features.tasks.rules import NoteKind, TaskState, TaskTerm
+from secretariat.features.tasks.rules.tasks import NoteKind, TaskState, TaskTerm
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

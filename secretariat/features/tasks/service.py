@@ -22,12 +22,12 @@ from secretariat.db.attachments import (
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.base_service import BaseService, query_method
 from secretariat.features.members.models import Party
-from secretariat.features.members.queries import load_contacts
+from secretariat.features.members.queries.members import load_contacts
 from secretariat.features.tasks import queries
 from secretariat.features.tasks.commands import AddNote, EditNote, EditObjective, SaveTask
 from secretariat.features.tasks.models import Note, Objective, PartyFile, Task
 from secretariat.features.tasks.mutations import load_writable_party
-from secretariat.features.tasks.rules import MAX_NOTE_LENGTH, NoteKind, TaskState, find_colleague
+from secretariat.features.tasks.rules.tasks import MAX_NOTE_LENGTH, NoteKind, TaskState, find_colleague
 
 if TYPE_CHECKING:
     from secretariat.formats.eml_reader import ParsedEmail

@@ -8,15 +8,15 @@ from decimal import Decimal
 from random import Random
 
 from secretariat.application import Application
-from secretariat.core.field_copying_and_validation import copy_fields
+from secretariat.core.field_copying import copy_fields
 from secretariat.demo.association_profiles import DemoProfile
-from secretariat.demo.event_and_assembly_dates import iter_monthly_dates
+from secretariat.demo.schedule import iter_monthly_dates
 from secretariat.features.committees.demo import DemoBoard
 from secretariat.features.committees.rules import CommitteeKind
-from secretariat.features.events.commands import BulkEvent
-from secretariat.features.events.rules import EventKind, RegistrationState
+from secretariat.features.events.commands.events import BulkEvent
+from secretariat.features.events.rules.events import EventKind, RegistrationState
 from secretariat.features.events.rules.repetition import NthWeekday
-from secretariat.features.members.rules import State
+from secretariat.features.members.rules.members import State
 from secretariat.features.volunteering.commands import SaveHours, SetHourRate
 from secretariat.features.volunteering.service import VolunteeringService
 

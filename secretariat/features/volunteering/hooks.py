@@ -70,7 +70,7 @@ def _create_demo_hours(demo: DemoContext) -> None:
 
 @DEMO_STEPS.implement(FEATURE, order=72)
 def _record_older_demo_attendance(demo: DemoContext) -> None:
-    from secretariat.demo.event_and_assembly_dates import compute_report_year
+    from secretariat.demo.schedule import compute_report_year
     from secretariat.features.volunteering.demo import record_attendance_hours
 
     record_attendance_hours(demo.app, range(demo.today.year - 2, compute_report_year(demo.today)))
@@ -78,7 +78,7 @@ def _record_older_demo_attendance(demo: DemoContext) -> None:
 
 @DEMO_STEPS.implement(FEATURE, order=84)
 def _record_latest_demo_attendance(demo: DemoContext) -> None:
-    from secretariat.demo.event_and_assembly_dates import compute_report_year
+    from secretariat.demo.schedule import compute_report_year
     from secretariat.features.volunteering.demo import record_attendance_hours
 
     record_attendance_hours(demo.app, range(compute_report_year(demo.today), demo.today.year + 1), pending_count=2)
@@ -113,7 +113,7 @@ PAGES.add(
 @EVENT_ORGANISERS.implement(FEATURE)
 def _load_event_organisers(app: Application) -> list[EventOrganiser]:
     from secretariat.features.committees.rules import JOINABLE_KINDS, CommitteeKind
-    from secretariat.features.events.rules import EventKind
+    from secretariat.features.events.rules.events import EventKind
 
     return [
         EventOrganiser(

@@ -12,8 +12,8 @@ from zoneinfo import ZoneInfo
 from sqlalchemy import select
 from sqlalchemy.orm import Session
 
-from secretariat.core.date_parsing_and_holidays import compute_end_datetime
-from secretariat.core.field_copying_and_validation import copy_fields
+from secretariat.core.date_parsing import compute_end_datetime
+from secretariat.core.field_copying import copy_fields
 from secretariat.core.text_normalization import search_key
 from secretariat.db.statement_cache import alias
 from secretariat.features.association.queries import load_currency, load_time_zone, load_year_starting_in
@@ -22,9 +22,9 @@ from secretariat.features.closing.rows import VolunteerPeriodRow
 from secretariat.features.committees.models import Committee, Mandate
 from secretariat.features.committees.rules import CommitteeKind, MandateFunction, is_mandate_active
 from secretariat.features.events.models import Event, Registration
-from secretariat.features.events.rules import NOT_COUNTED, RegistrationState
+from secretariat.features.events.rules.events import NOT_COUNTED, RegistrationState
 from secretariat.features.meetings.models import Attendance, Meeting
-from secretariat.features.meetings.rules import AttendanceStatus, MeetingState
+from secretariat.features.meetings.rules.states import AttendanceStatus, MeetingState
 from secretariat.features.members.models import Party, PartyMerge
 from secretariat.features.volunteering.models import HourRate, VolunteerHours
 from secretariat.features.volunteering.rows import (

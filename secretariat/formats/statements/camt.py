@@ -8,11 +8,7 @@ from datetime import date
 from xml.etree.ElementTree import Element, ParseError
 
 from secretariat.core.i18n import N_
-from secretariat.formats.statements.date_and_amount_parsing import (
-    join_distinct_texts,
-    parse_amount_cell,
-    parse_date_cell,
-)
+from secretariat.formats.statements.cell_parsing import join_distinct_texts, parse_amount_cell, parse_date_cell
 from secretariat.formats.statements.statement_types import (
     ParsedTransaction,
     SkippedStatementLine,

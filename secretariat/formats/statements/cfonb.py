@@ -6,7 +6,7 @@ import io
 from collections.abc import Iterator
 from datetime import date
 
-from secretariat.formats.statements.date_and_amount_parsing import join_distinct_texts
+from secretariat.formats.statements.cell_parsing import join_distinct_texts
 from secretariat.formats.statements.statement_types import (
     ParsedTransaction,
     SkippedStatementLine,

@@ -6,11 +6,7 @@ import re
 from collections.abc import Iterator
 from html import unescape
 
-from secretariat.formats.statements.date_and_amount_parsing import (
-    join_distinct_texts,
-    parse_amount_cell,
-    parse_date_cell,
-)
+from secretariat.formats.statements.cell_parsing import join_distinct_texts, parse_amount_cell, parse_date_cell
 from secretariat.formats.statements.statement_types import (
     ParsedTransaction,
     SkippedStatementLine,

@@ -5,8 +5,8 @@ from __future__ import annotations
 from collections.abc import Sequence
 from typing import NamedTuple
 
-from secretariat.formats.statements.amount_and_balance_checks import AmountColumn, AmountColumns, sum_amount_columns
-from secretariat.formats.statements.date_and_amount_parsing import detect_decimal_mark
+from secretariat.formats.statements.amount_columns import AmountColumn, AmountColumns, sum_amount_columns
+from secretariat.formats.statements.cell_parsing import detect_decimal_mark
 
 
 class OrderAmountColumns(NamedTuple):

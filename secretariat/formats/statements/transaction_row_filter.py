@@ -11,7 +11,7 @@ from typing import NamedTuple
 from secretariat.core.i18n import _, ngettext
 from secretariat.core.text_normalization import normalize
 from secretariat.formats.statements import bank_keywords
-from secretariat.formats.statements.date_and_amount_parsing import get_cell, is_date_cell, parse_amount_cell
+from secretariat.formats.statements.cell_parsing import get_cell, is_date_cell, parse_amount_cell
 from secretariat.formats.statements.statement_types import AmbiguousStatementError, StatementQuestion
 from secretariat.formats.table_types import Row
 

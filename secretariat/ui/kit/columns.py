@@ -8,7 +8,7 @@ from decimal import Decimal
 from typing import Generic, TypedDict, TypeVar, Unpack
 
 from secretariat.core.locale_formatting import NOTHING, format_short_date
-from secretariat.ui.badge_and_gauge_painting import PillSpec
+from secretariat.ui.indicator_painting import PillSpec
 from secretariat.ui.widgets.table_column import ColumnKind, TableColumn
 
 R = TypeVar("R")

@@ -16,7 +16,7 @@ from secretariat.ui.widgets.basic_controls import button, divider_line, icon_but
 from secretariat.ui.widgets.filter_chips import ChipBar
 from secretariat.ui.widgets.labelled_search_combo_fields import SearchField
 from secretariat.ui.widgets.layout_containers import CardPanel, EmptyState, make_centred_panel
-from secretariat.ui.widgets.notice_and_footer_bars import StatusFooter
+from secretariat.ui.widgets.list_footer import StatusFooter
 from secretariat.ui.widgets.table_checkable import CheckableTableView
 from secretariat.ui.widgets.table_column import TableColumn
 from secretariat.ui.widgets.table_model import RowTableModel, find_updated_rows

@@ -8,7 +8,7 @@ from dataclasses import dataclass, field
 from PySide6.QtWidgets import QBoxLayout
 
 from secretariat.core.i18n import _
-from secretariat.ui.badge_and_gauge_painting import PillSpec
+from secretariat.ui.indicator_painting import PillSpec
 from secretariat.ui.kit.menus import MenuItem, build_grouped_menu, popup_under_button
 from secretariat.ui.kit.side_panel_form import SIDE_PANEL_WIDTH
 from secretariat.ui.permissions import get_permission, restrict

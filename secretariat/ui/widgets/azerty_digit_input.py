@@ -5,7 +5,7 @@ from __future__ import annotations
 from PySide6.QtCore import Qt, Signal
 from PySide6.QtGui import QGuiApplication, QIntValidator, QKeyEvent
 
-from secretariat.ui.widgets.count_and_money_fields import SelectOnFocusEdit
+from secretariat.ui.widgets.value_edits import SelectOnFocusEdit
 
 MAX_VOTE_COUNT = 9_999_999
 

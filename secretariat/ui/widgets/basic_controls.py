@@ -23,7 +23,7 @@ from PySide6.QtWidgets import (
 
 from secretariat.core.i18n import _, pgettext
 from secretariat.core.roles import Permission
-from secretariat.ui import badge_and_gauge_painting, theme
+from secretariat.ui import indicator_painting, theme
 from secretariat.ui.double_click_guard import allow_rapid_clicks, call_unless_busy
 from secretariat.ui.icons import icon_pixmap, set_icon
 from secretariat.ui.permissions import get_permission, restrict
@@ -308,13 +308,13 @@ class Pill(QWidget):
         super().__init__(parent)
         self._small = small
         self.setSizePolicy(QSizePolicy.Policy.Fixed, QSizePolicy.Policy.Fixed)
-        self._spec = badge_and_gauge_painting.PillSpec(text=text, tone=tone, sign=sign)
+        self._spec = indicator_painting.PillSpec(text=text, tone=tone, sign=sign)
         self.set_state(text, tone, sign)
         theme.current().changed.connect(self.updateGeometry)
 
     def set_state(self, text: str, tone: str = "neutral", sign: str = "") -> None:
         """Set the badge's label, tone and symbol. An empty label hides it."""
-        self._spec = badge_and_gauge_painting.PillSpec(text=text, tone=tone, sign=sign)
+        self._spec = indicator_painting.PillSpec(text=text, tone=tone, sign=sign)
         self.setAccessibleName(text)
         set_shown(self, bool(text))
         self.updateGeometry()
@@ -325,13 +325,11 @@ class Pill(QWidget):
         return self._spec.text
 
     def sizeHint(self) -> QSize:
-        return badge_and_gauge_painting.pill_size(self._spec, self._small)
+        return indicator_painting.pill_size(self._spec, self._small)
 
     def paintEvent(self, event: QPaintEvent) -> None:
         painter = QPainter(self)
-        painter.drawPixmap(
-            0, 0, badge_and_gauge_painting.pill_pixmap(self._spec, self.devicePixelRatioF(), self._small)
-        )
+        painter.drawPixmap(0, 0, indicator_painting.pill_pixmap(self._spec, self.devicePixelRatioF(), self._small))
         painter.end()
 
 
@@ -355,9 +353,7 @@ class Avatar(QWidget):
         painter = QPainter(self)
         ratio = self.devicePixelRatioF()
         if self._name:
-            painter.drawPixmap(
-                0, 0, badge_and_gauge_painting.avatar_pixmap(self._name, self._size, ratio, self._square)
-            )
+            painter.drawPixmap(0, 0, indicator_painting.avatar_pixmap(self._name, self._size, ratio, self._square))
         else:
             painter.drawPixmap(4, 4, icon_pixmap("user", "text2", self._size - 8, ratio))
         painter.end()
@@ -392,12 +388,12 @@ class IconTile(QFrame):
         super().__init__(parent)
         self.setProperty("tile", tone)
         self.setFixedSize(size, size)
-        self._picture = ThemedIcon(icon, badge_and_gauge_painting.get_tone_text_token(tone), 24 if size >= 48 else 18)
+        self._picture = ThemedIcon(icon, indicator_painting.get_tone_text_token(tone), 24 if size >= 48 else 18)
         self.setLayout(row((self._picture, Qt.AlignmentFlag.AlignCenter)))
 
     def set_picture(self, icon: str, tone: str) -> None:
         theme.set_prop(self, tile=tone)
-        self._picture.set_picture(icon, badge_and_gauge_painting.get_tone_text_token(tone))
+        self._picture.set_picture(icon, indicator_painting.get_tone_text_token(tone))
 
 
 def shortcut_hint(text: str, key: str) -> str:

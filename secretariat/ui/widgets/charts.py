@@ -8,8 +8,8 @@ from PySide6.QtCore import QRectF, QSize, Qt
 from PySide6.QtGui import QFontMetrics, QPainter, QPaintEvent
 from PySide6.QtWidgets import QPushButton, QSizePolicy, QWidget
 
-from secretariat.ui import badge_and_gauge_painting, theme
-from secretariat.ui.badge_and_gauge_painting import BarPart
+from secretariat.ui import indicator_painting, theme
+from secretariat.ui.indicator_painting import BarPart
 from secretariat.ui.widgets.basic_controls import ThemedIcon, column, fill_layout, label, row
 
 
@@ -62,7 +62,7 @@ class StackBar(_DescribedChart):
         painter = QPainter(self)
         top = (self.height() - self._thickness) / 2
         box = QRectF(0, top, self.width(), self._thickness)
-        badge_and_gauge_painting.draw_stack_bar(painter, box, self._parts, self._total, self._mark)
+        indicator_painting.draw_stack_bar(painter, box, self._parts, self._total, self._mark)
         painter.end()
 
 
@@ -153,7 +153,7 @@ class Gauge(_DescribedChart):
         half = self._width / 2
         box = QRectF((self.width() - self._width) / 2, 8, self._width, half)
         thickness = max(12.0, self._width * 0.085)
-        badge_and_gauge_painting.draw_gauge(painter, box, self._parts, self._total, self._threshold, thickness)
+        indicator_painting.draw_gauge(painter, box, self._parts, self._total, self._threshold, thickness)
         step = "giant" if self._width >= 220 else "hero" if self._width >= 140 else "fig"
         painter.setPen(look.color("text"))
         painter.setFont(look.font(step))
@@ -183,7 +183,7 @@ class Sparkline(_DescribedChart):
 
     def paintEvent(self, event: QPaintEvent) -> None:
         painter = QPainter(self)
-        badge_and_gauge_painting.draw_sparkline(painter, QRectF(self.rect()), self._values)
+        indicator_painting.draw_sparkline(painter, QRectF(self.rect()), self._values)
         painter.end()
 
 
@@ -214,7 +214,7 @@ class MiniBars(_DescribedChart):
 
     def paintEvent(self, event: QPaintEvent) -> None:
         painter = QPainter(self)
-        badge_and_gauge_painting.draw_mini_bars(painter, QRectF(self.rect()), self._values, self._labels, self._past)
+        indicator_painting.draw_mini_bars(painter, QRectF(self.rect()), self._values, self._labels, self._past)
         painter.end()
 
 

@@ -10,20 +10,12 @@ from PySide6.QtGui import QKeyEvent
 from PySide6.QtWidgets import QCalendarWidget, QFrame, QLineEdit, QWidget
 
 from secretariat.core import locale_formatting
-from secretariat.core.date_parsing_and_holidays import (
-    FIRST_DAY,
-    LAST_DAY,
-    DateTense,
-    add_months,
-    clamp_date,
-    parse_date,
-    parse_time,
-)
+from secretariat.core.date_parsing import FIRST_DAY, LAST_DAY, DateTense, add_months, clamp_date, parse_date, parse_time
 from secretariat.core.i18n import _, get_language
 from secretariat.ui import theme
 from secretariat.ui.icons import FieldIcon
 from secretariat.ui.widgets.basic_controls import column
-from secretariat.ui.widgets.count_and_money_fields import ValueEdit
+from secretariat.ui.widgets.value_edits import ValueEdit
 
 
 class DateEdit(ValueEdit[date]):

@@ -13,7 +13,7 @@ from secretariat.core.locale_formatting import format_number
 from secretariat.ui.icons import icon_pixmap, set_icon
 from secretariat.ui.theme import set_prop
 from secretariat.ui.widgets.basic_controls import divider_line, row, set_layout_spacing
-from secretariat.ui.widgets.tag_and_town_fields import FlowLayout
+from secretariat.ui.widgets.flow_layout import FlowLayout
 
 
 def format_counted_label(text: str, count: int | None) -> str:

@@ -9,7 +9,7 @@ from PySide6.QtCore import QPoint, QRect, QSize, Qt
 from PySide6.QtGui import QFont, QFontMetrics, QPainter, QPaintEvent, QPen
 from PySide6.QtWidgets import QAbstractButton, QSizePolicy, QVBoxLayout, QWidget
 
-from secretariat.ui import badge_and_gauge_painting, theme
+from secretariat.ui import indicator_painting, theme
 from secretariat.ui.icons import icon_pixmap
 
 _TEXT_LEFT = 26
@@ -78,7 +78,7 @@ class ListEntry:
 
     title: str
     detail: str = ""
-    pills: tuple[badge_and_gauge_painting.PillSpec, ...] = ()
+    pills: tuple[indicator_painting.PillSpec, ...] = ()
     right: str = ""
     avatar: bool = False
     icon: str = ""
@@ -123,9 +123,7 @@ class ListEntryButton(QAbstractButton):
         right = self.width() - 2 * inset
         height = self.height() - 2 * _PADDING
         if entry.avatar:
-            painter.drawPixmap(
-                0, (height - 32) // 2 + 1, badge_and_gauge_painting.avatar_pixmap(entry.title, 32, ratio)
-            )
+            painter.drawPixmap(0, (height - 32) // 2 + 1, indicator_painting.avatar_pixmap(entry.title, 32, ratio))
             left = _AVATAR_TEXT_LEFT
         elif entry.icon:
             top = (look.px(19) - 16) // 2 + 1
@@ -140,10 +138,10 @@ class ListEntryButton(QAbstractButton):
         detail = QFontMetrics(look.font("small")).horizontalAdvance(entry.detail) + 8
         are_raised = bool(pills) and not entry.right and right - left - _measure_pills(pills) < detail
         for pill in reversed(pills):
-            size = badge_and_gauge_painting.pill_size(pill, small=True)
+            size = indicator_painting.pill_size(pill, small=True)
             right -= size.width()
             top = -(_PADDING // 2) if are_raised else (height - size.height()) // 2
-            painter.drawPixmap(QPoint(right, top), badge_and_gauge_painting.pill_pixmap(pill, ratio, small=True))
+            painter.drawPixmap(QPoint(right, top), indicator_painting.pill_pixmap(pill, ratio, small=True))
             right -= 4
         if entry.right:
             font = look.font("bodym")
@@ -207,8 +205,8 @@ class WrappedEntryButton(ListEntryButton):
         painter.drawPixmap(0, 2 * _PADDING, icon_pixmap(entry.icon, entry.icon_tone, 16, ratio))
         left = self.width() - 2 * inset - _measure_pills(entry.pills)
         for pill in entry.pills:
-            painter.drawPixmap(QPoint(left, _PADDING), badge_and_gauge_painting.pill_pixmap(pill, ratio, small=True))
-            left += badge_and_gauge_painting.pill_size(pill, small=True).width() + 4
+            painter.drawPixmap(QPoint(left, _PADDING), indicator_painting.pill_pixmap(pill, ratio, small=True))
+            left += indicator_painting.pill_size(pill, small=True).width() + 4
         title, detail = self._compute_text_rects(self.width())
         for role, token, text, rect in (
             ("bodym", "accent_text" if self.underMouse() else "text", entry.title, title),
@@ -255,12 +253,12 @@ class PillFlow(QWidget):
 
     def __init__(self, parent: QWidget | None = None) -> None:
         super().__init__(parent)
-        self._pills: tuple[badge_and_gauge_painting.PillSpec, ...] = ()
+        self._pills: tuple[indicator_painting.PillSpec, ...] = ()
         policy = QSizePolicy(QSizePolicy.Policy.Expanding, QSizePolicy.Policy.Preferred)
         policy.setHeightForWidth(True)
         self.setSizePolicy(policy)
 
-    def set_pills(self, pills: Sequence[badge_and_gauge_painting.PillSpec]) -> None:
+    def set_pills(self, pills: Sequence[indicator_painting.PillSpec]) -> None:
         """Replace the badges shown. Hides the widget if there are none."""
         self._pills = tuple(pill for pill in pills if pill.text)
         self.setAccessibleName(", ".join(pill.text for pill in self._pills))
@@ -284,14 +282,14 @@ class PillFlow(QWidget):
     def paintEvent(self, event: QPaintEvent) -> None:
         painter = QPainter(self)
         for pill, rect in zip(self._pills, self._compute_rects(self.width()), strict=True):
-            painter.drawPixmap(rect.topLeft(), badge_and_gauge_painting.pill_pixmap(pill, self.devicePixelRatioF()))
+            painter.drawPixmap(rect.topLeft(), indicator_painting.pill_pixmap(pill, self.devicePixelRatioF()))
         painter.end()
 
     def _compute_rects(self, width: int) -> list[QRect]:
         rects: list[QRect] = []
         x = y = 0
         for pill in self._pills:
-            size = badge_and_gauge_painting.pill_size(pill)
+            size = indicator_painting.pill_size(pill)
             if x and x + size.width() > width:
                 x = 0
                 y = y + size.height() + 6
@@ -300,8 +298,8 @@ class PillFlow(QWidget):
         return rects
 
 
-def _measure_pills(pills: Sequence[badge_and_gauge_painting.PillSpec]) -> int:
-    return sum(badge_and_gauge_painting.pill_size(pill, small=True).width() + 4 for pill in pills) - 4
+def _measure_pills(pills: Sequence[indicator_painting.PillSpec]) -> int:
+    return sum(indicator_painting.pill_size(pill, small=True).width() + 4 for pill in pills) - 4
 
 
 def draw_elided_text(painter: QPainter, font: QFont, token: str, text: str, rect: QRect) -> None:

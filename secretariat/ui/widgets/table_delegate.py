@@ -8,7 +8,7 @@ from typing import Any
 from PySide6.QtCore import QPoint, QRect, Qt
 from PySide6.QtGui import QColor, QFont, QFontMetrics, QPainter, QStaticText, QTextOption
 
-from secretariat.ui import badge_and_gauge_painting, theme
+from secretariat.ui import indicator_painting, theme
 from secretariat.ui.icons import icon_pixmap
 from secretariat.ui.theme import with_tabular_figures
 from secretariat.ui.widgets.table_column import TableColumn
@@ -23,7 +23,7 @@ class CellPainter:
 
     def __init__(self) -> None:
         self._texts: dict[tuple[str, int, int], tuple[QStaticText, int, QFont]] = {}
-        self._pills: dict[tuple[str, str, str, int], badge_and_gauge_painting.PillSpec] = {}
+        self._pills: dict[tuple[str, str, str, int], indicator_painting.PillSpec] = {}
         self.ratio = 1.0
         self.refresh()
 
@@ -74,7 +74,7 @@ class CellPainter:
         if kind == "tick":
             if (tick := column.value(row) if column.value else is_ticked) is not None:
                 painter.drawPixmap(
-                    left + 12, top + (height - 16) // 2, badge_and_gauge_painting.checkbox_pixmap(tick, self.ratio)
+                    left + 12, top + (height - 16) // 2, indicator_painting.checkbox_pixmap(tick, self.ratio)
                 )
             return
         cell_width = width - lead - PADDING
@@ -148,13 +148,13 @@ class CellPainter:
         key = (text, column.tone(row) if column.tone else "neutral", column.sign(row) if column.sign else "", width)
         spec = self._pills.get(key)
         if spec is None:
-            spec = badge_and_gauge_painting.PillSpec(text=text, tone=key[1], sign=key[2])
-            if (excess := badge_and_gauge_painting.pill_size(spec).width() - width) > 0:
+            spec = indicator_painting.PillSpec(text=text, tone=key[1], sign=key[2])
+            if (excess := indicator_painting.pill_size(spec).width() - width) > 0:
                 metrics = self._metrics[3]
                 room = max(metrics.horizontalAdvance(text) - excess, 0)
                 spec = replace(spec, text=metrics.elidedText(text, Qt.TextElideMode.ElideRight, room))
             self._pills[key] = spec
-        pixmap = badge_and_gauge_painting.pill_pixmap(spec, self.ratio)
+        pixmap = indicator_painting.pill_pixmap(spec, self.ratio)
         pill_top = top + (height - round(pixmap.height() / self.ratio)) // 2
         painter.drawPixmap(left, pill_top, pixmap, 0, 0, min(pixmap.width(), max(int(width * self.ratio), 1)), -1)
 

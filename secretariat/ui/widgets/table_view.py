@@ -35,7 +35,7 @@ from PySide6.QtWidgets import QAbstractItemView, QCheckBox, QFrame, QHeaderView,
 
 from secretariat.core.i18n import _, ngettext
 from secretariat.core.text_normalization import name_key
-from secretariat.ui import badge_and_gauge_painting, theme
+from secretariat.ui import indicator_painting, theme
 from secretariat.ui.debounce import make_debounce_timer
 from secretariat.ui.double_click_guard import call_unless_busy
 from secretariat.ui.icons import icon_pixmap
@@ -455,7 +455,7 @@ class TableHeader(QHeaderView):
                 painter.drawPixmap(
                     rect.left() + 12,
                     (rect.height() - 16) // 2,
-                    badge_and_gauge_painting.checkbox_pixmap(self._view.is_all_selected(), self.devicePixelRatioF()),
+                    indicator_painting.checkbox_pixmap(self._view.is_all_selected(), self.devicePixelRatioF()),
                 )
             return
         font = look.font("small", 500)

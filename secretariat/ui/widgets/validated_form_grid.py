@@ -21,18 +21,18 @@ from PySide6.QtWidgets import (
     QWidget,
 )
 
-from secretariat.core.date_parsing_and_holidays import DateTense
+from secretariat.core.date_parsing import DateTense
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import TextChoices, _, get_choice_labels
 from secretariat.core.postcode_lookup import find_communes
 from secretariat.ui.ensure_visible import scroll_into_view
 from secretariat.ui.widgets.autocomplete import make_completer
 from secretariat.ui.widgets.basic_controls import column, divider_line, label, set_layout_spacing
+from secretariat.ui.widgets.commune_completer import CommuneCompleter
 from secretariat.ui.widgets.date_time_fields import DateEdit, TimeEdit
 from secretariat.ui.widgets.double_submit_guard import FormSubmission
 from secretariat.ui.widgets.labelled_search_combo_fields import ComboField, EnumField, FieldRow
 from secretariat.ui.widgets.name_picker import NamePicker
-from secretariat.ui.widgets.tag_and_town_fields import CommuneCompleter
 
 FieldValidator = Callable[[Any], tuple[str, str] | None]
 COLUMNS = 12

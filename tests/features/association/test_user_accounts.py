@@ -14,7 +14,7 @@ from secretariat.application import Application
 from secretariat.bootstrap import new_association, open_association
 from secretariat.core.clock import FixedClock
 from secretariat.core.errors import UserError, ValidationError
-from secretariat.core.field_copying_and_validation import copy_fields
+from secretariat.core.field_copying import copy_fields
 from secretariat.core.roles import Permission, Role
 from secretariat.core.workstation_settings import Settings
 from secretariat.db.errors import RoleError, UnknownUserError
@@ -22,7 +22,7 @@ from secretariat.features.association.commands import UpdateAssociation
 from secretariat.features.association.user_accounts import SaveUserAccount
 from secretariat.features.ledger.models import Account, Transaction
 from secretariat.features.members.commands import ChangeState
-from secretariat.features.members.rules import State
+from secretariat.features.members.rules.members import State
 from tests.helpers.cli.runner import Run
 from tests.helpers.club import create_club
 from tests.helpers.families import add_person

@@ -15,9 +15,9 @@ from secretariat.core.progress import Progress
 from secretariat.features.bank.importing import AmbiguousAccountError, UnansweredImportQuestionError
 from secretariat.features.bank.reading.statement_file import open_statement
 from secretariat.features.bank.rows import BankImportResult
-from secretariat.features.bank.rules import is_same_account
 from secretariat.features.bank.rules.line_text_parsing import are_line_texts_compatible
 from secretariat.features.bank.rules.matching_types import MatchKind
+from secretariat.features.bank.rules.statement_checks import is_same_account
 from secretariat.features.bank.service import BankService, LineStillMatchedError, SharedLinesError
 from secretariat.features.bank.text import format_bank_import_result, format_statement_issue
 from secretariat.features.ledger.bank_models import BankStatement

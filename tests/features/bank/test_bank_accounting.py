@@ -17,22 +17,17 @@ from secretariat.features.bank.text import format_late_booking
 from secretariat.features.closing.commands import UnlockAccounts
 from secretariat.features.closing.documents.export_tables import build_accounting_tables
 from secretariat.features.closing.rows import AccountingDocumentKind, ClosingIssueKind
-from secretariat.features.closing.rules import PeriodLockedError
+from secretariat.features.closing.rules.errors import PeriodLockedError
 from secretariat.features.dues.commands import CancelPayment, RefundCredit
 from secretariat.features.dues.rules.reminder_schedule import ReminderHoldReason
-from secretariat.features.dues.service.deposit_slips_and_batches import DepositSlipFinalError
-from secretariat.features.dues.text import describe_payment_cancellation
+from secretariat.features.dues.service.deposits import DepositSlipFinalError
+from secretariat.features.dues.text.dues_phrases import describe_payment_cancellation
 from secretariat.features.ledger.bank_matches import BankMatchConflictError
 from secretariat.features.ledger.commands import SaveAccount, SaveReceivable, SaveTransaction, SplitDraft
 from secretariat.features.ledger.mutations import CreditedChequeError
 from secretariat.features.ledger.queries.accounts import load_account_balances
-from secretariat.features.ledger.rows import TransactionFilter
-from secretariat.features.ledger.rules import (
-    AccountKind,
-    CategoryKey,
-    PaymentMethod,
-    PaymentReversal,
-)
+from secretariat.features.ledger.rows.book import TransactionFilter
+from secretariat.features.ledger.rules.kinds import AccountKind, CategoryKey, PaymentMethod, PaymentReversal
 from secretariat.features.ledger.rules.periods import AccountingPeriod
 from tests.helpers.services.accounting_sample import YEAR, match_bank_line, pay
 from tests.helpers.services.bank import APRIL, take

@@ -22,7 +22,7 @@ from secretariat.features.dues.rules.reminder_schedule import ReminderHold, Remi
 from secretariat.features.dues.rules.scale_brackets import ScaleLineRow
 from secretariat.features.ledger.bank_matches import PaymentReversedError
 from secretariat.features.ledger.models import DepositSlip
-from secretariat.features.ledger.rules import CategoryKey, PaymentMethod
+from secretariat.features.ledger.rules.kinds import CategoryKey, PaymentMethod
 from secretariat.features.members.models import Party
 from tests.helpers.services.bank_sample import BRUME, CAILLOU, accept_first_proposals, classed, import_bank_lines
 from tests.helpers.services.dues_sample import COMPANIES, build_dues_call, prepare, prepare_with_dues, save_scale

@@ -9,7 +9,7 @@ from secretariat.application import Application
 from secretariat.core.questions import answering
 from secretariat.features.gifts.service import GiftsService
 from secretariat.features.ledger.commands import RecordRefund
-from secretariat.features.ledger.rules import CategoryKey, PaymentMethod
+from secretariat.features.ledger.rules.kinds import CategoryKey, PaymentMethod
 from tests.helpers.services.bank_sample import accept_first_proposals, class_line, import_bank_lines
 from tests.helpers.services.dues_sample import prepare
 from tests.helpers.services.gifts import confirm_entitlement, give, issue

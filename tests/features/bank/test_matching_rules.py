@@ -26,7 +26,7 @@ from secretariat.features.bank.rules.matching_types import (
     needs_explicit_choice,
 )
 from secretariat.features.bank.text import format_match_clue, format_match_proof
-from secretariat.features.ledger.rules import AccountKind, CategoryKey
+from secretariat.features.ledger.rules.kinds import AccountKind, CategoryKey
 from tests.helpers.bank_year import CATEGORIES, SimulatedBankYear, score_matching
 
 MAY = date(2027, 5, 20)

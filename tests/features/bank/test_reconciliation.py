@@ -20,7 +20,7 @@ from secretariat.features.closing.rows import ClosingIssueKind
 from secretariat.features.dues.commands import RecordPayment
 from secretariat.features.ledger.commands import SaveAccount
 from secretariat.features.ledger.models import Account
-from secretariat.features.ledger.rules import AccountKind, CategoryKey, PaymentMethod
+from secretariat.features.ledger.rules.kinds import AccountKind, CategoryKey, PaymentMethod
 from secretariat.features.ledger.rules.periods import AccountingPeriod
 from tests.helpers.club_year import add_debt, record
 from tests.helpers.services.bank import HEADERS, take

@@ -14,10 +14,10 @@ from secretariat.core.errors import UserError
 from secretariat.db.attachments import store_attachment
 from secretariat.features.bank.rows import ReconciliationLineRow
 from secretariat.features.bank.service import BankService
-from secretariat.features.events.commands import RegisterParticipant
+from secretariat.features.events.commands.events import RegisterParticipant
 from secretariat.features.ledger.bank_models import BankStatement
-from secretariat.features.ledger.rows import TransactionFilter
-from secretariat.features.ledger.rules import CategoryKey
+from secretariat.features.ledger.rows.book import TransactionFilter
+from secretariat.features.ledger.rules.kinds import CategoryKey
 from secretariat.features.ledger.rules.periods import AccountingPeriod
 from tests.helpers.services.accounting_sample import files_in, set_clock_date
 from tests.helpers.services.bank_sample import accept_first_proposals

@@ -23,7 +23,7 @@ from secretariat.features.charters.text import format_signature_rate
 from secretariat.features.mail.mail_merge import queue_mailing
 from secretariat.features.members.commands import AddMember, NewMemberData
 from secretariat.features.members.models import Consent
-from secretariat.features.members.rules import Channel, Purpose
+from secretariat.features.members.rules.members import Channel, Purpose
 from tests.helpers.services.charters import FIRST, SECOND, TODAY, sign, write
 from tests.helpers.services.convocations import text_of
 from tests.helpers.services.newsletter_sample import CANDIDATE, MAN, PAPER, WOMAN, add_newsletter_readers

@@ -14,13 +14,13 @@ from secretariat.core.errors import UserError
 from secretariat.features.charters.commands import WithdrawSignature
 from secretariat.features.charters.rules import CharterKind, SigningMethod
 from secretariat.features.charters.service import ChartersService
-from secretariat.features.member_directory.member_filter_evaluation import (
+from secretariat.features.members.commands import AddMember, EditMember, SaveList
+from secretariat.features.members.rules.filter_criteria import Criterion, CriterionOperator
+from secretariat.features.members_tab.member_filter_evaluation import (
     build_filter_fields,
     build_list_predicate,
     load_date_fields,
 )
-from secretariat.features.members.commands import AddMember, EditMember, SaveList
-from secretariat.features.members.rules.filter_criteria import Criterion, CriterionOperator
 from tests.helpers.services.charters import SECOND, sign, write
 from tests.helpers.services.newsletter_sample import add_newsletter_readers
 

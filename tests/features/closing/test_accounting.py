@@ -33,7 +33,8 @@ from secretariat.features.ledger.commands import (
     SaveTransaction,
     SplitDraft,
 )
-from secretariat.features.ledger.rules import (
+from secretariat.features.ledger.rules.invoice_tax import Taxation
+from secretariat.features.ledger.rules.kinds import (
     AccountingBasis,
     AccountKind,
     CategoryKey,
@@ -41,11 +42,10 @@ from secretariat.features.ledger.rules import (
     PaymentMethod,
     PaymentReversal,
 )
-from secretariat.features.ledger.rules.invoice_tax import Taxation
 from secretariat.features.ledger.rules.periods import AccountingPeriod, compute_tax_receipt_deadline
 from secretariat.features.members.commands import ChangeState, NewGuardian
 from secretariat.features.members.models import Party
-from secretariat.features.members.rules import State
+from secretariat.features.members.rules.members import State
 from tests.helpers.pdf.pdf_samples import flat
 from tests.helpers.proofreading import extract_pdf_text
 from tests.helpers.services import accounting_sample as sample

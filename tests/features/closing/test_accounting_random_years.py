@@ -21,17 +21,18 @@ from secretariat.core.errors import UserError
 from secretariat.db.store import Store
 from secretariat.features.closing.commands import UnlockAccounts
 from secretariat.features.closing.rows import AccountingDocumentKind
-from secretariat.features.closing.rules import PeriodLockedError
+from secretariat.features.closing.rules.errors import PeriodLockedError
 from secretariat.features.dues import commands
-from secretariat.features.events.commands import RegisterParticipant
+from secretariat.features.events.commands.events import RegisterParticipant
 from secretariat.features.grants.commands import RecordGrantDecision, SaveGrant, SaveGrantInstalment
 from secretariat.features.grants.service import GrantsService
 from secretariat.features.invoices.commands import CreditInvoice, IssueInvoices
 from secretariat.features.invoices.service import InvoicesService
 from secretariat.features.ledger.commands import SaveAccount, SaveReceivable, SaveTransaction, SplitDraft
-from secretariat.features.ledger.rows import ReceivableFilter, ReceivableRow, TransactionFilter
+from secretariat.features.ledger.rows.book import ReceivableFilter, ReceivableRow, TransactionFilter
 from secretariat.features.ledger.rows.financial_report import FinancialReport
-from secretariat.features.ledger.rules import (
+from secretariat.features.ledger.rules.invoice_tax import Taxation
+from secretariat.features.ledger.rules.kinds import (
     LATEST,
     ZERO,
     AccountingBasis,
@@ -42,7 +43,6 @@ from secretariat.features.ledger.rules import (
     PaymentReversal,
     ReceivableKind,
 )
-from secretariat.features.ledger.rules.invoice_tax import Taxation
 from secretariat.features.ledger.rules.periods import AccountingPeriod
 from tests.helpers.services import accounting_sample as sample
 from tests.helpers.services import event_tickets

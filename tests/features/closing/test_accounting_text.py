@@ -11,7 +11,7 @@ from secretariat.features.bank.service import BankService
 from secretariat.features.closing.documents.export_tables import build_accounting_tables
 from secretariat.features.closing.rows import AccountingDocumentKind, ClosingIssueKind
 from secretariat.features.closing.text import format_closing_issue
-from secretariat.features.ledger.rules import PaymentMethod
+from secretariat.features.ledger.rules.kinds import PaymentMethod
 from tests.helpers.pdf.pdf_samples import flat
 from tests.helpers.services.accounting_sample import YEAR, files_in, pay, statement
 from tests.helpers.services.bank_sample import statement as bank_file

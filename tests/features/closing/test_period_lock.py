@@ -24,7 +24,7 @@ from secretariat.db.undo import NothingToUndoError
 from secretariat.features.association.models import Association
 from secretariat.features.closing.commands import UnlockAccounts
 from secretariat.features.closing.commit_hooks import LOCKED_TABLES
-from secretariat.features.closing.rules import LockedDateError, PeriodLockedError
+from secretariat.features.closing.rules.errors import LockedDateError, PeriodLockedError
 from secretariat.features.closing.service import InvalidLockDateError
 from secretariat.features.dues.commands import AdjustDue, CancelPayment, RecordChequeDeposit, RecordPayment
 from secretariat.features.dues.models import Instalment
@@ -37,8 +37,9 @@ from secretariat.features.ledger.commands import (
     SplitDraft,
 )
 from secretariat.features.ledger.models import Invoice, InvoiceItem, ReceivableAdjustment, Split
-from secretariat.features.ledger.rows import TransactionFilter
-from secretariat.features.ledger.rules import (
+from secretariat.features.ledger.rows.book import TransactionFilter
+from secretariat.features.ledger.rules.invoice_tax import Taxation
+from secretariat.features.ledger.rules.kinds import (
     AccountingBasis,
     AdjustmentKind,
     CategoryKey,
@@ -46,7 +47,6 @@ from secretariat.features.ledger.rules import (
     PaymentMethod,
     PaymentReversal,
 )
-from secretariat.features.ledger.rules.invoice_tax import Taxation
 from secretariat.features.ledger.rules.periods import AccountingPeriod
 from tests.helpers.services.accounting_sample import NEXT_YEAR, YEAR
 from tests.helpers.services.dues_sample import build_dues_call, prepare_with_dues

@@ -21,8 +21,8 @@ from secretariat.features.committees.service import (
     NotCoOptedError,
     SeatLimitExceededError,
 )
-from secretariat.features.events.commands import CreateEvent
-from secretariat.features.events.service import EventInUseError
+from secretariat.features.events.commands.events import CreateEvent
+from secretariat.features.events.service.events import EventInUseError
 from secretariat.features.volunteering.commands import SaveHours
 from secretariat.features.volunteering.service import VolunteeringService
 from tests.helpers.services.committee_terms import company, create_board, person

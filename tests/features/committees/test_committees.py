@@ -18,7 +18,7 @@ from secretariat.features.committees.service import (
     OverlappingMandateError,
 )
 from secretariat.features.members.models import Party
-from secretariat.features.members.rules import PartyKind
+from secretariat.features.members.rules.members import PartyKind
 from tests.helpers.tables import assert_undoable
 
 START = date(2025, 6, 18)

@@ -17,14 +17,14 @@ from secretariat.features.association.rules import MeetingKind, MembershipYearKi
 from secretariat.features.dashboard.todos import iter_backup_todos, select_nearest_dates, sort_todos
 from secretariat.features.dues.dashboard import iter_call_todos, iter_debt_todos
 from secretariat.features.dues.routes import SendDuesCallRoute, SendFormalNoticeRoute, SendRemindersRoute
-from secretariat.features.dues.rows import CampaignDetail, CampaignFigures, DuesTotal
 from secretariat.features.dues.rows.debts import DebtRow, DebtsDetail
+from secretariat.features.dues.rows.dues import CampaignDetail, CampaignFigures, DuesTotal
 from secretariat.features.dues.rules.reminder_schedule import ReminderHold, ReminderHoldReason, ReminderLevel
 from secretariat.features.events.dashboard import build_events_figure, iter_event_dates, iter_event_todos
-from secretariat.features.events.rows import RegistrationCounts
-from secretariat.features.events.rules import EventMode, EventStatus
+from secretariat.features.events.rows.events import RegistrationCounts
+from secretariat.features.events.rules.events import EventMode, EventStatus
 from secretariat.features.mail.dashboard import iter_mailing_todos
-from secretariat.features.mail.rules import MessageState
+from secretariat.features.mail.rules.message_states import MessageState
 from secretariat.features.meetings.dashboard import (
     build_convocation_todo,
     iter_live_meeting_todos,
@@ -33,15 +33,16 @@ from secretariat.features.meetings.dashboard import (
 )
 from secretariat.features.meetings.routes import LiveMeetingRoute, MeetingRoute, MeetingStep
 from secretariat.features.meetings.rows import MeetingDetail, MeetingRow
-from secretariat.features.meetings.rules import ConvocationDeadline, MeetingState, MinutesState
-from secretariat.features.member_directory.dashboard import (
+from secretariat.features.meetings.rules.convocation import ConvocationDeadline
+from secretariat.features.meetings.rules.states import MeetingState, MinutesState
+from secretariat.features.members.rules.members import State
+from secretariat.features.members.rules.membership_history_completeness import MembershipHistoryCoverage
+from secretariat.features.members_tab.dashboard import (
     MemberFigures,
     build_members_figure,
     compute_member_figures,
     iter_member_todos,
 )
-from secretariat.features.members.rules import State
-from secretariat.features.members.rules.membership_history_completeness import MembershipHistoryCoverage
 from secretariat.features.newsletter.dashboard import iter_newsletter_todos
 from secretariat.features.newsletter.routes import NewsletterRoute
 from secretariat.features.newsletter.rows import IssueDetail

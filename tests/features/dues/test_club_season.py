@@ -9,13 +9,13 @@ from secretariat.core.clock import FixedClock
 from secretariat.features.association.commands import CompleteSender
 from secretariat.features.association.rules import MeetingKind
 from secretariat.features.dues.commands import StartSeason
-from secretariat.features.dues.rules import DuesStatus
 from secretariat.features.dues.rules.rates import Rate
-from secretariat.features.ledger.rules import PaymentMethod
+from secretariat.features.dues.rules.settlement import DuesStatus
+from secretariat.features.ledger.rules.kinds import PaymentMethod
 from secretariat.features.meetings.commands import SaveMeeting
 from secretariat.features.meetings.statutes.commands import AnswerQuestion
 from secretariat.features.members.commands import ChangeState, NewGuardian
-from secretariat.features.members.rules import State
+from secretariat.features.members.rules.members import State
 from tests.helpers.club import create_club
 from tests.helpers.families import add_person
 from tests.helpers.pdf.pdf_samples import flat

@@ -10,7 +10,7 @@ import pytest
 from secretariat.application import Application
 from secretariat.core.errors import ValidationError
 from secretariat.features.dues.commands import RecordDebtorNote, RecordPayment
-from secretariat.features.dues.service.due_adjustment_and_collection import DuePaidError
+from secretariat.features.dues.service.collection import DuePaidError
 from tests.helpers.services.dues_sample import find_parties_to_remind, prepare_with_dues
 from tests.helpers.tables import assert_undoable
 

@@ -10,14 +10,14 @@ import pytest
 
 from secretariat.application import Application
 from secretariat.features.dues.commands import RecordPayment
-from secretariat.features.dues.queries.letter_recipients_and_staleness import load_debtors
+from secretariat.features.dues.queries.letter_recipients import load_debtors
 from secretariat.features.dues.rows.debts import Debtor
 from secretariat.features.dues.rules.reminder_schedule import NOTICE, REMINDER, PastReminder
 from secretariat.features.mail.models import Mailing, Message
-from secretariat.features.mail.rules import MessageState
+from secretariat.features.mail.rules.message_states import MessageState
 from secretariat.features.members.commands import AddContact, ChangeState, NewContact
 from secretariat.features.members.models import PartyAddress
-from secretariat.features.members.rules import AddressKind, Channel, ContactRoleKind, State
+from secretariat.features.members.rules.members import AddressKind, Channel, ContactRoleKind, State
 from tests.helpers.services.dues_sample import build_dues_call, prepare_with_dues
 
 TODAY = date(2027, 6, 1)

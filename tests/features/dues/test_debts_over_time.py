@@ -21,13 +21,13 @@ from secretariat.core.errors import UserError, ValidationError
 from secretariat.db.store import Store
 from secretariat.features.dues.commands import AdjustDue, CallMissingDues, CancelDue, CancelPayment, RecordPayment
 from secretariat.features.dues.queries import load_dues_statuses
-from secretariat.features.dues.rules import DuesStatus
+from secretariat.features.dues.rules.settlement import DuesStatus
 from secretariat.features.ledger.models import Credit, Split, Transaction
 from secretariat.features.ledger.queries.allocations import is_booked, original_payment_id, select_splits
-from secretariat.features.ledger.rules import AdjustmentKind
+from secretariat.features.ledger.rules.kinds import AdjustmentKind
 from secretariat.features.members.commands import ChangeState
 from secretariat.features.members.models import Membership
-from secretariat.features.members.rules import State
+from secretariat.features.members.rules.members import State
 from tests.helpers.services.dues_sample import (
     add_member,
     build_dues_call,

@@ -16,7 +16,7 @@ from secretariat.application import Application
 from secretariat.core.clock import FixedClock
 from secretariat.core.errors import DuplicatePaymentError
 from secretariat.features.dues.commands import CancelPayment, CorrectPayment, RecordPayment
-from secretariat.features.dues.service.deposit_slips_and_batches import DepositSlipFinalError
+from secretariat.features.dues.service.deposits import DepositSlipFinalError
 from secretariat.features.dues.service.payments import (
     NoFundsAvailableError,
     PaymentNotEditableError,

@@ -9,7 +9,7 @@ import pytest
 from hypothesis import assume, given
 from hypothesis import strategies as st
 
-from secretariat.features.dues.rules import Charge, OverAllocationError, split_payment
+from secretariat.features.dues.rules.settlement import Charge, OverAllocationError, split_payment
 from tests.helpers.rules.dues_allocation import charge
 
 charges = st.lists(st.tuples(st.integers(0, 200_000), st.integers(0, 200_000), st.integers(-900, 900)), max_size=6).map(

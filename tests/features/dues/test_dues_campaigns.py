@@ -25,12 +25,12 @@ from secretariat.features.dues.commands import (
     SaveScale,
     SetDueFollowUp,
 )
-from secretariat.features.dues.rules import DuesStatus, Prorata
+from secretariat.features.dues.rules.settlement import DuesStatus, Prorata
 from secretariat.features.dues.service.campaigns import NobodyToCallError, YearAlreadyCalledError, YearClosedError
-from secretariat.features.dues.service.due_adjustment_and_collection import DuePaidError
+from secretariat.features.dues.service.collection import DuePaidError
 from secretariat.features.members.commands import Readmit
 from secretariat.features.members.models import Headcount, Membership
-from secretariat.features.members.rules import State
+from secretariat.features.members.rules.members import State
 from tests.helpers.services.dues_sample import (
     DUE_ON,
     SCHOOLS,

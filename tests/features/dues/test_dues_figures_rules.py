@@ -7,7 +7,7 @@ from fractions import Fraction
 
 import pytest
 
-from secretariat.features.dues.rows import CampaignFigures, DuesTotal
+from secretariat.features.dues.rows.dues import CampaignFigures, DuesTotal
 
 
 @pytest.mark.parametrize(("collected", "hundredths"), [("0", 0), ("889.90", 88), ("999.99", 99), ("1000", 100)])

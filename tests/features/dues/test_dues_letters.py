@@ -13,14 +13,14 @@ from secretariat.features.association.commands import SetStatute, UpdateAssociat
 from secretariat.features.association.rules import MeetingKind
 from secretariat.features.dues.commands import CancelPayment, SetDueFollowUp
 from secretariat.features.dues.service.campaigns import ConcurrentRemindersError
-from secretariat.features.ledger.rules import PaymentMethod, PaymentReversal
+from secretariat.features.ledger.rules.kinds import PaymentMethod, PaymentReversal
 from secretariat.features.mail.correspondence import Correspondence
 from secretariat.features.mail.mail_merge import queue_mailing
-from secretariat.features.mail.rules import MessageState
+from secretariat.features.mail.rules.message_states import MessageState
 from secretariat.features.mail.text.template_engine import TemplateType
 from secretariat.features.mail.text.template_parser import describe_condition, parse_paragraphs
 from secretariat.features.members.commands import ChangeState
-from secretariat.features.members.rules import Channel, State
+from secretariat.features.members.rules.members import Channel, State
 from tests.helpers.dues_status import reason_text
 from tests.helpers.pdf.pdf_samples import flat
 from tests.helpers.services.dues_letters_sample import (

@@ -10,12 +10,12 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from secretariat.core.money import EUR, XPF, Currency
-from secretariat.features.dues.rules import compute_vat
 from secretariat.features.dues.rules.expected_payments import (
     ScheduledInstalment,
     compute_overdue_amount,
     find_next_due_date,
 )
+from secretariat.features.dues.rules.settlement import compute_vat
 
 FIRST = date(2027, 3, 31)
 

@@ -18,11 +18,11 @@ from secretariat.db.store import Store
 from secretariat.db.undo import NothingToUndoError
 from secretariat.features.dues import queries
 from secretariat.features.dues.commands import CancelDue, CancelPayment, RecordPayment
-from secretariat.features.dues.rules import Charge, DuesStatus
+from secretariat.features.dues.rules.settlement import Charge, DuesStatus
 from secretariat.features.dues.service.payments import OverpaidError, PaymentCancelledError
-from secretariat.features.ledger.rules import PaymentMethod
+from secretariat.features.ledger.rules.kinds import PaymentMethod
 from secretariat.features.members.models import Contact, Membership, Party
-from secretariat.features.members.rules import State
+from secretariat.features.members.rules.members import State
 from tests.helpers.dues_status import Receipt, compute_status_on
 from tests.helpers.services.dues_sample import build_dues_call, prepare_with_dues
 from tests.helpers.tables import dump_tables

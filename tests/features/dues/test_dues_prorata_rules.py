@@ -10,8 +10,8 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from secretariat.core.money import EUR, XPF, Currency
-from secretariat.features.dues.rules import Prorata
 from secretariat.features.dues.rules.pricing import Enrollee, LateJoining, PriceFormula
+from secretariat.features.dues.rules.settlement import Prorata
 
 START = date(2027, 1, 1)
 END = date(2027, 12, 31)

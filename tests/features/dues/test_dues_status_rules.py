@@ -6,7 +6,7 @@ from dataclasses import replace
 from datetime import date
 from decimal import Decimal
 
-from secretariat.features.dues.rules import Charge, DuesStatus
+from secretariat.features.dues.rules.settlement import Charge, DuesStatus
 from tests.helpers.dues_status import Receipt, compute_status_on, reason_text
 
 DUE = Charge(

@@ -11,11 +11,11 @@ from secretariat.application import Application
 from secretariat.application.initial_setup import InitialSetup
 from secretariat.core.clock import FixedClock
 from secretariat.core.errors import UserError, ValidationError
-from secretariat.core.field_copying_and_validation import copy_fields
+from secretariat.core.field_copying import copy_fields
 from secretariat.core.member_kind import MemberKind
 from secretariat.core.questions import ActionQuestion, answering
 from secretariat.features.association.commands import CreateAssociation, UpdateAssociation
-from secretariat.features.association.rules.settings_and_statute_enums import MembershipYearKind
+from secretariat.features.association.rules.enums import MembershipYearKind
 from secretariat.features.dues.commands import (
     AdjustDue,
     CallDues,
@@ -27,16 +27,16 @@ from secretariat.features.dues.commands import (
     SimulateScale,
     StartSeason,
 )
-from secretariat.features.dues.rules import DuesStatus, Prorata
 from secretariat.features.dues.rules.pricing import LateJoining
 from secretariat.features.dues.rules.rates import PricedActivity, Rate
 from secretariat.features.dues.rules.reductions import Reduction, ReductionKind
+from secretariat.features.dues.rules.settlement import DuesStatus, Prorata
 from secretariat.features.dues.service.enrolments import NobodyToEnrolError
 from secretariat.features.dues.service.payments import NothingOwedError
-from secretariat.features.ledger.rules import PaymentMethod
+from secretariat.features.ledger.rules.kinds import PaymentMethod
 from secretariat.features.members.commands import BulkChange, ChangeState
-from secretariat.features.members.rules import State
 from secretariat.features.members.rules.discounts import Discount
+from secretariat.features.members.rules.members import State
 from secretariat.features.merge.commands import MergeRecords
 from tests.helpers.club import CHOIR_RATES, create_club, give_discount
 from tests.helpers.families import add_person

@@ -21,15 +21,15 @@ from secretariat.features.dues.commands import (
     RecordPayment,
 )
 from secretariat.features.dues.importing.headcount_spreadsheet import NoHeadcountsError
-from secretariat.features.dues.rows.scales_and_headcounts import DueHeadcountRow
-from secretariat.features.dues.rules import DuesStatus
+from secretariat.features.dues.rows.headcounts import DueHeadcountRow
 from secretariat.features.dues.rules.headcount_corrections import CORRECTION, REQUEST, HeadcountOutcome
+from secretariat.features.dues.rules.settlement import DuesStatus
 from secretariat.features.dues.service.campaigns import YearClosedError
 from secretariat.features.dues.service.declared_headcounts import CallsChangedError
 from secretariat.features.invoices.commands import IssueInvoices
 from secretariat.features.invoices.service import InvoicesService
-from secretariat.features.ledger.rules import AdjustmentKind
 from secretariat.features.ledger.rules.invoice_tax import Taxation
+from secretariat.features.ledger.rules.kinds import AdjustmentKind
 from secretariat.features.members.commands import SetHeadcount
 from secretariat.features.members.models import Headcount
 from secretariat.importing.proposal import UnclearColumnsError

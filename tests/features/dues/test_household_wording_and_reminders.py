@@ -14,11 +14,11 @@ from secretariat.features.bank.rules.matching_types import BankMovement
 from secretariat.features.dues.commands import RecordPayment
 from secretariat.features.dues.dashboard import iter_debt_todos
 from secretariat.features.dues.hooks import _load_dues_figure
-from secretariat.features.ledger.rules import PaymentMethod
-from secretariat.features.member_directory.cli import _echo_persons
+from secretariat.features.ledger.rules.kinds import PaymentMethod
 from secretariat.features.members.commands import BulkChange
+from secretariat.features.members_tab.cli import _echo_persons
 from secretariat.hookspecs.dashboard import TodoItem, Urgency
-from secretariat.ui.shell.association_summary_loader import load_association_summary
+from secretariat.startup.ui.association_summary_loader import load_association_summary
 from tests.helpers.club import create_club
 from tests.helpers.families import add_person
 from tests.helpers.pdf.pdf_samples import flat

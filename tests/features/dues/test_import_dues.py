@@ -13,7 +13,7 @@ from secretariat.application.initial_setup import InitialSetup
 from secretariat.features.association.commands import CreateAssociation
 from secretariat.features.dues.commands import CancelPayment, RecordPayment
 from secretariat.features.dues.rules.rates import Rate
-from secretariat.features.ledger.rules import PaymentMethod
+from secretariat.features.ledger.rules.kinds import PaymentMethod
 from secretariat.features.members.importing.rows import ImportReport
 from tests.helpers.services.dues_sample import prepare_with_dues
 from tests.helpers.services.import_files import create_association, csv_file

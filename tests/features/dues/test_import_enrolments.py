@@ -11,9 +11,9 @@ from secretariat.application.facade import Application
 from secretariat.core.clock import FixedClock
 from secretariat.core.roles import Role
 from secretariat.features.dues.commands import RecordPayment
-from secretariat.features.dues.queries.payments_and_credits import load_called_dues
-from secretariat.features.dues.rules import Prorata
+from secretariat.features.dues.queries.payments import load_called_dues
 from secretariat.features.dues.rules.rates import PricedActivity, Rate
+from secretariat.features.dues.rules.settlement import Prorata
 from secretariat.features.members.importing.rate_matching import UnknownActivitiesError
 from secretariat.features.members.importing.rows import ImportAnswers, ImportReport, RateAnswer
 from secretariat.features.members.mutations.dues_options import set_discount

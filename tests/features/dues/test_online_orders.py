@@ -15,16 +15,16 @@ from secretariat.core.roles import Role
 from secretariat.features.bank.service import BankService
 from secretariat.features.bank.text import describe_balance_check
 from secretariat.features.dues.commands import RecordPayment
-from secretariat.features.dues.queries.payments_and_credits import load_called_dues
+from secretariat.features.dues.queries.payments import load_called_dues
 from secretariat.features.dues.rules.rates import Rate
 from secretariat.features.ledger.bank_models import BankLine
 from secretariat.features.ledger.models import Payment
-from secretariat.features.ledger.rules import PaymentMethod
+from secretariat.features.ledger.rules.kinds import PaymentMethod
 from secretariat.features.members.commands import ChangeState
 from secretariat.features.members.importing.rows import ImportReport, RateAnswer
 from secretariat.features.members.models import Party
 from secretariat.features.members.queries.dues_options import load_discounts
-from secretariat.features.members.rules import State
+from secretariat.features.members.rules.members import State
 from secretariat.features.merge.commands import MergeRecords
 from tests.helpers.club import create_club
 from tests.helpers.services.bank_sample import accept_first_proposals

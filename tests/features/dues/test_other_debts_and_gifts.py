@@ -14,11 +14,11 @@ from secretariat.core.errors import UserError, ValidationError
 from secretariat.features.dues.commands import AssignPayment, CancelPayment, GiveCredit
 from secretariat.features.dues.dashboard import iter_other_debt_todos
 from secretariat.features.dues.routes import SendReceivableRemindersRoute
-from secretariat.features.dues.rows import PaymentRow
-from secretariat.features.dues.rules import DuesStatus
+from secretariat.features.dues.rows.dues import PaymentRow
 from secretariat.features.dues.rules.reminder_schedule import OTHER_REMINDER, ReminderHoldReason, ReminderLevel
-from secretariat.features.events.commands import RegisterParticipant
-from secretariat.features.ledger.rules import AccountKind, CategoryKey, PaymentReversal
+from secretariat.features.dues.rules.settlement import DuesStatus
+from secretariat.features.events.commands.events import RegisterParticipant
+from secretariat.features.ledger.rules.kinds import AccountKind, CategoryKey, PaymentReversal
 from tests.helpers.pdf.pdf_samples import flat
 from tests.helpers.proofreading import extract_pdf_text
 from tests.helpers.services.deposit_slips import cheque

@@ -19,12 +19,12 @@ from secretariat.features.dues.commands import (
     RecordChequeDeposit,
     RecordPayment,
 )
-from secretariat.features.dues.rows import PaymentRow
-from secretariat.features.dues.rules import DuesStatus
+from secretariat.features.dues.rows.dues import PaymentRow
 from secretariat.features.dues.rules.expected_payments import ScheduledInstalment
-from secretariat.features.dues.service.due_adjustment_and_collection import DuePaidError
+from secretariat.features.dues.rules.settlement import DuesStatus
+from secretariat.features.dues.service.collection import DuePaidError
 from secretariat.features.dues.service.payments import NoFundsAvailableError
-from secretariat.features.ledger.rules import AdjustmentKind, PaymentMethod
+from secretariat.features.ledger.rules.kinds import AdjustmentKind, PaymentMethod
 from tests.helpers.services.dues_sample import find_parties_to_remind, prepare_with_dues
 from tests.helpers.services.payers import JULY, KEPT_UNTIL, TODAY, due_of
 from tests.helpers.tables import assert_undoable, dump_tables

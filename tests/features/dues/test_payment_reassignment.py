@@ -14,7 +14,7 @@ from secretariat.features.bank.service import BankService
 from secretariat.features.closing.rules.chart_of_accounts import LedgerAccount
 from secretariat.features.dues.commands import AssignPayment, CancelPayment
 from secretariat.features.dues.service.payments import PaymentCancelledError
-from secretariat.features.ledger.rules import PartlyRefundedError, PaymentMethod
+from secretariat.features.ledger.rules.kinds import PartlyRefundedError, PaymentMethod
 from tests.helpers.services.accounting_sample import match_bank_line, pay, statement
 from tests.helpers.services.dues_sample import prepare_with_dues
 from tests.helpers.services.refunds import APRIL, BANK, MARCH, MAY, moves, overpaid, refund

@@ -16,7 +16,7 @@ from secretariat.features.association.rules import MembershipYearKind
 from secretariat.features.dues.commands import AssignPayment, CancelPayment, RecordPayment
 from secretariat.features.dues.rows.enrolment_plans import FullPaymentChoices
 from secretariat.features.dues.service.payments import OverpaidError
-from secretariat.features.ledger.rules import PaymentMethod, PaymentReversal
+from secretariat.features.ledger.rules.kinds import PaymentMethod, PaymentReversal
 from tests.helpers.club import CHOIR_RATES
 from tests.helpers.families import add_person
 from tests.helpers.renewing_club import RenewingClub

@@ -10,17 +10,17 @@ import pytest
 
 from secretariat.application import Application
 from secretariat.core.errors import ValidationError
-from secretariat.core.field_copying_and_validation import copy_fields
+from secretariat.core.field_copying import copy_fields
 from secretariat.features.dues.commands import DeleteScale, RecordPayment, SaveScale, SimulateScale
-from secretariat.features.dues.rules import Prorata
 from secretariat.features.dues.rules.reductions import Reduction, ReductionKind
 from secretariat.features.dues.rules.scale_brackets import ScaleLineRow
+from secretariat.features.dues.rules.settlement import Prorata
 from secretariat.features.invoices.commands import IssueInvoices
 from secretariat.features.invoices.service import InvoicesService
 from secretariat.features.ledger.rules.invoice_tax import Taxation
 from secretariat.features.members.commands import ChangeState, Readmit
 from secretariat.features.members.models import Party
-from secretariat.features.members.rules import State
+from secretariat.features.members.rules.members import State
 from tests.helpers.pdf.pdf_samples import flat
 from tests.helpers.services.dues_letters_sample import create_debtors, read_letter_texts
 from tests.helpers.services.dues_sample import (

@@ -12,7 +12,6 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from secretariat.core.money import EUR, XPF
-from secretariat.features.dues.rules import Prorata
 from secretariat.features.dues.rules.headcount_corrections import DueBasis, is_suspicious_headcount
 from secretariat.features.dues.rules.income_forecast import (
     LiableMember,
@@ -28,6 +27,7 @@ from secretariat.features.dues.rules.reductions import (
     find_best_reduction,
 )
 from secretariat.features.dues.rules.scale_brackets import ScaleLineRow
+from secretariat.features.dues.rules.settlement import Prorata
 
 START = date(2028, 1, 1)
 END = date(2028, 12, 31)

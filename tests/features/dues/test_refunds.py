@@ -12,8 +12,8 @@ from secretariat.application import Application
 from secretariat.core.clock import FixedClock
 from secretariat.core.errors import StaleRecordError, UserError, ValidationError
 from secretariat.features.bank.rules.matching_types import MatchKind
-from secretariat.features.closing.rules import PeriodLockedError
 from secretariat.features.closing.rules.chart_of_accounts import LedgerAccount
+from secretariat.features.closing.rules.errors import PeriodLockedError
 from secretariat.features.dues.commands import (
     AdjustDue,
     AllocatePaymentCredit,
@@ -21,8 +21,8 @@ from secretariat.features.dues.commands import (
     CorrectPayment,
     RecordPayment,
 )
-from secretariat.features.dues.documents import build_payments_table
-from secretariat.features.ledger.rules import PartlyRefundedError, PaymentMethod, PaymentReversal
+from secretariat.features.dues.documents.letter_blocks import build_payments_table
+from secretariat.features.ledger.rules.kinds import PartlyRefundedError, PaymentMethod, PaymentReversal
 from tests.helpers.services.accounting_sample import YEAR, match_bank_line, pay, set_clock_date, statement
 from tests.helpers.services.dues_sample import prepare_with_dues
 from tests.helpers.services.refunds import APRIL, BANK, CASH, CHEQUES, MARCH, MAY, moves, overpaid, refund

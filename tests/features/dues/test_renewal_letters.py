@@ -9,7 +9,7 @@ import pytest
 
 from secretariat.application import Application
 from secretariat.application.initial_setup import InitialSetup
-from secretariat.core.field_copying_and_validation import copy_fields
+from secretariat.core.field_copying import copy_fields
 from secretariat.core.member_kind import MemberKind
 from secretariat.core.progress import Progress
 from secretariat.core.questions import answering
@@ -19,15 +19,15 @@ from secretariat.features.dues.dashboard import iter_newcomer_call_todos
 from secretariat.features.dues.routes import SendDuesCallRoute
 from secretariat.features.dues.rules.rates import PricedActivity
 from secretariat.features.dues.rules.reductions import Reduction, ReductionKind
-from secretariat.features.ledger.rules import PaymentMethod
+from secretariat.features.ledger.rules.kinds import PaymentMethod
 from secretariat.features.mail.correspondence import Correspondence
 from secretariat.features.mail.mail_merge import queue_mailing
 from secretariat.features.mail.models import Mailing
 from secretariat.features.mail.queries import PendingMessage
-from secretariat.features.mail.rules import StaleReason
+from secretariat.features.mail.rules.message_states import StaleReason
 from secretariat.features.mail.stale_mail import find_stale_reason
-from secretariat.features.members.rules import Channel
 from secretariat.features.members.rules.discounts import Discount
+from secretariat.features.members.rules.members import Channel
 from tests.helpers.backdating import on_day
 from tests.helpers.club import CHOIR_RATES, create_club, give_discount
 from tests.helpers.families import SENDER, add_person

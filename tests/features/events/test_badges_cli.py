@@ -9,8 +9,8 @@ from pathlib import Path
 from secretariat.application import Application
 from secretariat.db.store import Store
 from secretariat.features.association.commands import CreateAssociation
-from secretariat.features.events.commands import BulkEvent, BulkRegistration
-from secretariat.features.events.rules import EventKind, RegistrationState
+from secretariat.features.events.commands.events import BulkEvent, BulkRegistration
+from secretariat.features.events.rules.events import EventKind, RegistrationState
 from tests.helpers.cli.runner import Run
 from tests.helpers.services.events import PARIS, draft
 

@@ -12,10 +12,10 @@ import pytest
 from secretariat.application import Application
 from secretariat.core.clock import FixedClock
 from secretariat.features.association.commands import CreateAssociation
-from secretariat.features.events import documents
-from secretariat.features.events.commands import RegisterParticipant
+from secretariat.features.events.commands.events import RegisterParticipant
+from secretariat.features.events.documents.attendance_sheet import build_event_attendance_sheet
 from secretariat.features.events.queries.half_days import load_half_days_to_sign
-from secretariat.features.events.rules import EventKind
+from secretariat.features.events.rules.events import EventKind
 from secretariat.pdf.attendance_sheet import AttendanceSheetContent
 from tests.helpers.pdf.pdf_samples import texts
 from tests.helpers.services.events import draft, person, register
@@ -31,7 +31,7 @@ def association(app: Application) -> None:
 def load_attendance(app: Application, event_id: int) -> AttendanceSheetContent:
     detail = app.events.detail(event_id)
     with app.store.read() as unit:
-        return documents.build_event_attendance_sheet(
+        return build_event_attendance_sheet(
             app.association.detail(), None, detail, load_half_days_to_sign(unit.session, detail.row)
         )
 

@@ -12,9 +12,9 @@ from secretariat.core.clock import FixedClock
 from secretariat.core.errors import NotFoundError, ValidationError
 from secretariat.core.signed_qr_codes import CodeRejectedError, build_card_code, build_proxy_code
 from secretariat.features.association.models import Association
-from secretariat.features.events.commands import RegisterParticipant
-from secretariat.features.events.rules import RegistrationState
-from secretariat.features.events.service.registration_and_check_in import (
+from secretariat.features.events.commands.events import RegisterParticipant
+from secretariat.features.events.rules.events import RegistrationState
+from secretariat.features.events.service.registrations import (
     InvalidRegistrationStateError,
     ParticipantAlreadyPresentError,
 )

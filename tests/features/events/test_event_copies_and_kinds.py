@@ -15,9 +15,9 @@ from secretariat.features.association.rules import Territory
 from secretariat.features.committees.commands import SaveCommittee
 from secretariat.features.committees.rules import CommitteeKind
 from secretariat.features.committees.service import CommitteeInUseError
-from secretariat.features.events.commands import DuplicateEvents, RegisterParticipant, SaveEventKind
+from secretariat.features.events.commands.events import DuplicateEvents, RegisterParticipant, SaveEventKind
 from secretariat.features.events.models import EventOption, HalfDay
-from secretariat.features.events.rules import EventGroup, EventKind, EventMode, EventState
+from secretariat.features.events.rules.events import EventGroup, EventKind, EventMode, EventState
 from secretariat.features.events.rules.repetition import (
     Frequency,
     format_frequency,
@@ -25,7 +25,7 @@ from secretariat.features.events.rules.repetition import (
     list_series_dates,
     move_to_next_season,
 )
-from secretariat.features.events.service import (
+from secretariat.features.events.service.events import (
     EventHasRegistrationsError,
     EventKindInUseError,
     InvalidEventTransitionError,

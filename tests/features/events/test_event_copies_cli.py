@@ -11,7 +11,7 @@ import pytest
 from secretariat import bootstrap
 from secretariat.core.workstation_settings import Settings
 from secretariat.features.association.commands import CreateAssociation
-from secretariat.features.events.rules import EventKind
+from secretariat.features.events.rules.events import EventKind
 from tests.helpers.cli.runner import Run
 from tests.helpers.season_sample import add_events, build_event
 

@@ -11,16 +11,16 @@ from sqlalchemy import event as sql_event
 
 from secretariat.application import Application
 from secretariat.core.clock import FixedClock
-from secretariat.features.events.commands import RegisterParticipant
+from secretariat.features.events.commands.events import RegisterParticipant
 from secretariat.features.events.commands.tickets import ImportParticipants
-from secretariat.features.events.rules import RegistrationState
+from secretariat.features.events.rules.events import RegistrationState
 from secretariat.features.events.rules.participant_import.fields import ParticipantColumn
 from secretariat.features.events.rules.participant_import.plan_types import (
     ParticipantImportAction,
     ParticipantImportAnswers,
 )
 from secretariat.features.events.rules.participant_import.table_parser import InvalidParticipantListError
-from secretariat.features.events.service.registration_and_check_in import RegistrationsClosedError
+from secretariat.features.events.service.registrations import RegistrationsClosedError
 from secretariat.features.members.models import Contact, Membership
 from secretariat.features.members.rules.errors import TicketListError
 from secretariat.formats.table_writer import write_table

@@ -10,9 +10,9 @@ import pytest
 from secretariat.application import Application
 from secretariat.core.questions import answering
 from secretariat.db.store import Store
-from secretariat.features.events.commands import DuplicateEvents
-from secretariat.features.events.rows import EventRow
-from secretariat.features.events.rules import EventState
+from secretariat.features.events.commands.events import DuplicateEvents
+from secretariat.features.events.rows.events import EventRow
+from secretariat.features.events.rules.events import EventState
 from secretariat.features.events.rules.repetition import Frequency
 from tests.helpers.revisions import create_at_revision
 from tests.helpers.services.events import draft, edited

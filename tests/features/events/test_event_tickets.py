@@ -12,8 +12,8 @@ from secretariat.application import Application
 from secretariat.core.errors import DuplicatePaymentError, ValidationError
 from secretariat.features.bank.rules.matching_types import MatchProof
 from secretariat.features.bank.service import BankService
-from secretariat.features.closing.rules import PeriodLockedError
-from secretariat.features.events.commands import RegisterParticipant
+from secretariat.features.closing.rules.errors import PeriodLockedError
+from secretariat.features.events.commands.events import RegisterParticipant
 from secretariat.features.events.commands.tickets import (
     EditRegistration,
     ImportParticipants,
@@ -21,11 +21,11 @@ from secretariat.features.events.commands.tickets import (
     SetTicketTypes,
 )
 from secretariat.features.events.letter_templates import REGISTRATION, REMINDER
-from secretariat.features.events.rows import RegistrationRow
+from secretariat.features.events.rows.events import RegistrationRow
 from secretariat.features.events.rules.tickets import TicketType
-from secretariat.features.events.service.ticket_edits_and_payments import NoOverpaymentError
+from secretariat.features.events.service.tickets import NoOverpaymentError
 from secretariat.features.ledger.queries.entries import load_entries
-from secretariat.features.ledger.rules import AccountingBasis
+from secretariat.features.ledger.rules.kinds import AccountingBasis
 from tests.helpers.services.bank_sample import accept_first_proposals, import_bank_lines
 from tests.helpers.services.event_tickets import again, listed, pay, refund
 from tests.helpers.services.tickets_sample import (

@@ -16,10 +16,10 @@ from secretariat.core.clock import FixedClock
 from secretariat.core.errors import NotFoundError, StaleRecordError, ValidationError
 from secretariat.core.text_normalization import normalize
 from secretariat.features.association.models import Association
-from secretariat.features.events.commands import BulkEvent, BulkRegistration, PostponeEvent, RegisterParticipant
-from secretariat.features.events.rules import EventKind, EventState, EventStatus, RegistrationState
-from secretariat.features.events.service import EventHasRegistrationsError, InvalidEventTransitionError
-from secretariat.features.events.service.registration_and_check_in import (
+from secretariat.features.events.commands.events import BulkEvent, BulkRegistration, PostponeEvent, RegisterParticipant
+from secretariat.features.events.rules.events import EventKind, EventState, EventStatus, RegistrationState
+from secretariat.features.events.service.events import EventHasRegistrationsError, InvalidEventTransitionError
+from secretariat.features.events.service.registrations import (
     AlreadyRegisteredError,
     InvalidRegistrationStateError,
     ParticipantAlreadyPresentError,
@@ -27,7 +27,7 @@ from secretariat.features.events.service.registration_and_check_in import (
     RegistrationsClosedError,
 )
 from secretariat.features.members.models import Membership
-from secretariat.features.members.rules import State
+from secretariat.features.members.rules.members import State
 from tests.helpers.services.events import PARIS, TODAY, draft, edited, register, states
 from tests.helpers.services.events import full as full
 from tests.helpers.services.events import member_without_contacts as member_without_contacts

@@ -9,8 +9,8 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from secretariat.core.errors import ValidationError
-from secretariat.features.events.commands import CreateEvent, PostponeEvent, RegisterParticipant
-from secretariat.features.events.rules import (
+from secretariat.features.events.commands.events import CreateEvent, PostponeEvent, RegisterParticipant
+from secretariat.features.events.rules.events import (
     NOT_COUNTED,
     EventGroup,
     EventKind,

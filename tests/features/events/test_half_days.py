@@ -19,24 +19,21 @@ from secretariat.core.errors import NotFoundError, ValidationError
 from secretariat.core.i18n import get_language, set_language
 from secretariat.core.signed_qr_codes import CodeRejectedError
 from secretariat.features.association.commands import CreateAssociation
-from secretariat.features.events.commands import EditEvent, PostponeEvent, RegisterParticipant, SaveHalfDay
+from secretariat.features.events.commands.events import EditEvent, PostponeEvent, RegisterParticipant, SaveHalfDay
 from secretariat.features.events.documents.badges import Badge, EventBadges, write_badges
-from secretariat.features.events.rules import EventKind, RegistrationState
+from secretariat.features.events.rules.events import EventKind, RegistrationState
 from secretariat.features.events.rules.half_days import (
     HalfDayHours,
     count_event_days,
     guess_half_days,
     sum_half_day_minutes,
 )
-from secretariat.features.events.service.attendance_badges_and_certificates import (
+from secretariat.features.events.service.attendance import (
     CertificateUnavailableError,
     HalfDayNotRemovableError,
     HalfDayNotStartedError,
 )
-from secretariat.features.events.service.registration_and_check_in import (
-    ParticipantAlreadyPresentError,
-    ParticipantNotPresentError,
-)
+from secretariat.features.events.service.registrations import ParticipantAlreadyPresentError, ParticipantNotPresentError
 from secretariat.features.members.membership_card_pdf import CARD_PADDING, CardIssuer
 from secretariat.pdf.label_sheet_geometry import LABEL_SHEETS, locate_cell
 from tests.helpers.pdf.pdf_samples import find_printed_bounds, render_grey_page, texts

@@ -9,7 +9,7 @@ from pathlib import Path
 import pytest
 
 from secretariat.application import Application
-from secretariat.features.events.commands import RegisterParticipant
+from secretariat.features.events.commands.events import RegisterParticipant
 from secretariat.features.events.commands.tickets import ImportParticipants
 from secretariat.features.events.rules.participant_import.columns import detect_participant_columns
 from secretariat.features.events.rules.participant_import.deciding_values import (

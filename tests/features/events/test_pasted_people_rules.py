@@ -8,7 +8,7 @@ import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from secretariat.features.events.rules import RegistrationState
+from secretariat.features.events.rules.events import RegistrationState
 from secretariat.features.events.rules.participant_import.import_planner import plan_participant_import
 from secretariat.features.events.rules.participant_import.person_matching import (
     DirectoryIndex,

@@ -9,18 +9,18 @@ import pytest
 
 from secretariat.application import Application
 from secretariat.db.change_feed import Changes
-from secretariat.features.events.commands import CreateEvent, PostponeEvent, RegisterParticipant
+from secretariat.features.events.commands.events import CreateEvent, PostponeEvent, RegisterParticipant
 from secretariat.features.events.commands.tickets import EditRegistration
-from secretariat.features.events.rows import EventMoney
-from secretariat.features.events.rules import EventKind
+from secretariat.features.events.rows.events import EventMoney
+from secretariat.features.events.rules.events import EventKind
 from secretariat.features.events.ui.shared.event_text import format_participant_subtitle, format_prices
 from secretariat.features.ledger.commands import SplitDraft
 from secretariat.features.ledger.models import Transaction
 from secretariat.features.ledger.mutations import add_transaction
 from secretariat.features.ledger.queries.accounts import load_default_account_id
 from secretariat.features.ledger.queries.entries import load_entries
-from secretariat.features.ledger.rows import ReceivableFilter, ReceivableRow, TransactionFilter
-from secretariat.features.ledger.rules import AccountingBasis, AccountKind, CategoryKey, ReceivableKind
+from secretariat.features.ledger.rows.book import ReceivableFilter, ReceivableRow, TransactionFilter
+from secretariat.features.ledger.rules.kinds import AccountingBasis, AccountKind, CategoryKey, ReceivableKind
 from tests.helpers.services.event_tickets import TODAY, again, listed, pay, refund
 from tests.helpers.services.tickets_sample import HELLOASSO, TWELVE_TICKETS, build_list_import, prepare_workshop
 from tests.helpers.tables import assert_undoable

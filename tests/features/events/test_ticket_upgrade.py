@@ -13,8 +13,8 @@ from secretariat.application import Application
 from secretariat.core.clock import FixedClock
 from secretariat.db.store import Store
 from secretariat.features.ledger.queries.entries import load_entries
-from secretariat.features.ledger.rules import AccountingBasis
 from secretariat.features.ledger.rules.entries import TargetKind
+from secretariat.features.ledger.rules.kinds import AccountingBasis
 from tests.helpers.revisions import create_at_revision
 
 pytestmark = pytest.mark.slow  # upgrades of old files

@@ -17,12 +17,12 @@ from secretariat.features.evoting.service import EvotingService
 from secretariat.features.meetings.commands import SaveAgendaItem
 from secretariat.features.meetings.live_meeting.commands import CorrectRoll
 from secretariat.features.meetings.proxies.commands import RecordProxy
-from secretariat.features.meetings.rules import Ballot
+from secretariat.features.meetings.rules.states import Ballot
 from secretariat.features.meetings.voting.commands import SaveCandidate, SaveElection, SaveResolution
 from secretariat.features.meetings.voting.rules.enums import ElectionKind, VoteChannel, VoteProcedure
 from secretariat.features.meetings.voting.rules.for_against_majority import VoteTally
-from secretariat.features.meetings.voting.service.base_and_state_checks import VoteStateError
 from secretariat.features.meetings.voting.service.resolution_vote_lifecycle import TooManyVotesError
+from secretariat.features.meetings.voting.service.service_base import VoteStateError
 from secretariat.features.meetings.voting.service.vote_reset import VotesAlreadyCountedError
 from tests.helpers.meetings import vote_all_for
 from tests.helpers.services.evoting_sample import EvotingSample, build_vote_file, counts, prepare_evoting

@@ -11,13 +11,16 @@ from secretariat.application import Application
 from secretariat.core.clock import FixedClock
 from secretariat.db.attachments import attachment
 from secretariat.db.change_journal import journal_change
-from secretariat.features.meetings.documents import format_advance_voting_paragraphs, format_candidacy_paragraphs
+from secretariat.features.meetings.documents.convocation_content import (
+    format_advance_voting_paragraphs,
+    format_candidacy_paragraphs,
+)
 from secretariat.features.meetings.live_meeting.commands import MeetingCheckIn
 from secretariat.features.meetings.voting.commands import SaveResolution
 from secretariat.features.meetings.voting.rules.enums import VoteProcedure
 from secretariat.features.meetings.voting.rules.for_against_majority import VoteTally
 from secretariat.features.meetings.voting.service.advance_vote_rulings import ChairRulingRequiredError
-from secretariat.features.meetings.voting.service.base_and_state_checks import VoteStateError
+from secretariat.features.meetings.voting.service.service_base import VoteStateError
 from tests.helpers.meetings import generate_minutes
 from tests.helpers.services.evoting_sample import EVENING, EvotingSample, build_vote_file, prepare_evoting
 

@@ -11,13 +11,13 @@ from sqlalchemy import select
 from secretariat.application import Application
 from secretariat.core.clock import FixedClock
 from secretariat.db.model_base import Base
-from secretariat.features.evoting.rules.ballot_parsing_and_validity import BallotStatus
+from secretariat.features.evoting.rules.ballot_lines import BallotStatus
 from secretariat.features.evoting.rules.import_preview import VoteImportBlocker, VoteImportOptions
 from secretariat.features.evoting.rules.voter_list_export import VotingTool
 from secretariat.features.evoting.service import EvotingService, VoteFileRejectedError
 from secretariat.features.meetings.live_meeting.commands import MeetingCheckOut
 from secretariat.features.meetings.models import RollLine
-from secretariat.features.meetings.rules import MeetingState
+from secretariat.features.meetings.rules.states import MeetingState
 from secretariat.features.meetings.voting.commands import RecordRound
 from secretariat.features.meetings.voting.models import BallotMark, NamedVote, OnlineVote
 from secretariat.features.meetings.voting.rules.election_winners import InconsistentCountsError
@@ -28,7 +28,7 @@ from secretariat.features.meetings.voting.rules.enums import (
     VoteProcedure,
 )
 from secretariat.features.meetings.voting.rules.for_against_majority import VoteTally
-from secretariat.features.meetings.voting.service.base_and_state_checks import NoQuorumError, VotingNotAllowedError
+from secretariat.features.meetings.voting.service.service_base import NoQuorumError, VotingNotAllowedError
 from secretariat.features.meetings.voting.service.vote_reset import VotesAlreadyCountedError
 from secretariat.formats.table_reader import read_table
 from tests.helpers.meetings import vote_all_for

@@ -35,12 +35,18 @@ from secretariat.features.ledger.commands import (
     WaiveClaim,
 )
 from secretariat.features.ledger.mutations import move_amounts
-from secretariat.features.ledger.rows import ReceivableFilter
-from secretariat.features.ledger.rules import AccountingBasis, AccountKind, CategoryKey, PaymentMethod, PaymentReversal
+from secretariat.features.ledger.rows.book import ReceivableFilter
+from secretariat.features.ledger.rules.kinds import (
+    AccountingBasis,
+    AccountKind,
+    CategoryKey,
+    PaymentMethod,
+    PaymentReversal,
+)
 from secretariat.features.ledger.rules.periods import AccountingPeriod
 from secretariat.features.mail.mail_merge import queue_mailing
 from secretariat.features.members.commands import NewGuardian
-from secretariat.features.members.rules import Channel
+from secretariat.features.members.rules.members import Channel
 from tests.helpers.pdf.pdf_samples import flat, texts
 from tests.helpers.services.accounting_sample import pay, set_clock_date
 from tests.helpers.services.dues_sample import prepare

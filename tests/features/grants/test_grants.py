@@ -36,7 +36,7 @@ from secretariat.features.grants.commands import (
 from secretariat.features.grants.dashboard import iter_grant_todos
 from secretariat.features.grants.expense_import import ImportedExpense
 from secretariat.features.grants.expense_matching import ExpenseMatcher
-from secretariat.features.grants.queries import load_accounts_votes
+from secretariat.features.grants.queries.grants import load_accounts_votes
 from secretariat.features.grants.routes import GrantsRoute
 from secretariat.features.grants.rules import (
     GAP_KEY_PREFIX,
@@ -47,11 +47,11 @@ from secretariat.features.grants.rules import (
 )
 from secretariat.features.grants.service import GrantSettledError, GrantsService
 from secretariat.features.grants.text import list_dossier_warnings
-from secretariat.features.ledger.rules import CategoryKey
+from secretariat.features.ledger.rules.kinds import CategoryKey
 from secretariat.features.meetings.commands import SaveDocument, SaveMeeting
 from secretariat.features.meetings.models import Meeting, MeetingAgendaItem
-from secretariat.features.meetings.rules import MeetingState
-from secretariat.features.meetings.rules.subjects_and_standard_resolutions import AgendaSubject
+from secretariat.features.meetings.rules.agenda_subjects import AgendaSubject
+from secretariat.features.meetings.rules.states import MeetingState
 from secretariat.features.members.models import Party
 from tests.helpers.proofreading import extract_pdf_text
 from tests.helpers.services.grants import NOTIFIED, PAID_ON, TODAY, asked, book, category_id, granted, pay, row

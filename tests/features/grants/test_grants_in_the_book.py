@@ -18,8 +18,8 @@ from secretariat.features.grants.rules import AidType, GrantDocumentKind, GrantS
 from secretariat.features.grants.service import GrantsService
 from secretariat.features.grants.ui.grant_detail_cards import build_grant_progress_steps
 from secretariat.features.ledger.commands import ReceiptFile, SaveTransaction, SplitDraft
-from secretariat.features.ledger.rows import ReceivableFilter, TransactionFilter
-from secretariat.features.ledger.rules import AccountKind, CategoryKey
+from secretariat.features.ledger.rows.book import ReceivableFilter, TransactionFilter
+from secretariat.features.ledger.rules.kinds import AccountKind, CategoryKey
 from tests.helpers.services.grants import NOTIFIED, PAID_ON, TODAY, asked, book, granted, pay, row
 from tests.helpers.tables import assert_undoable
 

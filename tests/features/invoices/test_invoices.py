@@ -25,28 +25,28 @@ from secretariat.features.association.rules import Territory
 from secretariat.features.dues.commands import AddDueLines, AdjustDue, CancelDue, RecordPayment
 from secretariat.features.dues.queries.other_debts import load_other_debts
 from secretariat.features.dues.rules.rates import PricedActivity
-from secretariat.features.events.commands import CreateEvent, RegisterParticipant
+from secretariat.features.events.commands.events import CreateEvent, RegisterParticipant
 from secretariat.features.events.commands.tickets import EditRegistration
-from secretariat.features.events.rows import RegistrationRow
-from secretariat.features.events.rules import EventKind
+from secretariat.features.events.rows.events import RegistrationRow
+from secretariat.features.events.rules.events import EventKind
 from secretariat.features.invoices.commands import CreditInvoice, IssueInvoices, SaveDebtor
 from secretariat.features.invoices.rules import compute_net_amounts
 from secretariat.features.invoices.service import CannotInvoiceError, InvoicesService
 from secretariat.features.ledger.commands import SaveReceivable
 from secretariat.features.ledger.invoicing import InvoiceImmutableError
 from secretariat.features.ledger.queries.entries import load_entries
-from secretariat.features.ledger.rows import ReceivableFilter
+from secretariat.features.ledger.rows.book import ReceivableFilter
 from secretariat.features.ledger.rows.invoices import InvoiceRow
-from secretariat.features.ledger.rules import AccountingBasis, AdjustmentKind, CategoryKey
 from secretariat.features.ledger.rules.entries import TargetKind
 from secretariat.features.ledger.rules.invoice_tax import Taxation
+from secretariat.features.ledger.rules.kinds import AccountingBasis, AdjustmentKind, CategoryKey
 from secretariat.features.mail.correspondence import Correspondence
 from secretariat.features.mail.mail_merge import queue_mailing
-from secretariat.features.mail.rules import MessageState, StaleReason
+from secretariat.features.mail.rules.message_states import MessageState, StaleReason
 from secretariat.features.members.commands import BulkChange, EditMember
 from secretariat.features.members.models import Party
-from secretariat.features.members.rules import Channel, PartyKind
 from secretariat.features.members.rules.discounts import Discount
+from secretariat.features.members.rules.members import Channel, PartyKind
 from tests.helpers.club import create_club
 from tests.helpers.families import add_person
 from tests.helpers.mail_server import USER

@@ -16,8 +16,8 @@ from secretariat.features.dues.commands import CancelPayment
 from secretariat.features.ledger.models import ReceivableAdjustment
 from secretariat.features.ledger.queries.financial_report import load_category_totals
 from secretariat.features.ledger.report_tables import build_balance_tables, describe_basis
-from secretariat.features.ledger.rows import ReceivableFilter, TransactionFilter
-from secretariat.features.ledger.rules import AccountingBasis, AdjustmentKind, PaymentReversal
+from secretariat.features.ledger.rows.book import ReceivableFilter, TransactionFilter
+from secretariat.features.ledger.rules.kinds import AccountingBasis, AdjustmentKind, PaymentReversal
 from tests.helpers.backdating import on_day
 from tests.helpers.club_year import settle_debt
 from tests.helpers.revisions import copy_rows, create_at_revision

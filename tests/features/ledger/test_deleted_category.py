@@ -7,8 +7,8 @@ import pytest
 from secretariat.application import Application
 from secretariat.core.errors import NotFoundError
 from secretariat.features.ledger.commands import SaveFinanceCategory, SaveTransaction, SplitDraft
-from secretariat.features.ledger.rows import TransactionFilter
-from secretariat.features.ledger.rules import CategoryKind
+from secretariat.features.ledger.rows.book import TransactionFilter
+from secretariat.features.ledger.rules.kinds import CategoryKind
 from tests.helpers.club import create_club
 
 

@@ -16,8 +16,8 @@ from secretariat.core.errors import UserError, ValidationError
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.commands import CreateAssociation
 from secretariat.features.ledger.commands import SaveAccount, SaveReceivable, SaveTransaction, SplitDraft
-from secretariat.features.ledger.rows import ReceivableFilter, TransactionFilter
-from secretariat.features.ledger.rules import AccountKind, CategoryKey
+from secretariat.features.ledger.rows.book import ReceivableFilter, TransactionFilter
+from secretariat.features.ledger.rules.kinds import AccountKind, CategoryKey
 from tests.helpers.tables import dump_tables
 from tests.helpers.workstations import other_workstation
 

@@ -21,9 +21,9 @@ from secretariat.features.ledger.commands import SaveTreasurerComment
 from secretariat.features.ledger.models import Receivable, ReceivableAdjustment
 from secretariat.features.ledger.queries.entries import load_entries
 from secretariat.features.ledger.report_tables import build_printed_tables
-from secretariat.features.ledger.rows import ReceivableFilter, TransactionFilter
+from secretariat.features.ledger.rows.book import ReceivableFilter, TransactionFilter
 from secretariat.features.ledger.rows.financial_report import FinancialReport
-from secretariat.features.ledger.rules import AccountingBasis, AdjustmentKind, CategoryKey, CategoryKind
+from secretariat.features.ledger.rules.kinds import AccountingBasis, AdjustmentKind, CategoryKey, CategoryKind
 from secretariat.formats.table_reader import read_table
 from tests.helpers.backdating import on_day
 from tests.helpers.club import create_club

@@ -8,9 +8,9 @@ import pytest
 from secretariat.application import Application
 from secretariat.core.errors import ValidationError
 from secretariat.features.dues.commands import CancelPayment
-from secretariat.features.dues.text import format_payment_dates
+from secretariat.features.dues.text.dues_phrases import format_payment_dates
 from secretariat.features.ledger.commands import RecordRefund, SaveAccount, SaveTransaction, SplitDraft
-from secretariat.features.ledger.rules import AccountKind, PaymentMethod, PaymentReversal
+from secretariat.features.ledger.rules.kinds import AccountKind, PaymentMethod, PaymentReversal
 from secretariat.features.ledger.rules.means_names import is_same_means
 from tests.helpers.services.accounting_sample import YEAR, pay
 from tests.helpers.services.bank_sample import accept_first_proposals, import_bank_lines

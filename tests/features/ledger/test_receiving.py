@@ -11,7 +11,7 @@ from secretariat.application import Application
 from secretariat.core.errors import DuplicatePaymentError, UserError
 from secretariat.features.dues.commands import RecordPayment
 from secretariat.features.ledger.commands import SaveAccount, SaveTransaction, SplitDraft
-from secretariat.features.ledger.rules import AccountKind, CategoryKey, PaymentMethod
+from secretariat.features.ledger.rules.kinds import AccountKind, CategoryKey, PaymentMethod
 
 pytestmark = pytest.mark.parametrize("target", ["sqlite"], indirect=True)
 

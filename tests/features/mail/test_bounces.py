@@ -18,10 +18,10 @@ from secretariat.core.clock import FixedClock
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import _
 from secretariat.core.progress import Progress
-from secretariat.features.mail.bounces_and_unsubscribes import BounceAndUnsubscribeScanner
 from secretariat.features.mail.commands import QueueMailing
-from secretariat.features.mail.rules import MessageState
-from secretariat.features.members.rules import Purpose
+from secretariat.features.mail.mailbox_scanner import BounceAndUnsubscribeScanner
+from secretariat.features.mail.rules.message_states import MessageState
+from secretariat.features.members.rules.members import Purpose
 from secretariat.features.newsletter.service import NewsletterService
 from secretariat.features.newsletter.text import UNSUBSCRIBED_MESSAGES
 from secretariat.net import imap_mailbox_reader

@@ -14,11 +14,11 @@ from secretariat.core.progress import Progress
 from secretariat.features.mail.letter_reprinting import print_letters
 from secretariat.features.mail.mail_merge import queue_mailing
 from secretariat.features.mail.rows import OutgoingMessage
-from secretariat.features.mail.rules import MessageState, StaleReason
+from secretariat.features.mail.rules.message_states import MessageState, StaleReason
 from secretariat.features.mail.sender import build_outbox_mail
-from secretariat.features.member_directory.ui.address_labels_dialog import load_address_labels
 from secretariat.features.members.commands import AddConsent, ChangeState, EditMember, NewGuardian
-from secretariat.features.members.rules import Channel, Purpose, State
+from secretariat.features.members.rules.members import Channel, Purpose, State
+from secretariat.features.members_tab.ui.address_labels_dialog import load_address_labels
 from secretariat.features.newsletter.queries import load_newsletter_audience
 from tests.helpers.club import create_club
 from tests.helpers.families import SENDER, Families, add_families, add_person, send_emails, write_to

@@ -12,16 +12,16 @@ from pypdf import PdfReader
 
 from secretariat.application import Application
 from secretariat.features.association.commands import CreateAssociation, SaveSignatory
-from secretariat.features.events.commands import CreateEvent, PostponeEvent, RegisterParticipant
+from secretariat.features.events.commands.events import CreateEvent, PostponeEvent, RegisterParticipant
 from secretariat.features.events.letter_templates import INVITATION
 from secretariat.features.events.letter_templates import TEMPLATES as ABOUT_EVENTS
-from secretariat.features.events.rules import EventMode
+from secretariat.features.events.rules.events import EventMode
 from secretariat.features.mail.mail_merge import queue_mailing
 from secretariat.features.mail.text.member_templates import TEMPLATES as TO_MEMBERS
 from secretariat.features.mail.text.template_engine import EmptyFieldError, TemplateType
 from secretariat.features.members.commands import AddMember, EditMember, NewContact
 from secretariat.features.members.models import Category
-from secretariat.features.members.rules import Channel, ContactRoleKind, PartyKind
+from secretariat.features.members.rules.members import Channel, ContactRoleKind, PartyKind
 from tests.helpers.proofreading import extract_pdf_text, proofread_letter
 from tests.helpers.setup_cache import cached_setup
 

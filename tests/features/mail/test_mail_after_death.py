@@ -11,10 +11,10 @@ from secretariat.application import Application
 from secretariat.features.mail.hookspecs import MAILING_KINDS
 from secretariat.features.mail.mail_merge import queue_mailing
 from secretariat.features.mail.models import Mailing
-from secretariat.features.mail.rules import MessageState
+from secretariat.features.mail.rules.message_states import MessageState
 from secretariat.features.members.commands import AddContact, AddMember, ChangeState, NewContact
 from secretariat.features.members.models import Category
-from secretariat.features.members.rules import Channel, ContactRoleKind, PartyKind, State
+from secretariat.features.members.rules.members import Channel, ContactRoleKind, PartyKind, State
 from secretariat.features.merge.commands import RecordDeath
 from tests.helpers.mail_server import USER
 from tests.helpers.services.mail_sample import add_association, build_email, queue_messages

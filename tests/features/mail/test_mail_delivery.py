@@ -25,7 +25,7 @@ from secretariat.db.change_feed import Changes
 from secretariat.db.raw_sqlite import raw_connection
 from secretariat.db.repair import repair_file
 from secretariat.features.mail.rows import DeliveryResult, MailAttachment
-from secretariat.features.mail.rules import SendingHaltReason
+from secretariat.features.mail.rules.message_states import SendingHaltReason
 from secretariat.features.mail.sender import MailSender
 from secretariat.features.members.commands import EditMember
 from secretariat.net import smtp_client

@@ -29,7 +29,7 @@ from secretariat.features.mail.accounts import (
     verify_microsoft_account,
 )
 from secretariat.features.mail.rows import MailAttachment
-from secretariat.features.mail.rules import SendingHaltReason
+from secretariat.features.mail.rules.message_states import SendingHaltReason
 from secretariat.features.mail.rules.smtp import BREVO, INFOMANIAK, MICROSOFT_365
 from secretariat.net import graph_client, microsoft_sign_in
 from secretariat.net.smtp_replies import BounceReason

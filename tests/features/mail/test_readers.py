@@ -18,7 +18,7 @@ from secretariat.features.members.commands import (
     NewContact,
     NewGuardian,
 )
-from secretariat.features.members.rules import Channel, ContactRoleKind, State
+from secretariat.features.members.rules.members import Channel, ContactRoleKind, State
 from secretariat.features.merge.commands import ChangeFirm, RecordDeath
 from secretariat.features.newsletter.service import NewsletterService
 from tests.helpers.club import create_club

@@ -9,7 +9,7 @@ from secretariat.core.clock import FixedClock
 from secretariat.features.mail.accounts import MailAccount
 from secretariat.features.mail.correspondence import Correspondence
 from secretariat.features.mail.mail_merge import queue_mailing
-from secretariat.features.members.rules import Channel
+from secretariat.features.members.rules.members import Channel
 from secretariat.features.newsletter.service import NewsletterService
 from secretariat.features.press.letters import PressDocumentsService
 from secretariat.pdf.letter_to_email import render_letter_html, render_letter_text

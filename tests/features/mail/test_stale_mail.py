@@ -17,16 +17,16 @@ from secretariat.features.charters.commands import WithdrawSignature
 from secretariat.features.charters.letters import CharterDocumentsService
 from secretariat.features.charters.service import ChartersService
 from secretariat.features.dues.commands import CancelPayment
-from secretariat.features.events.commands import RegisterParticipant
+from secretariat.features.events.commands.events import RegisterParticipant
 from secretariat.features.mail.correspondence import Correspondence
 from secretariat.features.mail.mail_merge import queue_mailing
-from secretariat.features.mail.rules import StaleReason
+from secretariat.features.mail.rules.message_states import StaleReason
 from secretariat.features.mail.sender import MailSender
 from secretariat.features.meetings.models import Meeting
-from secretariat.features.meetings.rules import MeetingState
+from secretariat.features.meetings.rules.states import MeetingState
 from secretariat.features.members.commands import ChangeState, EditMember, SetHeadcount
 from secretariat.features.members.models import Headcount
-from secretariat.features.members.rules import Channel, State
+from secretariat.features.members.rules.members import Channel, State
 from secretariat.features.newsletter.service import NewsletterService
 from secretariat.features.press.letters import PressDocumentsService
 from tests.helpers.mail_server import CERTIFICATE, PASSWORD, USER, MailServer, SmtpBehaviour, mail_server

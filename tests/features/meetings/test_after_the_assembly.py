@@ -20,8 +20,8 @@ from secretariat.features.committees.commands import EndMandate, RecordDeclarati
 from secretariat.features.committees.rules import CommitteeKind, MandateFunction
 from secretariat.features.meetings.minute_book.service.generate_official_documents import MinutesNotFinishedError
 from secretariat.features.meetings.minutes.commands import CorrectVote
-from secretariat.features.meetings.rules import MinutesState
-from secretariat.features.meetings.rules.subjects_and_standard_resolutions import AgendaSubject
+from secretariat.features.meetings.rules.agenda_subjects import AgendaSubject
+from secretariat.features.meetings.rules.states import MinutesState
 from secretariat.features.meetings.voting.commands import GroupTally, RecordCounts
 from secretariat.features.meetings.voting.rules.for_against_majority import VoteTally
 from tests.helpers.meetings import vote_all_for

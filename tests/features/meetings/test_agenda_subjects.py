@@ -13,12 +13,8 @@ from secretariat.features.association.rules import MeetingKind
 from secretariat.features.meetings.commands import SaveAgendaItem
 from secretariat.features.meetings.live_meeting.commands import MeetingCheckIn, OpenLiveMeeting
 from secretariat.features.meetings.planning.rules import PlanningStep
-from secretariat.features.meetings.rules import AssemblyPart, Ballot
-from secretariat.features.meetings.rules.subjects_and_standard_resolutions import (
-    AgendaSubject,
-    guess_subject,
-    omit_standard_text,
-)
+from secretariat.features.meetings.rules.agenda_subjects import AgendaSubject, guess_subject, omit_standard_text
+from secretariat.features.meetings.rules.states import AssemblyPart, Ballot
 from tests.helpers.meetings import vote_all_for
 from tests.helpers.services.board_sample import at
 from tests.helpers.services.meetings_sample import build_assembly, prepare

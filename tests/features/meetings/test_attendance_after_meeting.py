@@ -12,7 +12,7 @@ from secretariat.core.errors import UserError
 from secretariat.features.meetings.commands import RecordPresence
 from secretariat.features.meetings.live_meeting.commands import MeetingCheckIn, OpenLiveMeeting
 from secretariat.features.meetings.proxies.commands import RecordProxy
-from secretariat.features.meetings.rules import AttendanceStatus
+from secretariat.features.meetings.rules.states import AttendanceStatus
 from tests.helpers.services.meetings_sample import MeetingSample, prepare
 
 

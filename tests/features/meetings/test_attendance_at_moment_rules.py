@@ -26,7 +26,8 @@ from secretariat.features.meetings.live_meeting.rules import (
     compute_presence_snapshot,
 )
 from secretariat.features.meetings.proxies.rules import ReceivedProxy
-from secretariat.features.meetings.rules import RollEntry, compute_quorum_figures
+from secretariat.features.meetings.rules.electoral_roll import RollEntry
+from secretariat.features.meetings.rules.quorum import compute_quorum_figures
 from tests.helpers.statutes import usual_statutes
 
 OPENING = datetime(2027, 6, 17, 16, 30, tzinfo=UTC)

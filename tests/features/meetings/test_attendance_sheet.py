@@ -14,7 +14,7 @@ from secretariat.features.meetings.commands import RecordPresence
 from secretariat.features.meetings.live_meeting.commands import MeetingCheckIn, MeetingCheckOut, OpenLiveMeeting
 from secretariat.features.meetings.live_meeting.rules import ParticipationMode
 from secretariat.features.meetings.proxies.commands import RecordProxy
-from secretariat.features.meetings.rules import AttendanceStatus
+from secretariat.features.meetings.rules.states import AttendanceStatus
 from secretariat.pdf.attendance_sheet import AttendanceSheetContent, AttendanceSheetRow, write_attendance_sheet
 from tests.helpers.pdf.pdf_samples import texts
 from tests.helpers.services.board_sample import at, prepare_board

@@ -29,13 +29,13 @@ from secretariat.features.meetings.models import Attendance, Meeting
 from secretariat.features.meetings.planning.commands import CallSecondMeeting
 from secretariat.features.meetings.proxies.commands import RecordProxy
 from secretariat.features.meetings.proxies.rules import ProxyStatus
-from secretariat.features.meetings.rules import AttendanceStatus
+from secretariat.features.meetings.rules.states import AttendanceStatus
 from secretariat.features.meetings.voting.commands import SaveResolution
 from secretariat.features.meetings.voting.rules.enums import VoteChannel
 from secretariat.features.meetings.voting.rules.for_against_majority import VoteTally
 from secretariat.features.meetings.voting.rules.result_snapshots import GroupTally
 from secretariat.features.meetings.voting.rules.stated_result import StatedResult
-from secretariat.features.meetings.voting.service.base_and_state_checks import NoQuorumError
+from secretariat.features.meetings.voting.service.service_base import NoQuorumError
 from tests.helpers.meetings import generate_minutes
 from tests.helpers.pdf.pdf_samples import texts
 from tests.helpers.services.meeting_newcomers import join

@@ -14,17 +14,18 @@ from secretariat.features.association.commands import CompleteSender
 from secretariat.features.association.rules import MeetingKind, MembershipYearKind
 from secretariat.features.committees.commands import NameOfficers
 from secretariat.features.committees.rules import MandateFunction
-from secretariat.features.ledger.rules import PaymentMethod
+from secretariat.features.ledger.rules.kinds import PaymentMethod
 from secretariat.features.mail.mail_merge import queue_mailing
 from secretariat.features.meetings.commands import RecordPresence, SaveMeeting
 from secretariat.features.meetings.live_meeting.commands import MeetingCheckIn, OpenLiveMeeting
 from secretariat.features.meetings.planning.rules import compute_agenda_years
-from secretariat.features.meetings.rules import AttendanceStatus, RollEntry
+from secretariat.features.meetings.rules.electoral_roll import RollEntry
+from secretariat.features.meetings.rules.states import AttendanceStatus
 from secretariat.features.meetings.statutes.commands import AnswerQuestion
 from secretariat.features.meetings.statutes.rules.questions import list_questions
-from secretariat.features.meetings.text import format_reasons
+from secretariat.features.meetings.text.meeting_phrases import format_reasons
 from secretariat.features.members.commands import EditMember
-from secretariat.features.members.rules import Channel
+from secretariat.features.members.rules.members import Channel
 from tests.helpers.club import create_club
 from tests.helpers.families import SENDER, Families, add_families, add_person, send_emails
 from tests.helpers.proofreading import extract_pdf_text

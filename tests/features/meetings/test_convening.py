@@ -17,12 +17,12 @@ from secretariat.core.sandbox import WorkerDiedError
 from secretariat.features.association.commands import SetStatute
 from secretariat.features.association.rules import MeetingKind
 from secretariat.features.meetings.commands import SaveAgendaItem, SaveDocument, SaveMeeting
-from secretariat.features.meetings.documents import ConvocationBuilder, ConvocationOptions
+from secretariat.features.meetings.documents.convocation_content import ConvocationBuilder, ConvocationOptions
 from secretariat.features.meetings.rows import group_by_envelope
-from secretariat.features.meetings.rules import AssemblyPart
-from secretariat.features.members.rules import Channel
-from secretariat.pdf import merge_and_sanitize
-from secretariat.pdf.merge_and_sanitize import UnreadablePdfError
+from secretariat.features.meetings.rules.states import AssemblyPart
+from secretariat.features.members.rules.members import Channel
+from secretariat.pdf import enclosures
+from secretariat.pdf.enclosures import UnreadablePdfError
 from tests.helpers.services.convening import board, issue, page_count, pdf
 from tests.helpers.services.convocations import text_of
 from tests.helpers.services.meetings_sample import (
@@ -137,10 +137,10 @@ def test_a_document_that_once_took_too_long_is_read_again(monkeypatch: pytest.Mo
         document.new_page(123, 456).close()
         document.save(file)
     with monkeypatch.context() as busy:
-        busy.setattr(merge_and_sanitize, "transform_in_sandbox", Mock(side_effect=WorkerDiedError))
+        busy.setattr(enclosures, "transform_in_sandbox", Mock(side_effect=WorkerDiedError))
         with pytest.raises(UnreadablePdfError):
-            merge_and_sanitize.sanitize_enclosure("Budget", file.getvalue())
-    assert merge_and_sanitize.count_pdf_pages(merge_and_sanitize.sanitize_enclosure("Budget", file.getvalue())) == 1
+            enclosures.sanitize_enclosure("Budget", file.getvalue())
+    assert enclosures.count_pdf_pages(enclosures.sanitize_enclosure("Budget", file.getvalue())) == 1
 
 
 def test_a_bounced_convocation_is_sent_again_as_a_corrected_one(app: Application, tmp_path: Path) -> None:

@@ -14,10 +14,10 @@ from secretariat.core.i18n import set_language
 from secretariat.features.association.commands import SetStatute
 from secretariat.features.association.rules import MeetingKind
 from secretariat.features.meetings.commands import SaveAgendaItem, SaveMeeting
-from secretariat.features.meetings.documents import ConvocationBuilder, ConvocationOptions
+from secretariat.features.meetings.documents.convocation_content import ConvocationBuilder, ConvocationOptions
 from secretariat.features.meetings.pdf.convocation import write_convocations
 from secretariat.features.members.commands import AddMember
-from secretariat.features.members.rules import PartyKind
+from secretariat.features.members.rules.members import PartyKind
 from secretariat.pdf.letter_to_email import render_letter_text
 from tests.helpers.pdf.pdf_samples import flat, texts
 from tests.helpers.pdf.tagged_pdf import read_tagged_elements

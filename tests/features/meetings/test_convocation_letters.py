@@ -15,9 +15,9 @@ from secretariat.features.mail.correspondence import Correspondence
 from secretariat.features.mail.rows import Addressee
 from secretariat.features.mail.text.template_engine import InvalidTemplateError
 from secretariat.features.meetings.commands import SaveAgendaItem, SaveDocument
-from secretariat.features.meetings.text import format_reasons
+from secretariat.features.meetings.text.meeting_phrases import format_reasons
 from secretariat.features.members.commands import ChangeState
-from secretariat.features.members.rules import State
+from secretariat.features.members.rules.members import State
 from secretariat.pdf.letter_content import Letter, LetterLink, LetterList, LetterParagraphs
 from secretariat.pdf.letter_to_email import render_letter_text
 from tests.helpers.proofreading import proofread_letter

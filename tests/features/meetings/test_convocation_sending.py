@@ -13,13 +13,13 @@ import pytest
 from secretariat.application import Application
 from secretariat.core.clock import FixedClock
 from secretariat.features.mail.models import Message
-from secretariat.features.mail.rules import MANUAL_SEND_STATES, MessageState
-from secretariat.features.mail.service.delivery_status_and_resend import InvalidMailDateError
-from secretariat.features.mail.service.enqueue_pause_and_withdraw import AlreadySentError
+from secretariat.features.mail.rules.message_states import MANUAL_SEND_STATES, MessageState
+from secretariat.features.mail.service.delivery_tracking import InvalidMailDateError
+from secretariat.features.mail.service.queueing import AlreadySentError
 from secretariat.features.meetings.commands import SaveAgendaItem
 from secretariat.features.meetings.planning.rules import DeadlineStatus, PlanningStep
-from secretariat.features.meetings.rules import MeetingState
-from secretariat.features.members.rules import Channel
+from secretariat.features.meetings.rules.states import MeetingState
+from secretariat.features.members.rules.members import Channel
 from tests.helpers.meetings import generate_minutes
 from tests.helpers.services.meetings_sample import (
     MeetingSample,

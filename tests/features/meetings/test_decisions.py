@@ -11,7 +11,7 @@ from secretariat.core.errors import StaleRecordError, ValidationError
 from secretariat.features.association.commands import CreateAssociation
 from secretariat.features.meetings.decisions.commands import SaveDecision
 from secretariat.features.members.models import Party
-from secretariat.features.members.rules import PartyKind
+from secretariat.features.members.rules.members import PartyKind
 from secretariat.features.tasks.commands import SaveTask
 from tests.helpers.services.decisions import board
 from tests.helpers.statutes import record_usual_statutes

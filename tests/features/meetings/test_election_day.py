@@ -15,7 +15,7 @@ from secretariat.features.committees.rules import CommitteeKind
 from secretariat.features.meetings.commands import SaveMeeting
 from secretariat.features.meetings.live_meeting.commands import MeetingCheckIn
 from secretariat.features.members.models import Party
-from secretariat.features.members.rules import PartyKind
+from secretariat.features.members.rules.members import PartyKind
 from tests.helpers.services.board_sample import NAMES, at, prepare_board
 
 DAY = date(2027, 6, 17)  # the board meets at 15:00

@@ -20,15 +20,11 @@ from secretariat.features.association.rules import (
     clamp_quorum,
     resolve_statutes,
 )
-from secretariat.features.meetings.rules import (
-    Voter,
-    build_electoral_roll,
-    compute_convocation_deadline,
-    compute_quorum_figures,
-    compute_roll_reference_date,
-)
+from secretariat.features.meetings.rules.convocation import compute_convocation_deadline
+from secretariat.features.meetings.rules.electoral_roll import Voter, build_electoral_roll, compute_roll_reference_date
+from secretariat.features.meetings.rules.quorum import compute_quorum_figures
 from secretariat.features.meetings.statutes.commands import AnswerQuestion
-from secretariat.features.meetings.statutes.rules import build_answer
+from secretariat.features.meetings.statutes.rules.interview import build_answer
 from secretariat.features.meetings.statutes.rules.passage_search import find_statutes_passage, split_statutes_sentences
 from secretariat.features.meetings.statutes.rules.questions import (
     INTERVIEW_RULE_KEYS,
@@ -36,8 +32,8 @@ from secretariat.features.meetings.statutes.rules.questions import (
     QUESTIONS_BY_KEY,
     list_other_rules,
 )
-from secretariat.features.meetings.text import explain_sending_deadline, format_sending_deadline
-from secretariat.features.meetings.voting.queries import build_majority_rule
+from secretariat.features.meetings.text.meeting_phrases import explain_sending_deadline, format_sending_deadline
+from secretariat.features.meetings.voting.queries.resolutions import build_majority_rule
 from secretariat.features.meetings.voting.rules.for_against_majority import (
     MajorityBaseTotals,
     VoteTally,

@@ -11,7 +11,7 @@ from secretariat.application import Application
 from secretariat.core.clock import FixedClock
 from secretariat.features.meetings.commands import SaveAgendaItem
 from secretariat.features.meetings.live_meeting.commands import MeetingCheckIn, OpenLiveMeeting
-from secretariat.features.meetings.rules import Ballot
+from secretariat.features.meetings.rules.states import Ballot
 from secretariat.features.meetings.voting.service.resolution_vote_lifecycle import NotOnAgendaError
 from secretariat.features.members.commands import AddMember
 from tests.helpers.meetings import generate_minutes

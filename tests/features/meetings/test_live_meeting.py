@@ -18,20 +18,20 @@ from secretariat.features.meetings.live_meeting.commands import (
     TakeNote,
 )
 from secretariat.features.meetings.live_meeting.rules import ParticipationMode
-from secretariat.features.meetings.live_meeting.service import LiveMeetingStateError
-from secretariat.features.meetings.live_meeting.service.attendance_and_roll_corrections import (
+from secretariat.features.meetings.live_meeting.service.check_in import (
     AlreadyPresentError,
     DepartureProxyError,
     NotOnRollError,
     NotPresentError,
 )
+from secretariat.features.meetings.live_meeting.service.live_meeting import LiveMeetingStateError
 from secretariat.features.meetings.live_meeting.service.proxies import InvalidProxyError, NoProxyToDistributeError
 from secretariat.features.meetings.live_meeting.service.service_base import InvalidMeetingTimeError
 from secretariat.features.meetings.planning.commands import CallSecondMeeting
 from secretariat.features.meetings.proxies.commands import RecordProxy
 from secretariat.features.meetings.proxies.rules import ProxyStatus
-from secretariat.features.meetings.rules import AttendanceStatus, MeetingState
-from secretariat.features.meetings.service.base_and_state_checks import MeetingEndedError
+from secretariat.features.meetings.rules.states import AttendanceStatus, MeetingState
+from secretariat.features.meetings.service.service_base import MeetingEndedError
 from secretariat.features.meetings.voting.commands import SaveResolution
 from tests.helpers.meetings import vote_all_for
 from tests.helpers.services.board_sample import at, check_in_all_and_open, prepare_board

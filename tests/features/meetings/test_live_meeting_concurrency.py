@@ -12,7 +12,7 @@ from secretariat.core.clock import FixedClock
 from secretariat.core.errors import UserError
 from secretariat.db.store import Store
 from secretariat.features.meetings.live_meeting.commands import MeetingCheckIn, MeetingCheckOut
-from secretariat.features.meetings.live_meeting.service.attendance_and_roll_corrections import AlreadyPresentError
+from secretariat.features.meetings.live_meeting.service.check_in import AlreadyPresentError
 from tests.helpers.services.board_sample import at, prepare_board
 
 pytestmark = pytest.mark.both_databases

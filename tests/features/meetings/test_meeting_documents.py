@@ -10,7 +10,7 @@ from secretariat.application import Application
 from secretariat.core.clock import FixedClock
 from secretariat.features.meetings.live_meeting.commands import MeetingCheckIn, MeetingCheckOut, OpenLiveMeeting
 from secretariat.features.meetings.live_meeting.rules import ParticipationMode
-from secretariat.features.meetings.minutes.service import NoSuchResolutionError
+from secretariat.features.meetings.minutes.service.minutes import NoSuchResolutionError
 from secretariat.features.meetings.proxies.commands import RecordProxy
 from secretariat.features.meetings.voting.models import Candidate, Election, Resolution
 from secretariat.features.meetings.voting.rules.enums import ElectionKind

@@ -12,9 +12,10 @@ from secretariat.features.association.commands import SetStatute
 from secretariat.features.association.rules import MeetingKind
 from secretariat.features.meetings.live_meeting.commands import MeetingCheckIn
 from secretariat.features.meetings.live_meeting.rules import ParticipationMode
-from secretariat.features.meetings.live_meeting.service.attendance_and_roll_corrections import NotOnRollError
-from secretariat.features.meetings.rules import ENDED_MEETING_STATES, MeetingState
-from secretariat.features.meetings.service import MeetingStateError
+from secretariat.features.meetings.live_meeting.service.check_in import NotOnRollError
+from secretariat.features.meetings.rules.electoral_roll import ENDED_MEETING_STATES
+from secretariat.features.meetings.rules.states import MeetingState
+from secretariat.features.meetings.service.meetings import MeetingStateError
 from tests.helpers.services.board_sample import at
 from tests.helpers.services.meeting_newcomers import join
 from tests.helpers.services.meetings_sample import prepare

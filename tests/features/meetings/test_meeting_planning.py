@@ -24,17 +24,17 @@ from secretariat.features.meetings.decisions.commands import SaveDecision
 from secretariat.features.meetings.models import Meeting
 from secretariat.features.meetings.planning.commands import AcceptAgendaSuggestions, CallSecondMeeting
 from secretariat.features.meetings.planning.rules import AgendaSuggestionKind, DeadlineStatus, PlanningStep
-from secretariat.features.meetings.planning.service import (
+from secretariat.features.meetings.planning.service.planning import (
     NoSecondMeetingError,
     NoSuggestionError,
     SecondMeetingTooEarlyError,
 )
-from secretariat.features.meetings.rules import AssemblyPart, Ballot, MeetingState, MinutesState
-from secretariat.features.meetings.service.agenda_and_documents import AgendaFixedError
+from secretariat.features.meetings.rules.states import AssemblyPart, Ballot, MeetingState, MinutesState
+from secretariat.features.meetings.service.agenda import AgendaFixedError
 from secretariat.features.meetings.voting.models import Candidate, Election, Resolution
 from secretariat.features.meetings.voting.rules.enums import ResolutionState
 from secretariat.features.members.commands import AddMember
-from secretariat.features.members.rules import PartyKind
+from secretariat.features.members.rules.members import PartyKind
 from tests.helpers.services.meetings_sample import COMPANIES, prepare
 from tests.helpers.tables import assert_undoable
 

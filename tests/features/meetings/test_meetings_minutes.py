@@ -12,11 +12,11 @@ from secretariat.application import Application
 from secretariat.core.clock import FixedClock
 from secretariat.core.errors import StaleRecordError
 from secretariat.features.meetings.commands import RecordPresence, SaveMinutes
-from secretariat.features.meetings.documents.minutes_and_attendance_sheet import build_minutes_document
+from secretariat.features.meetings.documents.printed_record import build_minutes_document
 from secretariat.features.meetings.pdf.minutes import write_minutes
-from secretariat.features.meetings.rules import AttendanceStatus, MinutesState
-from secretariat.features.meetings.service import MeetingStateError
-from secretariat.features.meetings.service.base_and_state_checks import MinutesLockedError
+from secretariat.features.meetings.rules.states import AttendanceStatus, MinutesState
+from secretariat.features.meetings.service.meetings import MeetingStateError
+from secretariat.features.meetings.service.service_base import MinutesLockedError
 from secretariat.pdf.attendance_sheet import write_attendance_sheet
 from tests.helpers.services.convocations import text_of
 from tests.helpers.services.meetings_sample import prepare

@@ -21,7 +21,7 @@ from secretariat.db.attachments import store_attachment
 from secretariat.features.association.rules import MeetingKind
 from secretariat.features.meetings.commands import SaveMeeting, SaveMinutes
 from secretariat.features.meetings.minute_book.models import Seal
-from secretariat.features.meetings.minute_book.queries import find_last_seal
+from secretariat.features.meetings.minute_book.queries.seals import find_last_seal
 from secretariat.features.meetings.minute_book.rules import (
     NoFingerprintError,
     SealKind,

@@ -26,13 +26,13 @@ from secretariat.features.meetings.minutes.commands import (
     WriteResolution,
 )
 from secretariat.features.meetings.minutes.service.vote_recalculation import ResultWouldChangeError
-from secretariat.features.meetings.rules import AttendanceStatus, MeetingState
-from secretariat.features.meetings.service.base_and_state_checks import MinutesLockedError
+from secretariat.features.meetings.rules.states import AttendanceStatus, MeetingState
+from secretariat.features.meetings.service.service_base import MinutesLockedError
 from secretariat.features.meetings.voting.commands import SaveResolution
 from secretariat.features.meetings.voting.rules.for_against_majority import VoteTally
 from secretariat.features.meetings.voting.rules.result_snapshots import GroupTally
 from secretariat.features.meetings.voting.rules.stated_result import StatedResult
-from secretariat.features.members.rules import Channel
+from secretariat.features.members.rules.members import Channel
 from tests.helpers.services.board_sample import at, prepare_board
 from tests.helpers.services.minutes_generation import flat, held
 from tests.helpers.services.voting_sample import board_in_session

@@ -8,7 +8,7 @@ from zoneinfo import ZoneInfo
 from hypothesis import given
 from hypothesis import strategies as st
 
-from secretariat.core.date_parsing_and_holidays import find_nearest_datetime
+from secretariat.core.date_parsing import find_nearest_datetime
 from secretariat.features.meetings.minutes.rules.fact_placeholders import (
     MinutesEntry,
     expand_fact_references,

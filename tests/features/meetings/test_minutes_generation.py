@@ -16,7 +16,7 @@ from secretariat.features.meetings.commands import RecordPresence, SaveAgendaIte
 from secretariat.features.meetings.live_meeting.commands import MeetingCheckIn, OpenLiveMeeting, TakeNote
 from secretariat.features.meetings.live_meeting.rules import ParticipationMode
 from secretariat.features.meetings.proxies.commands import RecordProxy
-from secretariat.features.meetings.rules import AttendanceStatus
+from secretariat.features.meetings.rules.states import AttendanceStatus
 from secretariat.features.meetings.voting.commands import RecordCounts
 from secretariat.features.meetings.voting.rules.for_against_majority import VoteTally
 from secretariat.features.meetings.voting.rules.result_snapshots import GroupTally

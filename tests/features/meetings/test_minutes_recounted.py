@@ -33,8 +33,8 @@ from secretariat.features.meetings.voting.rules.enums import (
 )
 from secretariat.features.meetings.voting.rules.for_against_majority import VoteTally
 from secretariat.features.meetings.voting.rules.result_snapshots import GroupTally
-from secretariat.features.meetings.voting.service.base_and_state_checks import NotAVoterError, VoteStateError
-from secretariat.features.members.rules import Channel
+from secretariat.features.meetings.voting.service.service_base import NotAVoterError, VoteStateError
+from secretariat.features.members.rules.members import Channel
 from tests.helpers.meetings import generate_minutes
 from tests.helpers.services.evoting_sample import EVENING, EvotingSample, prepare_evoting
 from tests.helpers.services.voting_sample import set_rule

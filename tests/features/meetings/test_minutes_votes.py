@@ -13,7 +13,7 @@ from secretariat.features.evoting.service import EvotingService
 from secretariat.features.meetings.commands import SaveAgendaItem, SaveMeeting
 from secretariat.features.meetings.live_meeting.commands import MeetingCheckIn, MeetingCheckOut, OpenLiveMeeting
 from secretariat.features.meetings.planning.commands import CallSecondMeeting
-from secretariat.features.meetings.rules import AssemblyPart
+from secretariat.features.meetings.rules.states import AssemblyPart
 from secretariat.features.meetings.voting.commands import RecordNamedVotes, SaveResolution
 from secretariat.features.meetings.voting.rules.enums import BallotChoice
 from secretariat.features.meetings.voting.rules.for_against_majority import VoteTally

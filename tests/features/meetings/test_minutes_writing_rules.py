@@ -29,13 +29,12 @@ from secretariat.features.meetings.minutes.rules.meeting_facts import (
     RoundFact,
 )
 from secretariat.features.meetings.minutes.rules.minutes_generator import build_minutes_entries
-from secretariat.features.meetings.minutes.rules.names_and_numbers import (
+from secretariat.features.meetings.minutes.rules.name_formatting import (
     FormattedName,
     build_formatted_name,
-    format_resolution_ordinal,
     prefix_with_of,
-    spell_number,
 )
+from secretariat.features.meetings.minutes.rules.number_spelling import format_resolution_ordinal, spell_number
 from secretariat.features.meetings.minutes.rules.vote_text import (
     build_election_blocks,
     build_resolution_blocks,
@@ -45,7 +44,7 @@ from secretariat.features.meetings.minutes.rules.vote_text import (
 )
 from secretariat.features.meetings.voting.rules.enums import ResolutionState, VoteProcedure
 from secretariat.features.meetings.voting.rules.for_against_majority import Verdict, VoteTally
-from secretariat.features.members.rules import Gender
+from secretariat.features.members.rules.members import Gender
 from tests.helpers.meetings import minutes_text
 from tests.helpers.rules.minutes_writing import MAN, QUORUM, WOMAN, meeting, vote
 
@@ -444,7 +443,7 @@ def test_a_board_names_its_people_in_the_right_gender_and_number() -> None:
 
 
 def test_a_mixed_meeting_has_two_parts_and_secret_methods_are_named() -> None:
-    from secretariat.features.meetings.rules import AssemblyPart
+    from secretariat.features.meetings.rules.states import AssemblyPart
 
     items = tuple(
         ItemFact(

@@ -14,7 +14,7 @@ from secretariat.features.committees.rules import MandateFunction as Office
 from secretariat.features.meetings.commands import RecordPresence, SaveAgendaItem, SaveMeeting
 from secretariat.features.meetings.minutes.commands import CorrectOpening, StatedCandidate, TypeUpElection
 from secretariat.features.meetings.offices.text import is_office_election_title
-from secretariat.features.meetings.rules import AttendanceStatus, Ballot
+from secretariat.features.meetings.rules.states import AttendanceStatus, Ballot
 from secretariat.features.meetings.voting.commands import SaveCandidate, SaveElection
 from secretariat.features.meetings.voting.rules.stated_result import StatedResult
 from secretariat.features.merge.commands import MergeRecords

@@ -21,7 +21,7 @@ from secretariat.features.committees.rules import CommitteeKind, MandateFunction
 from secretariat.features.dues.commands import CancelPayment, RecordPayment
 from secretariat.features.meetings.live_meeting.commands import MeetingCheckIn, MeetingCheckOut, OpenLiveMeeting
 from secretariat.features.meetings.proxies.commands import RecordProxy
-from secretariat.features.meetings.rules import MeetingState
+from secretariat.features.meetings.rules.states import MeetingState
 from secretariat.features.meetings.voting.commands import (
     RecordCounts,
     RecordRound,
@@ -39,7 +39,7 @@ from secretariat.features.members.commands import (
     SaveCategory,
     SaveCollege,
 )
-from secretariat.features.members.rules import State
+from secretariat.features.members.rules.members import State
 from tests.helpers.meetings import generate_minutes
 from tests.helpers.services.board_meeting_scenario import play
 from tests.helpers.services.board_sample import at as board_at

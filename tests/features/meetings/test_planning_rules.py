@@ -25,9 +25,9 @@ from secretariat.features.meetings.planning.text import (
     format_deadline_status,
     format_late_warning,
 )
-from secretariat.features.meetings.rules import AssemblyPart
-from secretariat.features.meetings.rules.subjects_and_standard_resolutions import AgendaSubject, guess_subject
-from secretariat.features.meetings.text import format_article
+from secretariat.features.meetings.rules.agenda_subjects import AgendaSubject, guess_subject
+from secretariat.features.meetings.rules.states import AssemblyPart
+from secretariat.features.meetings.text.meeting_phrases import format_article
 from tests.helpers.statutes import usual_statutes
 
 HELD_ON = date(2027, 6, 17)

@@ -15,12 +15,12 @@ from secretariat.db.raw_sqlite import raw_connection
 from secretariat.db.store import Store
 from secretariat.features.association.rules import MeetingKind
 from secretariat.features.meetings.commands import RecordPresence
-from secretariat.features.meetings.documents.minutes_and_attendance_sheet import build_minutes_document
+from secretariat.features.meetings.documents.printed_record import build_minutes_document
 from secretariat.features.meetings.live_meeting.commands import MeetingCheckIn, MeetingCheckOut, OpenLiveMeeting
 from secretariat.features.meetings.live_meeting.service.proxies import InvalidProxyError, NoProxyToDistributeError
 from secretariat.features.meetings.proxies.commands import RecordProxy
-from secretariat.features.meetings.rules import AssemblyPart, AttendanceStatus
-from secretariat.features.meetings.voting.service.base_and_state_checks import NoQuorumError
+from secretariat.features.meetings.rules.states import AssemblyPart, AttendanceStatus
+from secretariat.features.meetings.voting.service.service_base import NoQuorumError
 from secretariat.features.related_members.service import RelatedMembersService
 from tests.helpers.meetings import generate_minutes
 from tests.helpers.pdf.pdf_samples import texts

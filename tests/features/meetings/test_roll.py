@@ -11,10 +11,10 @@ from secretariat.core.clock import FixedClock
 from secretariat.core.errors import ValidationError
 from secretariat.features.association.rules import MeetingKind
 from secretariat.features.meetings.commands import RecordPresence
-from secretariat.features.meetings.rules import AttendanceStatus
-from secretariat.features.meetings.service.roll_and_attendance import NoRollError, RollFrozenError
+from secretariat.features.meetings.rules.states import AttendanceStatus
+from secretariat.features.meetings.service.roll import NoRollError, RollFrozenError
 from secretariat.features.members.commands import ChangeState
-from secretariat.features.members.rules import State
+from secretariat.features.members.rules.members import State
 from tests.helpers.services.meetings_sample import build_assembly, pay, prepare
 from tests.helpers.services.roll import lines
 from tests.helpers.tables import assert_undoable

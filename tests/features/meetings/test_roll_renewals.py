@@ -8,8 +8,8 @@ from secretariat.application import Application
 from secretariat.application.initial_setup import InitialSetup
 from secretariat.core.member_kind import MemberKind
 from secretariat.features.association.commands import CreateAssociation
-from secretariat.features.ledger.rules import PaymentMethod
-from secretariat.features.meetings.text import format_reasons
+from secretariat.features.ledger.rules.kinds import PaymentMethod
+from secretariat.features.meetings.text.meeting_phrases import format_reasons
 from tests.helpers.backdating import on_day
 from tests.helpers.club import CHOIR_RATES, create_club
 from tests.helpers.families import add_person

@@ -9,20 +9,15 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
+from secretariat.core.i18n import Reason
 from secretariat.features.association.rules import MeetingKind, NoticeMode, QuorumBase, Territory, VotingRightsCutoff
-from secretariat.features.meetings.documents.minutes_and_attendance_sheet import format_quorum_result
+from secretariat.features.meetings.documents.printed_record import format_quorum_result
 from secretariat.features.meetings.live_meeting.rules import ParticipationMode, QuorumCount, count_quorum
-from secretariat.features.meetings.rules import (
-    Reason,
-    Voter,
-    build_electoral_roll,
-    compute_convocation_deadline,
-    compute_quorum_figures,
-    compute_roll_reference_date,
-    find_convocation_gaps,
-    format_meeting_reference,
-)
-from secretariat.features.meetings.text import (
+from secretariat.features.meetings.rules.convocation import compute_convocation_deadline, find_convocation_gaps
+from secretariat.features.meetings.rules.electoral_roll import Voter, build_electoral_roll, compute_roll_reference_date
+from secretariat.features.meetings.rules.quorum import compute_quorum_figures
+from secretariat.features.meetings.rules.states import format_meeting_reference
+from secretariat.features.meetings.text.meeting_phrases import (
     explain_quorum,
     explain_sending_deadline,
     format_no_vote,

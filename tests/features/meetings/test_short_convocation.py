@@ -12,7 +12,7 @@ from secretariat.features.committees.commands import SaveCommittee, SaveMandate
 from secretariat.features.committees.rules import CommitteeKind
 from secretariat.features.mail.templates import build_template_sample
 from secretariat.features.meetings.commands import SaveMeeting
-from secretariat.features.meetings.rules import MeetingState
+from secretariat.features.meetings.rules.states import MeetingState
 from tests.helpers.club import create_club
 from tests.helpers.families import add_person
 from tests.helpers.services.convocations import text_of

@@ -21,7 +21,7 @@ from secretariat.features.committees.rules import MandateFunction
 from secretariat.features.meetings.commands import SaveAgendaItem, SaveMeeting
 from secretariat.features.meetings.dashboard import iter_minutes_todos
 from secretariat.features.meetings.models import MeetingMinutes
-from secretariat.features.meetings.rules import AttendanceStatus
+from secretariat.features.meetings.rules.states import AttendanceStatus
 from secretariat.features.meetings.short_minutes.rows import ListedPerson, MinutesBody, ShortMinutes, ShortMinutesPage
 from secretariat.features.meetings.short_minutes.rules import TodoLine, read_todos
 from secretariat.formats.text_extraction import extract_text_and_stamps

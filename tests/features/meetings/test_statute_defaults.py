@@ -25,19 +25,19 @@ from secretariat.features.meetings.minutes.commands import CorrectMovement, Reco
 from secretariat.features.meetings.models import Meeting
 from secretariat.features.meetings.planning.commands import CallSecondMeeting
 from secretariat.features.meetings.proxies.commands import RecordProxy
-from secretariat.features.meetings.rules import Ballot, MeetingState
-from secretariat.features.meetings.rules.subjects_and_standard_resolutions import AgendaSubject
-from secretariat.features.meetings.service.agenda_and_documents import ReservedSubjectError
+from secretariat.features.meetings.rules.agenda_subjects import AgendaSubject
+from secretariat.features.meetings.rules.states import Ballot, MeetingState
+from secretariat.features.meetings.service.agenda import ReservedSubjectError
 from secretariat.features.meetings.statutes.commands import AnswerQuestion
 from secretariat.features.meetings.statutes.rules.questions import QUESTIONS_BY_KEY
 from secretariat.features.meetings.statutes.service import EffectiveDateConflictError
-from secretariat.features.meetings.text import format_sending_deadline, format_sending_title
+from secretariat.features.meetings.text.meeting_phrases import format_sending_deadline, format_sending_title
 from secretariat.features.meetings.voting.commands import SaveCandidate, SaveElection
 from secretariat.features.meetings.voting.rules.enums import VoteProcedure
-from secretariat.features.meetings.voting.service.base_and_state_checks import NoQuorumError
+from secretariat.features.meetings.voting.service.service_base import NoQuorumError
 from secretariat.features.members.models import Category, Party
-from secretariat.features.members.rules import Channel
-from secretariat.pdf.merge_and_sanitize import UnreadablePdfError
+from secretariat.features.members.rules.members import Channel
+from secretariat.pdf.enclosures import UnreadablePdfError
 from tests.helpers.meetings import generate_minutes
 from tests.helpers.proofreading import extract_pdf_text, proofread_letter
 from tests.helpers.real_statutes import SINCE, TEXTS, parse_answers

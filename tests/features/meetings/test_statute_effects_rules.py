@@ -7,7 +7,7 @@ from datetime import date
 from fractions import Fraction
 
 from secretariat.features.association.rules import MeetingKind, Territory, resolve_statutes
-from secretariat.features.meetings.rules import RollEntry
+from secretariat.features.meetings.rules.electoral_roll import RollEntry
 from secretariat.features.meetings.statutes.text import StatutesScenario, compute_statute_effects
 
 

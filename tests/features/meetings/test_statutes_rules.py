@@ -11,7 +11,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from secretariat.core.date_parsing_and_holidays import is_working_day
+from secretariat.core.working_days import is_working_day
 from secretariat.features.association.rules import (
     PARAMETERS,
     BlankProxyPolicy,

@@ -22,8 +22,8 @@ from secretariat.features.members.commands import (
     Readmit,
     SaveCollege,
 )
-from secretariat.features.members.rules import State
 from secretariat.features.members.rules.errors import CollegeWeightsExceededError, NotAdmittedError, WrongStateError
+from secretariat.features.members.rules.members import State
 from tests.helpers.services.meetings_sample import COMPANIES, prepare
 from tests.helpers.services.roll import lines
 from tests.helpers.tables import assert_undoable

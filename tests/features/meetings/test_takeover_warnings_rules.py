@@ -8,7 +8,8 @@ from fractions import Fraction
 from hypothesis import given
 from hypothesis import strategies as st
 
-from secretariat.features.meetings.rules import Reason, build_electoral_roll, find_takeover_warnings
+from secretariat.core.i18n import Reason
+from secretariat.features.meetings.rules.electoral_roll import build_electoral_roll, find_takeover_warnings
 from tests.helpers.rules.roll import DAY, voter
 from tests.helpers.statutes import usual_statutes
 

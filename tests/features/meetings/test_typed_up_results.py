@@ -20,10 +20,10 @@ from secretariat.features.meetings.minutes.commands import (
     StatedCandidate,
     TypeUpElection,
 )
-from secretariat.features.meetings.minutes.documents import build_votes_csv
+from secretariat.features.meetings.minutes.documents.minutes import build_votes_csv
 from secretariat.features.meetings.minutes.rules.meeting_facts import ResolutionFact
 from secretariat.features.meetings.minutes.rules.vote_text import format_short_result
-from secretariat.features.meetings.rules import AttendanceStatus, Ballot
+from secretariat.features.meetings.rules.states import AttendanceStatus, Ballot
 from secretariat.features.meetings.voting.commands import SaveResolution
 from secretariat.features.meetings.voting.rules.enums import BallotChoice, ResolutionState
 from secretariat.features.meetings.voting.rules.for_against_majority import MajorityRule, VoteTally

@@ -18,14 +18,6 @@ from secretariat.features.meetings.voting.models import NamedVote
 from secretariat.features.meetings.voting.rules.enums import BallotChoice, ResolutionState, VoteChannel, VoteProcedure
 from secretariat.features.meetings.voting.rules.for_against_majority import MajorityRule, Verdict, VoteTally
 from secretariat.features.meetings.voting.rules.result_snapshots import GroupTally
-from secretariat.features.meetings.voting.service.base_and_state_checks import (
-    AlreadyVotedError,
-    InvalidVoteTimeError,
-    MeetingNotInSessionError,
-    NoQuorumError,
-    NotAVoterError,
-    VoteStateError,
-)
 from secretariat.features.meetings.voting.service.resolution_vote_lifecycle import (
     AlreadyRecusedError,
     AnotherVoteOpenError,
@@ -33,6 +25,14 @@ from secretariat.features.meetings.voting.service.resolution_vote_lifecycle impo
     TooManyVotesError,
     UnsettledTieError,
     VoteCountMismatchError,
+)
+from secretariat.features.meetings.voting.service.service_base import (
+    AlreadyVotedError,
+    InvalidVoteTimeError,
+    MeetingNotInSessionError,
+    NoQuorumError,
+    NotAVoterError,
+    VoteStateError,
 )
 from secretariat.features.meetings.voting.service.vote_count_entry import SecretVoteError
 from secretariat.hookspecs.search import SearchGroup

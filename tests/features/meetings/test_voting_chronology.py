@@ -15,7 +15,7 @@ from secretariat.features.meetings.live_meeting.commands import (
     MeetingCheckOut,
     OpenLiveMeeting,
 )
-from secretariat.features.meetings.live_meeting.service import LiveMeetingStateError
+from secretariat.features.meetings.live_meeting.service.live_meeting import LiveMeetingStateError
 from secretariat.features.meetings.live_meeting.service.proxies import InvalidProxyError
 from secretariat.features.meetings.live_meeting.service.service_base import InvalidMeetingTimeError, VoteDecidedError
 from secretariat.features.meetings.proxies.commands import RecordProxy

@@ -19,8 +19,8 @@ from secretariat.features.meetings.voting.rules.college_weighting import College
 from secretariat.features.meetings.voting.rules.enums import VoteChannel, VoteProcedure
 from secretariat.features.meetings.voting.rules.for_against_majority import VoteTally
 from secretariat.features.meetings.voting.rules.result_snapshots import CollegeSnapshot, GroupTally
-from secretariat.features.meetings.voting.service.base_and_state_checks import VoteStateError
 from secretariat.features.meetings.voting.service.resolution_vote_lifecycle import TooManyVotesError
+from secretariat.features.meetings.voting.service.service_base import VoteStateError
 from secretariat.features.members.models import College, Membership
 from tests.helpers.meetings import vote_all_for
 from tests.helpers.services.evoting_sample import build_vote_file

@@ -20,13 +20,6 @@ from secretariat.features.meetings.offices.mandate_sync import (
 from secretariat.features.meetings.voting.commands import MarkVoted, SaveCandidate, SaveElection
 from secretariat.features.meetings.voting.rules.election_winners import InconsistentCountsError
 from secretariat.features.meetings.voting.rules.enums import ElectionKind, RoundState
-from secretariat.features.meetings.voting.service.base_and_state_checks import (
-    AlreadyVotedError,
-    InvalidVoteTimeError,
-    MeetingNotInSessionError,
-    NotAVoterError,
-    VoteStateError,
-)
 from secretariat.features.meetings.voting.service.election_rounds import LotRequiredError, NoCandidatesError
 from secretariat.features.meetings.voting.service.election_setup import (
     CandidateListRequiredError,
@@ -34,9 +27,16 @@ from secretariat.features.meetings.voting.service.election_setup import (
     IneligibleCandidateError,
 )
 from secretariat.features.meetings.voting.service.resolution_vote_lifecycle import AnotherVoteOpenError
+from secretariat.features.meetings.voting.service.service_base import (
+    AlreadyVotedError,
+    InvalidVoteTimeError,
+    MeetingNotInSessionError,
+    NotAVoterError,
+    VoteStateError,
+)
 from secretariat.features.meetings.voting.text import format_round_explanation
 from secretariat.features.members.models import Party
-from secretariat.features.members.rules import PartyKind
+from secretariat.features.members.rules.members import PartyKind
 from tests.helpers.services.board_sample import at, prepare_board
 from tests.helpers.services.meetings_sample import HELD_ON, prepare
 from tests.helpers.services.voting_elections import add_bureau, add_election, count, stand

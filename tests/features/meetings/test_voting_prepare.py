@@ -16,17 +16,17 @@ from secretariat.features.meetings.commands import SaveAgendaItem
 from secretariat.features.meetings.models import MeetingAgendaItem
 from secretariat.features.meetings.planning.commands import AcceptAgendaSuggestions
 from secretariat.features.meetings.planning.rules import AgendaSuggestionKind
-from secretariat.features.meetings.rules import AssemblyPart, Ballot, MeetingState
-from secretariat.features.meetings.service.base_and_state_checks import MeetingEndedError
+from secretariat.features.meetings.rules.states import AssemblyPart, Ballot, MeetingState
+from secretariat.features.meetings.service.service_base import MeetingEndedError
 from secretariat.features.meetings.voting.commands import MarkVoted, RecordCounts, SaveElection, SaveResolution
 from secretariat.features.meetings.voting.rules.enums import VoteChannel, VoteProcedure
 from secretariat.features.meetings.voting.rules.for_against_majority import VoteTally
 from secretariat.features.meetings.voting.rules.result_snapshots import GroupTally
-from secretariat.features.meetings.voting.service.base_and_state_checks import NoQuorumError
 from secretariat.features.meetings.voting.service.resolution_setup import VoteSkipReasonRequiredError
 from secretariat.features.meetings.voting.service.resolution_vote_lifecycle import NotOnAgendaError
+from secretariat.features.meetings.voting.service.service_base import NoQuorumError
 from secretariat.features.members.commands import AddMember
-from secretariat.features.members.rules import PartyKind
+from secretariat.features.members.rules.members import PartyKind
 from tests.helpers.meetings import vote_all_for
 from tests.helpers.services.meetings_sample import COMPANIES, HELD_ON, build_assembly, prepare
 from tests.helpers.services.voting_prepare import in_session

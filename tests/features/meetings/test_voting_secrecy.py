@@ -9,8 +9,8 @@ from secretariat.core.clock import FixedClock
 from secretariat.core.i18n import set_language
 from secretariat.features.meetings.voting.commands import RecordNamedVotes
 from secretariat.features.meetings.voting.rules.enums import BallotChoice, VoteProcedure
-from secretariat.features.meetings.voting.service.base_and_state_checks import VoteStateError, VotingNotAllowedError
 from secretariat.features.meetings.voting.service.resolution_setup import TooFewRequestersError, TooManyRequestersError
+from secretariat.features.meetings.voting.service.service_base import VoteStateError, VotingNotAllowedError
 from tests.helpers.meetings import generate_minutes
 from tests.helpers.services.voting_sample import board_in_session, open_vote_by
 from tests.helpers.tables import assert_undoable, dump_tables

@@ -23,7 +23,7 @@ from secretariat.features.meetings.live_meeting.commands import (
 from secretariat.features.meetings.live_meeting.rules import ParticipationMode
 from secretariat.features.meetings.live_meeting.service.proxies import InvalidProxyError
 from secretariat.features.meetings.proxies.commands import RecordProxy
-from secretariat.features.meetings.rules import Ballot, MinutesState
+from secretariat.features.meetings.rules.states import Ballot, MinutesState
 from secretariat.features.meetings.voting.commands import (
     MarkVoted,
     RecordCounts,

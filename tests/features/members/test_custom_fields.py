@@ -22,9 +22,9 @@ from secretariat.features.members.commands import (
     SaveCategory,
     SaveCustomField,
 )
-from secretariat.features.members.rules import PartyKind
 from secretariat.features.members.rules.errors import NameTakenError
 from secretariat.features.members.rules.extra_fields import ExtraField, ExtraKind, format_extra_value
+from secretariat.features.members.rules.members import PartyKind
 
 KINDS = {
     "Parcours": (ExtraKind.TEXT, "Reprise familiale"),

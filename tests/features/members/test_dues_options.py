@@ -9,8 +9,8 @@ from secretariat.application import Application
 from secretariat.core.errors import ValidationError
 from secretariat.features.members.commands import AddMember, BulkChange, EditMember
 from secretariat.features.members.models import Activity
-from secretariat.features.members.rules import PartyKind
 from secretariat.features.members.rules.discounts import Discount
+from secretariat.features.members.rules.members import PartyKind
 from tests.helpers.club import create_club, give_discount
 from tests.helpers.families import add_person
 

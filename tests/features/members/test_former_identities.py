@@ -12,7 +12,7 @@ from secretariat.features.evoting.rules.import_context import VoterLookup
 from secretariat.features.members.commands import AddMember, ChangeState, EditMember
 from secretariat.features.members.queries.former_identities import FormerIdentities, load_former_identities
 from secretariat.features.members.queries.membership_cards import load_card_holders
-from secretariat.features.members.rules import PartyKind, State
+from secretariat.features.members.rules.members import PartyKind, State
 from tests.helpers.club import create_club
 from tests.helpers.services.duplicates_sample import merge
 

@@ -12,13 +12,13 @@ import pytest
 
 from secretariat.application import Application
 from secretariat.core.clock import FixedClock
-from secretariat.core.date_parsing_and_holidays import InvalidDateError
+from secretariat.core.date_parsing import InvalidDateError
 from secretariat.features.dues.commands import CallDues, SaveScale
 from secretariat.features.dues.rules.scale_brackets import ScaleLineRow
 from secretariat.features.members.commands import AddMember, BulkChange, ChangeState, SaveCategory
 from secretariat.features.members.models import Membership
-from secretariat.features.members.rules import PartyKind, State, list_next_states
 from secretariat.features.members.rules.errors import WrongStateError
+from secretariat.features.members.rules.members import PartyKind, State, list_next_states
 
 pytestmark = pytest.mark.both_databases
 

@@ -14,8 +14,8 @@ from secretariat.core.progress import Progress
 from secretariat.features.members.commands import AddMember, EditMember
 from secretariat.features.members.importing.column_mapping import InvalidMemberMappingError
 from secretariat.features.members.importing.rows import ImportMembers, LineStatus, MemberImportAction
-from secretariat.features.members.rules import ContactRoleKind
 from secretariat.features.members.rules.errors import NoNameColumnError
+from secretariat.features.members.rules.members import ContactRoleKind
 from secretariat.formats.table_reader import UnreadableFileError
 from tests.helpers.services.import_files import counts, create_association, csv_file, names
 from tests.helpers.tables import assert_undoable, dump_tables

@@ -15,7 +15,7 @@ from sqlalchemy import delete, select
 
 from secretariat.application import Application
 from secretariat.core.clock import FixedClock
-from secretariat.features.ledger.rules import PaymentMethod
+from secretariat.features.ledger.rules.kinds import PaymentMethod
 from secretariat.features.members.importing.rate_matching import UnknownRatesError
 from secretariat.features.members.importing.rows import ImportAnswers, ImportReport, RateAnswer
 from secretariat.features.members.models import CustomField, Party

@@ -18,7 +18,7 @@ from secretariat.features.members.commands import AddConsent, EditMember
 from secretariat.features.members.importing.column_mapping import detect_column_mapping
 from secretariat.features.members.importing.rows import ImportAnswers, ImportReport
 from secretariat.features.members.rows import MemberDetail
-from secretariat.features.members.rules import Channel, Purpose, State
+from secretariat.features.members.rules.members import Channel, Purpose, State
 from secretariat.features.newsletter.queries import load_newsletter_audience
 from secretariat.formats.table_reader import read_table
 from tests.helpers.club import create_club

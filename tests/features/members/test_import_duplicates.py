@@ -11,7 +11,7 @@ from secretariat.features.association.commands import CreateAssociation
 from secretariat.features.association.rules import Territory
 from secretariat.features.members.commands import EditMember
 from secretariat.features.members.importing.rows import ImportReport, LineStatus, MemberImportAction
-from secretariat.features.members.rules import ContactRoleKind
+from secretariat.features.members.rules.members import ContactRoleKind
 from tests.helpers.services.import_files import Rows, counts, create_association, csv_file, names
 from tests.helpers.tables import assert_undoable
 

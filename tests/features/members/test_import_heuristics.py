@@ -11,8 +11,8 @@ import xlsxwriter
 from secretariat.application import Application
 from secretariat.features.members.importing.rows import ImportReport
 from secretariat.features.members.rows import MemberDetail
-from secretariat.features.members.rules import PartyKind
 from secretariat.features.members.rules.errors import NotMemberListError
+from secretariat.features.members.rules.members import PartyKind
 from tests.helpers.services.import_files import Rows, counts, create_association, csv_file, names
 
 

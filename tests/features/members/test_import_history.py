@@ -9,7 +9,7 @@ from sqlalchemy import update
 
 from secretariat.application import Application
 from secretariat.features.members.models import ImportMapping
-from secretariat.features.members.rules import State
+from secretariat.features.members.rules.members import State
 from tests.helpers.services.import_files import Rows, counts, create_association, csv_file
 
 DOLIBARR = (

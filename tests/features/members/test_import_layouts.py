@@ -11,7 +11,7 @@ import pytest
 from secretariat.application import Application
 from secretariat.features.members.commands import EditMember
 from secretariat.features.members.rows import MemberDetail
-from secretariat.features.members.rules import ContactRoleKind, PartyKind, State
+from secretariat.features.members.rules.members import ContactRoleKind, PartyKind, State
 from tests.helpers.services.import_files import (
     Rows,
     counts,

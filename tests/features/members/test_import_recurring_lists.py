@@ -12,7 +12,6 @@ import xlsxwriter
 
 from secretariat.application import Application
 from secretariat.core.i18n import _
-from secretariat.features.member_directory.member_display_status import STATUS_LABELS
 from secretariat.features.members.commands import (
     AddMember,
     ChangeState,
@@ -24,8 +23,9 @@ from secretariat.features.members.commands import (
 from secretariat.features.members.importing.enum_parsing import are_dues_statuses, parse_member_state
 from secretariat.features.members.importing.rows import ImportMembers, ImportReport, MemberImportAction
 from secretariat.features.members.rows import MemberDetail
-from secretariat.features.members.rules import AddressKind, PartyKind, State
 from secretariat.features.members.rules.errors import NotMemberListError
+from secretariat.features.members.rules.members import AddressKind, PartyKind, State
+from secretariat.features.members_tab.member_display_status import STATUS_LABELS
 from tests.helpers.services.import_files import counts, create_association, names
 
 

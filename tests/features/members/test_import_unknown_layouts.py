@@ -11,8 +11,8 @@ from secretariat.application import Application
 from secretariat.features.members.commands import EditMember, SaveCategory
 from secretariat.features.members.importing.rows import ImportMembers, ImportReport, LineStatus, MemberImportAction
 from secretariat.features.members.rows import MemberDetail
-from secretariat.features.members.rules import PartyKind, State
 from secretariat.features.members.rules.errors import NotMemberListError
+from secretariat.features.members.rules.members import PartyKind, State
 from tests.helpers.services.import_files import counts, create_association, csv_file, names
 
 pytestmark = pytest.mark.slow  # imports of whole files

@@ -9,7 +9,7 @@ import pytest
 from sqlalchemy import event
 
 from secretariat.application import Application
-from secretariat.core.date_parsing_and_holidays import InvalidDateError
+from secretariat.core.date_parsing import InvalidDateError
 from secretariat.core.errors import NotFoundError, StaleRecordError, ValidationError
 from secretariat.features.association.rules import Territory
 from secretariat.features.members.commands import (
@@ -28,7 +28,6 @@ from secretariat.features.members.commands import (
     SetHeadcount,
 )
 from secretariat.features.members.models import Party
-from secretariat.features.members.rules import AddressKind, Channel, ContactRoleKind, PartyKind, State
 from secretariat.features.members.rules.errors import (
     InUseError,
     NameTakenError,
@@ -37,6 +36,7 @@ from secretariat.features.members.rules.errors import (
     WrongStateError,
 )
 from secretariat.features.members.rules.extra_fields import ExtraKind
+from secretariat.features.members.rules.members import AddressKind, Channel, ContactRoleKind, PartyKind, State
 from tests.helpers.tables import assert_undoable, dump_tables
 from tests.helpers.workstations import other_workstation
 

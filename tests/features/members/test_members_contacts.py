@@ -10,8 +10,8 @@ from secretariat.application import Application
 from secretariat.core.errors import StaleRecordError, ValidationError
 from secretariat.features.members.commands import AddContact, AddMember, EditContact, NewContact, SaveCategory
 from secretariat.features.members.models import ContactRole
-from secretariat.features.members.rules import ContactRoleKind
 from secretariat.features.members.rules.errors import TwoRepresentativesError
+from secretariat.features.members.rules.members import ContactRoleKind
 from tests.helpers.tables import assert_undoable
 from tests.helpers.workstations import other_workstation
 

@@ -18,7 +18,7 @@ from secretariat.features.members.cards_service import CardsService, build_membe
 from secretariat.features.members.commands import AddContact, AddMember, NewContact, SaveCustomField
 from secretariat.features.members.mutations.bulk_insert import insert_members
 from secretariat.features.members.queries.dues_options import load_activity_names
-from secretariat.features.members.rules import PartyKind
+from secretariat.features.members.rules.members import PartyKind
 from tests.helpers.club import create_club
 from tests.helpers.families import add_person
 from tests.helpers.pdf.pdf_samples import render_grey_page

@@ -14,7 +14,7 @@ from secretariat.application import Application
 from secretariat.core.errors import UserError
 from secretariat.db.attachments import attachment
 from secretariat.features.members.commands import ChangeState
-from secretariat.features.members.rules import State
+from secretariat.features.members.rules.members import State
 from secretariat.features.merge.commands import MergeRecords
 from tests.helpers.cli.runner import Run
 from tests.helpers.club import create_club

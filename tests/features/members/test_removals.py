@@ -13,8 +13,8 @@ from secretariat.core.errors import UserError
 from secretariat.db.errors import UndoDependencyError
 from secretariat.db.model_base import Base
 from secretariat.db.store import Store
-from secretariat.features.meetings.rules import MeetingState
-from secretariat.features.meetings.service import MeetingInUseError
+from secretariat.features.meetings.rules.states import MeetingState
+from secretariat.features.meetings.service.meetings import MeetingInUseError
 from secretariat.features.newsletter.service import NewsletterService
 from secretariat.features.volunteering.service import VolunteeringService
 from tests.helpers.tables import assert_undoable

@@ -12,13 +12,13 @@ import pytest
 from secretariat.application import Application
 from secretariat.core.errors import UserError
 from secretariat.features.dues.commands import RecordPayment
-from secretariat.features.events.commands import RegisterParticipant
+from secretariat.features.events.commands.events import RegisterParticipant
 from secretariat.features.events.commands.tickets import ImportParticipants
 from secretariat.features.mail.mail_merge import queue_mailing
 from secretariat.features.mail.models import Message
-from secretariat.features.mail.rules import MessageState, StaleReason
+from secretariat.features.mail.rules.message_states import MessageState, StaleReason
 from secretariat.features.members.commands import AddContact, NewContact
-from secretariat.features.members.rules import Channel
+from secretariat.features.members.rules.members import Channel
 from secretariat.features.merge.rules import CannotMergeError, CannotUnmergeError
 from tests.helpers.services.duplicates_sample import edit, merge, prepare_duplicates
 from tests.helpers.services.events import draft

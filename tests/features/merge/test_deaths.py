@@ -10,11 +10,11 @@ import pytest
 
 from secretariat.application import Application
 from secretariat.core.errors import ValidationError
-from secretariat.features.events.commands import CreateEvent, RegisterParticipant
-from secretariat.features.events.rules import RegistrationState
+from secretariat.features.events.commands.events import CreateEvent, RegisterParticipant
+from secretariat.features.events.rules.events import RegistrationState
 from secretariat.features.members.commands import AddConsent, AddMember, ChangeState
 from secretariat.features.members.models import Consent
-from secretariat.features.members.rules import ContactRoleKind, PartyKind, State
+from secretariat.features.members.rules.members import ContactRoleKind, PartyKind, State
 from secretariat.features.merge.commands import BecomeContact, RecordDeath
 from secretariat.features.merge.rules import ContactChangeError
 from secretariat.features.tasks.commands import SaveTask

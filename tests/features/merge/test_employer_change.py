@@ -10,7 +10,7 @@ from secretariat.application import Application
 from secretariat.core.errors import ValidationError
 from secretariat.features.members.commands import AddMember
 from secretariat.features.members.queries.addressees import MemberEmailResolver
-from secretariat.features.members.rules import ContactRoleKind, PartyKind, State
+from secretariat.features.members.rules.members import ContactRoleKind, PartyKind, State
 from secretariat.features.merge.commands import BecomeContact
 from secretariat.features.merge.rules import ContactChangeError
 from secretariat.features.privacy.access_request import build_subject_recipient, load_selected_subjects

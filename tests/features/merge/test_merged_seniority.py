@@ -9,7 +9,7 @@ import pytest
 from secretariat.application import Application
 from secretariat.features.members.commands import AddMember, ChangeState
 from secretariat.features.members.models import Category
-from secretariat.features.members.rules import State
+from secretariat.features.members.rules.members import State
 from tests.helpers.services.duplicates_sample import merge
 from tests.helpers.services.mail_sample import add_association
 

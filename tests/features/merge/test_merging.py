@@ -15,7 +15,7 @@ from secretariat.core.text_normalization import matches_search_key
 from secretariat.db.store import Store
 from secretariat.features.dues.commands import AdjustDue
 from secretariat.features.dues.models import Due
-from secretariat.features.events.commands import CreateEvent, RegisterParticipant
+from secretariat.features.events.commands.events import CreateEvent, RegisterParticipant
 from secretariat.features.invoices.commands import IssueInvoices
 from secretariat.features.invoices.service import InvoicesService
 from secretariat.features.ledger.rules.invoice_tax import Taxation
@@ -23,7 +23,7 @@ from secretariat.features.ledger.rules.periods import AccountingPeriod
 from secretariat.features.meetings.live_meeting.commands import MeetingCheckIn
 from secretariat.features.meetings.proxies.commands import RecordProxy
 from secretariat.features.members.commands import AddConsent, AddMember, ChangeState
-from secretariat.features.members.rules import Channel, ContactRoleKind, PartyKind, Purpose, State
+from secretariat.features.members.rules.members import Channel, ContactRoleKind, PartyKind, Purpose, State
 from secretariat.features.merge.rules import CannotMergeError, CannotUnmergeError, PartyKindMismatchError
 from secretariat.features.tasks.models import Task
 from tests.helpers.services.accounting_sample import add_invoicing_details, pay, set_clock_date

@@ -19,11 +19,11 @@ from secretariat.core.i18n import get_language, set_language
 from secretariat.core.signed_qr_codes import build_badge_code, build_card_code, build_proxy_code
 from secretariat.db.store import Store
 from secretariat.features.association.commands import CreateAssociation
-from secretariat.features.events.commands import RegisterParticipant
-from secretariat.features.events.rows import RegistrationRow
-from secretariat.features.events.rules import EventKind, RegistrationState
+from secretariat.features.events.commands.events import RegisterParticipant
+from secretariat.features.events.rows.events import RegistrationRow
+from secretariat.features.events.rules.events import EventKind, RegistrationState
 from secretariat.features.members.models import Contact, Party
-from secretariat.features.members.rules import PartyKind
+from secretariat.features.members.rules.members import PartyKind
 from secretariat.features.mobile_checkin.server import MAX_PHONES, CheckInUnavailableError, MobileCheckInServer
 from tests.helpers.services.events import PARIS, draft, person
 from tests.helpers.services.mobile_checkin import PHONE, exchange, gesture, request

@@ -15,11 +15,11 @@ import pytest
 from secretariat.application import Application
 from secretariat.core.clock import FixedClock
 from secretariat.core.errors import NotFoundError, UserError, ValidationError
-from secretariat.features.events.commands import RegisterParticipant
+from secretariat.features.events.commands.events import RegisterParticipant
 from secretariat.features.mail.mail_merge import queue_mailing
 from secretariat.features.mail.rows import Addressee
 from secretariat.features.members.commands import AddConsent
-from secretariat.features.members.rules import Purpose
+from secretariat.features.members.rules.members import Purpose
 from secretariat.features.newsletter.commands import AddBlock, SaveTender, SetBlock
 from secretariat.features.newsletter.documents import NewsletterLetters
 from secretariat.features.newsletter.rows import TenderRow

@@ -5,7 +5,7 @@ from __future__ import annotations
 from secretariat.application import Application
 from secretariat.core.i18n import _
 from secretariat.features.mail.mail_merge import queue_mailing
-from secretariat.features.members.rules import Channel
+from secretariat.features.members.rules.members import Channel
 from secretariat.features.newsletter.service import NewsletterService
 from tests.helpers.services.newsletter_sample import WOMAN, add_newsletter_readers
 

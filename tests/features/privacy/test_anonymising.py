@@ -20,17 +20,17 @@ from secretariat.db.undo import NothingToUndoError
 from secretariat.features.committees.models import Committee, Mandate
 from secretariat.features.committees.rules import CommitteeKind
 from secretariat.features.dues.commands import AdjustDue, RecordPayment
-from secretariat.features.events.commands import RegisterParticipant
+from secretariat.features.events.commands.events import RegisterParticipant
 from secretariat.features.invoices.commands import IssueInvoices
 from secretariat.features.invoices.service import InvoicesService
 from secretariat.features.ledger.bank_models import BankStatement
 from secretariat.features.ledger.rules.invoice_tax import Taxation
 from secretariat.features.mail.mail_merge import queue_mailing
 from secretariat.features.members.commands import EditMember
-from secretariat.features.members.rules import Channel
+from secretariat.features.members.rules.members import Channel
 from secretariat.features.privacy.commands import SaveDataRequest
 from secretariat.features.privacy.erasure import ErasureBlockedError
-from secretariat.features.privacy.rules import DataSubjectRight, RetentionCategory
+from secretariat.features.privacy.rules.data_rights import DataSubjectRight, RetentionCategory
 from secretariat.features.tasks.commands import AddNote
 from secretariat.features.tasks.models import PartyFile
 from tests.helpers.services import dues_sample

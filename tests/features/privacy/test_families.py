@@ -12,7 +12,7 @@ from secretariat.features.association.commands import CreateAssociation
 from secretariat.features.members.commands import ChangeState, SaveCategory
 from secretariat.features.members.models import Household
 from secretariat.features.members.queries.households import load_guardian_ids, load_household_ids
-from secretariat.features.members.rules import State
+from secretariat.features.members.rules.members import State
 from secretariat.features.merge.commands import MergeRecords
 from tests.helpers.families import Families, add_families, add_person, send_emails, write_to
 

@@ -6,8 +6,8 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from secretariat.features.members.rules import is_sole_trader
-from secretariat.features.privacy.rules.pii_matching_and_redaction import (
+from secretariat.features.members.rules.members import is_sole_trader
+from secretariat.features.privacy.rules.personal_traces import (
     TraceMatcher,
     iter_address_traces,
     iter_name_traces,

@@ -9,7 +9,7 @@ import pytest
 from secretariat.application import Application
 from secretariat.core.questions import answering
 from secretariat.features.members.rows import MemberDetail
-from secretariat.features.privacy.rules.pii_matching_and_redaction import TraceMatcher, iter_name_traces
+from secretariat.features.privacy.rules.personal_traces import TraceMatcher, iter_name_traces
 from tests.helpers.services.mail_sample import add_association
 
 MOBILE = "+33639981353"

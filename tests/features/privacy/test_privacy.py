@@ -14,14 +14,14 @@ from secretariat.core.clock import FixedClock
 from secretariat.core.errors import NotFoundError, ValidationError
 from secretariat.db.model_base import Base
 from secretariat.db.personal_data import get_mapped_column
-from secretariat.features.events.commands import RegisterParticipant
+from secretariat.features.events.commands.events import RegisterParticipant
 from secretariat.features.mail.mail_merge import queue_mailing
 from secretariat.features.members.commands import AddConsent
 from secretariat.features.members.models import Party
-from secretariat.features.members.rules import Channel, Purpose, State
+from secretariat.features.members.rules.members import Channel, Purpose, State
 from secretariat.features.privacy.commands import SaveDataRequest, SaveRetentionYears
 from secretariat.features.privacy.queries.rows_mentioning_people import PERSONAL_DATA_SPECS, SPECS_BY_TABLE
-from secretariat.features.privacy.rules import DataSubjectRight, RetentionCategory
+from secretariat.features.privacy.rules.data_rights import DataSubjectRight, RetentionCategory
 from secretariat.features.tasks.commands import AddNote
 from tests.helpers.proofreading import extract_pdf_text
 from tests.helpers.services import dues_sample

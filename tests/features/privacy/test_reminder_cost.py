@@ -7,7 +7,7 @@ from datetime import UTC, date, datetime, time
 from sqlalchemy import event
 
 from secretariat.application import Application
-from secretariat.features.events.commands import BulkEvent, BulkRegistration, EventFields
+from secretariat.features.events.commands.events import BulkEvent, BulkRegistration, EventFields
 from tests.helpers.services.tickets_sample import prepare_workshop
 
 

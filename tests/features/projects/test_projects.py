@@ -16,9 +16,9 @@ from secretariat.core.errors import ValidationError
 from secretariat.features.mail.mail_merge import queue_mailing
 from secretariat.features.mail.models import Mailing
 from secretariat.features.mail.queries import PendingMessage
-from secretariat.features.mail.rules import StaleReason
+from secretariat.features.mail.rules.message_states import StaleReason
 from secretariat.features.mail.stale_mail import find_stale_reason
-from secretariat.features.members.rules import State
+from secretariat.features.members.rules.members import State
 from secretariat.features.projects.commands import (
     NameRapporteurs,
     SaveFollowUp,

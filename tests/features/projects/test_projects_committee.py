@@ -17,12 +17,12 @@ from secretariat.features.mail.mail_merge import queue_mailing
 from secretariat.features.meetings.commands import RecordPresence, SaveMeeting
 from secretariat.features.meetings.minutes.commands import CorrectVote
 from secretariat.features.meetings.planning.commands import CallSecondMeeting
-from secretariat.features.meetings.rules import AttendanceStatus, MeetingState
+from secretariat.features.meetings.rules.states import AttendanceStatus, MeetingState
 from secretariat.features.meetings.voting.commands import GroupTally, SaveResolution
 from secretariat.features.meetings.voting.rules.enums import ResolutionState
 from secretariat.features.meetings.voting.rules.for_against_majority import VoteTally
-from secretariat.features.meetings.voting.service.base_and_state_checks import NoQuorumError
-from secretariat.features.members.rules import Channel
+from secretariat.features.meetings.voting.service.service_base import NoQuorumError
+from secretariat.features.members.rules.members import Channel
 from secretariat.features.projects.commands import ScheduleProjectReview
 from secretariat.features.projects.queries import load_examined_between
 from secretariat.features.projects.resolutions import ProjectStageError

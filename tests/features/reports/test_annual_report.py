@@ -19,15 +19,15 @@ from secretariat.core.text_normalization import collapse_spaces
 from secretariat.db.attachments import load_attachment_content
 from secretariat.features.association.commands import CreateAssociation
 from secretariat.features.association.rules import MeetingKind, MembershipYearKind
-from secretariat.features.events.commands import BulkEvent, BulkRegistration, EventFields
-from secretariat.features.events.rules import EventKind, EventState, RegistrationState
+from secretariat.features.events.commands.events import BulkEvent, BulkRegistration, EventFields
+from secretariat.features.events.rules.events import EventKind, EventState, RegistrationState
 from secretariat.features.grants.report_figures import load_grant_year_figures
 from secretariat.features.meetings.commands import SaveAgendaItem, SaveDocument
 from secretariat.features.meetings.live_meeting.commands import MeetingCheckIn, OpenLiveMeeting
-from secretariat.features.meetings.rules.subjects_and_standard_resolutions import parse_report_year
+from secretariat.features.meetings.rules.agenda_subjects import parse_report_year
 from secretariat.features.members.commands import ChangeState, NewMemberData, SaveCategory, SetHeadcount
 from secretariat.features.members.models import Consent
-from secretariat.features.members.rules import Purpose, State
+from secretariat.features.members.rules.members import Purpose, State
 from secretariat.features.press.figures import load_press_release_figures
 from secretariat.features.reports import text as reports_text
 from secretariat.features.reports.commands import SaveReportSentence
@@ -38,7 +38,7 @@ from secretariat.features.reports.rules import ReportCard
 from secretariat.features.reports.service import compute_current_headlines, load_frozen_headlines, render_frozen_report
 from secretariat.features.reports.text import has_outdated_numbers
 from secretariat.features.tasks.models import Note
-from secretariat.features.tasks.rules import NoteKind
+from secretariat.features.tasks.rules.tasks import NoteKind
 from tests.helpers.backdating import on_day
 from tests.helpers.meetings import vote_all_for
 from tests.helpers.pdf.tagged_pdf import read_tagged_elements

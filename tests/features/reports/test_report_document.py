@@ -18,10 +18,10 @@ from secretariat.core.i18n import get_language, set_language
 from secretariat.core.text_normalization import collapse_spaces
 from secretariat.features.committees.commands import NameOfficers
 from secretariat.features.committees.rules import MandateFunction
-from secretariat.features.events.commands import BulkEvent, EventFields
-from secretariat.features.events.rules import EventKind
+from secretariat.features.events.commands.events import BulkEvent, EventFields
+from secretariat.features.events.rules.events import EventKind
 from secretariat.features.members.models import Consent, Party
-from secretariat.features.members.rules import Purpose
+from secretariat.features.members.rules.members import Purpose
 from secretariat.features.reports.commands import SaveReportChapter
 from secretariat.features.reports.models import ReportChapter
 from secretariat.features.reports.mutations import ReportFrozenError

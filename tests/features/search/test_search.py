@@ -20,7 +20,7 @@ from secretariat.db.attachments import attachment, attachment_text
 from secretariat.db.store import Store
 from secretariat.features.association.rules import MeetingKind
 from secretariat.features.dues.commands import RecordPayment
-from secretariat.features.events.commands import CreateEvent, RegisterParticipant
+from secretariat.features.events.commands.events import CreateEvent, RegisterParticipant
 from secretariat.features.meetings.commands import SaveMeeting, SaveMinutes
 from secretariat.features.meetings.minutes.commands import AddAnnex
 from secretariat.features.meetings.routes import MeetingRoute
@@ -28,7 +28,7 @@ from secretariat.features.members.commands import AddMember, EditMember, NewCont
 from secretariat.features.members.models import Party
 from secretariat.features.search.rules import MatchQuality
 from secretariat.features.tasks.commands import AddNote, SaveTask
-from secretariat.features.tasks.rules import NoteKind
+from secretariat.features.tasks.rules.tasks import NoteKind
 from secretariat.formats.table_writer import write_table
 from secretariat.formats.text_extraction import extract_document_pages
 from secretariat.hookspecs.search import SearchGroup, SearchRank

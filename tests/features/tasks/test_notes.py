@@ -15,11 +15,11 @@ from secretariat.core.errors import InfrastructureError, StaleRecordError, UserE
 from secretariat.db.attachments import AttachmentTooLargeError
 from secretariat.features.dues.commands import RecordDebtorNote, RecordPayment
 from secretariat.features.dues.routes import PaymentRoute
-from secretariat.features.member_directory.rows import MemberTimelineTopic
 from secretariat.features.members.commands import AddContact, EditContact, EditMember, NewContact
+from secretariat.features.members_tab.rows import MemberTimelineTopic
 from secretariat.features.tasks.commands import AddNote, EditNote, SaveTask
 from secretariat.features.tasks.mutations import ArchivedPartyError
-from secretariat.features.tasks.rules import NoteKind
+from secretariat.features.tasks.rules.tasks import NoteKind
 from secretariat.features.tasks.service import FileAlreadyAttachedError
 from tests.helpers.services.dues_sample import prepare, prepare_with_dues
 from tests.helpers.tables import assert_undoable, dump_tables

@@ -11,7 +11,7 @@ from secretariat.application import Application
 from secretariat.core.clock import FixedClock
 from secretariat.core.errors import ValidationError
 from secretariat.features.tasks.commands import EditObjective, SaveTask
-from secretariat.features.tasks.rules import TaskState, TaskTerm
+from secretariat.features.tasks.rules.tasks import TaskState, TaskTerm
 from tests.helpers.tables import assert_undoable
 
 pytestmark = pytest.mark.both_databases

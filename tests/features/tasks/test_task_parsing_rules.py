@@ -9,9 +9,9 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 
 from secretariat.features.tasks.commands import SaveTask
-from secretariat.features.tasks.rules import ParsedTask, find_colleague, format_task_due_date, format_task_preview
 from secretariat.features.tasks.rules.email_signature_phones import extract_signature_phones
 from secretariat.features.tasks.rules.task_extraction_from_notes import extract_tasks, split_due_date
+from secretariat.features.tasks.rules.tasks import ParsedTask, find_colleague, format_task_due_date, format_task_preview
 
 TODAY = date(2027, 6, 1)
 

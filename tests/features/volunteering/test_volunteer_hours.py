@@ -20,14 +20,14 @@ from secretariat.features.closing.documents.export_tables import build_accountin
 from secretariat.features.closing.rows import AccountingDocumentKind
 from secretariat.features.committees.commands import SaveCommittee, SaveMandate
 from secretariat.features.committees.rules import CommitteeKind, MandateFunction
-from secretariat.features.events.commands import CreateEvent
+from secretariat.features.events.commands.events import CreateEvent
 from secretariat.features.events.models import Registration
-from secretariat.features.events.rules import RegistrationState
+from secretariat.features.events.rules.events import RegistrationState
 from secretariat.features.ledger.rules.periods import AccountingPeriod
 from secretariat.features.meetings.commands import SaveMeeting
 from secretariat.features.meetings.live_meeting.models import LiveMeeting
 from secretariat.features.meetings.models import Attendance, Meeting
-from secretariat.features.meetings.rules import AttendanceStatus, MeetingState
+from secretariat.features.meetings.rules.states import AttendanceStatus, MeetingState
 from secretariat.features.volunteering.commands import SaveHours, SetHourRate
 from secretariat.features.volunteering.rules import (
     VolunteerRate,

@@ -16,7 +16,7 @@ from PySide6.QtCore import QProcess
 from PySide6.QtGui import QDesktopServices
 from PySide6.QtWidgets import QFileDialog
 
-from secretariat.ui import pdf_preview_and_printing
+from secretariat.ui import pdf_output
 from secretariat.ui.dialogs import file_chooser
 
 _SAMPLES = {
@@ -33,7 +33,7 @@ def confine(home: Path, results: Path, get_file_choice: Callable[[], int]) -> No
     """Confine this process for the rest of its life."""
     _write_samples(home / "samples")
     file_chooser.choose_path = lambda _parent, _title, *request: (_choose_path(home, get_file_choice(), *request), "")
-    pdf_preview_and_printing.ask_printer = lambda *_arguments: None
+    pdf_output.ask_printer = lambda *_arguments: None
     QDesktopServices.openUrl = lambda _url: True
     QProcess.startDetached = lambda *_arguments: True
     # PostgreSQL's library opens its own sockets, unseen by the audit hook. It gives up on an unknown service.

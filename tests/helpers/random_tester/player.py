@@ -18,9 +18,9 @@ from PySide6.QtWidgets import QApplication, QDialog, QWidget
 import secretariat.__main__
 from secretariat.core.sandbox import reuse_sandbox_processes
 from secretariat.db.change_feed import Changes
+from secretariat.startup.ui.app import make_application
+from secretariat.startup.ui.main_window import MainWindow
 from secretariat.ui.dialogs.uncaught_exception_dialog import BugReporter
-from secretariat.ui.shell.app import make_application
-from secretariat.ui.shell.main_window import MainWindow
 from tests.helpers.random_tester.confinement import confine
 from tests.helpers.random_tester.controls import Controls, list_controls, list_menu_entries, perform, press
 from tests.helpers.random_tester.session import ASSOCIATION_FILE, Action, Finding, Session

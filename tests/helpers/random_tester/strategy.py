@@ -10,7 +10,7 @@ from random import Random
 from PySide6.QtGui import QAction
 from PySide6.QtWidgets import QAbstractButton, QAbstractItemView, QDialog, QHeaderView, QWidget
 
-from secretariat.ui.shell.main_window import MainWindow
+from secretariat.startup.ui.main_window import MainWindow
 from secretariat.ui.widgets.validated_form_grid import FormWidget
 from tests.helpers.random_tester.controls import TEXT_FIELDS, Controls, list_menu_entries
 from tests.helpers.random_tester.session import Action

@@ -5,7 +5,7 @@ from __future__ import annotations
 from datetime import date
 from decimal import Decimal
 
-from secretariat.features.dues.rules import Charge
+from secretariat.features.dues.rules.settlement import Charge
 
 
 def charge(id_: int, amount: int, paid: int = 0, due_on: date = date(2027, 2, 28)) -> Charge:

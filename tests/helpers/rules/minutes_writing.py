@@ -13,10 +13,10 @@ from secretariat.features.meetings.minutes.rules.meeting_facts import (
     QuorumFact,
     ResolutionFact,
 )
-from secretariat.features.meetings.minutes.rules.names_and_numbers import FormattedName, build_formatted_name
+from secretariat.features.meetings.minutes.rules.name_formatting import FormattedName, build_formatted_name
 from secretariat.features.meetings.voting.rules.enums import ResolutionState
 from secretariat.features.meetings.voting.rules.for_against_majority import VoteTally
-from secretariat.features.members.rules import Channel
+from secretariat.features.members.rules.members import Channel
 
 WOMAN = build_formatted_name("Hélène Fournier", "Madame")
 MAN = build_formatted_name("Karim Khelifi", "Monsieur")

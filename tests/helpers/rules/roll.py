@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from datetime import date
 
-from secretariat.features.meetings.rules import Voter
+from secretariat.features.meetings.rules.electoral_roll import Voter
 
 DAY = date(2027, 6, 17)
 

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from secretariat.application import Application
 from secretariat.features.closing.rows import ClosingIssueKind
-from secretariat.features.ledger.rules import PaymentMethod
+from secretariat.features.ledger.rules.kinds import PaymentMethod
 from secretariat.features.ledger.rules.periods import AccountingPeriod
 from tests.helpers.services.accounting_sample import (
     YEAR,

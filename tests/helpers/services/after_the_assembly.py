@@ -12,8 +12,8 @@ from secretariat.features.meetings.commands import SaveAgendaItem, SaveMeeting
 from secretariat.features.meetings.live_meeting.commands import MeetingCheckIn, OpenLiveMeeting
 from secretariat.features.meetings.minutes.commands import RecordExternalConvocation
 from secretariat.features.meetings.models import Annex
-from secretariat.features.meetings.rules import Ballot
-from secretariat.features.members.rules import Channel
+from secretariat.features.meetings.rules.states import Ballot
+from secretariat.features.members.rules.members import Channel
 from tests.helpers.meetings import vote_all_for
 from tests.helpers.services.board_sample import PARIS
 from tests.helpers.services.meetings_sample import prepare

@@ -14,7 +14,7 @@ from secretariat.features.committees.rules import CommitteeKind, MandateFunction
 from secretariat.features.dues.commands import CallDues, RecordPayment, SaveScale
 from secretariat.features.dues.rules.scale_brackets import ScaleLineRow
 from secretariat.features.members.commands import NewContact, NewMemberData, SaveCategory
-from secretariat.features.members.rules import Channel, ContactRoleKind
+from secretariat.features.members.rules.members import Channel, ContactRoleKind
 from tests.helpers.setup_cache import cached_setup
 from tests.helpers.statutes import record_usual_statutes
 

@@ -7,7 +7,7 @@ from typing import NamedTuple
 
 from secretariat.application import Application
 from secretariat.features.closing.rows import AccountingDocumentKind
-from secretariat.features.ledger.rules import ZERO, AccountKind
+from secretariat.features.ledger.rules.kinds import ZERO, AccountKind
 from secretariat.features.ledger.rules.periods import AccountingPeriod
 from tests.helpers.services.accounting_sample import fec_rows, files_in
 

@@ -8,7 +8,7 @@ from secretariat.features.association.commands import CreateAssociation
 from secretariat.features.committees.commands import SaveCommittee
 from secretariat.features.committees.rules import CommitteeKind
 from secretariat.features.members.models import Party
-from secretariat.features.members.rules import PartyKind
+from secretariat.features.members.rules.members import PartyKind
 from tests.helpers.statutes import record_usual_statutes
 
 

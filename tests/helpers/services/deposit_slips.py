@@ -6,7 +6,7 @@ from decimal import Decimal
 from typing import Any
 
 from secretariat.features.dues.commands import RecordPayment
-from secretariat.features.ledger.rules import PaymentMethod
+from secretariat.features.ledger.rules.kinds import PaymentMethod
 from tests.helpers.services.payers import TODAY
 
 

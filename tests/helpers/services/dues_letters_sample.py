@@ -16,9 +16,9 @@ from secretariat.features.dues.rules.scale_brackets import ScaleLineRow
 from secretariat.features.mail.correspondence import Correspondence
 from secretariat.features.mail.models import Mailing, Message
 from secretariat.features.mail.rows import Addressee
-from secretariat.features.mail.rules import MessageState
+from secretariat.features.mail.rules.message_states import MessageState
 from secretariat.features.members.commands import AddMember, NewContact
-from secretariat.features.members.rules import Channel, ContactRoleKind, PartyKind
+from secretariat.features.members.rules.members import Channel, ContactRoleKind, PartyKind
 from tests.helpers.pdf.pdf_samples import flat
 from tests.helpers.proofreading import extract_pdf_text, proofread_letter
 from tests.helpers.services.dues_sample import COMPANIES, SCHOOLS, build_brackets, build_dues_call, prepare

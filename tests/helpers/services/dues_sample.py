@@ -10,11 +10,11 @@ from secretariat.core.registry import list_optional_features
 from secretariat.core.text_normalization import normalize, sort_name
 from secretariat.features.association.models import Association
 from secretariat.features.dues.commands import CallDues, SaveScale
-from secretariat.features.dues.rules import Prorata
 from secretariat.features.dues.rules.reminder_schedule import ReminderHoldReason
 from secretariat.features.dues.rules.scale_brackets import ScaleLineRow
+from secretariat.features.dues.rules.settlement import Prorata
 from secretariat.features.members.models import Category, Headcount, Membership, Party
-from secretariat.features.members.rules import State
+from secretariat.features.members.rules.members import State
 from tests.helpers.setup_cache import cached_setup
 
 COMPANIES = 1

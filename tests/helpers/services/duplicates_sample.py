@@ -10,7 +10,7 @@ from secretariat.application import Application
 from secretariat.features.dues.models import Due
 from secretariat.features.members.commands import AddMember, EditMember, NewContact
 from secretariat.features.members.models import Headcount
-from secretariat.features.members.rules import ContactRoleKind
+from secretariat.features.members.rules.members import ContactRoleKind
 from secretariat.features.merge.commands import MergeRecords
 from tests.helpers.services import meetings_sample
 from tests.helpers.setup_cache import cached_setup

@@ -12,9 +12,9 @@ from secretariat.features.association.rules import MeetingKind
 from secretariat.features.committees.commands import SaveCommittee, SaveMandate
 from secretariat.features.committees.models import Mandate
 from secretariat.features.committees.rules import CommitteeKind
-from secretariat.features.events.commands import CreateEvent, RegisterParticipant
+from secretariat.features.events.commands.events import CreateEvent, RegisterParticipant
 from secretariat.features.members.commands import AddContact, NewContact
-from secretariat.features.members.rules import ContactRoleKind
+from secretariat.features.members.rules.members import ContactRoleKind
 from secretariat.features.merge.commands import ChangeFirm
 from secretariat.features.tasks.models import Task
 from tests.helpers.services.event_tickets import pay

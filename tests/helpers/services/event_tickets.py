@@ -9,9 +9,9 @@ from typing import Any
 from secretariat.application import Application
 from secretariat.features.dues.commands import RecordPayment
 from secretariat.features.events.commands.tickets import ImportParticipants, RefundTicket
-from secretariat.features.events.rows import RegistrationRow
-from secretariat.features.ledger.rows import ReceivableFilter
-from secretariat.features.ledger.rules import PaymentMethod
+from secretariat.features.events.rows.events import RegistrationRow
+from secretariat.features.ledger.rows.book import ReceivableFilter
+from secretariat.features.ledger.rules.kinds import PaymentMethod
 from tests.helpers.services.tickets_sample import (
     prepare_workshop,
 )

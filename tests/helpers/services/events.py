@@ -9,10 +9,10 @@ import pytest
 
 from secretariat.application import Application
 from secretariat.core.clock import FixedClock
-from secretariat.features.events.commands import CreateEvent, EditEvent, RegisterParticipant
-from secretariat.features.events.rules import EventKind, RegistrationState
+from secretariat.features.events.commands.events import CreateEvent, EditEvent, RegisterParticipant
+from secretariat.features.events.rules.events import EventKind, RegistrationState
 from secretariat.features.members.models import Category, Contact, Membership, Party
-from secretariat.features.members.rules import PartyKind
+from secretariat.features.members.rules.members import PartyKind
 
 TODAY = date(2027, 6, 1)
 PARIS = ZoneInfo("Europe/Paris")

@@ -13,7 +13,7 @@ from secretariat.features.dues.commands import RecordPayment
 from secretariat.features.gifts.commands import IssueTaxReceipt, SaveEntitlement
 from secretariat.features.gifts.rules import BeneficiaryQuality
 from secretariat.features.gifts.service import GiftsService
-from secretariat.features.ledger.rules import CategoryKey, PaymentMethod
+from secretariat.features.ledger.rules.kinds import CategoryKey, PaymentMethod
 
 DONOR = "Ombeline Dratzkow"
 ADDRESS: dict[str, Any] = {"street": "4, rue des Lilas", "postcode": "79000", "city": "Niort"}

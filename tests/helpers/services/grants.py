@@ -11,7 +11,7 @@ from secretariat.features.grants.commands import RecordGrantDecision, SaveGrant,
 from secretariat.features.grants.rows import GrantRow
 from secretariat.features.grants.service import GrantsService
 from secretariat.features.ledger.commands import SaveTransaction, SplitDraft
-from secretariat.features.ledger.rules import CategoryKey
+from secretariat.features.ledger.rules.kinds import CategoryKey
 
 NOTIFIED = date(2026, 1, 12)
 PAID_ON = date(2026, 4, 3)

@@ -6,7 +6,7 @@ from secretariat.application import Application
 from secretariat.features.association.commands import UpdateAssociation
 from secretariat.features.association.rules import Territory
 from secretariat.features.dues.mailing_kinds import KINDS as DUES_KINDS
-from secretariat.features.dues.rows import DueRow
+from secretariat.features.dues.rows.dues import DueRow
 from secretariat.features.invoices.commands import IssueInvoices
 from secretariat.features.invoices.mailing_kinds import KINDS as INVOICE_KINDS
 from secretariat.features.invoices.service import InvoicesService

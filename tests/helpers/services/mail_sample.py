@@ -11,7 +11,7 @@ from secretariat.features.mail.accounts import Encryption, MailAccount
 from secretariat.features.mail.commands import QueueMailing
 from secretariat.features.mail.rows import MailAttachment, MessageRow, OutgoingMessage
 from secretariat.features.members.models import Party
-from secretariat.features.members.rules import Channel
+from secretariat.features.members.rules.members import Channel
 from tests.helpers.mail_server import USER, MailServer
 
 

@@ -16,12 +16,12 @@ from secretariat.features.dues.commands import CallDues, RecordPayment, SaveScal
 from secretariat.features.dues.rules.scale_brackets import ScaleLineRow
 from secretariat.features.mail.mail_merge import queue_mailing
 from secretariat.features.mail.models import Mailing, Message
-from secretariat.features.mail.rules import MANUAL_SEND_STATES
+from secretariat.features.mail.rules.message_states import MANUAL_SEND_STATES
 from secretariat.features.meetings.commands import SaveAgendaItem, SaveMeeting
 from secretariat.features.meetings.queries.convocation_send_log import select_all_convocations
 from secretariat.features.members.commands import AddMember, NewContact
 from secretariat.features.members.models import Category
-from secretariat.features.members.rules import Channel, ContactRoleKind, State
+from secretariat.features.members.rules.members import Channel, ContactRoleKind, State
 from tests.helpers.setup_cache import cached_setup
 from tests.helpers.statutes import record_usual_statutes
 

@@ -7,7 +7,7 @@ from secretariat.core.clock import FixedClock
 from secretariat.features.meetings.commands import RecordPresence
 from secretariat.features.meetings.decisions.commands import SaveDecision
 from secretariat.features.meetings.live_meeting.commands import TakeNote
-from secretariat.features.meetings.rules import AttendanceStatus
+from secretariat.features.meetings.rules.states import AttendanceStatus
 from tests.helpers.services.board_meeting_scenario import play
 from tests.helpers.services.board_sample import at
 from tests.helpers.setup_cache import cached_setup

@@ -5,7 +5,7 @@ from __future__ import annotations
 from datetime import date, time
 
 from secretariat.application import Application
-from secretariat.features.events.commands import CreateEvent
+from secretariat.features.events.commands.events import CreateEvent
 from secretariat.features.newsletter.commands import SaveTender
 from secretariat.features.newsletter.service import NewsletterService
 from tests.helpers.services.newsletter_sample import SAFETY

@@ -8,7 +8,7 @@ from secretariat.application import Application
 from secretariat.features.association.commands import CreateAssociation
 from secretariat.features.members.commands import AddMember, NewConsent, NewContact
 from secretariat.features.members.models import Category
-from secretariat.features.members.rules import Channel, ContactRoleKind, Purpose, State
+from secretariat.features.members.rules.members import Channel, ContactRoleKind, Purpose, State
 from tests.helpers.setup_cache import cached_setup
 
 WOMAN = "Abeille Data"

@@ -8,7 +8,7 @@ from typing import Any
 
 from secretariat.application import Application
 from secretariat.features.ledger.commands import SaveReceivable
-from secretariat.features.ledger.rules import CategoryKey
+from secretariat.features.ledger.rules.kinds import CategoryKey
 
 
 def add_sale(app: Application, description: str, amount: int, **debtor: Any) -> int:

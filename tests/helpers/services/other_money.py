@@ -8,7 +8,7 @@ from typing import Any
 
 from secretariat.application import Application
 from secretariat.features.ledger.commands import SaveReceivable, SaveTransaction, SplitDraft
-from secretariat.features.ledger.rules import CategoryKey
+from secretariat.features.ledger.rules.kinds import CategoryKey
 
 
 def find_category_id(app: Application, key: CategoryKey) -> int:

@@ -6,7 +6,7 @@ from datetime import date, datetime
 from zoneinfo import ZoneInfo
 
 from secretariat.application import Application
-from secretariat.features.dues.rows import DueRow
+from secretariat.features.dues.rows.dues import DueRow
 
 TODAY = date(2027, 6, 1)
 KEPT_UNTIL = date(2027, 6, 30)

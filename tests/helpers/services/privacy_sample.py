@@ -26,13 +26,13 @@ from secretariat.db.model_base import Base
 from secretariat.features.bank.service import BankService
 from secretariat.features.dues.commands import SaveScale
 from secretariat.features.dues.rules.scale_brackets import ScaleLineRow
-from secretariat.features.events.commands import RegisterParticipant
+from secretariat.features.events.commands.events import RegisterParticipant
 from secretariat.features.events.models import Event
 from secretariat.features.mail.mail_merge import queue_mailing
 from secretariat.features.mail.models import MessageFile
-from secretariat.features.mail.rules import MessageState
+from secretariat.features.mail.rules.message_states import MessageState
 from secretariat.features.members.commands import AddConsent, AddContact, AddMember, ChangeState, EditMember, NewContact
-from secretariat.features.members.rules import Channel, ContactRoleKind, PartyKind, Purpose, State
+from secretariat.features.members.rules.members import Channel, ContactRoleKind, PartyKind, Purpose, State
 from secretariat.features.privacy.rows import DataSubjectRow
 from secretariat.features.tasks.commands import AddNote, SaveTask
 from secretariat.features.tasks.models import PartyFile

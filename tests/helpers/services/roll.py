@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from secretariat.application import Application
-from secretariat.features.meetings.text import format_no_vote
+from secretariat.features.meetings.text.meeting_phrases import format_no_vote
 
 
 def lines(app: Application, meeting_id: int) -> dict[str, str]:

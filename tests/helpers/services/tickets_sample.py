@@ -10,13 +10,13 @@ from typing import Any
 from secretariat.application import Application
 from secretariat.features.dues.commands import RecordPayment
 from secretariat.features.events.commands.tickets import ImportParticipants, ParticipantFile
-from secretariat.features.events.rows import RegistrationRow
+from secretariat.features.events.rows.events import RegistrationRow
 from secretariat.features.events.rules.participant_import import planned_action_labels
 from secretariat.features.events.rules.participant_import.columns import detect_participant_columns
 from secretariat.features.events.rules.participant_import.import_planner import plan_participant_import
 from secretariat.features.events.rules.participant_import.plan_types import ParticipantImportPlan
 from secretariat.features.members.models import Contact, Party
-from secretariat.features.members.rules import PartyKind
+from secretariat.features.members.rules.members import PartyKind
 from secretariat.formats.table_reader import read_table
 from tests.helpers.services.dues_sample import add_member, prepare_with_dues
 from tests.helpers.services.events import draft

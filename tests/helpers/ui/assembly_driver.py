@@ -25,16 +25,16 @@ from secretariat.features.mail.ui.composer.page import MailComposerPage
 from secretariat.features.mail.ui.page import MailPage
 from secretariat.features.mail.ui.shared import composer_page as composer_sending
 from secretariat.features.meetings.routes import LiveMeetingRoute, MeetingRoute, MeetingStep
-from secretariat.features.meetings.rules import MeetingState, MinutesState
+from secretariat.features.meetings.rules.states import MeetingState, MinutesState
 from secretariat.features.meetings.ui.election_setup_dialog import ElectionSetupDialog
 from secretariat.features.meetings.ui.live_meeting.page import LiveMeetingPage
 from secretariat.features.meetings.ui.minutes.finishing import ApproveDialog, FinishDialog
 from secretariat.features.meetings.ui.page import MeetingsPage
 from secretariat.features.meetings.ui.statutes.question_card import BlankField
 from secretariat.features.members.commands import NewContact, NewMemberData, SaveCategory
-from secretariat.features.members.rules import Channel, ContactRoleKind, PartyKind
-from secretariat.ui.shell.app import make_window
-from secretariat.ui.shell.main_window import POLL_INTERVAL_MS, MainWindow
+from secretariat.features.members.rules.members import Channel, ContactRoleKind, PartyKind
+from secretariat.startup.ui.app import make_window
+from secretariat.startup.ui.main_window import POLL_INTERVAL_MS, MainWindow
 from secretariat.ui.widgets.form_panel import FormPanel
 from secretariat.ui.widgets.validated_form_grid import FormWidget
 from tests.helpers.minute_book import sealed_pdf

@@ -17,8 +17,8 @@ from secretariat.application import Application
 from secretariat.core.clock import FixedClock
 from secretariat.db.store import Store
 from secretariat.features.association.commands import CreateAssociation
-from secretariat.features.events.commands import BulkEvent, BulkRegistration, CreateEvent
-from secretariat.features.events.rules import EventKind, EventState
+from secretariat.features.events.commands.events import BulkEvent, BulkRegistration, CreateEvent
+from secretariat.features.events.rules.events import EventKind, EventState
 from secretariat.features.events.ui.page import EventsPage
 from secretariat.ui.context import UiContext, make_context
 from secretariat.ui.theme import Theme

@@ -11,9 +11,9 @@ from typing import Any
 from PySide6.QtWidgets import QComboBox, QLineEdit, QPlainTextEdit, QPushButton, QWidget
 
 import secretariat.features.bank.ui.line_match_pane
-import secretariat.features.events.ui.registration_and_ticket_forms
+import secretariat.features.events.ui.registration_forms
 import secretariat.features.meetings.ui.minutes.finishing
-import secretariat.features.member_directory.ui.contact_transfer_death_dialogs
+import secretariat.features.members_tab.ui.contact_transfer_death_dialogs
 import secretariat.ui
 from secretariat.core.routes import CommitteesRoute, DuesRoute
 from secretariat.features.accounts_tab.transaction_routes import (
@@ -22,7 +22,8 @@ from secretariat.features.accounts_tab.transaction_routes import (
     NewReceivableRoute,
 )
 from secretariat.features.accounts_tab.ui.accountant_page import AccountingExportView, open_unlock_dialog
-from secretariat.features.accounts_tab.ui.accounts_and_categories import AccountsList, FinanceCategoriesList
+from secretariat.features.accounts_tab.ui.accounts_list import AccountsList
+from secretariat.features.accounts_tab.ui.categories_list import FinanceCategoriesList
 from secretariat.features.accounts_tab.ui.transaction_forms import (
     ClaimWaiverForm,
     ReceivableForm,
@@ -37,20 +38,18 @@ from secretariat.features.closing.routes import AccountingRoute
 from secretariat.features.committees.ui.editors import CommitteeEditor, MandateEditor
 from secretariat.features.dues.routes import HeadcountsRoute, LateDuesRoute, NewCampaignRoute
 from secretariat.features.dues.ui.campaign_actions import RequestDuesDialog
-from secretariat.features.dues.ui.due_and_payment_side_forms import (
-    build_adjust_due_form,
-    build_debtor_note_form,
-    build_instalments_form,
-)
 from secretariat.features.dues.ui.headcounts_view import HeadcountEntryForm
 from secretariat.features.dues.ui.page import DuesPage
 from secretariat.features.dues.ui.rates_view import NewRateDialog
 from secretariat.features.dues.ui.scale_editor import ScaleView
+from secretariat.features.dues.ui.side_forms import (
+    build_adjust_due_form,
+    build_debtor_note_form,
+    build_instalments_form,
+)
 from secretariat.features.events.ui.editor import EventForm, open_duplicate_dialog
 from secretariat.features.events.ui.half_day_attendance_dialog import open_half_day_form
-from secretariat.features.events.ui.registration_and_ticket_forms import (
-    open_ticket_types_form,
-)
+from secretariat.features.events.ui.ticket_types_form import open_ticket_types_form
 from secretariat.features.grants.ui.forms import (
     open_action_budget_form,
     open_expense_shares_form,
@@ -60,15 +59,15 @@ from secretariat.features.grants.ui.forms import (
 )
 from secretariat.features.invoices.ui import build_invoice_form
 from secretariat.features.ledger.routes import NewTransactionRoute
-from secretariat.features.ledger.rules import CategoryKind
+from secretariat.features.ledger.rules.kinds import CategoryKind
 from secretariat.features.mail.routes import FailedDeliveriesRoute
-from secretariat.features.mail.rules import MessageState
+from secretariat.features.mail.rules.message_states import MessageState
 from secretariat.features.mail.ui.mailing_detail_panel import FailedDeliveryRow
 from secretariat.features.mail.ui.page import MailPage
 from secretariat.features.meetings.live_meeting.commands import OpenLiveMeeting
 from secretariat.features.meetings.models import Meeting
 from secretariat.features.meetings.routes import LiveMeetingRoute
-from secretariat.features.meetings.rules import MeetingState
+from secretariat.features.meetings.rules.states import MeetingState
 from secretariat.features.meetings.ui.decisions_page import DecisionsPage
 from secretariat.features.meetings.ui.election_setup_dialog import ElectionSetupDialog
 from secretariat.features.meetings.ui.live_meeting.current_item_pane import NewResolutionEditor
@@ -83,26 +82,20 @@ from secretariat.features.meetings.ui.minutes.finishing import MinutesWorkflow
 from secretariat.features.meetings.ui.minutes.generic_fact_dialog import FactDialog
 from secretariat.features.meetings.ui.resolution_editor import ResolutionEditor
 from secretariat.features.meetings.ui.statutes.other_rules_form import StatutesSection
-from secretariat.features.member_directory.rows import MemberRow
-from secretariat.features.member_directory.ui import status_and_headcount_dialogs
-from secretariat.features.member_directory.ui.bulk_edit_dialogs import (
-    AdmissionDialog,
-    BulkEditDialog,
-)
-from secretariat.features.member_directory.ui.contact_dialog import open_contact_dialog
-from secretariat.features.member_directory.ui.contact_transfer_death_dialogs import (
+from secretariat.features.members.rules.members import Channel, State
+from secretariat.features.members.ui.shared.consents import open_consent_dialog
+from secretariat.features.members_tab.rows import MemberRow
+from secretariat.features.members_tab.ui.bulk_edit_dialogs import AdmissionDialog, BulkEditDialog
+from secretariat.features.members_tab.ui.contact_dialog import open_contact_dialog
+from secretariat.features.members_tab.ui.contact_transfer_death_dialogs import (
     open_death_dialog,
     open_employer_change_dialog,
 )
-from secretariat.features.member_directory.ui.editor_form import MemberForm
-from secretariat.features.member_directory.ui.filter_controller_and_dialog import open_saved_list_dialog
-from secretariat.features.member_directory.ui.household_and_guardian import open_guardian_dialog
-from secretariat.features.member_directory.ui.status_and_headcount_dialogs import (
-    open_departure_dialog,
-    open_headcount_dialog,
-)
-from secretariat.features.members.rules import Channel, State
-from secretariat.features.members.ui.shared.consent_history_and_dialog import open_consent_dialog
+from secretariat.features.members_tab.ui.editor_form import MemberForm
+from secretariat.features.members_tab.ui.family_fields import open_guardian_dialog
+from secretariat.features.members_tab.ui.filter_controller import open_saved_list_dialog
+from secretariat.features.members_tab.ui.headcount_dialog import open_headcount_dialog
+from secretariat.features.members_tab.ui.state_dialogs import open_departure_dialog
 from secretariat.features.newsletter.routes import NewsletterRoute
 from secretariat.features.newsletter.ui.blocks import TenderForm
 from secretariat.features.newsletter.ui.page import NewsletterPage
@@ -111,21 +104,18 @@ from secretariat.features.privacy.routes import DataRequestsRoute, PersonalDataR
 from secretariat.features.privacy.ui.data_requests import open_data_request_dialog
 from secretariat.features.related_members.routes import RelatedVotersRoute
 from secretariat.features.related_members.ui import RelatedVotersDialog
-from secretariat.features.tasks.ui.shared.task_and_note_dialogs import (
-    open_note_dialog,
-    open_objective_dialog,
-    open_task_dialog,
-)
+from secretariat.features.tasks.ui.shared.note_dialog import open_note_dialog
+from secretariat.features.tasks.ui.shared.task_dialogs import open_objective_dialog, open_task_dialog
 from secretariat.features.tasks.ui.shared.task_list import open_task_editor
 from secretariat.features.volunteering.routes import VolunteerHoursRoute
 from secretariat.features.volunteering.ui.hours import HoursEditor, RateEditor
+from secretariat.startup.ui.main_window import MainWindow
 from secretariat.ui.kit.settings_card import RecordEditCard
 from secretariat.ui.kit.settings_section import FormSection
-from secretariat.ui.shell.main_window import MainWindow
-from secretariat.ui.widgets.count_and_money_fields import CountEdit, MoneyEdit
 from secretariat.ui.widgets.date_time_fields import DateEdit, TimeEdit
 from secretariat.ui.widgets.name_picker import NamePicker
 from secretariat.ui.widgets.validated_form_grid import FormWidget, set_control_value
+from secretariat.ui.widgets.value_edits import CountEdit, MoneyEdit
 from tests.helpers.ui import project_forms as projects
 from tests.helpers.ui import registration_forms
 from tests.helpers.ui.book_driver import open_refund_form, open_waiver_form
@@ -433,9 +423,7 @@ OPENERS: dict[str, list[tuple[FormBuilder, WindowAction]]] = {
         ),
         (
             open_headcount_dialog,
-            lambda window: status_and_headcount_dialogs.open_headcount_dialog(
-                get_members_page(window), company(window)
-            ),
+            lambda window: open_headcount_dialog(get_members_page(window), company(window)),
         ),
         (AdmissionDialog, admission),
         (BulkEditDialog._build_form, of_many),
@@ -451,13 +439,13 @@ OPENERS: dict[str, list[tuple[FormBuilder, WindowAction]]] = {
     ],
     "members, lives": [
         (
-            secretariat.features.member_directory.ui.contact_transfer_death_dialogs._show_employer_change_dialog,
+            secretariat.features.members_tab.ui.contact_transfer_death_dialogs._show_employer_change_dialog,
             a_change_of_firm,
         ),
         (open_saved_list_dialog, a_list),
     ],
     "members, death": [
-        (secretariat.features.member_directory.ui.contact_transfer_death_dialogs._show_death_dialog, a_death)
+        (secretariat.features.members_tab.ui.contact_transfer_death_dialogs._show_death_dialog, a_death)
     ],
     "dues, campaign": [
         (build_adjust_due_form, in_campaign(lambda page: page.edit_record())),
@@ -500,7 +488,7 @@ OPENERS: dict[str, list[tuple[FormBuilder, WindowAction]]] = {
     "events, half-day": [(open_half_day_form, open_first_half_day)],
     "events, places": [
         (
-            secretariat.features.events.ui.registration_and_ticket_forms._RegistrationForm,
+            secretariat.features.events.ui.registration_forms._RegistrationForm,
             registration_forms.open_registration_correction,
         ),
         (open_ticket_types_form, registration_forms.open_ticket_options),

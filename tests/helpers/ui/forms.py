@@ -11,10 +11,10 @@ from secretariat.core.routes import Route
 from secretariat.features.charters.routes import ChartersRoute
 from secretariat.features.charters.ui.page import ChartersPage
 from secretariat.features.meetings.ui.page import MeetingsPage
-from secretariat.features.member_directory.ui.page import MembersPage
+from secretariat.features.members_tab.ui.page import MembersPage
 from secretariat.features.press.routes import PressRoute
 from secretariat.features.press.ui import PressPage
-from secretariat.ui.shell.main_window import MainWindow
+from secretariat.startup.ui.main_window import MainWindow
 from secretariat.ui.widgets.validated_form_grid import FormWidget
 from tests.helpers.ui.windows import settle
 

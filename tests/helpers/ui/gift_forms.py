@@ -6,7 +6,7 @@ from secretariat.features.gifts.routes import GiftsRoute
 from secretariat.features.gifts.service import GiftsService
 from secretariat.features.gifts.ui import forms
 from secretariat.features.gifts.ui.page import GiftsPage
-from secretariat.ui.shell.main_window import MainWindow
+from secretariat.startup.ui.main_window import MainWindow
 from secretariat.ui.widgets.validated_form_grid import set_control_value
 from tests.helpers.services.gifts import DONOR, confirm_entitlement, give, issue
 from tests.helpers.ui.forms import find_open_form

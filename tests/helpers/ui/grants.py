@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from secretariat.features.grants.routes import GrantsRoute
 from secretariat.features.grants.ui.view import GrantsView
-from secretariat.features.ledger.rules import CategoryKey
-from secretariat.ui.shell.main_window import MainWindow
+from secretariat.features.ledger.rules.kinds import CategoryKey
+from secretariat.startup.ui.main_window import MainWindow
 from secretariat.ui.widgets.table_checkable import CheckableTableView
 from tests.helpers.services.grants import book
 from tests.helpers.ui.windows import settle

@@ -18,7 +18,7 @@ from PySide6.QtWidgets import (
     QWidget,
 )
 
-from secretariat.features.mail.ui.composer.header_and_options import ComposerOptionsPanel
+from secretariat.features.mail.ui.composer.options_panel import ComposerOptionsPanel
 from secretariat.ui.widgets.elided_label import ElidedLabel
 from secretariat.ui.widgets.list_panel_splitter import ListPanelSplitter
 

@@ -21,7 +21,7 @@ from secretariat.features.meetings.routes import LiveMeetingRoute
 from secretariat.features.meetings.ui.live_meeting.page import LiveMeetingPage
 from secretariat.features.meetings.voting.commands import SaveCandidate, SaveElection
 from secretariat.features.meetings.voting.rules.enums import ElectionKind, ResolutionState
-from secretariat.ui.shell.main_window import MainWindow
+from secretariat.startup.ui.main_window import MainWindow
 from tests.helpers.services.meetings_sample import MeetingSample, prepare
 from tests.helpers.ui.live_assembly import PARIS, evening
 from tests.helpers.ui.windows import settle

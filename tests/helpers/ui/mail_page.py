@@ -9,8 +9,8 @@ from secretariat.features.mail.commands import QueueMailing
 from secretariat.features.mail.routes import MailRoute
 from secretariat.features.mail.rows import MailAttachment, OutgoingMessage
 from secretariat.features.mail.ui.page import MailPage
-from secretariat.features.members.rules import Channel
-from secretariat.ui.shell.main_window import MainWindow
+from secretariat.features.members.rules.members import Channel
+from secretariat.startup.ui.main_window import MainWindow
 from tests.helpers.ui.screens import get_app
 from tests.helpers.ui.simulated_user import SimulatedUser
 

@@ -15,7 +15,7 @@ from PySide6.QtWidgets import QApplication, QLineEdit
 from secretariat import bootstrap
 from secretariat.application import Application
 from secretariat.core.workstation_settings import Settings
-from secretariat.features.member_directory.ui.page import MembersPage
+from secretariat.features.members_tab.ui.page import MembersPage
 from secretariat.ui.context import UiContext, make_context
 from secretariat.ui.theme import Theme
 

@@ -2,8 +2,8 @@
 
 from secretariat.features.dues.ui.payment_form import PaymentForm
 from secretariat.features.dues.ui.shared.payment_dialog import PaymentDialog
-from secretariat.features.ledger.rules import PaymentMethod
-from secretariat.ui.shell.main_window import MainWindow
+from secretariat.features.ledger.rules.kinds import PaymentMethod
+from secretariat.startup.ui.main_window import MainWindow
 from tests.helpers.ui.windows import settle
 
 

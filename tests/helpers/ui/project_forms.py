@@ -9,7 +9,7 @@ from secretariat.features.projects.service import ProjectsService
 from secretariat.features.projects.ui.page import ProjectsPage
 from secretariat.features.projects.ui.workflow_display import ProjectPageAction
 from secretariat.features.projects.ui.workflow_step_forms import ProjectForms
-from secretariat.ui.shell.main_window import MainWindow
+from secretariat.startup.ui.main_window import MainWindow
 from tests.helpers.ui.forms import FormBuilder
 from tests.helpers.ui.windows import settle
 

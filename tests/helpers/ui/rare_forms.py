@@ -20,7 +20,10 @@ from secretariat.features.closing.routes import AccountingRoute
 from secretariat.features.dues.commands import ChangeEnrolment, RecordPayment
 from secretariat.features.dues.routes import NewDepositSlipRoute, PaymentRoute
 from secretariat.features.dues.ui.deposit_slip_dialog import DepositSlipDialog
-from secretariat.features.dues.ui.due_and_payment_side_forms import (
+from secretariat.features.dues.ui.enrolment_forms import open_enrolment_dialog
+from secretariat.features.dues.ui.shared.discount_dialog import open_discount_dialog
+from secretariat.features.dues.ui.shared.mark_paid_dialog import MarkPaidDialog, ask_and_mark_paid
+from secretariat.features.dues.ui.side_forms import (
     build_assign_payment_form,
     build_bounce_form,
     build_cancel_due_form,
@@ -29,10 +32,7 @@ from secretariat.features.dues.ui.due_and_payment_side_forms import (
     build_gift_form,
     build_refund_form,
 )
-from secretariat.features.dues.ui.enrolment_forms import open_enrolment_dialog
-from secretariat.features.dues.ui.shared.discount_dialog import open_discount_dialog
-from secretariat.features.dues.ui.shared.mark_paid_dialog import MarkPaidDialog, ask_and_mark_paid
-from secretariat.features.events.ui.registration_and_ticket_forms import open_ticket_refund_form
+from secretariat.features.events.ui.registration_forms import open_ticket_refund_form
 from secretariat.features.grants.commands import RecordGrantDecision, SaveGrantInstalment
 from secretariat.features.grants.rules import GrantStepKind
 from secretariat.features.grants.service import GrantsService
@@ -45,23 +45,20 @@ from secretariat.features.invoices.commands import IssueInvoices
 from secretariat.features.invoices.service import InvoicesService
 from secretariat.features.invoices.ui import build_credit_note_form
 from secretariat.features.ledger.routes import FinancialReportRoute
-from secretariat.features.ledger.rules import PaymentMethod
 from secretariat.features.ledger.rules.invoice_tax import Taxation
+from secretariat.features.ledger.rules.kinds import PaymentMethod
 from secretariat.features.ledger.ui.shared.payment_means_picker import NewPaymentMeansDialog
-from secretariat.features.member_directory.ui.contact_transfer_death_dialogs import open_become_contact_dialog
-from secretariat.features.member_directory.ui.status_and_headcount_dialogs import (
-    open_readmission_dialog,
-    open_state_change_dialog,
-)
 from secretariat.features.members.commands import AddMember
-from secretariat.features.members.rules import PartyKind
 from secretariat.features.members.rules.discounts import Discount
+from secretariat.features.members.rules.members import PartyKind
+from secretariat.features.members_tab.ui.contact_transfer_death_dialogs import open_become_contact_dialog
+from secretariat.features.members_tab.ui.state_dialogs import open_readmission_dialog, open_state_change_dialog
 from secretariat.features.projects.models import Project
 from secretariat.features.projects.queries import load_conflicted_people
 from secretariat.features.projects.service import ProjectsService
 from secretariat.features.projects.ui.workflow_display import ProjectPageAction
 from secretariat.features.projects.ui.workflow_step_forms import ProjectForms
-from secretariat.ui.shell.main_window import MainWindow
+from secretariat.startup.ui.main_window import MainWindow
 from secretariat.ui.widgets.validated_form_grid import set_control_value
 from tests.helpers.services import event_tickets
 from tests.helpers.ui import registration_forms

@@ -9,10 +9,10 @@ from PySide6.QtWidgets import QApplication, QDialog, QScrollBar, QWidget
 
 from secretariat.features.dues.ui.shared.payment_dialog import PaymentDialog
 from secretariat.features.mail.ui.composer.page import MailComposerPage
-from secretariat.features.member_directory.ui.membership_cards_dialog import MembershipCardsDialog
+from secretariat.features.members_tab.ui.membership_cards_dialog import MembershipCardsDialog
 from secretariat.features.projects.ui.workflow_display import ProjectPageAction
-from secretariat.ui.shell.main_window import MainWindow
-from secretariat.ui.shell.settings.dialog import SettingsDialog, list_sections
+from secretariat.startup.ui.main_window import MainWindow
+from secretariat.startup.ui.settings.dialog import SettingsDialog, list_sections
 from tests.helpers.ui.forms import close_dialogs, open_charters_page, open_press_page
 from tests.helpers.ui.layout_checks import assert_accessible, assert_no_cut_text, assert_within_reach
 from tests.helpers.ui.project_forms import show_project

@@ -4,10 +4,10 @@ from __future__ import annotations
 
 from typing import Any
 
-from secretariat.features.events.rows import EventDetail
-from secretariat.features.events.rules import EventKind, EventStatus
+from secretariat.features.events.rows.events import EventDetail
+from secretariat.features.events.rules.events import EventKind, EventStatus
 from secretariat.features.events.ui.half_day_attendance_dialog import open_half_day_form
-from secretariat.ui.shell.main_window import MainWindow
+from secretariat.startup.ui.main_window import MainWindow
 from tests.helpers.ui.windows import settle
 
 

@@ -11,15 +11,15 @@ from pathlib import Path
 from PySide6.QtCore import QStandardPaths
 from PySide6.QtWidgets import QApplication, QButtonGroup, QCheckBox, QGridLayout, QLineEdit, QRadioButton, QWidget
 
-from secretariat.ui.badge_and_gauge_painting import BarPart
+from secretariat.ui.indicator_painting import BarPart
 from secretariat.ui.theme import Theme
 from secretariat.ui.widgets.basic_controls import KeyCap, Pill, button, column, label, row
 from secretariat.ui.widgets.charts import Gauge, StackBar
 from secretariat.ui.widgets.filter_chips import Chip, SegmentedControl
 from secretariat.ui.widgets.labelled_search_combo_fields import FieldRow, SearchField
 from secretariat.ui.widgets.layout_containers import CardPanel, EmptyState, Panel
-from secretariat.ui.widgets.notice_and_footer_bars import NoticeBar
-from secretariat.ui.widgets.stepper_and_timeline import ProgressStep, ProgressStepper
+from secretariat.ui.widgets.notice_bar import NoticeBar
+from secretariat.ui.widgets.progress_stepper import ProgressStep, ProgressStepper
 
 
 def build_gallery() -> QWidget:

@@ -17,14 +17,14 @@ from secretariat.core.i18n import set_language
 from secretariat.core.registry import get_features
 from secretariat.core.routes import Route
 from secretariat.core.workstation_settings import Settings
-from secretariat.demo.build import build_demo
 from secretariat.features.members.commands import SaveCollege
 from secretariat.hookspecs.window import PAGES, find_page
+from secretariat.startup.demo.build import build_demo
+from secretariat.startup.ui.app import make_window
+from secretariat.startup.ui.main_window import MainWindow
+from secretariat.startup.ui.settings.dialog import SettingsDialog
 from secretariat.ui.page_base import Page
-from secretariat.ui.pdf_preview_and_printing import PrintPreview
-from secretariat.ui.shell.app import make_window
-from secretariat.ui.shell.main_window import MainWindow
-from secretariat.ui.shell.settings.dialog import SettingsDialog
+from secretariat.ui.pdf_output import PrintPreview
 from tests.helpers.setup_cache import build_file_once, skip_file_checks
 
 

@@ -24,9 +24,9 @@ _PERFORMERS = {
     "dues/service/enrolments:set_discount": BOTH,
     "dues/service/declared_headcounts:record_headcounts": BOTH,
     "events/": SECRETARY,
-    "events/service/ticket_edits_and_payments:delete_payment": TREASURER,
-    "events/service/ticket_edits_and_payments:keep_overpaid": TREASURER,
-    "events/service/ticket_edits_and_payments:refund": TREASURER,
+    "events/service/tickets:delete_payment": TREASURER,
+    "events/service/tickets:keep_overpaid": TREASURER,
+    "events/service/tickets:refund": TREASURER,
     "evoting/": SECRETARY,
     "ledger/": TREASURER,
     "gifts/": TREASURER,
@@ -37,11 +37,11 @@ _PERFORMERS = {
     "mail/service/recovery:": AUTOMATIC,
     "mail/service/send_attempts:": AUTOMATIC,
     "meetings/": SECRETARY,
-    "meetings/service/agenda_and_documents:remove_document": BOTH,
-    "meetings/service/agenda_and_documents:save_document": BOTH,
+    "meetings/service/agenda:remove_document": BOTH,
+    "meetings/service/agenda:save_document": BOTH,
     "members/": BOTH,
-    "members/service/categories_fields_and_lists:remove_college": SECRETARY,
-    "members/service/categories_fields_and_lists:save_college": SECRETARY,
+    "members/service/categories:remove_college": SECRETARY,
+    "members/service/categories:save_college": SECRETARY,
     "merge/": SECRETARY,
     "merge/service:become_contact": BOTH,
     "merge/service:mark_not_duplicates": BOTH,
@@ -58,12 +58,12 @@ _PERFORMERS = {
 # These roles may get either answer, since it depends on what else the action touches or since it then only exports.
 _EITHER_WAY = {
     "closing/service:export_archive": SECRETARY | {Role.READ_ONLY},
-    "dues/service/due_adjustment_and_collection:record_debtor_note": SECRETARY,
+    "dues/service/collection:record_debtor_note": SECRETARY,
     "grants/service:save_dossier": SECRETARY | {Role.READ_ONLY},
     "merge/service:change_firm": TREASURER,
     "merge/service:record_death": TREASURER,
 }
-_SENDING = ("mail/service/enqueue_pause_and_withdraw:enqueue", "mail/service/delivery_status_and_resend:mark_sent")
+_SENDING = ("mail/service/queueing:enqueue", "mail/service/delivery_tracking:mark_sent")
 
 
 def find_expected_roles(

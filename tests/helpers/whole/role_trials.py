@@ -1,4 +1,4 @@
-"""Try under every role each write action that other tests perform; a pytest plugin for tests/whole/test_every_role.py.
+"""Try under every role each write action that other tests perform; a pytest plugin for tests/system/test_every_role.py.
 
 A test performs the action with the full role. The plugin then repeats the same call under the other roles, on a copy
 of the database as it was before, and tries its undo and redo too. It writes what it saw to the file ``ROLE_REPORT``.

@@ -13,7 +13,7 @@ from secretariat.core.locale_formatting import format_money, format_short_date
 from secretariat.core.roles import Permission
 from secretariat.core.routes import BankLinesRoute, NewPaymentRoute, PaymentsRoute, Route
 from secretariat.features.accounts_tab.transaction_routes import AccountListRoute
-from secretariat.features.closing.documents import get_export_extension, get_export_file_name
+from secretariat.features.closing.documents.accountant_archive import get_export_extension, get_export_file_name
 from secretariat.features.closing.documents.export_tables import AccountingTable
 from secretariat.features.closing.rows import AccountingDocumentKind, ClosingIssue, ClosingIssueKind, PeriodAccounts
 from secretariat.features.closing.text import (

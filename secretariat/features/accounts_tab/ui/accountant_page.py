@@ -9,7 +9,7 @@ from PySide6.QtCore import QPoint, QSize, Qt, Signal
 from PySide6.QtWidgets import QAbstractButton, QMenu, QWidget
 
 from secretariat.application import Application
-from secretariat.core.date_parsing_and_holidays import DateTense
+from secretariat.core.date_parsing import DateTense
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_, _, ngettext, pgettext
 from secretariat.core.locale_formatting import format_short_date
@@ -27,7 +27,7 @@ from secretariat.features.accounts_tab.ui.accountant_cards import (
 from secretariat.features.association.letterhead_data import build_letterhead
 from secretariat.features.association.routes import IdentitySettingsRoute
 from secretariat.features.closing.commands import SetAccountNumbers, UnlockAccounts, build_accounting_period
-from secretariat.features.closing.documents import write_accounting_table
+from secretariat.features.closing.documents.accountant_archive import write_accounting_table
 from secretariat.features.closing.documents.export_tables import AccountingTable, build_accounting_tables
 from secretariat.features.closing.rows import AccountantExportResult, AccountingDocumentKind, PeriodAccounts
 from secretariat.features.closing.rules.chart_of_accounts import LedgerAccount
@@ -41,7 +41,7 @@ from secretariat.ui.ensure_visible import scroll_into_view
 from secretariat.ui.live_query import LiveQuery
 from secretariat.ui.open_external import open_file
 from secretariat.ui.page_base import Page
-from secretariat.ui.pdf_preview_and_printing import preview_print
+from secretariat.ui.pdf_output import preview_print
 from secretariat.ui.permissions import needs
 from secretariat.ui.widgets.ampersand_safe_controls import PlainMenu
 from secretariat.ui.widgets.basic_controls import (

@@ -6,7 +6,7 @@ from PySide6.QtWidgets import QCheckBox
 
 from secretariat.core.i18n import _
 from secretariat.core.roles import Permission
-from secretariat.features.ledger.rules import AccountingBasis
+from secretariat.features.ledger.rules.kinds import AccountingBasis
 from secretariat.ui.context import UiContext
 from secretariat.ui.kit.settings_section import SettingsSection
 from secretariat.ui.widgets.basic_controls import label

@@ -16,8 +16,8 @@ from secretariat.features.accounts_tab.transaction_list import TransactionListSe
 from secretariat.features.accounts_tab.transaction_rows import BookChoices, BookOverview
 from secretariat.features.accounts_tab.ui.transaction_forms import FormSetting
 from secretariat.features.ledger.commands import ReceiptFile
-from secretariat.features.ledger.rows import ReceivableRow, TransactionRow
-from secretariat.features.ledger.rules import CategoryKind
+from secretariat.features.ledger.rows.book import ReceivableRow, TransactionRow
+from secretariat.features.ledger.rules.kinds import CategoryKind
 from secretariat.ui.actions import act
 from secretariat.ui.context import UiContext
 from secretariat.ui.kit.list_page import ListedRow, ListPage

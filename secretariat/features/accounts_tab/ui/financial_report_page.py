@@ -32,7 +32,7 @@ from secretariat.features.ledger.report_tables import (
     format_report_title,
 )
 from secretariat.features.ledger.routes import FinancialReportRoute, TransactionsRoute
-from secretariat.features.ledger.rows import ReceivableFilter
+from secretariat.features.ledger.rows.book import ReceivableFilter
 from secretariat.features.ledger.rows.financial_report import FinancialReport
 from secretariat.features.meetings.routes import MeetingRoute
 from secretariat.ui import theme
@@ -42,7 +42,7 @@ from secretariat.ui.dialogs.form import FormDialog
 from secretariat.ui.icons import set_icon
 from secretariat.ui.live_query import LiveQuery
 from secretariat.ui.page_base import Page
-from secretariat.ui.pdf_preview_and_printing import preview_print
+from secretariat.ui.pdf_output import preview_print
 from secretariat.ui.permissions import needs, restrict
 from secretariat.ui.save_file import write_file
 from secretariat.ui.theme import set_prop
@@ -55,12 +55,12 @@ from secretariat.ui.widgets.basic_controls import (
     with_accessible_name,
     wrap_layout,
 )
-from secretariat.ui.widgets.count_and_money_fields import MoneyEdit
 from secretariat.ui.widgets.elided_label import ElidedLabel
 from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
 from secretariat.ui.widgets.layout_containers import CardPanel, ScrollColumn
 from secretariat.ui.widgets.page_header import PageHeader
 from secretariat.ui.widgets.validated_form_grid import FormWidget
+from secretariat.ui.widgets.value_edits import MoneyEdit
 
 _AMOUNT_WIDTH = 118
 _SIDE_BY_SIDE_WIDTH = 1200

@@ -20,8 +20,8 @@ from secretariat.features.accounts_tab.ui.transaction_forms import ClaimWaiverFo
 from secretariat.features.dues.routes import MemberDuesRoute, SendReceivableRemindersRoute, SendRemindersRoute
 from secretariat.features.ledger.commands import SaveReceivable
 from secretariat.features.ledger.routes import InvoiceReceivablesRoute, TransactionsRoute
-from secretariat.features.ledger.rows import ReceivableFilter, ReceivableRow, TransactionFilter
-from secretariat.features.ledger.rules import ZERO, CategoryKind, ReceivableKind
+from secretariat.features.ledger.rows.book import ReceivableFilter, ReceivableRow, TransactionFilter
+from secretariat.features.ledger.rules.kinds import ZERO, CategoryKind, ReceivableKind
 from secretariat.ui.kit.columns import Columns
 from secretariat.ui.kit.menus import MenuItem
 from secretariat.ui.kit.record_inspector import RecordSummary

@@ -12,7 +12,7 @@ from typing import Any
 from PySide6.QtCore import QSize
 from PySide6.QtWidgets import QLineEdit
 
-from secretariat.core.date_parsing_and_holidays import DateTense
+from secretariat.core.date_parsing import DateTense
 from secretariat.core.errors import UserError, ValidationError
 from secretariat.core.i18n import N_, _, pgettext
 from secretariat.core.locale_formatting import format_money, join_details
@@ -27,8 +27,8 @@ from secretariat.features.ledger.commands import (
     SplitDraft,
     WaiveClaim,
 )
-from secretariat.features.ledger.rows import ReceivableRow, TransactionFilter, TransactionRow
-from secretariat.features.ledger.rules import ZERO, AccountKind, CategoryKind, PaymentMethod, ReceivableKind
+from secretariat.features.ledger.rows.book import ReceivableRow, TransactionFilter, TransactionRow
+from secretariat.features.ledger.rules.kinds import ZERO, AccountKind, CategoryKind, PaymentMethod, ReceivableKind
 from secretariat.features.ledger.ui.shared.pickers import AccountComboBox, CategoryComboBox
 from secretariat.features.members.rows import PayerRow
 from secretariat.features.members.ui.shared.member_choices import describe_payer
@@ -37,10 +37,10 @@ from secretariat.ui.dialogs.form import open_record_dialog
 from secretariat.ui.kit.file_button import FileButton
 from secretariat.ui.page_base import Page
 from secretariat.ui.widgets.basic_controls import button, label, row, wrap_layout
-from secretariat.ui.widgets.count_and_money_fields import MoneyEdit
 from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
 from secretariat.ui.widgets.name_picker import NamePicker, Outsiders
 from secretariat.ui.widgets.validated_form_grid import FormWidget
+from secretariat.ui.widgets.value_edits import MoneyEdit
 
 _NEW_CATEGORY = -1
 _EXTRA_CATEGORY_COUNT = 5

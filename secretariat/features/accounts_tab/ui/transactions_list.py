@@ -29,8 +29,8 @@ from secretariat.features.dues.routes import BouncedPaymentRoute, PaymentRoute, 
 from secretariat.features.dues.ui.shared.payment_dialog import IncomeOptions, open_payment_form
 from secretariat.features.ledger.commands import SaveTransaction
 from secretariat.features.ledger.routes import TransactionsRoute
-from secretariat.features.ledger.rows import ReceivableFilter, ReceivableRow, TransactionFilter, TransactionRow
-from secretariat.features.ledger.rules import (
+from secretariat.features.ledger.rows.book import ReceivableFilter, ReceivableRow, TransactionFilter, TransactionRow
+from secretariat.features.ledger.rules.kinds import (
     EDITABLE_KINDS,
     ZERO,
     AccountingBasis,

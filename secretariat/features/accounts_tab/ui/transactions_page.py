@@ -24,20 +24,17 @@ from secretariat.features.accounts_tab.transaction_routes import (
     ReceivablesRoute,
 )
 from secretariat.features.accounts_tab.transaction_rows import BookChoices, BookOverview, format_conversion_notice
-from secretariat.features.accounts_tab.ui.accounts_and_categories import (
-    AccountsList,
-    FinanceCategoriesList,
-    open_opening_balances_form,
-)
+from secretariat.features.accounts_tab.ui.accounts_list import AccountsList, open_opening_balances_form
 from secretariat.features.accounts_tab.ui.book_list import BookList
+from secretariat.features.accounts_tab.ui.categories_list import FinanceCategoriesList
 from secretariat.features.accounts_tab.ui.receivables_list import ReceivablesList
 from secretariat.features.accounts_tab.ui.transaction_forms import FormSetting
 from secretariat.features.accounts_tab.ui.transactions_list import TransactionsList
 from secretariat.features.dues.routes import NewDepositSlipRoute
 from secretariat.features.dues.ui.shared.payment_dialog import open_payment_form
 from secretariat.features.ledger.routes import NewTransactionRoute, TransactionsRoute
-from secretariat.features.ledger.rows import AccountRow, ReceivableFilter, ReceivableRow, TransactionFilter
-from secretariat.features.ledger.rules import AccountKind, CategoryKind, ReceivableKind
+from secretariat.features.ledger.rows.book import AccountRow, ReceivableFilter, ReceivableRow, TransactionFilter
+from secretariat.features.ledger.rules.kinds import AccountKind, CategoryKind, ReceivableKind
 from secretariat.ui.actions import act
 from secretariat.ui.context import UiContext
 from secretariat.ui.dialogs.base import ModalDialog
@@ -57,11 +54,11 @@ from secretariat.ui.widgets.basic_controls import (
     wrap_layout,
 )
 from secretariat.ui.widgets.filter_chips import SegmentedControl
+from secretariat.ui.widgets.flow_layout import FlowLayout
 from secretariat.ui.widgets.labelled_search_combo_fields import SearchField
 from secretariat.ui.widgets.layout_containers import Panel
-from secretariat.ui.widgets.notice_and_footer_bars import ResultStrip
+from secretariat.ui.widgets.notice_bar import ResultStrip
 from secretariat.ui.widgets.page_header import PageHeader
-from secretariat.ui.widgets.tag_and_town_fields import FlowLayout
 
 
 class TransactionsPage(Page):

@@ -1,14 +1,6 @@
 """Define the association's business rules: enums, statute parameters, quorum, dates and QR codes."""
 
-from secretariat.features.association.rules.quorum_and_statutory_dates import (
-    MembershipPeriod,
-    clamp_quorum,
-    compute_earliest_second_meeting_date,
-    compute_membership_period,
-    compute_quorum_threshold,
-    compute_sending_deadline,
-)
-from secretariat.features.association.rules.settings_and_statute_enums import (
+from secretariat.features.association.rules.enums import (
     ASSEMBLIES,
     CURRENCY_LABELS,
     MAJORITY_BASE_LABELS,
@@ -31,6 +23,7 @@ from secretariat.features.association.rules.settings_and_statute_enums import (
     TieBreak,
     VotingRightsCutoff,
 )
+from secretariat.features.association.rules.quorum_threshold import clamp_quorum, compute_quorum_threshold
 from secretariat.features.association.rules.statute_parameters import (
     PARAMETERS,
     PARAMETERS_BY_NAME,
@@ -38,3 +31,9 @@ from secretariat.features.association.rules.statute_parameters import (
     StatuteParameterSpec,
 )
 from secretariat.features.association.rules.statutes_in_force import Statutes, resolve_statutes
+from secretariat.features.association.rules.statutory_dates import (
+    MembershipPeriod,
+    compute_earliest_second_meeting_date,
+    compute_membership_period,
+    compute_sending_deadline,
+)

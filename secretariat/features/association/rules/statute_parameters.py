@@ -9,7 +9,7 @@ from fractions import Fraction
 from typing import Any
 
 from secretariat.core.i18n import N_
-from secretariat.features.association.rules.settings_and_statute_enums import (
+from secretariat.features.association.rules.enums import (
     ALL_KINDS,
     ASSEMBLIES,
     BLANK_PROXIES_LABELS,

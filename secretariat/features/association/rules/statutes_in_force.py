@@ -12,9 +12,8 @@ from fractions import Fraction
 from functools import lru_cache
 from typing import Any, Protocol, TypeVar
 
-from secretariat.core.date_parsing_and_holidays import add_months
-from secretariat.features.association.rules.quorum_and_statutory_dates import compute_quorum_threshold
-from secretariat.features.association.rules.settings_and_statute_enums import (
+from secretariat.core.date_parsing import add_months
+from secretariat.features.association.rules.enums import (
     ASSEMBLIES,
     BlankProxyPolicy,
     ConveningOrgan,
@@ -27,6 +26,7 @@ from secretariat.features.association.rules.settings_and_statute_enums import (
     TieBreak,
     VotingRightsCutoff,
 )
+from secretariat.features.association.rules.quorum_threshold import compute_quorum_threshold
 from secretariat.features.association.rules.statute_parameters import PARAMETERS, PARAMETERS_BY_NAME
 
 SINCE_ALWAYS = date(1901, 7, 1)

@@ -34,10 +34,10 @@ from secretariat.ui.context import UiContext
 from secretariat.ui.kit.settings_section import FormSection
 from secretariat.ui.permissions import restrict
 from secretariat.ui.widgets.basic_controls import button
-from secretariat.ui.widgets.count_and_money_fields import CountEdit
 from secretariat.ui.widgets.labelled_search_combo_fields import ComboField, EnumField
-from secretariat.ui.widgets.tag_and_town_fields import TagsEdit
+from secretariat.ui.widgets.tags_edit import TagsEdit
 from secretariat.ui.widgets.validated_form_grid import FormWidget, make_field_validator
+from secretariat.ui.widgets.value_edits import CountEdit
 
 if TYPE_CHECKING:
     from secretariat.application import Application

@@ -8,16 +8,16 @@ from datetime import date, timedelta
 from sqlalchemy import select
 from sqlalchemy.orm import Session
 
-from secretariat.features.bank import queries as bank
 from secretariat.features.bank.queries.reconciliation import load_reconciliations
+from secretariat.features.bank.queries.statements import iter_statement_issues, load_bank_accounts, load_bank_statements
 from secretariat.features.bank.rows import StatementRow
-from secretariat.features.bank.rules import FindingKind, find_opening_balance
+from secretariat.features.bank.rules.statement_checks import FindingKind, find_opening_balance
 from secretariat.features.closing.queries.closing_checks import build_balance_issue, summarise_amounts
 from secretariat.features.closing.queries.period_lists import list_period_bank_lines
 from secretariat.features.closing.rows import ClosingIssue, ClosingIssueKind
 from secretariat.features.ledger.models import Account, Transaction
 from secretariat.features.ledger.queries.accounts import iter_daily_movements
-from secretariat.features.ledger.rules import AccountKind
+from secretariat.features.ledger.rules.kinds import AccountKind
 from secretariat.features.ledger.rules.periods import DAY, AccountingPeriod
 
 _QUIET_DAYS = timedelta(days=7)
@@ -28,9 +28,9 @@ _STATEMENT_DELAY = timedelta(days=40)
 
 def _find_statement_issues(session: Session, span: AccountingPeriod, today: date) -> Iterator[ClosingIssue]:
     """Yield a period's missing and contradictory statements, for each account known by its end."""
-    all_findings = list(bank.iter_statement_issues(session))
-    for account in bank.load_bank_accounts(session):
-        statements = bank.load_bank_statements(session, account.id)
+    all_findings = list(iter_statement_issues(session))
+    for account in load_bank_accounts(session):
+        statements = load_bank_statements(session, account.id)
         if account.is_online or not statements or statements[0].first_on > span.last_on:
             continue
         account_findings = [item.finding for item in all_findings if item.account.id == account.id]
@@ -91,8 +91,8 @@ def _check_has_statement(session: Session, span: AccountingPeriod) -> Iterator[C
     unticked = select(Transaction.id).join(Account).where(Account.kind == AccountKind.BANK, ~Transaction.is_cleared)
     if session.scalar(unticked.where(Transaction.booked_on.between(*span)).limit(1)):
         statements_by_account = (
-            bank.load_bank_statements(session, account.id)
-            for account in bank.load_bank_accounts(session)
+            load_bank_statements(session, account.id)
+            for account in load_bank_accounts(session)
             if not account.is_online
         )
         if not any(statements and statements[0].first_on <= span.last_on for statements in statements_by_account):

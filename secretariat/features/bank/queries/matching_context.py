@@ -31,13 +31,13 @@ from secretariat.features.bank.rules.matching_types import (
 )
 from secretariat.features.dues.models import Campaign, Due
 from secretariat.features.dues.queries.balance_sql import DuesBalanceSql, is_due_active, load_instalment_plans
-from secretariat.features.dues.queries.deposit_slips_and_batches import load_held_cheques
+from secretariat.features.dues.queries.deposits import load_held_cheques
 from secretariat.features.dues.queries.enrolment_plan import plan_enrolments
 from secretariat.features.dues.queries.expected_dues import load_expected_dues, load_payment_season
 from secretariat.features.dues.queries.household_dues import select_covered
 from secretariat.features.dues.queries.season_prices import load_season_terms
-from secretariat.features.dues.rules import DuesOrigin
 from secretariat.features.dues.rules.scale_brackets import format_bracket
+from secretariat.features.dues.rules.settlement import DuesOrigin
 from secretariat.features.events.models import Event, Registration
 from secretariat.features.ledger.bank_matches import iter_id_filters
 from secretariat.features.ledger.bank_models import BankLine, BankMatch
@@ -63,7 +63,7 @@ from secretariat.features.ledger.queries.allocations import load_credits, origin
 from secretariat.features.ledger.queries.invoices import select_invoiced
 from secretariat.features.ledger.queries.payers import PayingAdults
 from secretariat.features.ledger.queries.receivable_balances import BalanceSql
-from secretariat.features.ledger.rules import (
+from secretariat.features.ledger.rules.kinds import (
     LATEST,
     ZERO,
     AccountKind,
@@ -74,8 +74,8 @@ from secretariat.features.ledger.rules import (
     TransactionKind,
 )
 from secretariat.features.members.models import Contact, Guardianship, Membership, Party
-from secretariat.features.members.queries import select_absorbed_ids
 from secretariat.features.members.queries.former_identities import load_former_identities
+from secretariat.features.members.queries.members import select_absorbed_ids
 
 _HISTORY_PERIOD = timedelta(days=3 * 366)
 _CLASSED_KINDS = (TransactionKind.OTHER, TransactionKind.PAYMENT)

@@ -12,14 +12,14 @@ from sqlalchemy import exists, func, select
 from sqlalchemy.orm import Session
 
 from secretariat.features.association.queries import load_currency
-from secretariat.features.bank.queries import load_bank_statements
+from secretariat.features.bank.queries.statements import load_bank_statements
 from secretariat.features.bank.rows import BankReconciliation, OnlineTotals, OutstandingItem, StatementRow
-from secretariat.features.bank.rules import find_opening_balance
+from secretariat.features.bank.rules.statement_checks import find_opening_balance
 from secretariat.features.ledger.bank_models import BankLine, BankMatch, BankStatement
 from secretariat.features.ledger.models import Account, Split, Transaction
 from secretariat.features.ledger.queries.accounts import load_account_balances
 from secretariat.features.ledger.queries.allocations import is_booked, select_splits
-from secretariat.features.ledger.rules import LATEST, STATEMENT_ACCOUNT_KINDS, ZERO, PaymentMethod
+from secretariat.features.ledger.rules.kinds import LATEST, STATEMENT_ACCOUNT_KINDS, ZERO, PaymentMethod
 from secretariat.features.members.models import Party
 
 _TRANSIT = timedelta(days=7)

@@ -13,7 +13,6 @@ from sqlalchemy.orm import Session
 
 from secretariat.db.statement_cache import alias
 from secretariat.features.association.queries import load_association, load_currency, load_first_unlocked_date
-from secretariat.features.bank.queries import iter_statement_issues, load_bank_accounts, load_bank_statements
 from secretariat.features.bank.queries.matching_context import (
     load_counterparts,
     load_matching_context,
@@ -21,6 +20,7 @@ from secretariat.features.bank.queries.matching_context import (
     select_bank_movements,
 )
 from secretariat.features.bank.queries.reconciliation import load_online_totals, load_reconciliations
+from secretariat.features.bank.queries.statements import iter_statement_issues, load_bank_accounts, load_bank_statements
 from secretariat.features.bank.rows import (
     BankAccountDetail,
     BankOverview,
@@ -44,11 +44,7 @@ from secretariat.features.bank.rules.matching_types import (
 from secretariat.features.events.models import Event
 from secretariat.features.ledger.bank_models import BankLine, BankMatch, BankStatement
 from secretariat.features.ledger.models import Account, Receivable, Split, Transaction
-from secretariat.features.ledger.rules import (
-    ZERO,
-    PaymentReversal,
-    TransactionKind,
-)
+from secretariat.features.ledger.rules.kinds import ZERO, PaymentReversal, TransactionKind
 from secretariat.features.members.models import Party
 
 _MAX_UNMATCHED_LINES = 20_000  # lines that get proposals, the oldest first

@@ -17,7 +17,7 @@ from secretariat.core.locale_formatting import format_date
 from secretariat.features.bank.reading.fields import STATEMENT_FIELDS, STATEMENT_HINTS
 from secretariat.formats.header_detection import split_header_words
 from secretariat.formats.statements import bank_keywords
-from secretariat.formats.statements.amount_and_balance_checks import (
+from secretariat.formats.statements.amount_columns import (
     AmountColumn,
     AmountColumns,
     NumericColumn,
@@ -26,7 +26,7 @@ from secretariat.formats.statements.amount_and_balance_checks import (
     score_running_balance,
     sum_amount_columns,
 )
-from secretariat.formats.statements.date_and_amount_parsing import (
+from secretariat.formats.statements.cell_parsing import (
     DAY_FIRST,
     MONTH_FIRST,
     detect_date_order,

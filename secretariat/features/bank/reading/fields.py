@@ -6,7 +6,7 @@ from collections.abc import Collection
 
 from secretariat.core.i18n import N_
 from secretariat.formats.statements import bank_keywords as words
-from secretariat.formats.statements.date_and_amount_parsing import is_date_cell
+from secretariat.formats.statements.cell_parsing import is_date_cell
 from secretariat.importing.cells import is_amount, is_email, is_iban
 from secretariat.importing.fields import ImportField
 

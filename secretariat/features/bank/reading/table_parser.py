@@ -9,8 +9,8 @@ from datetime import date
 from secretariat.core.text_normalization import normalize
 from secretariat.features.bank.reading.column_detection import StatementColumns
 from secretariat.formats.statements import bank_keywords
-from secretariat.formats.statements.amount_and_balance_checks import sum_amount_columns
-from secretariat.formats.statements.date_and_amount_parsing import (
+from secretariat.formats.statements.amount_columns import sum_amount_columns
+from secretariat.formats.statements.cell_parsing import (
     detect_decimal_mark,
     get_cell,
     is_date_cell,

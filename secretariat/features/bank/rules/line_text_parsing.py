@@ -10,9 +10,9 @@ from itertools import accumulate, pairwise, takewhile
 from typing import NamedTuple
 
 from secretariat.core.text_normalization import is_named_in, normalize, sort_name, split_words
-from secretariat.features.bank.rules import COMMON_BANK_WORDS
 from secretariat.features.bank.rules.matching_types import BankMovement, Counterpart, MatchableMember
-from secretariat.features.ledger.rules import CategoryKey
+from secretariat.features.bank.rules.statement_checks import COMMON_BANK_WORDS
+from secretariat.features.ledger.rules.kinds import CategoryKey
 from secretariat.formats.statements.bank_keywords import parse_campaign_type
 
 FULL_NAME_SCORE = 86

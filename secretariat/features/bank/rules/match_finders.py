@@ -36,7 +36,7 @@ from secretariat.features.bank.rules.matching_types import (
     build_typed_share,
 )
 from secretariat.features.bank.rules.payer_identification import MemberCandidate, PayerIndex
-from secretariat.features.ledger.rules import ZERO, CategoryKey
+from secretariat.features.ledger.rules.kinds import ZERO, CategoryKey
 
 USUAL_GAP_DAYS = 15
 MAX_GAP_DAYS = 180

@@ -59,7 +59,7 @@ from secretariat.features.bank.rules.matching_types import (
     build_typed_share,
 )
 from secretariat.features.bank.rules.payer_identification import MemberCandidate, PayerIndex
-from secretariat.features.ledger.rules import AccountKind, CategoryKey
+from secretariat.features.ledger.rules.kinds import AccountKind, CategoryKey
 from secretariat.features.ledger.rules.means_names import is_reimbursement_of
 
 _MAX_PROPOSALS = 5

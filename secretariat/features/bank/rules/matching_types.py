@@ -10,7 +10,7 @@ from decimal import Decimal
 from typing import Any, Literal, NamedTuple
 
 from secretariat.core.i18n import N_, TextChoices
-from secretariat.features.ledger.rules import AccountKind, CategoryKey
+from secretariat.features.ledger.rules.kinds import AccountKind, CategoryKey
 
 
 class MatchKind(enum.StrEnum):

@@ -36,7 +36,7 @@ from secretariat.features.bank.text import (
 )
 from secretariat.features.bank.ui.auto_matches import build_key_hints
 from secretariat.features.bank.ui.statement_line_columns import get_confidence_pill
-from secretariat.features.ledger.rules import CategoryKey
+from secretariat.features.ledger.rules.kinds import CategoryKey
 from secretariat.features.members.rows import PayerRow
 from secretariat.features.members.ui.shared.member_choices import build_payer_picker, describe_payer
 from secretariat.ui import theme
@@ -59,14 +59,14 @@ from secretariat.ui.widgets.basic_controls import (
     with_accessible_name,
     wrap_layout,
 )
-from secretariat.ui.widgets.count_and_money_fields import MoneyEdit
 from secretariat.ui.widgets.elided_label import ElidedLabel
 from secretariat.ui.widgets.form_footer import FormFooter
 from secretariat.ui.widgets.form_to_command import is_submit_key
 from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
 from secretariat.ui.widgets.layout_containers import CardPanel, Panel, ScrollColumn
-from secretariat.ui.widgets.notice_and_footer_bars import ResultStrip
+from secretariat.ui.widgets.notice_bar import ResultStrip
 from secretariat.ui.widgets.tab_key_navigation import set_tab_order
+from secretariat.ui.widgets.value_edits import MoneyEdit
 
 _VERDICT_ICONS = {"for": ("check", "ok_fill"), "open": ("minus", "warn_fill"), "against": ("x", "text2")}
 

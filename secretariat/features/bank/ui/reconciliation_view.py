@@ -42,16 +42,13 @@ from secretariat.features.bank.text import (
     format_match_confirmation,
     format_skipped_line_notices,
 )
+from secretariat.features.bank.ui.account_pane import AccountPane, format_statement_title
 from secretariat.features.bank.ui.auto_matches import CertainMatchesPane
 from secretariat.features.bank.ui.line_match_pane import LineMatchPane
-from secretariat.features.bank.ui.statement_and_balance_pane import (
-    AccountPane,
-    format_statement_title,
-)
 from secretariat.features.bank.ui.statement_line_columns import CERTAIN_ID, BankListEntry, build_bank_list_entries
 from secretariat.features.closing.routes import AccountingRoute
 from secretariat.features.ledger.routes import TransactionsRoute
-from secretariat.features.ledger.rows import TransactionFilter
+from secretariat.features.ledger.rows.book import TransactionFilter
 from secretariat.formats.table_types import UnreadableFileError
 from secretariat.ui import theme
 from secretariat.ui.actions import act

@@ -9,7 +9,7 @@ from typing import Any
 from PySide6.QtCore import QSize
 from PySide6.QtWidgets import QCheckBox
 
-from secretariat.core.date_parsing_and_holidays import DateTense
+from secretariat.core.date_parsing import DateTense
 from secretariat.core.i18n import _, get_choice_labels, ngettext
 from secretariat.core.locale_formatting import format_date, format_list, format_short_date
 from secretariat.features.charters.commands import (

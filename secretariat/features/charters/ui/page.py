@@ -43,8 +43,8 @@ from secretariat.features.charters.ui.signatories import (
 )
 from secretariat.features.mail.routes import MailingRoute
 from secretariat.ui.actions import act
-from secretariat.ui.badge_and_gauge_painting import BarPart
 from secretariat.ui.context import UiContext
+from secretariat.ui.indicator_painting import BarPart
 from secretariat.ui.kit.filtered_list_card import FilteredListCard
 from secretariat.ui.kit.list_pane import ListPane
 from secretariat.ui.kit.menus import MenuItem, build_grouped_menu, popup_under_button
@@ -52,7 +52,7 @@ from secretariat.ui.kit.side_panel_form import COMPACT_HEIGHT
 from secretariat.ui.live_query import LiveQuery
 from secretariat.ui.open_external import open_file, write_temporary_copy
 from secretariat.ui.page_base import Page
-from secretariat.ui.pdf_preview_and_printing import preview_print
+from secretariat.ui.pdf_output import preview_print
 from secretariat.ui.permissions import needs, restrict
 from secretariat.ui.save_file import get_spreadsheet_file_types, write_file
 from secretariat.ui.widgets.basic_controls import (
@@ -69,7 +69,8 @@ from secretariat.ui.widgets.elided_label import ElidedLabel
 from secretariat.ui.widgets.form_panel import FormPanel
 from secretariat.ui.widgets.labelled_search_combo_fields import ComboField, SearchField
 from secretariat.ui.widgets.layout_containers import CardPanel, EmptyState
-from secretariat.ui.widgets.notice_and_footer_bars import BulkActionBar, ResultStrip
+from secretariat.ui.widgets.list_footer import BulkActionBar
+from secretariat.ui.widgets.notice_bar import ResultStrip
 from secretariat.ui.widgets.page_header import PageHeader
 from secretariat.ui.widgets.table_checkable import CheckableTableView
 

@@ -17,7 +17,7 @@ from secretariat.features.charters.rows import SignatoryLine, SignatureRow
 from secretariat.features.charters.rules import SignatureStatus
 from secretariat.features.charters.service import ChartersService
 from secretariat.features.charters.text import format_signer
-from secretariat.ui.badge_and_gauge_painting import PillSpec
+from secretariat.ui.indicator_painting import PillSpec
 from secretariat.ui.kit.columns import Columns
 from secretariat.ui.kit.side_panel_form import SIDE_PANEL_WIDTH
 from secretariat.ui.widgets.basic_controls import (

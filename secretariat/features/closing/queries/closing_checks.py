@@ -15,7 +15,7 @@ from secretariat.features.closing.hookspecs import BALANCE_CHECKS
 from secretariat.features.closing.rows import ClosingIssue, ClosingIssueKind, PeriodAccounts
 from secretariat.features.dues.models import Due
 from secretariat.features.dues.queries import load_unpaid_dues
-from secretariat.features.dues.queries.deposit_slips_and_batches import is_awaiting_deposit
+from secretariat.features.dues.queries.deposits import is_awaiting_deposit
 from secretariat.features.ledger.models import Payment
 from secretariat.features.ledger.queries.accounts import (
     iter_daily_movements,
@@ -23,7 +23,7 @@ from secretariat.features.ledger.queries.accounts import (
     load_account_rows,
 )
 from secretariat.features.ledger.queries.allocations import is_held, load_credits
-from secretariat.features.ledger.rules import LATEST, STATEMENT_ACCOUNT_KINDS, ZERO, AccountKind
+from secretariat.features.ledger.rules.kinds import LATEST, STATEMENT_ACCOUNT_KINDS, ZERO, AccountKind
 from secretariat.features.ledger.rules.periods import AccountingPeriod
 
 

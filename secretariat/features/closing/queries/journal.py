@@ -16,8 +16,8 @@ from secretariat.features.dues.models import Campaign, Due
 from secretariat.features.ledger.models import Account, FinanceCategory, Invoice, InvoiceItem, Receivable
 from secretariat.features.ledger.queries.accounts import load_account_balances, load_account_rows
 from secretariat.features.ledger.queries.entries import load_entries
-from secretariat.features.ledger.rules import ZERO, AccountingBasis, AccountKind, ReceivableKind
 from secretariat.features.ledger.rules.entries import BookEntry, EntryCause, PostingTarget, TargetKind
+from secretariat.features.ledger.rules.kinds import ZERO, AccountingBasis, AccountKind, ReceivableKind
 from secretariat.features.ledger.rules.periods import AccountingPeriod
 
 _LEDGER_ACCOUNTS = {

@@ -38,7 +38,7 @@ from secretariat.features.ledger.named_means import build_means_name
 from secretariat.features.ledger.queries.allocations import original_payment_id, select_splits
 from secretariat.features.ledger.queries.payers import PayingAdults
 from secretariat.features.ledger.queries.receivable_balances import BalanceSql
-from secretariat.features.ledger.rules import ZERO, AccountKind, PaymentReversal, ReceivableKind
+from secretariat.features.ledger.rules.kinds import ZERO, AccountKind, PaymentReversal, ReceivableKind
 from secretariat.features.ledger.rules.periods import AccountingPeriod
 from secretariat.features.members.models import Membership, Party
 

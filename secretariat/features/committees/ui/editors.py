@@ -9,7 +9,7 @@ from typing import Any
 from PySide6.QtCore import Signal
 from PySide6.QtWidgets import QCheckBox, QWidget
 
-from secretariat.core.date_parsing_and_holidays import DateTense
+from secretariat.core.date_parsing import DateTense
 from secretariat.core.i18n import N_, _, pgettext
 from secretariat.core.locale_formatting import format_short_date
 from secretariat.features.association.rules.statutes_in_force import SINCE_ALWAYS
@@ -33,11 +33,11 @@ from secretariat.features.committees.ui.shared.person_choices import (
 )
 from secretariat.ui.form_drafts import FormDrafts
 from secretariat.ui.widgets.basic_controls import icon_button
-from secretariat.ui.widgets.count_and_money_fields import CountEdit
 from secretariat.ui.widgets.date_time_fields import DateEdit
 from secretariat.ui.widgets.form_panel import FormPanel
 from secretariat.ui.widgets.labelled_search_combo_fields import ComboField, EnumField
 from secretariat.ui.widgets.validated_form_grid import FormWidget
+from secretariat.ui.widgets.value_edits import CountEdit
 
 
 class MandateEditor(FormPanel):

@@ -11,7 +11,7 @@ from PySide6.QtCore import QSize, Signal
 from PySide6.QtWidgets import QGridLayout, QWidget
 
 from secretariat.application import Application
-from secretariat.core.date_parsing_and_holidays import DateTense
+from secretariat.core.date_parsing import DateTense
 from secretariat.core.i18n import _, ngettext
 from secretariat.core.locale_formatting import format_list, format_short_date
 from secretariat.core.roles import Permission
@@ -35,12 +35,12 @@ from secretariat.features.committees.rules import (
 )
 from secretariat.features.committees.ui.shared.mandates_page import MANDATES, MandatesPage, build_mandate_columns
 from secretariat.features.committees.ui.shared.officers_dialog import ask_officers
-from secretariat.ui import badge_and_gauge_painting
+from secretariat.ui import indicator_painting
 from secretariat.ui.context import UiContext
 from secretariat.ui.dialogs.form import FormDialog
 from secretariat.ui.list_export import ExportableList
 from secretariat.ui.live_query import LiveQuery
-from secretariat.ui.pdf_preview_and_printing import preview_print
+from secretariat.ui.pdf_output import preview_print
 from secretariat.ui.permissions import needs
 from secretariat.ui.widgets.basic_controls import (
     LayoutItem,
@@ -60,7 +60,7 @@ from secretariat.ui.widgets.layout_containers import (
     Panel,
     ScrollColumn,
 )
-from secretariat.ui.widgets.notice_and_footer_bars import ResultStrip
+from secretariat.ui.widgets.notice_bar import ResultStrip
 from secretariat.ui.widgets.validated_form_grid import FormWidget
 
 _MAX_NAMES = 8
@@ -214,7 +214,7 @@ class CommitteeOverviewPage(QWidget):
     def _build_warning_row(self, text: str, name: str, emit: Callable[[int], None], mandate_id: int | None) -> QWidget:
         """Build a warning row, with an action link if it concerns one mandate."""
         items: list[LayoutItem] = [
-            ThemedIcon("alert", badge_and_gauge_painting.get_tone_text_token("warn"), 16),
+            ThemedIcon("alert", indicator_painting.get_tone_text_token("warn"), 16),
             (label(text, "small", wrap=True), 1),
         ]
         if mandate_id is not None:

@@ -22,7 +22,7 @@ from secretariat.hookspecs.dashboard import (
     Urgency,
 )
 from secretariat.ui import theme
-from secretariat.ui.badge_and_gauge_painting import BarPart
+from secretariat.ui.indicator_painting import BarPart
 from secretariat.ui.permissions import restrict
 from secretariat.ui.widgets.basic_controls import (
     IconTile,

@@ -15,25 +15,25 @@ from secretariat.cli.command_context import (
     parse_year_argument,
 )
 from secretariat.cli.console import ConsoleProgress, echo, echo_error, echo_json, echo_json_rows, echo_table
-from secretariat.core.date_parsing_and_holidays import DateTense, parse_date
+from secretariat.core.date_parsing import DateTense, parse_date
 from secretariat.core.errors import NotFoundError, UserError
-from secretariat.core.field_copying_and_validation import copy_fields
+from secretariat.core.field_copying import copy_fields
 from secretariat.core.i18n import N_, _, ngettext
 from secretariat.core.locale_formatting import format_money, format_short_date
 from secretariat.core.money import EUR, get_currency, parse_amount
 from secretariat.core.text_normalization import normalize
 from secretariat.features.dues.cli.enrolments import add_enrolment_commands
 from secretariat.features.dues.commands import AddDueLines, AgreeInstalments, CallDues, RecordPayment, StartSeason
-from secretariat.features.dues.rows import DueRow, format_due_status
-from secretariat.features.dues.rules import split_payment
+from secretariat.features.dues.rows.dues import DueRow, format_due_status
 from secretariat.features.dues.rules.expected_payments import ScheduledInstalment
 from secretariat.features.dues.rules.rates import Rate
-from secretariat.features.dues.text import describe_payment_parts
+from secretariat.features.dues.rules.settlement import split_payment
+from secretariat.features.dues.text.dues_phrases import describe_payment_parts
 from secretariat.features.ledger.cli import find_by_name
-from secretariat.features.ledger.rules import ZERO, AccountKind, AdjustmentKind, CategoryKey, PaymentMethod
+from secretariat.features.ledger.rules.kinds import ZERO, AccountKind, AdjustmentKind, CategoryKey, PaymentMethod
 from secretariat.features.mail.cli import send_letters, warn_of_missing_sender_details
 from secretariat.features.members.cli import find_member_id
-from secretariat.features.members.rules import Channel
+from secretariat.features.members.rules.members import Channel
 
 if TYPE_CHECKING:
     from secretariat.application import Application

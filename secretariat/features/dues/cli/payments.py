@@ -6,7 +6,7 @@ from typing import TYPE_CHECKING, Any
 
 from secretariat.cli.command_context import CommandContext, add_command, add_command_group, check_document_path
 from secretariat.cli.console import echo, echo_json, echo_json_rows, echo_saved, echo_table
-from secretariat.core.date_parsing_and_holidays import DateTense, parse_date
+from secretariat.core.date_parsing import DateTense, parse_date
 from secretariat.core.errors import NotFoundError
 from secretariat.core.i18n import N_, _, ngettext, pgettext
 from secretariat.core.locale_formatting import format_money, format_short_date
@@ -20,16 +20,16 @@ from secretariat.features.dues.commands import (
     RecordChequeDeposit,
     RefundCredit,
 )
-from secretariat.features.dues.rows import PaymentRow
-from secretariat.features.dues.rules import split_payment
-from secretariat.features.dues.text import describe_payment_parts
+from secretariat.features.dues.rows.dues import PaymentRow
+from secretariat.features.dues.rules.settlement import split_payment
+from secretariat.features.dues.text.dues_phrases import describe_payment_parts
 from secretariat.features.ledger.cli import find_by_name
-from secretariat.features.ledger.rules import ZERO, PaymentReversal
+from secretariat.features.ledger.rules.kinds import ZERO, PaymentReversal
 from secretariat.features.members.cli import find_member_id
 
 if TYPE_CHECKING:
     from secretariat.application import Application
-    from secretariat.features.dues.rows.deposit_slips_and_batches import DepositSlipRow
+    from secretariat.features.dues.rows.deposits import DepositSlipRow
 
 _JSON_KEYS = (
     "number paid_on member=member_number name amount method cheque_number bank reference dues=allocated_to credit "

@@ -12,8 +12,8 @@ from secretariat.core.locale_formatting import format_date, format_iban, format_
 from secretariat.core.money import get_currency
 from secretariat.features.association.letterhead_data import build_letterhead
 from secretariat.features.association.rows import AssociationDetail
-from secretariat.features.dues.rows.deposit_slips_and_batches import DepositSlipRow, PaymentBatchLine
-from secretariat.features.dues.text import describe_payment_parts
+from secretariat.features.dues.rows.deposits import DepositSlipRow, PaymentBatchLine
+from secretariat.features.dues.text.dues_phrases import describe_payment_parts
 from secretariat.pdf.atomic_file_output import Target
 from secretariat.pdf.block_layout import Block, gap, paragraph
 from secretariat.pdf.fonts import Face

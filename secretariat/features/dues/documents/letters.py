@@ -10,21 +10,21 @@ from typing import Any
 
 from secretariat.core.i18n import _, ngettext, pgettext
 from secretariat.core.locale_formatting import format_date, format_list, format_long_date, format_money
-from secretariat.features.dues.documents import (
+from secretariat.features.dues.documents.letter_blocks import (
     build_dues_table,
     build_headcount_coupon,
     build_payment_instructions,
     build_payments_table,
     join_due_references,
 )
-from secretariat.features.dues.rows import DueRow, Payer
 from secretariat.features.dues.rows.debts import Debtor
+from secretariat.features.dues.rows.dues import DueRow, Payer
 from secretariat.features.dues.rows.enrolment_plans import PlannedDue
-from secretariat.features.dues.rules import MIN_PAYMENT_TERM
 from secretariat.features.dues.rules.headcount_corrections import HeadcountOutcome, get_headcount_date
 from secretariat.features.dues.rules.pricing import Enrollee
 from secretariat.features.dues.rules.reminder_schedule import REMINDER_GRACE_PERIOD, ReminderLevel, list_reminder_dates
-from secretariat.features.dues.text import (
+from secretariat.features.dues.rules.settlement import MIN_PAYMENT_TERM
+from secretariat.features.dues.text.dues_phrases import (
     format_due_period,
     format_dues_phrase,
     format_dues_title,
@@ -41,7 +41,7 @@ from secretariat.features.dues.text.letter_template_types import (
     PAYMENT_INSTRUCTIONS,
     PAYMENTS,
 )
-from secretariat.features.ledger.rules import ZERO
+from secretariat.features.ledger.rules.kinds import ZERO
 from secretariat.features.mail.correspondence import LetterCorrespondence
 from secretariat.features.mail.rows import Addressee
 from secretariat.features.mail.text.template_engine import Placeholder

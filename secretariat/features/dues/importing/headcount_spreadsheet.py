@@ -11,7 +11,7 @@ from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_, _, ngettext
 from secretariat.core.locale_formatting import format_list
 from secretariat.core.text_normalization import build_firm_key, name_key, normalize, search_key
-from secretariat.features.dues.rows.scales_and_headcounts import DueHeadcountRow, HeadcountAnswers
+from secretariat.features.dues.rows.headcounts import DueHeadcountRow, HeadcountAnswers
 from secretariat.features.dues.rules.headcount_corrections import HeadcountOutcome
 from secretariat.features.members.importing import cell_parsers
 from secretariat.features.members.importing.importable_fields import BY_KEY

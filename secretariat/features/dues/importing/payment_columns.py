@@ -12,13 +12,13 @@ from datetime import date, timedelta
 from decimal import Decimal
 from functools import partial
 
-from secretariat.core.date_parsing_and_holidays import DateTense, parse_date
+from secretariat.core.date_parsing import DateTense, parse_date
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_, _
 from secretariat.core.money import Currency, parse_amount
 from secretariat.core.text_normalization import NO_WORDS, YES_WORDS, normalize
 from secretariat.features.association.rules import MembershipPeriod
-from secretariat.features.ledger.rules import ZERO, PaymentMethod
+from secretariat.features.ledger.rules.kinds import ZERO, PaymentMethod
 from secretariat.features.members.importing.cell_parsers import has_month_first, swap_month_and_day
 from secretariat.features.members.importing.importable_fields import KEPT_AS_EXTRA
 from secretariat.formats.header_detection import split_header_words

@@ -18,7 +18,7 @@ from secretariat.features.ledger.queries.allocations import (
     select_splits,
 )
 from secretariat.features.ledger.queries.receivable_balances import BalanceSql
-from secretariat.features.ledger.rules import LATEST
+from secretariat.features.ledger.rules.kinds import LATEST
 
 
 def is_due_active(on: date = LATEST) -> ColumnElement[bool]:

@@ -8,18 +8,18 @@ from datetime import date
 from sqlalchemy import func, select
 from sqlalchemy.orm import Session
 
-from secretariat.core.field_copying_and_validation import copy_fields
+from secretariat.core.field_copying import copy_fields
 from secretariat.features.association.queries import has_automatic_dues, load_currency
 from secretariat.features.dues.models import Campaign
 from secretariat.features.dues.queries.due_balances import load_year_dues
 from secretariat.features.dues.queries.dues_status import load_exempt_category_ids
 from secretariat.features.dues.queries.enrolments import is_not_enrolled
 from secretariat.features.dues.queries.rates import load_period
-from secretariat.features.dues.rows import CampaignDetail, CampaignFigures, CampaignRow, DueRow, DuesTotal
-from secretariat.features.dues.rules import DuesOrigin, DuesStatus
-from secretariat.features.ledger.rules import ZERO
+from secretariat.features.dues.rows.dues import CampaignDetail, CampaignFigures, CampaignRow, DueRow, DuesTotal
+from secretariat.features.dues.rules.settlement import DuesOrigin, DuesStatus
+from secretariat.features.ledger.rules.kinds import ZERO
 from secretariat.features.members.models import Membership, Party
-from secretariat.features.members.rules import State
+from secretariat.features.members.rules.members import State
 
 
 def build_campaign_row(campaign: Campaign) -> CampaignRow:

@@ -17,11 +17,11 @@ from secretariat.features.dues.queries.balance_sql import is_due_active, select_
 from secretariat.features.dues.queries.campaigns import load_campaign_rows
 from secretariat.features.dues.queries.due_balances import count_debtors, load_unpaid_dues
 from secretariat.features.dues.queries.household_dues import is_due_of
-from secretariat.features.dues.queries.letter_recipients_and_staleness import load_debtors, load_other_debtors
+from secretariat.features.dues.queries.letter_recipients import load_debtors, load_other_debtors
 from secretariat.features.dues.queries.other_debts import load_other_debts
-from secretariat.features.dues.queries.payments_and_credits import load_payment_rows
-from secretariat.features.dues.rows import PaymentRow
+from secretariat.features.dues.queries.payments import load_payment_rows
 from secretariat.features.dues.rows.debts import Debtor, DebtRow, DebtsDetail
+from secretariat.features.dues.rows.dues import PaymentRow
 from secretariat.features.dues.rules.reminder_schedule import (
     ReminderHold,
     ReminderHoldReason,
@@ -34,10 +34,10 @@ from secretariat.features.ledger.models import (
 from secretariat.features.ledger.queries.allocations import (
     load_credits,
 )
-from secretariat.features.ledger.rules import ZERO
+from secretariat.features.ledger.rules.kinds import ZERO
 from secretariat.features.mail.queries import load_bounced_addresses
 from secretariat.features.members.models import Membership
-from secretariat.features.members.rules.field_definitions_and_defaults import TEMPLATE_FACTS
+from secretariat.features.members.rules.field_definitions import TEMPLATE_FACTS
 
 _PHONE_INDEX = TEMPLATE_FACTS.index("phone")
 _NEWCOMER_PERIOD = timedelta(days=14)

@@ -11,7 +11,7 @@ from typing import Any
 from sqlalchemy import ColumnElement, func, select
 from sqlalchemy.orm import Session
 
-from secretariat.core.field_copying_and_validation import copy_fields
+from secretariat.core.field_copying import copy_fields
 from secretariat.db.column_types import Cents
 from secretariat.features.association.queries import load_currency
 from secretariat.features.dues.models import Due, Scale
@@ -19,14 +19,14 @@ from secretariat.features.dues.queries.balance_sql import DuesBalanceSql, is_due
 from secretariat.features.dues.queries.due_balances import load_due_rows
 from secretariat.features.dues.queries.enrolments import load_enrollees_by_due
 from secretariat.features.dues.queries.scales import load_scale_lines
-from secretariat.features.dues.rows import CampaignRow, DueRow, DuesTotal
-from secretariat.features.dues.rows.scales_and_headcounts import DueHeadcountRow, HeadcountDetail, HeadcountTally
+from secretariat.features.dues.rows.dues import CampaignRow, DueRow, DuesTotal
+from secretariat.features.dues.rows.headcounts import DueHeadcountRow, HeadcountDetail, HeadcountTally
 from secretariat.features.dues.rules.headcount_corrections import DueBasis, HeadcountOutcome, get_headcount_date
 from secretariat.features.dues.rules.pricing import Enrollee
 from secretariat.features.dues.rules.scale_brackets import find_scale_line, group_lines_by_category
-from secretariat.features.ledger.rules import ZERO, AdjustmentKind
+from secretariat.features.ledger.rules.kinds import ZERO, AdjustmentKind
 from secretariat.features.members.models import Headcount, Membership, Party
-from secretariat.features.members.rules import ENDED
+from secretariat.features.members.rules.members import ENDED
 
 _MAX_IDS_IN_QUERY = 500
 

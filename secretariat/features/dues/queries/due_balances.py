@@ -10,14 +10,13 @@ from typing import Any
 from sqlalchemy import ColumnElement, case, exists, func, select
 from sqlalchemy.orm import Session
 
-from secretariat.core.field_copying_and_validation import copy_fields
+from secretariat.core.field_copying import copy_fields
 from secretariat.core.text_normalization import name_key_from_normalized, normalize
 from secretariat.db.statement_cache import alias, cache_statement
 from secretariat.features.dues.models import Campaign, Due, Enrolment, Instalment, OrderItem
 from secretariat.features.dues.queries.balance_sql import DuesBalanceSql, is_due_active, load_instalment_plans
 from secretariat.features.dues.queries.household_dues import is_due_of, is_shared_due, load_covered_members
-from secretariat.features.dues.rows import DueChange, DueRow
-from secretariat.features.dues.rules import DuesOrigin, DuesStatus, compute_single_due_status
+from secretariat.features.dues.rows.dues import DueChange, DueRow
 from secretariat.features.dues.rules.expected_payments import (
     compute_overdue_amount,
     find_next_due_date,
@@ -25,6 +24,7 @@ from secretariat.features.dues.rules.expected_payments import (
 )
 from secretariat.features.dues.rules.reminder_schedule import CALL, NOTICE, REMINDER
 from secretariat.features.dues.rules.scale_brackets import format_bracket
+from secretariat.features.dues.rules.settlement import DuesOrigin, DuesStatus, compute_single_due_status
 from secretariat.features.ledger.models import (
     Invoice,
     InvoiceItem,
@@ -40,11 +40,11 @@ from secretariat.features.ledger.queries.allocations import (
     select_splits,
 )
 from secretariat.features.ledger.queries.invoices import select_invoiced
-from secretariat.features.ledger.rules import ZERO
+from secretariat.features.ledger.rules.kinds import ZERO
 from secretariat.features.mail.models import Mailing, Message
-from secretariat.features.mail.rules import UNDELIVERED_STATES, MessageState
+from secretariat.features.mail.rules.message_states import UNDELIVERED_STATES, MessageState
 from secretariat.features.members.models import Category, Membership, Party
-from secretariat.features.members.rules import ENDED
+from secretariat.features.members.rules.members import ENDED
 
 
 def load_unpaid_dues(session: Session, on: date, *conditions: ColumnElement[bool]) -> tuple[DueRow, ...]:

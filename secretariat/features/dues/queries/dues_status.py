@@ -18,10 +18,16 @@ from secretariat.features.dues.queries.enrolment_plan import load_renewals
 from secretariat.features.dues.queries.enrolments import load_later_joiner_ids
 from secretariat.features.dues.queries.household_dues import is_due_of, is_shared_due, load_covered_members
 from secretariat.features.dues.queries.season_prices import load_season_terms
-from secretariat.features.dues.rules import Charge, DuesOrigin, DuesStatus, DuesStatusResult, compute_dues_status
 from secretariat.features.dues.rules.expected_payments import find_next_due_date, get_last_day_to_pay
+from secretariat.features.dues.rules.settlement import (
+    Charge,
+    DuesOrigin,
+    DuesStatus,
+    DuesStatusResult,
+    compute_dues_status,
+)
 from secretariat.features.members.models import Category, Membership
-from secretariat.features.members.rules import ENDED
+from secretariat.features.members.rules.members import ENDED
 
 _CHARGE_FIELDS = [field.name for field in fields(Charge) if field.name != "is_due"]
 

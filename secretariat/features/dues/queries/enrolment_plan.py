@@ -8,7 +8,7 @@ from sqlalchemy import ColumnElement, select
 from sqlalchemy.orm import Session
 
 from secretariat.core.errors import UserError
-from secretariat.core.field_copying_and_validation import copy_fields
+from secretariat.core.field_copying import copy_fields
 from secretariat.features.association.queries import load_currency
 from secretariat.features.dues.models import Due, Enrolment
 from secretariat.features.dues.queries.enrolments import (
@@ -20,14 +20,14 @@ from secretariat.features.dues.queries.enrolments import (
     load_members,
 )
 from secretariat.features.dues.queries.season_prices import SeasonPrices, load_season_terms
-from secretariat.features.dues.rows import UncallableMember
+from secretariat.features.dues.rows.dues import UncallableMember
 from secretariat.features.dues.rows.enrolment_plans import EnrolmentPlan, PlannedDue, SeasonTerms
-from secretariat.features.dues.rules import DuesOrigin
 from secretariat.features.dues.rules.pricing import Enrollee, put_holder_first
-from secretariat.features.ledger.rules import ZERO
+from secretariat.features.dues.rules.settlement import DuesOrigin
+from secretariat.features.ledger.rules.kinds import ZERO
 from secretariat.features.members.models import HouseholdMember, Membership, Party
 from secretariat.features.members.queries.dues_options import load_discounts, load_member_activity_ids
-from secretariat.features.members.rules import State
+from secretariat.features.members.rules.members import State
 
 
 def plan_enrolments(

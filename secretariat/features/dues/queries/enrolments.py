@@ -10,19 +10,19 @@ from sqlalchemy.orm import Session
 
 from secretariat.db.statement_cache import alias
 from secretariat.features.dues.models import Campaign, Due, Enrolment, EnrolmentActivity
-from secretariat.features.dues.rules import DuesOrigin
 from secretariat.features.dues.rules.pricing import Enrollee
 from secretariat.features.dues.rules.reminder_schedule import CALL
+from secretariat.features.dues.rules.settlement import DuesOrigin
 from secretariat.features.ledger.models import Invoice, InvoiceItem, Payment, ReceivableAdjustment, Split, Transaction
 from secretariat.features.ledger.queries.allocations import original_payment_id, select_splits
 from secretariat.features.ledger.queries.invoices import select_invoiced
-from secretariat.features.ledger.rules import ZERO, AdjustmentKind, PaymentReversal, TransactionKind
+from secretariat.features.ledger.rules.kinds import ZERO, AdjustmentKind, PaymentReversal, TransactionKind
 from secretariat.features.mail.models import Mailing, Message
-from secretariat.features.mail.rules import MessageState
+from secretariat.features.mail.rules.message_states import MessageState
 from secretariat.features.members.models import Headcount, HouseholdMember, Membership, Party
-from secretariat.features.members.queries import select_absorbed_ids
-from secretariat.features.members.rules import State
+from secretariat.features.members.queries.members import select_absorbed_ids
 from secretariat.features.members.rules.age import AGE_OF_MAJORITY, is_younger_than
+from secretariat.features.members.rules.members import State
 
 MAX_FILTERED_PARTIES = 300
 """Above this many parties, reading all members is faster than filtering by id."""

@@ -13,12 +13,12 @@ from secretariat.features.dues.queries.enrolment_plan import load_renewals, plan
 from secretariat.features.dues.queries.rates import find_open_next_season, load_period
 from secretariat.features.dues.queries.season_prices import load_season_terms
 from secretariat.features.dues.rows.enrolment_plans import ExpectedDue, FullPaymentChoices, PlannedDue
-from secretariat.features.dues.rules import Charge
 from secretariat.features.dues.rules.payment_season import EARLY_PAYMENT, PaymentSeason
+from secretariat.features.dues.rules.settlement import Charge
 from secretariat.features.ledger.models import Split
 from secretariat.features.ledger.queries.allocations import load_credits, load_held_amounts
 from secretariat.features.ledger.queries.receivable_balances import load_amount_and_paid
-from secretariat.features.ledger.rules import ZERO
+from secretariat.features.ledger.rules.kinds import ZERO
 from secretariat.features.members.models import HouseholdMember
 
 _YEAR_FACTOR = 10_000

@@ -9,14 +9,14 @@ from sqlalchemy.orm import Session
 
 from secretariat.features.association.queries import load_currency
 from secretariat.features.dues.queries.expected_dues import price_without, propose_renewals
-from secretariat.features.dues.queries.payments_and_credits import load_open_charges
+from secretariat.features.dues.queries.payments import load_open_charges
 from secretariat.features.dues.queries.rates import load_season
 from secretariat.features.dues.rows.enrolment_plans import ExpectedDue, FullPaymentChoices, FullPaymentPlan
-from secretariat.features.dues.rules import Charge, apply_allocations
 from secretariat.features.dues.rules.payment_season import PaymentSeason
+from secretariat.features.dues.rules.settlement import Charge, apply_allocations
 from secretariat.features.ledger.queries.allocations import load_held_amounts
 from secretariat.features.ledger.queries.payers import PayingAdults
-from secretariat.features.ledger.rules import ZERO
+from secretariat.features.ledger.rules.kinds import ZERO
 from secretariat.features.members.models import HouseholdMember, Party
 
 

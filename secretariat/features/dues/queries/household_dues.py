@@ -10,9 +10,9 @@ from sqlalchemy.orm import Session
 
 from secretariat.db.statement_cache import alias
 from secretariat.features.dues.models import Due, Enrolment
-from secretariat.features.dues.rows import CoveredMember
+from secretariat.features.dues.rows.dues import CoveredMember
 from secretariat.features.members.models import Membership, Party
-from secretariat.features.members.rules import ENDED
+from secretariat.features.members.rules.members import ENDED
 
 
 def is_due_of(party_ids: Collection[int | None]) -> ColumnElement[bool]:

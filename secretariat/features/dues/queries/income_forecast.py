@@ -13,7 +13,7 @@ from secretariat.features.dues.queries.enrolment_plan import group_by_due
 from secretariat.features.dues.queries.enrolments import load_members
 from secretariat.features.dues.queries.scales import load_scale_detail
 from secretariat.features.dues.queries.season_prices import SeasonPrices, load_reduction_criteria, load_season_terms
-from secretariat.features.dues.rows.scales_and_headcounts import ScaleDetail
+from secretariat.features.dues.rows.scales import ScaleDetail
 from secretariat.features.dues.rules.income_forecast import Forecast, LiableMember, Tariff, compute_forecast
 from secretariat.features.dues.rules.pricing import put_holder_first
 from secretariat.features.members.models import Category

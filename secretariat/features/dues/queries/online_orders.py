@@ -13,7 +13,7 @@ from sqlalchemy.orm import Session
 from secretariat.features.dues.models import Enrolment, OrderItem, OrderRefund
 from secretariat.features.ledger.bank_models import BankLine, BankMatch
 from secretariat.features.ledger.models import Account, Payment, Receivable, Split
-from secretariat.features.ledger.rules import AccountKind, PaymentMethod, ReceivableKind
+from secretariat.features.ledger.rules.kinds import AccountKind, PaymentMethod, ReceivableKind
 
 
 @dataclass(slots=True)

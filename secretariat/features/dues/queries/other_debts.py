@@ -11,16 +11,16 @@ from datetime import date
 from sqlalchemy import ColumnElement, func, select
 from sqlalchemy.orm import Session
 
-from secretariat.core.field_copying_and_validation import copy_fields
+from secretariat.core.field_copying import copy_fields
 from secretariat.core.text_normalization import name_key, search_key, sort_name
-from secretariat.features.dues.rows import DueRow
-from secretariat.features.dues.rows.deposit_slips_and_batches import PayerKey, get_payer_key
-from secretariat.features.dues.rules import Charge, compute_single_due_status
+from secretariat.features.dues.rows.deposits import PayerKey, get_payer_key
+from secretariat.features.dues.rows.dues import DueRow
+from secretariat.features.dues.rules.settlement import Charge, compute_single_due_status
 from secretariat.features.ledger.models import Receivable, Split, Transaction
 from secretariat.features.ledger.queries.allocations import is_held, select_splits
 from secretariat.features.ledger.queries.invoices import build_due_date
 from secretariat.features.ledger.queries.receivable_balances import BalanceSql
-from secretariat.features.ledger.rules import LATEST, ZERO, ReceivableKind
+from secretariat.features.ledger.rules.kinds import LATEST, ZERO, ReceivableKind
 from secretariat.features.members.models import Membership, Party
 
 

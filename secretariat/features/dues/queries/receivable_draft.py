@@ -10,16 +10,16 @@ from secretariat.core.i18n import N_
 from secretariat.features.association.queries import load_currency
 from secretariat.features.dues.models import Campaign
 from secretariat.features.dues.queries.other_debts import load_other_charges
-from secretariat.features.dues.queries.payments_and_credits import load_open_charges
-from secretariat.features.dues.rows import OpenDue, PaymentDraft
-from secretariat.features.dues.rows.deposit_slips_and_batches import get_payer_key
-from secretariat.features.dues.rules import Charge
+from secretariat.features.dues.queries.payments import load_open_charges
+from secretariat.features.dues.rows.deposits import get_payer_key
+from secretariat.features.dues.rows.dues import OpenDue, PaymentDraft
+from secretariat.features.dues.rules.settlement import Charge
 from secretariat.features.ledger.models import GrantReceivable, Invoice, InvoiceItem, Split
 from secretariat.features.ledger.queries.allocations import load_credits, load_held_amounts
 from secretariat.features.ledger.queries.invoices import select_invoiced
 from secretariat.features.ledger.queries.receivables import load_receivable_rows
-from secretariat.features.ledger.rows import ReceivableFilter
-from secretariat.features.ledger.rules import ZERO, CategoryKind
+from secretariat.features.ledger.rows.book import ReceivableFilter
+from secretariat.features.ledger.rules.kinds import ZERO, CategoryKind
 from secretariat.features.members.models import Party
 
 

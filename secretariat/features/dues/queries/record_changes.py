@@ -11,7 +11,7 @@ from sqlalchemy.orm import Session
 from secretariat.db.change_journal import RowChange
 from secretariat.db.model_base import Record
 from secretariat.features.members.models import HouseholdMember, MemberActivity, MemberDiscount, Membership
-from secretariat.features.members.rules import State
+from secretariat.features.members.rules.members import State
 
 
 @dataclass(slots=True)

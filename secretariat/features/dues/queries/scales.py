@@ -5,22 +5,22 @@ from __future__ import annotations
 from sqlalchemy import func, select
 from sqlalchemy.orm import Session
 
-from secretariat.core.field_copying_and_validation import copy_fields
+from secretariat.core.field_copying import copy_fields
 from secretariat.features.association.models import Association
 from secretariat.features.association.queries import load_currency
 from secretariat.features.association.rules import MembershipYearKind
 from secretariat.features.dues.models import Campaign, Scale, ScaleLine, ScaleReduction
-from secretariat.features.dues.rows import ScaleRow
-from secretariat.features.dues.rows.scales_and_headcounts import CategoryChoice, ScaleDetail
-from secretariat.features.dues.rules import DuesOrigin
+from secretariat.features.dues.rows.dues import ScaleRow
+from secretariat.features.dues.rows.scales import CategoryChoice, ScaleDetail
 from secretariat.features.dues.rules.reductions import Reduction
 from secretariat.features.dues.rules.scale_brackets import ScaleLineRow
+from secretariat.features.dues.rules.settlement import DuesOrigin
 from secretariat.features.ledger.models import (
     Receivable,
     Transaction,
 )
 from secretariat.features.members.models import Category, Membership
-from secretariat.features.members.rules import State
+from secretariat.features.members.rules.members import State
 
 
 def has_amounts(session: Session) -> bool:

@@ -32,7 +32,7 @@ from secretariat.features.dues.queries.rates import (
 )
 from secretariat.features.dues.queries.season_prices import SeasonPrices, load_season_terms
 from secretariat.features.dues.queries.seasons import load_season_draft
-from secretariat.features.dues.rows import DueRow, DuesTotal
+from secretariat.features.dues.rows.dues import DueRow, DuesTotal
 from secretariat.features.dues.rows.enrolment_plans import PlannedDue, SeasonTerms
 from secretariat.features.dues.rows.season_list import SeasonList, SeasonMemberRow, SeasonTotals, SeasonTotalsCalculator
 from secretariat.features.dues.rules.season_change import is_ending
@@ -40,11 +40,11 @@ from secretariat.features.ledger.models import Payment
 from secretariat.features.ledger.queries.allocations import (
     load_credits,
 )
-from secretariat.features.ledger.rules import ZERO
+from secretariat.features.ledger.rules.kinds import ZERO
 from secretariat.features.members.models import Category, Membership, Party
-from secretariat.features.members.queries import select_current_memberships
 from secretariat.features.members.queries.dues_options import load_activity_names
-from secretariat.features.members.rules import ENDED
+from secretariat.features.members.queries.members import select_current_memberships
+from secretariat.features.members.rules.members import ENDED
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -9,11 +9,11 @@ from functools import cached_property
 from sqlalchemy import func, select
 from sqlalchemy.orm import Session
 
-from secretariat.core.field_copying_and_validation import copy_fields
+from secretariat.core.field_copying import copy_fields
 from secretariat.features.association.models import Association
 from secretariat.features.association.queries import load_currency
-from secretariat.features.association.rules.quorum_and_statutory_dates import compute_membership_period
-from secretariat.features.association.rules.settings_and_statute_enums import MembershipYearKind
+from secretariat.features.association.rules.enums import MembershipYearKind
+from secretariat.features.association.rules.statutory_dates import compute_membership_period
 from secretariat.features.dues.models import Campaign, Due, Enrolment, Scale
 from secretariat.features.dues.queries.rates import (
     find_year_scale,
@@ -24,14 +24,14 @@ from secretariat.features.dues.queries.rates import (
 )
 from secretariat.features.dues.queries.scales import load_scale_lines, load_scale_reductions
 from secretariat.features.dues.rows.enrolment_plans import PlannedDue, SeasonTerms
-from secretariat.features.dues.rules import MIN_PAYMENT_TERM, DuesOrigin, Prorata
 from secretariat.features.dues.rules.pricing import Enrollee, LateJoining, PriceFormula
 from secretariat.features.dues.rules.reductions import ReductionCriteria, compute_group_ranks, find_best_reduction
 from secretariat.features.dues.rules.scale_brackets import ScaleLineRow, find_scale_line, group_lines_by_category
+from secretariat.features.dues.rules.settlement import MIN_PAYMENT_TERM, DuesOrigin, Prorata
 from secretariat.features.ledger.queries.allocations import load_credits
-from secretariat.features.ledger.rules import ZERO
+from secretariat.features.ledger.rules.kinds import ZERO
 from secretariat.features.members.models import Category, Membership, Party
-from secretariat.features.members.rules import PartyKind, State
+from secretariat.features.members.rules.members import PartyKind, State
 
 
 def load_season_terms(session: Session, today: date, year: int | None = None, on: date | None = None) -> SeasonTerms:

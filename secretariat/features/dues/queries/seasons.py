@@ -17,10 +17,10 @@ from secretariat.features.dues.queries.rates import (
     load_period,
     load_rates,
 )
-from secretariat.features.dues.rows import SeasonDraft
+from secretariat.features.dues.rows.dues import SeasonDraft
 from secretariat.features.members.models import MemberDiscount, Membership
-from secretariat.features.members.queries import count_active_members
-from secretariat.features.members.rules import State
+from secretariat.features.members.queries.members import count_active_members
+from secretariat.features.members.rules.members import State
 
 _LATE_START = timedelta(days=183)
 _DAY = timedelta(days=1)

@@ -8,7 +8,7 @@ from dataclasses import dataclass
 from datetime import date, timedelta
 from decimal import Decimal
 
-from secretariat.features.dues.rows import DueRow, DuesTotal
+from secretariat.features.dues.rows.dues import DueRow, DuesTotal
 from secretariat.features.dues.rules.reminder_schedule import (
     REMINDER_GRACE_PERIOD,
     PastReminder,
@@ -18,7 +18,7 @@ from secretariat.features.dues.rules.reminder_schedule import (
     find_reminder_hold,
     list_reminder_dates,
 )
-from secretariat.features.ledger.rules import ZERO, PaymentMethod
+from secretariat.features.ledger.rules.kinds import ZERO, PaymentMethod
 from secretariat.features.members.rows import MemberAddressee
 
 

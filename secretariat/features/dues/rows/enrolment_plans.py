@@ -5,11 +5,11 @@ from dataclasses import dataclass, field
 from datetime import date
 from decimal import Decimal
 
-from secretariat.core.field_copying_and_validation import copy_fields
-from secretariat.features.dues.rows import CampaignPreview, DuesTotal, UncallableMember
-from secretariat.features.dues.rules import Charge, DuesOrigin, Prorata
+from secretariat.core.field_copying import copy_fields
+from secretariat.features.dues.rows.dues import CampaignPreview, DuesTotal, UncallableMember
 from secretariat.features.dues.rules.pricing import Enrollee
-from secretariat.features.ledger.rules import ZERO
+from secretariat.features.dues.rules.settlement import Charge, DuesOrigin, Prorata
+from secretariat.features.ledger.rules.kinds import ZERO
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -7,9 +7,9 @@ from dataclasses import dataclass
 from datetime import date
 from decimal import Decimal
 
-from secretariat.features.association.rules.quorum_and_statutory_dates import MembershipPeriod
-from secretariat.features.dues.rows import CampaignFigures, CampaignRow, DueRow, DuesTotal
-from secretariat.features.ledger.rules import ZERO
+from secretariat.features.association.rules.statutory_dates import MembershipPeriod
+from secretariat.features.dues.rows.dues import CampaignFigures, CampaignRow, DueRow, DuesTotal
+from secretariat.features.ledger.rules.kinds import ZERO
 from secretariat.features.members.rules.discounts import Discount
 
 

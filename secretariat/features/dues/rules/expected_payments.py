@@ -8,10 +8,10 @@ from dataclasses import dataclass
 from datetime import date, timedelta
 from decimal import ROUND_DOWN, Decimal
 
-from secretariat.core.date_parsing_and_holidays import add_months
+from secretariat.core.date_parsing import add_months
 from secretariat.core.money import Currency
-from secretariat.features.dues.rules import Charge, DuesOrigin
-from secretariat.features.ledger.rules import ZERO
+from secretariat.features.dues.rules.settlement import Charge, DuesOrigin
+from secretariat.features.ledger.rules.kinds import ZERO
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

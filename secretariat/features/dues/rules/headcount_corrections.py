@@ -6,12 +6,12 @@ from dataclasses import dataclass
 from datetime import date
 from decimal import Decimal
 
-from secretariat.core.field_copying_and_validation import copy_fields
+from secretariat.core.field_copying import copy_fields
 from secretariat.core.i18n import N_, TextChoices
 from secretariat.core.money import Currency
-from secretariat.features.dues.rules import Prorata, compute_vat
 from secretariat.features.dues.rules.pricing import Enrollee, LateJoining, PriceFormula
-from secretariat.features.ledger.rules import ZERO
+from secretariat.features.dues.rules.settlement import Prorata, compute_vat
+from secretariat.features.ledger.rules.kinds import ZERO
 
 REQUEST = "headcount_request"
 CORRECTION = "dues_correction"

@@ -19,7 +19,7 @@ from secretariat.features.dues.rules.scale_brackets import (
     find_scale_line,
     group_lines_by_category,
 )
-from secretariat.features.ledger.rules import ZERO
+from secretariat.features.ledger.rules.kinds import ZERO
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

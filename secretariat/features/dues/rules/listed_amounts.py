@@ -7,7 +7,7 @@ from decimal import Decimal
 
 from secretariat.core.money import Currency
 from secretariat.features.dues.rules.pricing import Enrollee
-from secretariat.features.ledger.rules import ZERO
+from secretariat.features.ledger.rules.kinds import ZERO
 from secretariat.features.members.rules.discounts import Discount
 
 PriceFunction = Callable[[Sequence[Enrollee]], Decimal]

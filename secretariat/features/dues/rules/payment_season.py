@@ -4,7 +4,7 @@ from collections.abc import Iterable
 from dataclasses import dataclass
 from datetime import date, timedelta
 
-from secretariat.features.dues.rules import Charge
+from secretariat.features.dues.rules.settlement import Charge
 
 EARLY_PAYMENT = timedelta(days=92)
 """How long before a membership year a payment is taken to be for it, unless the user says so."""

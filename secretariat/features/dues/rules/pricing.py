@@ -6,11 +6,11 @@ from datetime import date
 from decimal import Decimal
 from fractions import Fraction
 
-from secretariat.core.date_parsing_and_holidays import add_months
+from secretariat.core.date_parsing import add_months
 from secretariat.core.money import Currency, round_half_up
-from secretariat.features.dues.rules import Prorata
 from secretariat.features.dues.rules.reductions import apply_discount
-from secretariat.features.ledger.rules import ZERO
+from secretariat.features.dues.rules.settlement import Prorata
+from secretariat.features.ledger.rules.kinds import ZERO
 from secretariat.features.members.rules.discounts import Discount
 
 

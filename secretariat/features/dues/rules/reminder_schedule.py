@@ -9,7 +9,7 @@ from typing import Self
 
 from secretariat.core.i18n import N_, Reason, TextChoices, _
 from secretariat.core.locale_formatting import format_date
-from secretariat.features.mail.rules import REMINDER_MAILING_KINDS
+from secretariat.features.mail.rules.message_states import REMINDER_MAILING_KINDS
 
 CALL = "dues_call"
 REMINDER, NOTICE = REMINDER_MAILING_KINDS

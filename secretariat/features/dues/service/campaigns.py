@@ -6,9 +6,9 @@ from datetime import date, timedelta
 
 from sqlalchemy import select
 
-from secretariat.core.date_parsing_and_holidays import add_months
+from secretariat.core.date_parsing import add_months
 from secretariat.core.errors import UserError
-from secretariat.core.field_copying_and_validation import copy_fields
+from secretariat.core.field_copying import copy_fields
 from secretariat.core.i18n import N_
 from secretariat.core.progress import Progress
 from secretariat.db.statement_cache import load_records_by
@@ -22,17 +22,17 @@ from secretariat.features.dues.commands import CallDues, CallMissingDues, CloseC
 from secretariat.features.dues.models import Campaign, Due, Enrolment, Scale
 from secretariat.features.dues.queries.balance_sql import DuesBalanceSql, is_due_active
 from secretariat.features.dues.queries.due_balances import load_invoice_mail_dates
-from secretariat.features.dues.queries.letter_recipients_and_staleness import load_reminders_stamp
+from secretariat.features.dues.queries.letter_recipients import load_reminders_stamp
 from secretariat.features.dues.queries.rates import load_period
 from secretariat.features.dues.queries.season_list import refresh_season_list
-from secretariat.features.dues.rows import CampaignDetail, CampaignDraft, CampaignPreview, CampaignRow
+from secretariat.features.dues.rows.dues import CampaignDetail, CampaignDraft, CampaignPreview, CampaignRow
 from secretariat.features.dues.rows.enrolment_plans import EnrolmentPlan, SeasonTerms
-from secretariat.features.dues.rules import MIN_PAYMENT_TERM, DuesOrigin, Prorata
 from secretariat.features.dues.rules.reminder_schedule import CALL, NOTICE, REMINDER
 from secretariat.features.dues.rules.season_change import is_ending
+from secretariat.features.dues.rules.settlement import MIN_PAYMENT_TERM, DuesOrigin, Prorata
 from secretariat.features.dues.service.due_changes import lock_due_creation
 from secretariat.features.dues.service.enrolling import enrol
-from secretariat.features.ledger.rules import LATEST
+from secretariat.features.ledger.rules.kinds import LATEST
 from secretariat.features.mail.models import Mailing, Message
 
 

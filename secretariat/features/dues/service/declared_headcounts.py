@@ -24,19 +24,14 @@ from secretariat.features.dues.queries.declared_headcounts import (
     load_headcount_detail,
     load_headcount_tally,
 )
-from secretariat.features.dues.rows.scales_and_headcounts import (
-    DueHeadcountRow,
-    HeadcountAnswers,
-    HeadcountDetail,
-    HeadcountTally,
-)
-from secretariat.features.dues.rules import MIN_PAYMENT_TERM
+from secretariat.features.dues.rows.headcounts import DueHeadcountRow, HeadcountAnswers, HeadcountDetail, HeadcountTally
 from secretariat.features.dues.rules.headcount_corrections import INDIVIDUALLY_CORRECTABLE, get_headcount_date
+from secretariat.features.dues.rules.settlement import MIN_PAYMENT_TERM
 from secretariat.features.dues.service.allocations import cover_increase_with_credit, keep_as_credit
 from secretariat.features.dues.service.campaigns import YearClosedError
-from secretariat.features.dues.text import HEADCOUNT_RECORDED, HEADCOUNTS_RECORDED, format_signed_money
+from secretariat.features.dues.text.dues_phrases import HEADCOUNT_RECORDED, HEADCOUNTS_RECORDED, format_signed_money
 from secretariat.features.ledger.models import ReceivableAdjustment
-from secretariat.features.ledger.rules import LATEST, ZERO, AdjustmentKind
+from secretariat.features.ledger.rules.kinds import LATEST, ZERO, AdjustmentKind
 from secretariat.features.members.models import Headcount, Party
 from secretariat.features.members.mutations.edit_member import set_headcount
 

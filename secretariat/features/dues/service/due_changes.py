@@ -18,9 +18,9 @@ from secretariat.features.association.queries import load_currency, load_first_u
 from secretariat.features.dues.models import Campaign, Due, Enrolment, EnrolmentActivity, Instalment
 from secretariat.features.dues.queries.enrolments import DueState
 from secretariat.features.dues.rows.enrolment_plans import PlannedDue, SeasonTerms
-from secretariat.features.dues.rules import DuesOrigin
 from secretariat.features.dues.rules.headcount_corrections import compute_tax_change
 from secretariat.features.dues.rules.pricing import Enrollee
+from secretariat.features.dues.rules.settlement import DuesOrigin
 from secretariat.features.dues.service.allocations import apply_credit
 from secretariat.features.ledger.invoicing import credit_active_invoice
 from secretariat.features.ledger.models import InvoiceItem, ReceivableAdjustment, Split
@@ -28,7 +28,7 @@ from secretariat.features.ledger.mutations import reallocate, reassign_to_party
 from secretariat.features.ledger.queries.accounts import load_category_id
 from secretariat.features.ledger.queries.allocations import load_allocations, load_credits, load_held_amounts
 from secretariat.features.ledger.queries.receivable_balances import load_amount_and_paid
-from secretariat.features.ledger.rules import ZERO, AdjustmentKind, CategoryKey, ReceivableKind
+from secretariat.features.ledger.rules.kinds import ZERO, AdjustmentKind, CategoryKey, ReceivableKind
 
 _CHUNK_SIZE = 5_000
 

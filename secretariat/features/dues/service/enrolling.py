@@ -17,8 +17,8 @@ from secretariat.features.dues.queries.enrolment_plan import plan_enrolments
 from secretariat.features.dues.queries.enrolments import load_due_states
 from secretariat.features.dues.queries.rates import load_period
 from secretariat.features.dues.rows.enrolment_plans import EnrolmentPlan, SeasonTerms
-from secretariat.features.dues.rules import DuesOrigin
 from secretariat.features.dues.rules.pricing import Enrollee
+from secretariat.features.dues.rules.settlement import DuesOrigin
 from secretariat.features.dues.service.due_changes import (
     change_price,
     delete_enrolment,

@@ -11,12 +11,12 @@ from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.dues.models import Campaign, Due, Enrolment, OrderItem
 from secretariat.features.dues.queries.enrolments import select_received
 from secretariat.features.dues.rules.pricing import put_holder_first
-from secretariat.features.dues.service.due_adjustment_and_collection import merge_dues
+from secretariat.features.dues.service.collection import merge_dues
 from secretariat.features.dues.service.due_changes import can_delete_due, delete_enrolment, set_holder, withdraw_due
 from secretariat.features.dues.service.repricing import Repricing, keep_protected
 from secretariat.features.ledger.models import InvoiceItem, ReceivableAdjustment, Split
 from secretariat.features.ledger.queries.allocations import original_payment_id
-from secretariat.features.ledger.rules import ZERO
+from secretariat.features.ledger.rules.kinds import ZERO
 from secretariat.features.members.models import Category
 
 

@@ -13,7 +13,7 @@ from secretariat.core.questions import ActionQuestion, chooses_alternative
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.base_service import BaseService
 from secretariat.features.association.queries import has_automatic_dues
-from secretariat.features.association.rules.quorum_and_statutory_dates import MembershipPeriod
+from secretariat.features.association.rules.statutory_dates import MembershipPeriod
 from secretariat.features.dues.commands import ChangeEnrolment, SetDiscount
 from secretariat.features.dues.models import Due, Enrolment
 from secretariat.features.dues.queries.campaigns import load_campaign_rows
@@ -22,7 +22,7 @@ from secretariat.features.dues.queries.enrolment_plan import load_renewals, plan
 from secretariat.features.dues.queries.enrolments import load_enrollees
 from secretariat.features.dues.queries.rates import find_open_next_season, load_activities, load_period
 from secretariat.features.dues.queries.season_prices import load_season_terms
-from secretariat.features.dues.rows import DueRow
+from secretariat.features.dues.rows.dues import DueRow
 from secretariat.features.dues.rows.enrolment_plans import EnrolmentPlan, SeasonTerms
 from secretariat.features.dues.rules.pricing import Enrollee
 from secretariat.features.dues.rules.rates import PricedActivity

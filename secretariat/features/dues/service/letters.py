@@ -37,7 +37,7 @@ from secretariat.features.dues.queries.declared_headcounts import load_headcount
 from secretariat.features.dues.queries.enrolment_plan import load_renewals
 from secretariat.features.dues.queries.enrolments import load_enrollees_by_due
 from secretariat.features.dues.queries.household_dues import is_due_of
-from secretariat.features.dues.queries.letter_recipients_and_staleness import (
+from secretariat.features.dues.queries.letter_recipients import (
     find_acknowledged_payers,
     load_debtors,
     load_newcomers_to_call,
@@ -49,12 +49,12 @@ from secretariat.features.dues.queries.letter_recipients_and_staleness import (
 )
 from secretariat.features.dues.queries.other_debts import load_other_debts
 from secretariat.features.dues.queries.season_prices import load_season_terms
-from secretariat.features.dues.rows import CampaignRow, DueRow, Payer
 from secretariat.features.dues.rows.debts import Debtor
+from secretariat.features.dues.rows.dues import CampaignRow, DueRow, Payer
 from secretariat.features.dues.rows.enrolment_plans import PlannedDue
-from secretariat.features.dues.rules import DuesOrigin, DuesStatus, apply_allocations
 from secretariat.features.dues.rules.headcount_corrections import HeadcountOutcome
 from secretariat.features.dues.rules.reminder_schedule import SEASON_TOPIC
+from secretariat.features.dues.rules.settlement import DuesOrigin, DuesStatus, apply_allocations
 from secretariat.features.dues.text.letter_template_types import (
     CERTIFICATE,
     DUES_CALL,
@@ -78,11 +78,11 @@ from secretariat.features.ledger.queries.allocations import (
     load_credits,
     load_held_amounts,
 )
-from secretariat.features.ledger.rules import ZERO
+from secretariat.features.ledger.rules.kinds import ZERO
 from secretariat.features.mail.models import Mailing
 from secretariat.features.mail.queries import load_previous_messages
 from secretariat.features.mail.rows import Addressee, MessageRow, build_addressee, find_already_sent_reason
-from secretariat.features.mail.rules import UNDELIVERED_STATES
+from secretariat.features.mail.rules.message_states import UNDELIVERED_STATES
 from secretariat.features.mail.service.common_letter_data import LetterServiceBase, build_previous_documents_enclosure
 from secretariat.features.mail.text.template_engine import TemplateType
 from secretariat.features.members.queries.addressees import DUES_RECIPIENT_ROLES, load_addressees

@@ -15,7 +15,7 @@ from secretariat.features.dues.models import Enrolment
 from secretariat.features.dues.rules.listed_amounts import fit_to_amount
 from secretariat.features.dues.service.member_list_dues import ListedDue, ListedSeason, compute_price
 from secretariat.features.dues.service.repricing import Repricing
-from secretariat.features.ledger.rules import ZERO
+from secretariat.features.ledger.rules.kinds import ZERO
 from secretariat.features.members.hookspecs import ListedMember
 from secretariat.features.members.importing.imported_value_hashes import hash_imported_value
 from secretariat.features.members.importing.rows import Difference, ImportAnswers

@@ -14,7 +14,7 @@ from uuid import uuid4
 from sqlalchemy import func, select
 from sqlalchemy.orm import Session
 
-from secretariat.core.date_parsing_and_holidays import add_months
+from secretariat.core.date_parsing import add_months
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import _, ngettext, pgettext
 from secretariat.core.locale_formatting import format_list, format_money, format_short_date
@@ -30,7 +30,7 @@ from secretariat.features.dues.importing.amounts_due import find_amount_due_colu
 from secretariat.features.dues.importing.payment_columns import PAYMENT_CHOICES, DuesColumns, ParsedDuesEntry
 from secretariat.features.dues.models import LIST_OPERATION_PREFIX, Due
 from secretariat.features.dues.queries.household_dues import select_covered
-from secretariat.features.dues.queries.payments_and_credits import load_called_dues
+from secretariat.features.dues.queries.payments import load_called_dues
 from secretariat.features.dues.queries.rates import (
     find_open_next_season,
     find_year_scale,
@@ -43,7 +43,7 @@ from secretariat.features.dues.queries.scales import load_scale_reductions
 from secretariat.features.dues.queries.season_prices import load_season_terms
 from secretariat.features.dues.rules.rates import PricedActivity, Rate
 from secretariat.features.dues.service.activities import write_activities
-from secretariat.features.dues.service.due_adjustment_and_collection import waive_due
+from secretariat.features.dues.service.collection import waive_due
 from secretariat.features.dues.service.enrolling import check_can_enrol, enrol
 from secretariat.features.dues.service.member_list_dues import ListedSeason
 from secretariat.features.dues.service.member_list_enrolments import ListedEnrolments
@@ -52,7 +52,7 @@ from secretariat.features.dues.service.price_following import following_prices
 from secretariat.features.dues.service.rates import load_season_to_price, retire_default_category, write_rates
 from secretariat.features.dues.service.record_following import follow_record_changes
 from secretariat.features.dues.service.repricing import keep_protected
-from secretariat.features.dues.text import format_payment_method
+from secretariat.features.dues.text.dues_phrases import format_payment_method
 from secretariat.features.ledger.models import (
     Payment,
     Split,
@@ -64,7 +64,7 @@ from secretariat.features.ledger.queries.allocations import (
     original_payment_id,
     select_splits,
 )
-from secretariat.features.ledger.rules import ZERO, PaymentMethod, TransactionKind
+from secretariat.features.ledger.rules.kinds import ZERO, PaymentMethod, TransactionKind
 from secretariat.features.members.hookspecs import LinePaymentsPreview, ListedDuesSource, ListedMember, NewPrices
 from secretariat.features.members.importing.imported_value_hashes import hash_imported_value
 from secretariat.features.members.importing.rows import (

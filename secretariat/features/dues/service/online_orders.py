@@ -7,7 +7,7 @@ from functools import cached_property
 
 from sqlalchemy import select
 
-from secretariat.core.date_parsing_and_holidays import add_months
+from secretariat.core.date_parsing import add_months
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_, _
 from secretariat.core.locale_formatting import format_money, format_short_date
@@ -37,10 +37,10 @@ from secretariat.features.ledger.queries.accounts import load_account_balances, 
 from secretariat.features.ledger.queries.allocations import Allocation, is_of_payments, load_allocations
 from secretariat.features.ledger.queries.receivable_balances import load_amount_and_paid
 from secretariat.features.ledger.receiving import IncomingMoney, receive_money_in_bulk
-from secretariat.features.ledger.rules import ZERO, AccountKind, CategoryKey, PaymentMethod, PaymentReversal
+from secretariat.features.ledger.rules.kinds import ZERO, AccountKind, CategoryKey, PaymentMethod, PaymentReversal
 from secretariat.features.members.models import Party
-from secretariat.features.members.queries import select_absorbed_ids
-from secretariat.features.members.rules import PartyKind
+from secretariat.features.members.queries.members import select_absorbed_ids
+from secretariat.features.members.rules.members import PartyKind
 from secretariat.formats.statements.bank_keywords import parse_campaign_type
 
 _CORRECTION_PREFIX = "order-correction:"

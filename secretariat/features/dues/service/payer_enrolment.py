@@ -18,12 +18,12 @@ from secretariat.features.dues.queries.expected_dues import (
 )
 from secretariat.features.dues.queries.rates import load_season
 from secretariat.features.dues.queries.season_prices import load_season_terms
-from secretariat.features.dues.rules import Charge, split_payment
 from secretariat.features.dues.rules.payment_season import EARLY_PAYMENT
+from secretariat.features.dues.rules.settlement import Charge, split_payment
 from secretariat.features.dues.service.enrolling import check_can_enrol, enrol
 from secretariat.features.ledger.models import Split
 from secretariat.features.ledger.queries.allocations import original_payment_id, select_splits
-from secretariat.features.ledger.rules import ZERO
+from secretariat.features.ledger.rules.kinds import ZERO
 
 
 class PayerEnrolment:

@@ -11,9 +11,9 @@ from typing import Any
 
 from sqlalchemy import func, select
 
-from secretariat.core.date_parsing_and_holidays import add_months
+from secretariat.core.date_parsing import add_months
 from secretariat.core.errors import DuplicatePaymentError, UserError, ValidationError
-from secretariat.core.field_copying_and_validation import copy_fields
+from secretariat.core.field_copying import copy_fields
 from secretariat.core.i18n import N_, _
 from secretariat.core.locale_formatting import format_list, format_money, format_short_date
 from secretariat.core.money import Currency, check_amount
@@ -43,12 +43,18 @@ from secretariat.features.dues.queries.other_debts import (
     load_other_charges,
     load_other_debts,
 )
-from secretariat.features.dues.queries.payments_and_credits import load_payment_destinations
+from secretariat.features.dues.queries.payments import load_payment_destinations
 from secretariat.features.dues.queries.receivable_draft import load_receivable_draft
-from secretariat.features.dues.rows import PaymentDraft
-from secretariat.features.dues.rows.deposit_slips_and_batches import get_payer_key
+from secretariat.features.dues.rows.deposits import get_payer_key
+from secretariat.features.dues.rows.dues import PaymentDraft
 from secretariat.features.dues.rows.enrolment_plans import FullPaymentChoices, FullPaymentPlan
-from secretariat.features.dues.rules import Charge, OverAllocationError, PaymentSplit, apply_allocations, split_payment
+from secretariat.features.dues.rules.settlement import (
+    Charge,
+    OverAllocationError,
+    PaymentSplit,
+    apply_allocations,
+    split_payment,
+)
 from secretariat.features.dues.service.due_changes import lock_due_creation
 from secretariat.features.dues.service.enrolment_upkeep import end_enrolments
 from secretariat.features.dues.service.enrolments import label_enrolments
@@ -85,7 +91,7 @@ from secretariat.features.ledger.queries.allocations import (
     select_splits,
 )
 from secretariat.features.ledger.receiving import IncomingMoney, receive_money, receive_money_in_bulk
-from secretariat.features.ledger.rules import (
+from secretariat.features.ledger.rules.kinds import (
     LATEST,
     ZERO,
     AccountKind,

@@ -28,16 +28,16 @@ from secretariat.features.dues.queries.rates import (
 )
 from secretariat.features.dues.queries.season_list import load_season_list, load_season_totals
 from secretariat.features.dues.queries.seasons import load_season_draft, load_unrenewed_ids
-from secretariat.features.dues.rows import SeasonDraft
+from secretariat.features.dues.rows.dues import SeasonDraft
 from secretariat.features.dues.rows.season_list import SeasonList, SeasonTotals
-from secretariat.features.dues.rules import DuesOrigin, Prorata
 from secretariat.features.dues.rules.pricing import LateJoining
 from secretariat.features.dues.rules.rates import Rate
+from secretariat.features.dues.rules.settlement import DuesOrigin, Prorata
 from secretariat.features.dues.service.activities import write_activities
 from secretariat.features.dues.service.price_following import following_prices
 from secretariat.features.members.models import Category, Membership
-from secretariat.features.members.queries import select_current_memberships
-from secretariat.features.members.rules import ENDED
+from secretariat.features.members.queries.members import select_current_memberships
+from secretariat.features.members.rules.members import ENDED
 from secretariat.features.members.service.deletion import find_referenced_ids
 
 

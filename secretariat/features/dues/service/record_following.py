@@ -15,19 +15,16 @@ from secretariat.db.statement_cache import load_records_by
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.models import Association
 from secretariat.features.association.queries import has_automatic_dues, load_first_unlocked_date, load_today
-from secretariat.features.association.rules.quorum_and_statutory_dates import (
-    MembershipPeriod,
-    compute_membership_period,
-)
-from secretariat.features.association.rules.settings_and_statute_enums import MembershipYearKind
+from secretariat.features.association.rules.enums import MembershipYearKind
+from secretariat.features.association.rules.statutory_dates import MembershipPeriod, compute_membership_period
 from secretariat.features.dues.models import ActivityPrice, Campaign, Enrolment
 from secretariat.features.dues.queries.enrolments import CURRENT_STATES, DueState, load_members
 from secretariat.features.dues.queries.rates import find_open_next_season, load_period, load_season
 from secretariat.features.dues.queries.record_changes import RecordChanges, load_record_changes
 from secretariat.features.dues.queries.season_prices import SeasonPrices, load_season_terms
-from secretariat.features.dues.rules import DuesOrigin
 from secretariat.features.dues.rules.pricing import Enrollee, put_holder_first
 from secretariat.features.dues.rules.season_change import is_ending
+from secretariat.features.dues.rules.settlement import DuesOrigin
 from secretariat.features.dues.service.due_changes import set_holder
 from secretariat.features.dues.service.enrolling import enrol
 from secretariat.features.dues.service.repricing import (
@@ -39,8 +36,8 @@ from secretariat.features.dues.service.repricing import (
 )
 from secretariat.features.members.models import Membership, Party
 from secretariat.features.members.mutations.dues_options import set_discount
-from secretariat.features.members.queries import select_current_memberships
 from secretariat.features.members.queries.dues_options import load_discounts, load_member_activity_ids
+from secretariat.features.members.queries.members import select_current_memberships
 from secretariat.features.members.rules.discounts import Discount
 
 _FOLLOWED_COUNT = "dues.followed_changes"

@@ -19,9 +19,9 @@ from secretariat.features.dues.models import Due, Enrolment, EnrolmentActivity
 from secretariat.features.dues.queries.enrolments import MAX_FILTERED_PARTIES, DueState, load_due_states, load_enrollees
 from secretariat.features.dues.queries.season_prices import SeasonPrices, load_season_terms
 from secretariat.features.dues.rows.enrolment_plans import PlannedDue
-from secretariat.features.dues.rules import DuesOrigin
 from secretariat.features.dues.rules.pricing import Enrollee, put_holder_first
-from secretariat.features.dues.service.due_adjustment_and_collection import merge_dues
+from secretariat.features.dues.rules.settlement import DuesOrigin
+from secretariat.features.dues.service.collection import merge_dues
 from secretariat.features.dues.service.due_changes import (
     change_price,
     compute_new_total,
@@ -33,7 +33,7 @@ from secretariat.features.dues.service.due_changes import (
     withdraw_due,
 )
 from secretariat.features.dues.service.enrolling import build_enrolment_values
-from secretariat.features.ledger.rules import ZERO
+from secretariat.features.ledger.rules.kinds import ZERO
 from secretariat.features.members.models import HouseholdMember
 
 _MAX_LISTED_CHANGES = 8

@@ -14,8 +14,8 @@ from secretariat.features.dues import queries
 from secretariat.features.dues.commands import DeleteScale, SaveScale, SimulateScale
 from secretariat.features.dues.models import Campaign, Scale, ScaleLine, ScaleReduction
 from secretariat.features.dues.queries.income_forecast import load_forecast
-from secretariat.features.dues.rules import DuesOrigin
 from secretariat.features.dues.rules.income_forecast import Forecast
+from secretariat.features.dues.rules.settlement import DuesOrigin
 from secretariat.features.dues.service.price_following import following_prices
 
 

@@ -6,10 +6,10 @@ from collections.abc import Iterator, Mapping
 
 from secretariat.core.i18n import N_, _, ngettext
 from secretariat.core.locale_formatting import format_money, format_short_day_month
-from secretariat.features.dues.rows import ScaleRow
-from secretariat.features.dues.rules import Prorata
+from secretariat.features.dues.rows.dues import ScaleRow
 from secretariat.features.dues.rules.income_forecast import Forecast
 from secretariat.features.dues.rules.scale_brackets import format_bracket
+from secretariat.features.dues.rules.settlement import Prorata
 
 PRORATA_LABELS: Mapping[Prorata, str] = {
     Prorata.NONE: N_("Full year, whatever the joining date"),

@@ -10,7 +10,7 @@ from typing import Any
 from PySide6.QtCore import QObject, QSize, Signal
 from PySide6.QtWidgets import QWidget
 
-from secretariat.core.date_parsing_and_holidays import DateTense
+from secretariat.core.date_parsing import DateTense
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import _, ngettext
 from secretariat.core.locale_formatting import format_date, format_money
@@ -18,9 +18,9 @@ from secretariat.core.progress import Progress
 from secretariat.core.roles import Permission
 from secretariat.core.routes import MemberRoute
 from secretariat.features.dues.commands import CallDues, CallMissingDues, CloseCampaign, MarkCallsSent
-from secretariat.features.dues.rows import CampaignDraft, CampaignPreview, CampaignRow
+from secretariat.features.dues.rows.dues import CampaignDraft, CampaignPreview, CampaignRow
 from secretariat.features.dues.rows.season_list import SeasonList
-from secretariat.features.dues.rules import MIN_PAYMENT_TERM
+from secretariat.features.dues.rules.settlement import MIN_PAYMENT_TERM
 from secretariat.features.dues.text.income_forecast import list_prorata_options
 from secretariat.ui.actions import act
 from secretariat.ui.context import UiContext
@@ -42,7 +42,7 @@ from secretariat.ui.widgets.form_to_command import show_field_errors
 from secretariat.ui.widgets.job_progress_bar import JobProgressBar
 from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
 from secretariat.ui.widgets.layout_containers import Panel, ScrollColumn
-from secretariat.ui.widgets.notice_and_footer_bars import ResultStrip
+from secretariat.ui.widgets.notice_bar import ResultStrip
 from secretariat.ui.widgets.validated_form_grid import FormWidget
 
 _DEBOUNCE_MS = 200

@@ -10,10 +10,10 @@ from PySide6.QtWidgets import QCheckBox, QWidget
 
 from secretariat.core.i18n import _
 from secretariat.core.locale_formatting import format_list, format_money
-from secretariat.features.dues.rows import OpenDue, PaymentDraft
-from secretariat.features.dues.rules import PaymentSplit
+from secretariat.features.dues.rows.dues import OpenDue, PaymentDraft
+from secretariat.features.dues.rules.settlement import PaymentSplit
 from secretariat.features.dues.ui.payment_entry import TickedDebts
-from secretariat.features.ledger.rules import ZERO
+from secretariat.features.ledger.rules.kinds import ZERO
 from secretariat.ui.theme import set_prop
 from secretariat.ui.widgets.basic_controls import (
     clear_layout,

@@ -31,19 +31,18 @@ from secretariat.features.dues.routes import (
     SendReceivableRemindersRoute,
     SendRemindersRoute,
 )
-from secretariat.features.dues.rows import DueRow, PaymentRow
 from secretariat.features.dues.rows.debts import CollectionStatus, DebtRow, DebtsDetail
+from secretariat.features.dues.rows.dues import DueRow, PaymentRow
 from secretariat.features.dues.rows.enrolment_plans import DEBT_CHOICES
 from secretariat.features.dues.rules.expected_payments import compute_overdue_amount
 from secretariat.features.dues.rules.reminder_schedule import ReminderHoldReason, ReminderLevel
 from secretariat.features.dues.rules.scale_brackets import format_bracket
-from secretariat.features.dues.text import (
-    describe_payment_parts,
-    format_debt_names,
-    format_means,
-)
-from secretariat.features.dues.ui.due_and_payment_columns import DuesColumnContext, describe_payment_reversals
-from secretariat.features.dues.ui.due_and_payment_side_forms import (
+from secretariat.features.dues.text.dues_phrases import describe_payment_parts, format_debt_names, format_means
+from secretariat.features.dues.ui.payment_columns import DuesColumnContext, describe_payment_reversals
+from secretariat.features.dues.ui.shared.hookspecs import DUE_MENUS, DuesView
+from secretariat.features.dues.ui.shared.mark_paid_dialog import ask_and_mark_paid
+from secretariat.features.dues.ui.shared.payment_dialog import open_payment_form
+from secretariat.features.dues.ui.side_forms import (
     build_cancel_due_form,
     build_debtor_note_form,
     build_due_actions,
@@ -51,19 +50,16 @@ from secretariat.features.dues.ui.due_and_payment_side_forms import (
     get_single_row,
     submit_due_command,
 )
-from secretariat.features.dues.ui.shared.hookspecs import DUE_MENUS, DuesView
-from secretariat.features.dues.ui.shared.mark_paid_dialog import ask_and_mark_paid
-from secretariat.features.dues.ui.shared.payment_dialog import open_payment_form
-from secretariat.features.ledger.rules import ZERO
+from secretariat.features.ledger.rules.kinds import ZERO
 from secretariat.features.mail.routes import MailRoute
 from secretariat.features.mail.rows import MessageRow
 from secretariat.features.mail.ui.shared.delivery_status_text import format_delivery_status
 from secretariat.features.tasks.rows import PartyNoteRow
 from secretariat.ui import theme
 from secretariat.ui.actions import act
-from secretariat.ui.badge_and_gauge_painting import BarPart, PillSpec
 from secretariat.ui.context import UiContext
 from secretariat.ui.debounce import make_debounce_timer
+from secretariat.ui.indicator_painting import BarPart, PillSpec
 from secretariat.ui.kit.filtered_list_card import FilteredListCard
 from secretariat.ui.kit.side_panel_form import COMPACT_HEIGHT, SIDE_PANEL_WIDTH, ListWithSidePanel
 from secretariat.ui.live_query import LiveQuery
@@ -88,8 +84,8 @@ from secretariat.ui.widgets.elided_label import ElidedLabel
 from secretariat.ui.widgets.form_panel import FormPanel
 from secretariat.ui.widgets.layout_containers import CardPanel, EmptyState, Inspector, Panel, SidePanelSection
 from secretariat.ui.widgets.page_header import PageHeader
-from secretariat.ui.widgets.stepper_and_timeline import TimelineItem, TimelineWidget
 from secretariat.ui.widgets.table_column import TableColumn
+from secretariat.ui.widgets.timeline import TimelineItem, TimelineWidget
 
 _HOLD_STYLES = {
     **dict.fromkeys((ReminderHoldReason.PROMISED, ReminderHoldReason.UNSENT), ("warn", "part")),

@@ -9,11 +9,11 @@ from typing import Any
 from PySide6.QtCore import QSize, Signal
 from PySide6.QtWidgets import QWidget
 
-from secretariat.core.date_parsing_and_holidays import DateTense
+from secretariat.core.date_parsing import DateTense
 from secretariat.core.errors import UserError, ValidationError
 from secretariat.core.i18n import N_, _, ngettext
 from secretariat.core.locale_formatting import format_money, format_short_date
-from secretariat.features.dues.rows.deposit_slips_and_batches import DepositSlipRow, PaymentBatchLine
+from secretariat.features.dues.rows.deposits import DepositSlipRow, PaymentBatchLine
 from secretariat.features.dues.ui.payment_batch_summary import sum_batch_lines
 from secretariat.ui.context import UiContext
 from secretariat.ui.dialogs.base import ModalDialog

@@ -10,7 +10,7 @@ from secretariat.ui.context import UiContext
 
 def print_deposit_slip(context: UiContext, owner: QWidget, slip_id: int, number: str) -> None:
     """Preview both copies of a cheque deposit slip, for printing or saving."""
-    from secretariat.ui.pdf_preview_and_printing import preview_print
+    from secretariat.ui.pdf_output import preview_print
 
     app = context.opened
     title = _("Cheque deposit slip {number}", number=number)

@@ -24,7 +24,7 @@ from secretariat.features.dues.routes import (
     RequestHeadcountsRoute,
     SendDuesCorrectionsRoute,
 )
-from secretariat.features.dues.rows.scales_and_headcounts import DueHeadcountRow, HeadcountAnswers, HeadcountDetail
+from secretariat.features.dues.rows.headcounts import DueHeadcountRow, HeadcountAnswers, HeadcountDetail
 from secretariat.features.dues.rules.headcount_corrections import (
     IN_ANOTHER_BRACKET,
     INDIVIDUALLY_CORRECTABLE,
@@ -32,15 +32,15 @@ from secretariat.features.dues.rules.headcount_corrections import (
     is_suspicious_headcount,
 )
 from secretariat.features.dues.rules.scale_brackets import format_bracket
-from secretariat.features.dues.text import format_signed_money
+from secretariat.features.dues.text.dues_phrases import format_signed_money
 from secretariat.features.dues.text.income_forecast import format_members_count
-from secretariat.features.dues.ui.due_and_payment_columns import DuesColumnContext
-from secretariat.features.ledger.rules import ZERO
-from secretariat.features.members.ui.shared.code_and_picker_fields import build_headcount_edit
+from secretariat.features.dues.ui.payment_columns import DuesColumnContext
+from secretariat.features.ledger.rules.kinds import ZERO
+from secretariat.features.members.ui.shared.field_widgets import build_headcount_edit
 from secretariat.features.members.ui.shared.member_choices import build_payer_picker, describe_payer
 from secretariat.ui.actions import act
-from secretariat.ui.badge_and_gauge_painting import BarPart
 from secretariat.ui.context import UiContext
+from secretariat.ui.indicator_painting import BarPart
 from secretariat.ui.kit.filtered_list_card import FilteredListCard
 from secretariat.ui.kit.side_panel_form import COMPACT_HEIGHT, ListWithSidePanel
 from secretariat.ui.live_query import LiveQuery

@@ -14,23 +14,19 @@ from secretariat.core.i18n import N_, _, ngettext, pgettext
 from secretariat.core.locale_formatting import format_money
 from secretariat.core.roles import Permission
 from secretariat.features.dues.commands import CorrectPayment, RecordPayment
-from secretariat.features.dues.rows.deposit_slips_and_batches import (
-    DepositSlipRow,
-    PaymentBatchDetail,
-    PaymentBatchLine,
-)
+from secretariat.features.dues.rows.deposits import DepositSlipRow, PaymentBatchDetail, PaymentBatchLine
 from secretariat.features.dues.ui.deposit_slip_dialog import DepositSlipDialog
 from secretariat.features.dues.ui.deposit_slip_printing import print_deposit_slip
-from secretariat.features.dues.ui.due_and_payment_columns import DuesColumnContext
 from secretariat.features.dues.ui.payment_batch_summary import (
     PaymentBatchSummary,
     batch_columns,
     number_batch_lines,
     sum_batch_lines,
 )
+from secretariat.features.dues.ui.payment_columns import DuesColumnContext
 from secretariat.features.dues.ui.payment_entry import PaymentEntry, build_correction_entry, can_correct_in_row
 from secretariat.features.dues.ui.payment_form import PaymentForm
-from secretariat.features.ledger.rules import PaymentMethod
+from secretariat.features.ledger.rules.kinds import PaymentMethod
 from secretariat.ui.actions import act
 from secretariat.ui.context import UiContext
 from secretariat.ui.live_query import LiveQuery
@@ -39,8 +35,8 @@ from secretariat.ui.widgets.ampersand_safe_controls import PlainMenu
 from secretariat.ui.widgets.basic_controls import column, divider_line, icon_button, label, make_stack, row, wrap_layout
 from secretariat.ui.widgets.date_time_fields import DateEdit
 from secretariat.ui.widgets.layout_containers import CardPanel, EmptyState, Panel, make_centred_panel
+from secretariat.ui.widgets.list_footer import StatusFooter
 from secretariat.ui.widgets.list_panel_splitter import NARROW
-from secretariat.ui.widgets.notice_and_footer_bars import StatusFooter
 from secretariat.ui.widgets.table_model import RowTableModel
 from secretariat.ui.widgets.table_view import RowTableView
 

@@ -17,7 +17,7 @@ from secretariat.core.i18n import _, ngettext, pgettext
 from secretariat.core.locale_formatting import format_list, format_money, format_short_day_month, format_short_money
 from secretariat.core.money import get_currency
 from secretariat.core.roles import Permission
-from secretariat.features.dues.rows.deposit_slips_and_batches import (
+from secretariat.features.dues.rows.deposits import (
     DepositSlipRow,
     HeldCheque,
     PaymentBatchDetail,
@@ -25,12 +25,12 @@ from secretariat.features.dues.rows.deposit_slips_and_batches import (
     UndepositedCheques,
 )
 from secretariat.features.dues.rules.expected_payments import ControlTotalStatus, compare_control_total
-from secretariat.features.dues.text import describe_payment_parts, format_held_cheque
-from secretariat.features.dues.ui.due_and_payment_columns import DuesColumnContext
-from secretariat.features.ledger.rules import ZERO
+from secretariat.features.dues.text.dues_phrases import describe_payment_parts, format_held_cheque
+from secretariat.features.dues.ui.payment_columns import DuesColumnContext
+from secretariat.features.ledger.rules.kinds import ZERO
 from secretariat.ui import theme
-from secretariat.ui.badge_and_gauge_painting import BarPart, PillSpec
 from secretariat.ui.icons import set_icon
+from secretariat.ui.indicator_painting import BarPart, PillSpec
 from secretariat.ui.kit.side_panel_form import SIDE_PANEL_WIDTH
 from secretariat.ui.widgets.ampersand_safe_controls import PlainMenu
 from secretariat.ui.widgets.basic_controls import (
@@ -48,11 +48,11 @@ from secretariat.ui.widgets.basic_controls import (
     wrap_layout,
 )
 from secretariat.ui.widgets.charts import StackBar
-from secretariat.ui.widgets.count_and_money_fields import MoneyEdit
 from secretariat.ui.widgets.elided_label import ElidedLabel
 from secretariat.ui.widgets.labelled_search_combo_fields import FieldRow
 from secretariat.ui.widgets.layout_containers import Panel, SidePanel, SidePanelSection
 from secretariat.ui.widgets.table_column import TableColumn
+from secretariat.ui.widgets.value_edits import MoneyEdit
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

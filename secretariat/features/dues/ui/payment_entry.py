@@ -12,19 +12,16 @@ from uuid import uuid4
 from secretariat.core.i18n import _
 from secretariat.core.locale_formatting import format_list, format_money, join_details
 from secretariat.features.dues.commands import Cheque, RecordPayment
-from secretariat.features.dues.rows import OpenDue
-from secretariat.features.dues.rows.deposit_slips_and_batches import (
-    PayerAccount,
-    PaymentBatchLine,
-)
-from secretariat.features.dues.rules import Charge, PaymentSplit, apply_allocations, split_payment
+from secretariat.features.dues.rows.deposits import PayerAccount, PaymentBatchLine
+from secretariat.features.dues.rows.dues import OpenDue
+from secretariat.features.dues.rules.settlement import Charge, PaymentSplit, apply_allocations, split_payment
 from secretariat.features.dues.ui.payer_field import (
     PayerCache,
     PayerChoice,
     format_account_debts,
     format_no_dues_reason,
 )
-from secretariat.features.ledger.rules import ZERO, PaymentMethod
+from secretariat.features.ledger.rules.kinds import ZERO, PaymentMethod
 
 FieldHint = tuple[str, str]
 """The (state, text) shown under a field."""

@@ -13,20 +13,16 @@ from PySide6.QtCore import QEvent, QObject, QStringListModel, Qt, Signal
 from PySide6.QtGui import QGuiApplication, QKeyEvent, QKeySequence, QResizeEvent, QShortcut
 from PySide6.QtWidgets import QCompleter, QLineEdit, QWidget
 
-from secretariat.core.date_parsing_and_holidays import DateTense
+from secretariat.core.date_parsing import DateTense
 from secretariat.core.errors import DuplicatePaymentError, UserError, ValidationError
 from secretariat.core.i18n import N_, _, pgettext
 from secretariat.core.locale_formatting import format_list, format_money
 from secretariat.core.money import get_currency
 from secretariat.core.roles import Permission
 from secretariat.features.dues.commands import Cheque
-from secretariat.features.dues.rows import PaymentDraft
-from secretariat.features.dues.rows.deposit_slips_and_batches import (
-    PayerAccount,
-    PayerKey,
-    PaymentDestinations,
-)
-from secretariat.features.dues.rules import apply_allocations
+from secretariat.features.dues.rows.deposits import PayerAccount, PayerKey, PaymentDestinations
+from secretariat.features.dues.rows.dues import PaymentDraft
+from secretariat.features.dues.rules.settlement import apply_allocations
 from secretariat.features.dues.ui.debt_checklist import DebtChecklist
 from secretariat.features.dues.ui.payer_field import (
     PayerCache,
@@ -45,7 +41,7 @@ from secretariat.features.dues.ui.payment_form_lines import (
     align_with_fields,
 )
 from secretariat.features.ledger.duplicates import DuplicateChequeError
-from secretariat.features.ledger.rules import ZERO, CategoryKey, PaymentMethod
+from secretariat.features.ledger.rules.kinds import ZERO, CategoryKey, PaymentMethod
 from secretariat.features.ledger.ui.shared.payment_means_picker import PaymentMeansPicker
 from secretariat.features.members.rows import PayerRow
 from secretariat.ui.context import UiContext
@@ -62,13 +58,13 @@ from secretariat.ui.widgets.basic_controls import (
     with_accessible_name,
     wrap_layout,
 )
-from secretariat.ui.widgets.count_and_money_fields import MoneyEdit, SelectOnFocusEdit
 from secretariat.ui.widgets.date_time_fields import DateEdit
 from secretariat.ui.widgets.form_to_command import is_submit_key
 from secretariat.ui.widgets.labelled_search_combo_fields import FieldRow
 from secretariat.ui.widgets.layout_containers import CardPanel
-from secretariat.ui.widgets.notice_and_footer_bars import ResultStrip
+from secretariat.ui.widgets.notice_bar import ResultStrip
 from secretariat.ui.widgets.tab_key_navigation import set_tab_order
+from secretariat.ui.widgets.value_edits import MoneyEdit, SelectOnFocusEdit
 
 
 class PaymentForm(CardPanel):

@@ -8,7 +8,7 @@ from secretariat.core.draft_storage import Draft
 from secretariat.features.dues.commands import Cheque
 from secretariat.features.dues.ui.payer_field import PayerChoice, PayerNameEdit
 from secretariat.features.dues.ui.payment_form import PaymentForm
-from secretariat.features.ledger.rules import ZERO
+from secretariat.features.ledger.rules.kinds import ZERO
 
 
 def read_draft(form: PaymentForm) -> Draft:

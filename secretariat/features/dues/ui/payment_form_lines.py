@@ -9,19 +9,17 @@ from decimal import Decimal
 from PySide6.QtCore import Qt, Signal
 from PySide6.QtWidgets import QCheckBox, QLineEdit, QWidget
 
-from secretariat.core.date_parsing_and_holidays import DateTense, add_months
+from secretariat.core.date_parsing import DateTense, add_months
 from secretariat.core.i18n import _, pgettext
 from secretariat.core.money import Currency, get_currency, round_half_up
 from secretariat.features.dues.commands import Cheque
-from secretariat.features.dues.rows.deposit_slips_and_batches import (
-    PaymentDestinations,
-)
+from secretariat.features.dues.rows.deposits import PaymentDestinations
 from secretariat.features.dues.ui.payer_field import (
     PayerCache,
     PayerNameEdit,
 )
-from secretariat.features.ledger.rows import FinanceCategoryRow
-from secretariat.features.ledger.rules import ZERO, CategoryKind, PaymentMethod
+from secretariat.features.ledger.rows.book import FinanceCategoryRow
+from secretariat.features.ledger.rules.kinds import ZERO, CategoryKind, PaymentMethod
 from secretariat.features.ledger.ui.shared.pickers import CategoryComboBox
 from secretariat.ui.context import UiContext
 from secretariat.ui.kit.file_button import FileButton
@@ -35,9 +33,9 @@ from secretariat.ui.widgets.basic_controls import (
     set_shown,
     wrap_layout,
 )
-from secretariat.ui.widgets.count_and_money_fields import MoneyEdit, SelectOnFocusEdit
 from secretariat.ui.widgets.date_time_fields import DateEdit
 from secretariat.ui.widgets.labelled_search_combo_fields import ComboField, FieldRow
+from secretariat.ui.widgets.value_edits import MoneyEdit, SelectOnFocusEdit
 
 ALIGN_TOP = Qt.AlignmentFlag.AlignTop
 

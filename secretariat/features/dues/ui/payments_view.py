@@ -18,18 +18,18 @@ from secretariat.core.roles import Permission
 from secretariat.core.routes import MemberRoute
 from secretariat.features.association.rules import MembershipPeriod
 from secretariat.features.dues.routes import SendReceiptsRoute
-from secretariat.features.dues.rows import PaymentRow
-from secretariat.features.dues.rows.scales_and_headcounts import ScaleDetail
-from secretariat.features.dues.text import PAYMENT_METHOD_LABELS, describe_payment_parts, format_means
+from secretariat.features.dues.rows.dues import PaymentRow
+from secretariat.features.dues.rows.scales import ScaleDetail
+from secretariat.features.dues.text.dues_phrases import PAYMENT_METHOD_LABELS, describe_payment_parts, format_means
 from secretariat.features.dues.ui.deposit_slip_printing import print_deposit_slip
-from secretariat.features.dues.ui.due_and_payment_columns import (
+from secretariat.features.dues.ui.payment_columns import (
     DuesColumnContext,
     build_payment_columns,
     describe_payment_reversals,
     format_payment_status,
     get_payment_status_style,
 )
-from secretariat.features.dues.ui.due_and_payment_side_forms import (
+from secretariat.features.dues.ui.side_forms import (
     build_assign_payment_form,
     build_bounce_form,
     build_cancel_payment_form,
@@ -37,7 +37,7 @@ from secretariat.features.dues.ui.due_and_payment_side_forms import (
     build_refund_form,
     get_single_row,
 )
-from secretariat.features.ledger.rules import ZERO, PaymentMethod
+from secretariat.features.ledger.rules.kinds import ZERO, PaymentMethod
 from secretariat.features.members.rows import PayerRow
 from secretariat.ui.actions import act
 from secretariat.ui.context import UiContext

@@ -13,7 +13,7 @@ from secretariat.core.locale_formatting import format_date
 from secretariat.core.money import get_currency
 from secretariat.core.roles import Permission
 from secretariat.features.dues.routes import CampaignYearRoute
-from secretariat.features.dues.rows import SeasonDraft
+from secretariat.features.dues.rows.dues import SeasonDraft
 from secretariat.features.dues.rules.rates import Rate
 from secretariat.features.dues.rules.scale_brackets import ScaleLineRow
 from secretariat.features.dues.ui.season_prices_form import SeasonPricesForm, show_price_error
@@ -32,14 +32,14 @@ from secretariat.ui.widgets.basic_controls import (
     set_shown,
     with_accessible_name,
 )
-from secretariat.ui.widgets.count_and_money_fields import MoneyEdit
 from secretariat.ui.widgets.form_frame import FormFrame
 from secretariat.ui.widgets.form_to_command import is_submit_key
 from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
 from secretariat.ui.widgets.layout_containers import CardPanel, Panel, ScrollColumn
-from secretariat.ui.widgets.notice_and_footer_bars import ResultStrip
+from secretariat.ui.widgets.notice_bar import ResultStrip
 from secretariat.ui.widgets.page_header import PageHeader
 from secretariat.ui.widgets.validated_form_grid import FormWidget
+from secretariat.ui.widgets.value_edits import MoneyEdit
 
 _CARD_WIDTH = 720
 

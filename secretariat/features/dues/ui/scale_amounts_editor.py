@@ -15,7 +15,7 @@ from secretariat.core.i18n import N_, _, ngettext, pgettext
 from secretariat.core.locale_formatting import MINUS, format_money, format_percent, join_details
 from secretariat.core.money import Currency, get_currency
 from secretariat.features.dues.commands import INVALID_PERCENT_MESSAGE
-from secretariat.features.dues.rows.scales_and_headcounts import CategoryChoice, ScaleDetail
+from secretariat.features.dues.rows.scales import CategoryChoice, ScaleDetail
 from secretariat.features.dues.rules.income_forecast import Forecast, ForecastTotal
 from secretariat.features.dues.rules.reductions import (
     REDUCTION_PARAMETERS,
@@ -44,11 +44,11 @@ from secretariat.ui.widgets.basic_controls import (
     with_accessible_name,
     wrap_layout,
 )
-from secretariat.ui.widgets.count_and_money_fields import CountEdit, MoneyEdit, SelectOnFocusEdit
 from secretariat.ui.widgets.elided_label import ElidedLabel
 from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
 from secretariat.ui.widgets.layout_containers import CardPanel
 from secretariat.ui.widgets.tab_key_navigation import set_tab_order
+from secretariat.ui.widgets.value_edits import CountEdit, MoneyEdit, SelectOnFocusEdit
 
 LEAD_WIDTH = 256
 AMOUNT_WIDTH = 112

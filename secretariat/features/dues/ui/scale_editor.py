@@ -11,18 +11,18 @@ from PySide6.QtCore import Qt, Signal
 from PySide6.QtGui import QKeyEvent, QResizeEvent
 from PySide6.QtWidgets import QButtonGroup, QLineEdit, QPushButton, QWidget
 
-from secretariat.core.date_parsing_and_holidays import DateTense
+from secretariat.core.date_parsing import DateTense
 from secretariat.core.errors import StaleRecordError, UserError, ValidationError
 from secretariat.core.i18n import _
 from secretariat.core.locale_formatting import format_short_date
 from secretariat.core.roles import Permission
 from secretariat.core.routes import UndatedMembersRoute
 from secretariat.features.dues.commands import DeleteScale, SaveScale, SimulateScale
-from secretariat.features.dues.rows import ScaleRow
-from secretariat.features.dues.rows.scales_and_headcounts import ScaleDetail
-from secretariat.features.dues.rules import Prorata
+from secretariat.features.dues.rows.dues import ScaleRow
+from secretariat.features.dues.rows.scales import ScaleDetail
 from secretariat.features.dues.rules.income_forecast import Forecast
 from secretariat.features.dues.rules.scale_brackets import ScaleLineRow, find_bracket_errors
+from secretariat.features.dues.rules.settlement import Prorata
 from secretariat.features.dues.text.income_forecast import (
     format_forecast_exclusions,
     format_forecast_total,
@@ -54,7 +54,7 @@ from secretariat.ui.widgets.form_to_command import is_submit_key
 from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
 from secretariat.ui.widgets.layout_containers import CardPanel, Panel, ScrollColumn
 from secretariat.ui.widgets.list_panel_splitter import NARROW
-from secretariat.ui.widgets.notice_and_footer_bars import ResultStrip
+from secretariat.ui.widgets.notice_bar import ResultStrip
 from secretariat.ui.widgets.page_header import PageHeader
 from secretariat.ui.widgets.validated_form_grid import FormWidget
 

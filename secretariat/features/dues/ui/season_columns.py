@@ -17,11 +17,11 @@ from secretariat.core.locale_formatting import (
     format_short_money,
     join_details,
 )
-from secretariat.features.dues.rows import DueRow, format_due_status
+from secretariat.features.dues.rows.dues import DueRow, format_due_status
 from secretariat.features.dues.rows.season_list import SeasonMemberRow
-from secretariat.features.dues.rules import DuesStatus
 from secretariat.features.dues.rules.scale_brackets import format_bracket
-from secretariat.features.dues.ui.due_and_payment_columns import DuesColumnContext, format_nonzero_amount
+from secretariat.features.dues.rules.settlement import DuesStatus
+from secretariat.features.dues.ui.payment_columns import DuesColumnContext, format_nonzero_amount
 from secretariat.features.members.text import format_discount
 from secretariat.ui.kit.filtered_list_card import Filter
 from secretariat.ui.widgets.table_column import TableColumn, checkbox_column

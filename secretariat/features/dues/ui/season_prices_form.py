@@ -6,14 +6,14 @@ from itertools import pairwise
 from PySide6.QtCore import Signal
 from PySide6.QtWidgets import QWidget
 
-from secretariat.core.date_parsing_and_holidays import DateTense
+from secretariat.core.date_parsing import DateTense
 from secretariat.core.errors import UserError, ValidationError
 from secretariat.core.i18n import _
 from secretariat.core.money import get_currency
 from secretariat.features.dues.commands import StartSeason
-from secretariat.features.dues.rows import SeasonDraft
-from secretariat.features.dues.rules import Prorata
+from secretariat.features.dues.rows.dues import SeasonDraft
 from secretariat.features.dues.rules.pricing import LateJoining
+from secretariat.features.dues.rules.settlement import Prorata
 from secretariat.features.dues.text.income_forecast import list_prorata_options
 from secretariat.features.dues.ui.shared.rates_editor import ActivitiesEditor, RatesEditor
 from secretariat.ui.context import UiContext
@@ -27,10 +27,10 @@ from secretariat.ui.widgets.basic_controls import (
     with_accessible_name,
     wrap_layout,
 )
-from secretariat.ui.widgets.count_and_money_fields import CountEdit
 from secretariat.ui.widgets.date_time_fields import DateEdit
 from secretariat.ui.widgets.labelled_search_combo_fields import ComboField, FieldRow
-from secretariat.ui.widgets.notice_and_footer_bars import ResultStrip
+from secretariat.ui.widgets.notice_bar import ResultStrip
+from secretariat.ui.widgets.value_edits import CountEdit
 
 
 class SeasonPricesForm(QWidget):

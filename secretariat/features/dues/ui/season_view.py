@@ -31,20 +31,13 @@ from secretariat.features.dues.routes import (
     SendRemindersRoute,
     SendRenewalLettersRoute,
 )
-from secretariat.features.dues.rows import DueRow
+from secretariat.features.dues.rows.dues import DueRow
 from secretariat.features.dues.rows.enrolment_plans import SEASON_CHOICES, FullPaymentChoices
 from secretariat.features.dues.rows.season_list import SeasonList, SeasonMemberRow
 from secretariat.features.dues.service.payments import PAYMENT_TABLES
 from secretariat.features.dues.ui.campaign_actions import CampaignController
-from secretariat.features.dues.ui.due_and_payment_columns import DuesColumnContext
-from secretariat.features.dues.ui.due_and_payment_side_forms import (
-    build_adjust_due_form,
-    build_cancel_due_form,
-    build_due_actions,
-    get_single_row,
-    submit_due_command,
-)
 from secretariat.features.dues.ui.enrolment_forms import open_enrolment_dialog
+from secretariat.features.dues.ui.payment_columns import DuesColumnContext
 from secretariat.features.dues.ui.rates_view import open_new_season_dialog
 from secretariat.features.dues.ui.season_card import SeasonCard
 from secretariat.features.dues.ui.season_columns import (
@@ -59,9 +52,16 @@ from secretariat.features.dues.ui.shared.enrol_dialog import ask_and_enrol
 from secretariat.features.dues.ui.shared.hookspecs import DUE_MENUS, DueMenuAction, DuesView
 from secretariat.features.dues.ui.shared.mark_paid_dialog import ask_and_mark_paid
 from secretariat.features.dues.ui.shared.payment_dialog import open_payment_form
-from secretariat.features.ledger.rules import ZERO
+from secretariat.features.dues.ui.side_forms import (
+    build_adjust_due_form,
+    build_cancel_due_form,
+    build_due_actions,
+    get_single_row,
+    submit_due_command,
+)
+from secretariat.features.ledger.rules.kinds import ZERO
 from secretariat.features.members.commands import BulkChange
-from secretariat.features.members.rules import State
+from secretariat.features.members.rules.members import State
 from secretariat.ui.actions import act
 from secretariat.ui.kit.filtered_list_card import FilteredListCard
 from secretariat.ui.kit.side_panel_form import COMPACT_HEIGHT, ListWithSidePanel
@@ -77,7 +77,7 @@ from secretariat.ui.widgets.basic_controls import (
 from secretariat.ui.widgets.form_panel import FormPanel
 from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
 from secretariat.ui.widgets.layout_containers import EmptyState
-from secretariat.ui.widgets.notice_and_footer_bars import ResultStrip
+from secretariat.ui.widgets.notice_bar import ResultStrip
 from secretariat.ui.widgets.page_header import PageHeader
 
 if TYPE_CHECKING:

@@ -5,15 +5,14 @@ from __future__ import annotations
 from collections.abc import Sequence
 from dataclasses import dataclass
 
-from secretariat.core.field_copying_and_validation import copy_fields
+from secretariat.core.field_copying import copy_fields
 from secretariat.core.i18n import _, pgettext
 from secretariat.core.locale_formatting import format_date
 from secretariat.core.progress import Progress
 from secretariat.core.signed_qr_codes import build_badge_code
 from secretariat.features.association.rows import AssociationDetail
-from secretariat.features.events.documents import last_name_sort_key
-from secretariat.features.events.rows import EventDetail, RegistrationRow
-from secretariat.features.events.rules import OCCUPYING_STATES
+from secretariat.features.events.rows.events import EventDetail, RegistrationRow, last_name_sort_key
+from secretariat.features.events.rules.events import OCCUPYING_STATES
 from secretariat.features.members.membership_card_pdf import CARD_PADDING, QR_SIDE, CardIssuer, fill_card_sheets
 from secretariat.features.members.rules.name_parsing import split_full_name
 from secretariat.pdf.accessibility_tags import PARAGRAPH, picture_mark

@@ -11,8 +11,7 @@ from secretariat.core.locale_formatting import format_date, format_duration, for
 from secretariat.core.progress import Progress
 from secretariat.features.association.letterhead_data import build_letterhead
 from secretariat.features.association.rows import Stationery
-from secretariat.features.events.documents import last_name_sort_key
-from secretariat.features.events.rows import HalfDaysDetail, RegistrationRow
+from secretariat.features.events.rows.events import HalfDaysDetail, RegistrationRow, last_name_sort_key
 from secretariat.features.events.rules.half_days import HalfDayHours, sum_half_day_minutes
 from secretariat.pdf.atomic_file_output import Target
 from secretariat.pdf.block_layout import Block, Strip, gap, paragraph

@@ -8,10 +8,14 @@ from typing import Any
 
 from secretariat.core.i18n import _
 from secretariat.core.locale_formatting import format_iban, format_money
-from secretariat.features.events.documents import format_event_dates, format_event_schedule, format_event_venue
+from secretariat.features.events.documents.event_phrases import (
+    format_event_dates,
+    format_event_schedule,
+    format_event_venue,
+)
 from secretariat.features.events.letter_templates import LINK
-from secretariat.features.events.rows import EventDetail, RegistrationRow
-from secretariat.features.events.rules import EventState, RegistrationState
+from secretariat.features.events.rows.events import EventDetail, RegistrationRow
+from secretariat.features.events.rules.events import EventState, RegistrationState
 from secretariat.features.events.rules.tickets import ZERO
 from secretariat.features.mail.correspondence import LetterCorrespondence
 from secretariat.features.mail.rows import Addressee, MailAttachment

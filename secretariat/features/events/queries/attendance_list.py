@@ -10,18 +10,18 @@ from zoneinfo import ZoneInfo
 from sqlalchemy import and_, or_, select
 from sqlalchemy.orm import Session, aliased
 
-from secretariat.core.field_copying_and_validation import copy_fields
+from secretariat.core.field_copying import copy_fields
 from secretariat.core.text_normalization import name_key
 from secretariat.features.dues.models import Enrolment, EnrolmentActivity
 from secretariat.features.dues.queries.rates import load_period
 from secretariat.features.events.models import Event
-from secretariat.features.events.queries import load_registration_rows
-from secretariat.features.events.rows import AttendanceListRow, last_name_sort_key
-from secretariat.features.events.rules import RegistrationState
+from secretariat.features.events.queries.events import load_registration_rows
+from secretariat.features.events.rows.events import AttendanceListRow, last_name_sort_key
+from secretariat.features.events.rules.events import RegistrationState
 from secretariat.features.members.models import Category, Contact, Membership, Party
 from secretariat.features.members.queries.dues_options import load_activity_names, load_member_activity_ids
 from secretariat.features.members.queries.search_details import load_search_details
-from secretariat.features.members.rules import PartyKind, State
+from secretariat.features.members.rules.members import PartyKind, State
 
 
 class _MemberGroups(NamedTuple):

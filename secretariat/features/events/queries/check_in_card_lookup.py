@@ -9,17 +9,17 @@ from sqlalchemy import select
 from sqlalchemy.orm import Session
 
 from secretariat.core.errors import NotFoundError
-from secretariat.core.field_copying_and_validation import copy_fields
+from secretariat.core.field_copying import copy_fields
 from secretariat.core.i18n import N_
 from secretariat.core.signed_qr_codes import is_card_number, list_candidate_member_numbers
 from secretariat.core.text_normalization import is_same_name
-from secretariat.features.events import queries
-from secretariat.features.events.rows import EventCardHolder, EventRow, ParticipantSuggestion
-from secretariat.features.events.rules import RegistrationState
-from secretariat.features.members import queries as member_queries
+from secretariat.features.events.queries.events import load_registration_rows
+from secretariat.features.events.rows.events import EventCardHolder, EventRow, ParticipantSuggestion
+from secretariat.features.events.rules.events import RegistrationState
 from secretariat.features.members.models import Contact, Party
+from secretariat.features.members.queries.members import find_contact_by_card_number, find_party_by_number
 from secretariat.features.members.queries.membership_cards import load_door_code_reader
-from secretariat.features.members.rules import PartyKind
+from secretariat.features.members.rules.members import PartyKind
 
 
 def find_card_holder(session: Session, event: EventRow, text: str, today: date) -> EventCardHolder | None:
@@ -35,16 +35,16 @@ def find_card_holder(session: Session, event: EventRow, text: str, today: date) 
     if code is None and not is_card_number(text):
         return None
     numbers = list_candidate_member_numbers(text.strip() if code is None else code.number)
-    party_id = member_queries.find_party_by_number(session, *numbers)
+    party_id = find_party_by_number(session, *numbers)
     if party_id is None:
         raise NotFoundError(N_("No member has the number “{number}”: look for the name."), number=numbers[0])
     party = session.get_one(Party, party_id)
     people = _load_representatives(session, party)
-    contact = member_queries.find_contact_by_card_number(session, party_id, numbers[0])
+    contact = find_contact_by_card_number(session, party_id, numbers[0])
     holder = next((person for person in people if contact and person.person_id == contact.person_id), None)
     rows = [
         row
-        for row in queries.load_registration_rows(session, event.id)
+        for row in load_registration_rows(session, event.id)
         if row.state is not RegistrationState.CANCELLED and party_id in (row.organisation_id, row.person_id)
     ]
     if holder is not None:
@@ -61,7 +61,7 @@ def find_card_holder(session: Session, event: EventRow, text: str, today: date) 
 
 def _find_badge_holder(session: Session, event_id: int, registration_id: int) -> EventCardHolder:
     """Identify a badge's holder; a cancelled registration counts only if the person registered again."""
-    rows = queries.load_registration_rows(session, event_id)
+    rows = load_registration_rows(session, event_id)
     row = next((other for other in rows if other.id == registration_id), None)
     if row is None:
         raise NotFoundError(N_("The registration for this badge was cancelled. Search by name."))

@@ -8,10 +8,10 @@ from zoneinfo import ZoneInfo
 from sqlalchemy import select
 from sqlalchemy.orm import Session
 
-from secretariat.features.events import queries
 from secretariat.features.events.models import Event, HalfDay, HalfDayAttendance
-from secretariat.features.events.rows import EventRow, HalfDaysDetail
-from secretariat.features.events.rules import OCCUPYING_STATES, EventKind, RegistrationState
+from secretariat.features.events.queries.events import load_event_row, load_registration_rows
+from secretariat.features.events.rows.events import EventRow, HalfDaysDetail
+from secretariat.features.events.rules.events import OCCUPYING_STATES, EventKind, RegistrationState
 from secretariat.features.events.rules.half_days import HalfDayHours, guess_half_days
 
 
@@ -69,7 +69,7 @@ def load_half_days_detail(session: Session, event_id: int, *, now: datetime) -> 
 
     Only participants marked present have attendance. With a single half-day, being checked in counts as attending it.
     """
-    event = queries.load_event_row(session, event_id, now=now)
+    event = load_event_row(session, event_id, now=now)
     rows = load_half_days(session, event_id)
     half_days = tuple(rows) or guess_half_days(event.starts_at, event.ends_at)
     attendances = {
@@ -77,7 +77,7 @@ def load_half_days_detail(session: Session, event_id: int, *, now: datetime) -> 
         for attendance in load_half_day_attendances(session, event_id)
     }
     listed_states = OCCUPYING_STATES | {RegistrationState.ABSENT}
-    people = tuple(row for row in queries.load_registration_rows(session, event_id) if row.state in listed_states)
+    people = tuple(row for row in load_registration_rows(session, event_id) if row.state in listed_states)
 
     def get_attended(registration_id: int) -> tuple[HalfDayHours, ...]:
         if len(half_days) == 1:

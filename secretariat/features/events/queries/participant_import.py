@@ -16,12 +16,12 @@ from sqlalchemy.orm import Session
 
 from secretariat.core.money import get_currency
 from secretariat.core.text_normalization import name_key
-from secretariat.features.events import queries
 from secretariat.features.events.commands.tickets import ImportParticipants
 from secretariat.features.events.models import Event, Registration
+from secretariat.features.events.queries.events import load_registration_rows, load_zone_and_currency
 from secretariat.features.events.queries.tickets import load_event_prices, load_price_categories
-from secretariat.features.events.rows import RegistrationRow
-from secretariat.features.events.rules import RegistrationState, can_promote_waiting
+from secretariat.features.events.rows.events import RegistrationRow
+from secretariat.features.events.rules.events import RegistrationState, can_promote_waiting
 from secretariat.features.events.rules.participant_import.columns import detect_participant_columns
 from secretariat.features.events.rules.participant_import.participant_line import ParticipantLine
 from secretariat.features.events.rules.participant_import.person_matching import (
@@ -51,12 +51,12 @@ from secretariat.features.events.rules.tickets import (
     ZERO,
     ParticipantPriceCategory,
 )
-from secretariat.features.ledger.rules import PaymentMethod
+from secretariat.features.ledger.rules.kinds import PaymentMethod
 from secretariat.features.members.models import Contact, Membership, Party
-from secretariat.features.members.queries import select_current_memberships
 from secretariat.features.members.queries.former_identities import load_former_identities
-from secretariat.features.members.rules import Gender, PartyKind, infer_gender
+from secretariat.features.members.queries.members import select_current_memberships
 from secretariat.features.members.rules.extra_fields import SECOND_EMAIL
+from secretariat.features.members.rules.members import Gender, PartyKind, infer_gender
 from secretariat.importing.values import ValueQuestion
 
 _Texts = tuple[str, ...]
@@ -112,7 +112,7 @@ def load_participant_import_context(
     """
     index = load_directory_index(session)
     prices = load_event_prices(session, event)
-    currency = get_currency(queries.load_zone_and_currency(session)[1])
+    currency = get_currency(load_zone_and_currency(session)[1])
     local_now = now.astimezone(ZoneInfo(event.time_zone))
     table_context = ParticipantTableContext(event.title, prices, currency, local_now, command.values)
     lines, questions = _parse_lines(command, table_context, index)
@@ -125,7 +125,7 @@ def load_participant_import_context(
             listed_state=listed[row.id].listed_state,
             listed_at=listed[row.id].listed_at,
         )
-        for row in queries.load_registration_rows(session, event.id)
+        for row in load_registration_rows(session, event.id)
     ]
     context = ParticipantImportContext(
         lines=matches,

@@ -17,8 +17,8 @@ from secretariat.db.statement_cache import alias
 from secretariat.features.association.models import Association
 from secretariat.features.association.queries import load_currency
 from secretariat.features.events.models import Event, EventOption, Registration
-from secretariat.features.events.rows import EventMoney, RegistrationBalanceRow
-from secretariat.features.events.rules import EventState, RegistrationState
+from secretariat.features.events.rows.events import EventMoney, RegistrationBalanceRow
+from secretariat.features.events.rules.events import EventState, RegistrationState
 from secretariat.features.events.rules.tickets import (
     ZERO,
     EventPrices,
@@ -36,9 +36,9 @@ from secretariat.features.ledger.models import (
 )
 from secretariat.features.ledger.queries.allocations import is_booked, original_payment_id, select_splits
 from secretariat.features.ledger.queries.receivable_balances import BalanceSql
-from secretariat.features.ledger.rules import LATEST, AccountKind, CategoryKind
+from secretariat.features.ledger.rules.kinds import LATEST, AccountKind, CategoryKind
 from secretariat.features.members.models import Membership
-from secretariat.features.members.rules import State
+from secretariat.features.members.rules.members import State
 
 _CHUNK = 500
 

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from dataclasses import dataclass
 
-from secretariat.features.events.rows import EventRow, PromotedParticipant
+from secretariat.features.events.rows.events import EventRow, PromotedParticipant
 from secretariat.features.events.rules.participant_import.plan_types import (
     ParticipantImportContext,
     ParticipantImportPlan,

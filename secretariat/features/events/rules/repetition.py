@@ -9,10 +9,11 @@ from datetime import date, timedelta
 from enum import StrEnum
 from itertools import count, takewhile
 
-from secretariat.core.date_parsing_and_holidays import add_months, compute_local_holidays, holiday_name
+from secretariat.core.date_parsing import add_months
 from secretariat.core.errors import UserError, ValidationError
 from secretariat.core.i18n import N_, _, ngettext
 from secretariat.core.locale_formatting import format_list, format_short_date, format_weekday
+from secretariat.core.working_days import compute_local_holidays, holiday_name
 from secretariat.features.association.rules import Territory
 
 WEEK = timedelta(days=7)

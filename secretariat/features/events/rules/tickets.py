@@ -12,7 +12,7 @@ from typing import NamedTuple
 
 from secretariat.core.i18n import N_, TextChoices
 from secretariat.core.text_normalization import name_key, split_words
-from secretariat.features.ledger.rules import PaymentMethod
+from secretariat.features.ledger.rules.kinds import PaymentMethod
 
 ZERO = Decimal(0)
 YES = N_("Yes")

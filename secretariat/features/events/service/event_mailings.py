@@ -11,20 +11,26 @@ from sqlalchemy.orm import Session
 from secretariat.core.file_names import safe_file_name
 from secretariat.core.i18n import N_, Reason, _
 from secretariat.db.change_journal import load_journal_history
-from secretariat.features.events import queries
 from secretariat.features.events.calendar_export import build_calendar_event
 from secretariat.features.events.documents.letters import CALENDAR, CALLED_OFF_STATES, EventLetters
 from secretariat.features.events.letter_templates import CHANGE, INVITATION, REGISTRATION, REMINDER, TEMPLATES, THANKS
 from secretariat.features.events.models import Event, Registration
+from secretariat.features.events.queries.events import load_event_detail
 from secretariat.features.events.queries.letter_recipients import load_participant_recipients
-from secretariat.features.events.rows import EventDetail, RegistrationRow
-from secretariat.features.events.rules import EXPECTED, OCCUPYING_STATES, EventState, EventStatus, RegistrationState
+from secretariat.features.events.rows.events import EventDetail, RegistrationRow
+from secretariat.features.events.rules.events import (
+    EXPECTED,
+    OCCUPYING_STATES,
+    EventState,
+    EventStatus,
+    RegistrationState,
+)
 from secretariat.features.mail.queries import PendingMessage, load_previous_messages
 from secretariat.features.mail.rows import Enclosure, MailAttachment, build_addressee, find_already_sent_reason
 from secretariat.features.mail.service.common_letter_data import LetterServiceBase
 from secretariat.features.mail.text.template_engine import TemplateType
 from secretariat.features.members.queries.addressees import LETTER_RECIPIENT_ROLES, load_addressees
-from secretariat.features.members.rules import ContactRoleKind
+from secretariat.features.members.rules.members import ContactRoleKind
 from secretariat.formats.icalendar_writer import build_calendar_bytes
 
 _WAITING = RegistrationState.WAITING
@@ -48,7 +54,7 @@ class EventLettersService(LetterServiceBase):
         with self._store.read() as unit:
             session = unit.session
             on = self._today(unit)
-            detail = queries.load_event_detail(session, event_id, now=self._store.clock.now())
+            detail = load_event_detail(session, event_id, now=self._store.clock.now())
             kinds = (CHANGE,) if detail.row.state in CALLED_OFF_STATES else TEMPLATES
             kind = kind or _choose_template_type(session, detail, on).name
             chosen = next((template_type for template_type in kinds if template_type.name == kind), CHANGE)

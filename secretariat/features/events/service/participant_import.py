@@ -16,18 +16,18 @@ from secretariat.core.progress import Progress
 from secretariat.core.text_normalization import name_key
 from secretariat.db.unit_of_work import ReadUnit, WriteUnit
 from secretariat.features.association.base_service import BaseService
-from secretariat.features.events import queries
-from secretariat.features.events.commands import RegisterParticipant
+from secretariat.features.events.commands.events import RegisterParticipant
 from secretariat.features.events.commands.tickets import ImportParticipants, ParticipantFile
 from secretariat.features.events.models import Event, Registration
+from secretariat.features.events.queries.events import load_event_row, load_event_rows, load_zone_and_currency
 from secretariat.features.events.queries.participant_import import (
     find_event_with_same_tickets,
     load_directory_index,
     load_participant_import_context,
 )
-from secretariat.features.events.rows import EventRow
+from secretariat.features.events.rows.events import EventRow
 from secretariat.features.events.rows.participant_import import ParticipantImportDetail, ParticipantImportResult
-from secretariat.features.events.rules import EventState, RegistrationState
+from secretariat.features.events.rules.events import EventState, RegistrationState
 from secretariat.features.events.rules.participant_import.columns import (
     detect_participant_columns,
     find_unread_money,
@@ -54,11 +54,7 @@ from secretariat.features.events.rules.participant_import.plan_types import (
     PlannedRegistration,
 )
 from secretariat.features.events.rules.participant_import.table_parser import InvalidParticipantListError
-from secretariat.features.events.service.registration_and_check_in import (
-    RegistrationsClosedError,
-    lock_event,
-    promote_waiting,
-)
+from secretariat.features.events.service.registrations import RegistrationsClosedError, lock_event, promote_waiting
 from secretariat.features.events.ticket_ledger import TicketLedger, TicketMoney
 from secretariat.features.ledger.models import Transaction
 from secretariat.features.ledger.receiving import get_online_account_id
@@ -105,7 +101,7 @@ class ParticipantImportActions(BaseService):
 
     def _rank_events(self, unit: ReadUnit, hints: str) -> tuple[EventRow, ...]:
         today = self._today(unit)
-        rows = queries.load_event_rows(unit.session, today - _YEAR, today + _YEAR, now=self._store.clock.now())
+        rows = load_event_rows(unit.session, today - _YEAR, today + _YEAR, now=self._store.clock.now())
 
         def rank(row: EventRow) -> tuple[int, int]:
             ahead = (row.starts_on - today).days
@@ -147,13 +143,13 @@ class ParticipantImportActions(BaseService):
         with self._store.read() as unit:
             session = unit.session
             now = self._store.clock.now()
-            row = queries.load_event_row(session, command.event_id, now=now)
+            row = load_event_row(session, command.event_id, now=now)
             context = load_participant_import_context(
                 session, _check_not_cancelled(unit.get(Event, row.id)), command, now
             )
             return ParticipantImportDetail(
                 event=row,
-                currency=queries.load_zone_and_currency(session)[1],
+                currency=load_zone_and_currency(session)[1],
                 context=context,
                 named_event=self._find_better_event(unit, command.file, row) if command.file else None,
                 elsewhere=find_event_with_same_tickets(session, row.id, context),

@@ -13,9 +13,9 @@ from sqlalchemy.orm import Session
 from secretariat.core.i18n import _, ngettext
 from secretariat.core.locale_formatting import format_short_date
 from secretariat.core.questions import ActionQuestion, chooses_alternative
-from secretariat.features.events.commands import EventFields
+from secretariat.features.events.commands.events import EventFields
 from secretariat.features.events.models import Event
-from secretariat.features.events.rules import EventState, local_time_to_utc
+from secretariat.features.events.rules.events import EventState, local_time_to_utc
 
 
 def choose_following_events(session: Session, event: Event, title: str, *, after: datetime) -> list[Event]:

@@ -11,7 +11,7 @@ from PySide6.QtWidgets import QCheckBox, QWidget
 from secretariat.core.i18n import _, ngettext
 from secretariat.core.locale_formatting import format_long_date, format_money
 from secretariat.core.text_normalization import capitalize_name, collapse_spaces, is_same_name, starts_name_words
-from secretariat.features.events.rows import AttendanceListRow, EventDetail
+from secretariat.features.events.rows.events import AttendanceListRow, EventDetail
 from secretariat.ui.actions import act
 from secretariat.ui.context import UiContext
 from secretariat.ui.dialogs.base import ModalDialog

@@ -16,7 +16,7 @@ from secretariat.features.events.documents.badges import (
     list_badge_holders,
     write_badges,
 )
-from secretariat.features.events.rows import EventDetail
+from secretariat.features.events.rows.events import EventDetail
 from secretariat.features.members.ui.shared.label_printing_dialog_base import (
     MAX_PREVIEW_CELLS,
     LabelPlacement,
@@ -24,9 +24,9 @@ from secretariat.features.members.ui.shared.label_printing_dialog_base import (
 )
 from secretariat.ui.actions import act
 from secretariat.ui.context import UiContext
-from secretariat.ui.widgets.count_and_money_fields import CountEdit
 from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
 from secretariat.ui.widgets.validated_form_grid import FormWidget
+from secretariat.ui.widgets.value_edits import CountEdit
 
 
 class BadgesDialog(LabelSheetDialog):

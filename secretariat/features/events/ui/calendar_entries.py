@@ -9,12 +9,12 @@ from itertools import pairwise, takewhile
 
 from secretariat.application import Application
 from secretariat.core import locale_formatting
-from secretariat.core.date_parsing_and_holidays import add_months
+from secretariat.core.date_parsing import add_months
 from secretariat.core.i18n import _
 from secretariat.core.text_normalization import normalize
 from secretariat.features.association.rules import MembershipPeriod
-from secretariat.features.events.rows import EventDefaults, EventKindRow, EventSlot, VenueRow, YearCounts
-from secretariat.features.events.rules import EventGroup
+from secretariat.features.events.rows.events import EventDefaults, EventKindRow, EventSlot, VenueRow, YearCounts
+from secretariat.features.events.rules.events import EventGroup
 from secretariat.features.events.ui.shared import event_text
 from secretariat.features.events.ui.shared.calendar_entry import EventCalendarEntry, build_event_entry
 from secretariat.features.events.ui.shared.hookspecs import CALENDAR_ENTRIES, EVENT_ORGANISERS, EventOrganiser

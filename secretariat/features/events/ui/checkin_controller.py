@@ -13,10 +13,10 @@ from secretariat.core.errors import UserError
 from secretariat.core.i18n import _, pgettext
 from secretariat.core.roles import Permission
 from secretariat.db.change_feed import Changes
-from secretariat.features.events.commands import RegisterParticipant
+from secretariat.features.events.commands.events import RegisterParticipant
 from secretariat.features.events.letter_templates import REGISTRATION
 from secretariat.features.events.routes import WriteToParticipantsRoute
-from secretariat.features.events.rows import (
+from secretariat.features.events.rows.events import (
     EventCardHolder,
     EventCheckInResult,
     EventDetail,
@@ -24,11 +24,11 @@ from secretariat.features.events.rows import (
     RegistrationResult,
     RegistrationRow,
 )
-from secretariat.features.events.rules import RegistrationState
+from secretariat.features.events.rules.events import RegistrationState
 from secretariat.features.events.ui.checkin_widgets import CheckInResultBanner
 from secretariat.features.events.ui.participant_actions import ParticipantActions
 from secretariat.features.events.ui.shared import checkin_messages
-from secretariat.features.ledger.rules import PaymentMethod
+from secretariat.features.ledger.rules.kinds import PaymentMethod
 from secretariat.ui.actions import act
 from secretariat.ui.context import UiContext
 from secretariat.ui.permissions import needs

@@ -17,10 +17,10 @@ from secretariat.core.name_matching import NameChoice, match_names
 from secretariat.core.roles import Permission
 from secretariat.core.signed_qr_codes import is_card_number, is_scanned_code
 from secretariat.core.text_normalization import starts_name_words
-from secretariat.features.events.commands import RegisterParticipant
+from secretariat.features.events.commands.events import RegisterParticipant
 from secretariat.features.events.commands.tickets import ImportParticipants
-from secretariat.features.events.rows import EventCardHolder, EventDetail, ParticipantSuggestion, RegistrationRow
-from secretariat.features.events.rules import EventState, EventStatus, RegistrationState
+from secretariat.features.events.rows.events import EventCardHolder, EventDetail, ParticipantSuggestion, RegistrationRow
+from secretariat.features.events.rules.events import EventState, EventStatus, RegistrationState
 from secretariat.features.events.rules.participant_import.participant_line import is_participant_list
 from secretariat.features.events.rules.participant_import.person_matching import ParticipantCandidateKind
 from secretariat.features.events.ui.checkin_controller import EventCheckInController
@@ -31,12 +31,12 @@ from secretariat.features.events.ui.checkin_widgets import (
     TypingSuggestions,
     build_participant_menu,
 )
-from secretariat.features.events.ui.event_and_participant_columns import (
+from secretariat.features.events.ui.participant_actions import ParticipantActions
+from secretariat.features.events.ui.participant_columns import (
     build_participant_columns,
     build_wide_participant_columns,
     sort_participants,
 )
-from secretariat.features.events.ui.participant_actions import ParticipantActions
 from secretariat.features.events.ui.shared import checkin_messages, event_text
 from secretariat.features.events.ui.shared.hookspecs import CHECK_IN_TOOLS
 from secretariat.ui.actions import act

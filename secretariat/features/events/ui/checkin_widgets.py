@@ -11,11 +11,11 @@ from PySide6.QtWidgets import QApplication, QFrame, QLineEdit, QMenu, QWidget
 
 from secretariat.core.i18n import _
 from secretariat.core.roles import Permission
-from secretariat.features.events.rows import ParticipantSuggestion, RegistrationRow
-from secretariat.features.events.rules import RegistrationState
+from secretariat.features.events.rows.events import ParticipantSuggestion, RegistrationRow
+from secretariat.features.events.rules.events import RegistrationState
 from secretariat.features.events.rules.participant_import.participant_line import is_participant_list
 from secretariat.features.events.ui.participant_actions import ParticipantMenuEntry, add_menu_entries
-from secretariat.ui import badge_and_gauge_painting
+from secretariat.ui import indicator_painting
 from secretariat.ui.barcode_scanner import set_accepts_scans
 from secretariat.ui.icons import FieldIcon, icon
 from secretariat.ui.permissions import get_permission, restrict, with_permission
@@ -91,9 +91,7 @@ class CheckInResultBanner(QFrame):
         on_next: Callable[[], object] | None = None,
     ) -> None:
         """Show a result; ``tone`` is ok, warn or bad. ``next_text`` labels a link that calls ``on_next``."""
-        self._icon.set_picture(
-            "checkcircle" if tone == "ok" else "alert", badge_and_gauge_painting.get_tone_text_token(tone)
-        )
+        self._icon.set_picture("checkcircle" if tone == "ok" else "alert", indicator_painting.get_tone_text_token(tone))
         self.text.setText(text)
         set_prop(self.text, tone=tone)
         self.detail.setText(detail)

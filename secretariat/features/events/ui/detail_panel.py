@@ -11,16 +11,16 @@ from PySide6.QtWidgets import QBoxLayout, QLabel, QPushButton, QWidget
 from secretariat.core.i18n import _, ngettext, pgettext
 from secretariat.core.roles import Permission
 from secretariat.features.events.routes import WriteToParticipantsRoute
-from secretariat.features.events.rows import EventDetail, EventRow
-from secretariat.features.events.rules import EventKind, EventState, EventStatus, RegistrationState
+from secretariat.features.events.rows.events import EventDetail, EventRow
+from secretariat.features.events.rules.events import EventKind, EventState, EventStatus, RegistrationState
 from secretariat.features.events.ui.checkin_panel import EventCheckInPanel
 from secretariat.features.events.ui.participant_actions import PARTICIPANT_FILE_SUFFIXES, open_event_transactions
 from secretariat.features.events.ui.shared import event_text
-from secretariat.features.ledger.rules import CategoryKind
+from secretariat.features.ledger.rules.kinds import CategoryKind
 from secretariat.ui import theme
 from secretariat.ui.actions import act
-from secretariat.ui.badge_and_gauge_painting import BarPart
 from secretariat.ui.context import UiContext
+from secretariat.ui.indicator_painting import BarPart
 from secretariat.ui.page_base import Page
 from secretariat.ui.permissions import needs, restrict
 from secretariat.ui.theme import set_prop

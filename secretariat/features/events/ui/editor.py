@@ -12,16 +12,24 @@ from PySide6.QtCore import QEvent, QObject, QSize, Qt
 from PySide6.QtWidgets import QCheckBox, QLineEdit, QPlainTextEdit, QWidget
 
 from secretariat.core import locale_formatting
-from secretariat.core.date_parsing_and_holidays import DateTense
+from secretariat.core.date_parsing import DateTense
 from secretariat.core.errors import UserError, ValidationError
 from secretariat.core.i18n import N_, _, pgettext
 from secretariat.core.money import get_currency
 from secretariat.core.text_normalization import name_key
 from secretariat.features.association.date_warnings import check_upcoming_date
-from secretariat.features.events.commands import CreateEvent, DuplicateEvents, EditEvent
+from secretariat.features.events.commands.events import CreateEvent, DuplicateEvents, EditEvent
 from secretariat.features.events.routes import EventSettingsRoute
-from secretariat.features.events.rows import EventDefaults, EventDetail, EventKindRow, EventRow, EventSlot, VenueRow
-from secretariat.features.events.rules import EventKind, EventMode, build_kind_key, repetition
+from secretariat.features.events.rows.events import (
+    EventDefaults,
+    EventDetail,
+    EventKindRow,
+    EventRow,
+    EventSlot,
+    VenueRow,
+)
+from secretariat.features.events.rules import repetition
+from secretariat.features.events.rules.events import EventKind, EventMode, build_kind_key
 from secretariat.features.events.rules.repetition import WEEK, Frequency, move_to_date, move_to_next_season
 from secretariat.features.events.ui.calendar_entries import YearCalendar
 from secretariat.features.events.ui.shared import event_text
@@ -32,11 +40,11 @@ from secretariat.ui.dialogs.form import FormDialog
 from secretariat.ui.page_base import Page
 from secretariat.ui.widgets.autocomplete import make_completer
 from secretariat.ui.widgets.basic_controls import button, column, label
-from secretariat.ui.widgets.count_and_money_fields import CountEdit, MoneyEdit
 from secretariat.ui.widgets.date_time_fields import DateEdit, TimeEdit
 from secretariat.ui.widgets.form_panel import FormPanel
 from secretariat.ui.widgets.labelled_search_combo_fields import ComboField, EnumField
 from secretariat.ui.widgets.validated_form_grid import FormWidget
+from secretariat.ui.widgets.value_edits import CountEdit, MoneyEdit
 
 
 class VenueAutofill(QObject):

@@ -13,9 +13,16 @@ from PySide6.QtWidgets import QMenu, QWidget
 from secretariat.application import Application
 from secretariat.core.i18n import _, ngettext, pgettext
 from secretariat.core.roles import Permission
-from secretariat.features.events.commands import PostponeEvent
-from secretariat.features.events.rows import EventDetail
-from secretariat.features.events.rules import CLUB_KINDS, EventGroup, EventKind, EventMode, EventState, EventStatus
+from secretariat.features.events.commands.events import PostponeEvent
+from secretariat.features.events.rows.events import EventDetail
+from secretariat.features.events.rules.events import (
+    CLUB_KINDS,
+    EventGroup,
+    EventKind,
+    EventMode,
+    EventState,
+    EventStatus,
+)
 from secretariat.features.events.ui.detail_panel import (
     can_tick_attendance,
     open_attendance,
@@ -34,7 +41,7 @@ from secretariat.ui.actions import act
 from secretariat.ui.context import UiContext
 from secretariat.ui.icons import icon
 from secretariat.ui.list_export import ExportableList, ExtraExportFormat, export_list_to_file
-from secretariat.ui.pdf_preview_and_printing import preview_print
+from secretariat.ui.pdf_output import preview_print
 from secretariat.ui.permissions import needs, restrict
 from secretariat.ui.widgets.ampersand_safe_controls import PlainMenu
 

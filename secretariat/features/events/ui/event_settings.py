@@ -10,9 +10,9 @@ from PySide6.QtWidgets import QCheckBox
 
 from secretariat.core.i18n import _, ngettext
 from secretariat.core.roles import Permission
-from secretariat.features.events.commands import SaveEventKind
-from secretariat.features.events.rows import EventKindRow
-from secretariat.features.events.rules import EventGroup
+from secretariat.features.events.commands.events import SaveEventKind
+from secretariat.features.events.rows.events import EventKindRow
+from secretariat.features.events.rules.events import EventGroup
 from secretariat.features.events.ui.shared import event_text
 from secretariat.ui.context import UiContext
 from secretariat.ui.kit.settings_card import CardList, RecordEditCard

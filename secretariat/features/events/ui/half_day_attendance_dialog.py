@@ -11,26 +11,25 @@ from PySide6.QtCore import QAbstractTableModel, QModelIndex, QPersistentModelInd
 from PySide6.QtGui import QKeyEvent, QMouseEvent, QPainter, QPen
 from PySide6.QtWidgets import QHeaderView, QStyledItemDelegate, QStyleOptionViewItem, QTableView
 
-from secretariat.core.date_parsing_and_holidays import DateTense
+from secretariat.core.date_parsing import DateTense
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import _, ngettext, pgettext
 from secretariat.core.locale_formatting import format_short_day_month, format_time_range, format_weekday
 from secretariat.core.progress import Progress
 from secretariat.core.roles import Permission
-from secretariat.features.events.commands import SaveHalfDay
-from secretariat.features.events.documents import last_name_sort_key
+from secretariat.features.events.commands.events import SaveHalfDay
 from secretariat.features.events.documents.certificates import format_total_duration
-from secretariat.features.events.rows import HalfDaysDetail, RegistrationRow
-from secretariat.features.events.rules import EventGroup, RegistrationState
+from secretariat.features.events.rows.events import HalfDaysDetail, RegistrationRow, last_name_sort_key
+from secretariat.features.events.rules.events import EventGroup, RegistrationState
 from secretariat.features.events.rules.half_days import HalfDayHours, count_event_days
 from secretariat.features.events.ui.shared import event_text
-from secretariat.ui import badge_and_gauge_painting, theme
+from secretariat.ui import indicator_painting, theme
 from secretariat.ui.actions import act
 from secretariat.ui.dialogs.base import ModalDialog
 from secretariat.ui.dialogs.form import FormDialog
 from secretariat.ui.live_query import LiveQuery
 from secretariat.ui.page_base import Page
-from secretariat.ui.pdf_preview_and_printing import preview_print
+from secretariat.ui.pdf_output import preview_print
 from secretariat.ui.permissions import needs
 from secretariat.ui.widgets.ampersand_safe_controls import PlainMenu
 from secretariat.ui.widgets.basic_controls import button, label, row
@@ -157,7 +156,7 @@ class _PresenceDelegate(QStyledItemDelegate):
         painter.fillRect(cell, look.color(background))
         painter.fillRect(cell.left(), cell.bottom(), cell.width(), 1, look.color("border"))
         if index.column() != 1 and model.detail is not None:
-            tick = badge_and_gauge_painting.checkbox_pixmap(model.is_ticked(index), grid.devicePixelRatioF())
+            tick = indicator_painting.checkbox_pixmap(model.is_ticked(index), grid.devicePixelRatioF())
             half = round(tick.deviceIndependentSize().width() / 2)
             painter.setOpacity(1.0 if set(model.get_cell_scope(index)[1]) & set(model.detail.begun) else 0.35)
             middle = cell.center() if index.column() else QPoint(cell.left() + 18, cell.center().y())

@@ -24,15 +24,15 @@ from PySide6.QtGui import (
 from PySide6.QtWidgets import QSizePolicy, QStackedWidget, QToolTip, QWidget
 
 from secretariat.core import locale_formatting
-from secretariat.core.date_parsing_and_holidays import add_months, clamp_date
+from secretariat.core.date_parsing import add_months, clamp_date
 from secretariat.core.i18n import _, ngettext
 from secretariat.core.roles import Permission
 from secretariat.features.events.ui.calendar_entries import group_entries_by_date, shorten_similar_titles
-from secretariat.features.events.ui.event_and_participant_columns import build_event_columns
+from secretariat.features.events.ui.event_columns import build_event_columns
 from secretariat.features.events.ui.shared import event_text
 from secretariat.features.events.ui.shared.calendar_entry import EventCalendarEntry
 from secretariat.ui import theme
-from secretariat.ui.badge_and_gauge_painting import BarPart
+from secretariat.ui.indicator_painting import BarPart
 from secretariat.ui.widgets.ampersand_safe_controls import PlainMenu
 from secretariat.ui.widgets.basic_controls import button, label, row
 from secretariat.ui.widgets.charts import Legend

@@ -11,15 +11,15 @@ from PySide6.QtCore import QPoint, Qt
 from PySide6.QtGui import QKeyEvent
 from PySide6.QtWidgets import QMenu, QSizePolicy, QWidget
 
-from secretariat.core.date_parsing_and_holidays import add_months
+from secretariat.core.date_parsing import add_months
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import _
 from secretariat.core.roles import Permission
 from secretariat.core.routes import EventRoute, NewEventRoute, Route
 from secretariat.core.text_normalization import matches_search_key
-from secretariat.features.events.commands import CreateEvent, EditEvent
+from secretariat.features.events.commands.events import CreateEvent, EditEvent
 from secretariat.features.events.routes import CalendarRoute, EventListRoute
-from secretariat.features.events.rows import EventDetail, PromotedParticipant
+from secretariat.features.events.rows.events import EventDetail, PromotedParticipant
 from secretariat.features.events.ui import detail_panel as panel_module
 from secretariat.features.events.ui import editor as editor_module
 from secretariat.features.events.ui.calendar_entries import (

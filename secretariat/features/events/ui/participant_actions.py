@@ -14,19 +14,19 @@ from secretariat.core import locale_formatting
 from secretariat.core.i18n import _, ngettext, pgettext
 from secretariat.core.roles import Permission
 from secretariat.features.dues.routes import SendReceivableReceiptsRoute, SendReceivableRemindersRoute
-from secretariat.features.events.rows import EventDetail, RegistrationRow
-from secretariat.features.events.rules import CHARGED_STATES, OCCUPYING_STATES, EventState, EventStatus
+from secretariat.features.events.rows.events import EventDetail, RegistrationRow
+from secretariat.features.events.rules.events import CHARGED_STATES, OCCUPYING_STATES, EventState, EventStatus
 from secretariat.features.events.rules.tickets import (
     count_catering_requests,
     find_form_answer,
     is_affirmative_answer,
     list_form_questions,
 )
-from secretariat.features.events.ui.event_and_participant_columns import sort_participants
+from secretariat.features.events.ui.participant_columns import sort_participants
 from secretariat.features.events.ui.shared import event_text
 from secretariat.features.ledger.routes import InvoiceReceivablesRoute, NewTransactionRoute, TransactionsRoute
-from secretariat.features.ledger.rows import TransactionFilter
-from secretariat.features.ledger.rules import CategoryKind, PaymentMethod
+from secretariat.features.ledger.rows.book import TransactionFilter
+from secretariat.features.ledger.rules.kinds import CategoryKind, PaymentMethod
 from secretariat.ui.actions import act
 from secretariat.ui.context import UiContext
 from secretariat.ui.icons import icon
@@ -232,7 +232,7 @@ class ParticipantActions(QObject):
     @needs(Permission.SECRETARIAT)
     def edit(self, detail: EventDetail, row: RegistrationRow) -> None:
         """Open the form of a registration."""
-        from secretariat.features.events.ui.registration_and_ticket_forms import open_registration_form
+        from secretariat.features.events.ui.registration_forms import open_registration_form
 
         open_registration_form(self._page, detail, row)
 
@@ -246,14 +246,14 @@ class ParticipantActions(QObject):
     @needs(Permission.MONEY)
     def refund(self, detail: EventDetail, row: RegistrationRow) -> None:
         """Open the form that records the refund of a place."""
-        from secretariat.features.events.ui.registration_and_ticket_forms import open_ticket_refund_form
+        from secretariat.features.events.ui.registration_forms import open_ticket_refund_form
 
         open_ticket_refund_form(self._page, detail, row)
 
     @needs(Permission.SECRETARIAT)
     def edit_ticket_types(self, detail: EventDetail) -> None:
         """Open the form of an event's tariffs and options."""
-        from secretariat.features.events.ui.registration_and_ticket_forms import open_ticket_types_form
+        from secretariat.features.events.ui.ticket_types_form import open_ticket_types_form
 
         tickets = self._context.opened.tickets
         show = partial(open_ticket_types_form, self._page, detail)

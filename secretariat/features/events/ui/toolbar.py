@@ -13,7 +13,7 @@ from secretariat.core import locale_formatting
 from secretariat.core.i18n import _, ngettext, pgettext
 from secretariat.core.roles import Permission
 from secretariat.features.association.rules import MembershipPeriod
-from secretariat.features.events.rows import YearCounts
+from secretariat.features.events.rows.events import YearCounts
 from secretariat.features.events.ui.shared import event_text
 from secretariat.ui import theme
 from secretariat.ui.widgets.ampersand_safe_controls import PlainMenu

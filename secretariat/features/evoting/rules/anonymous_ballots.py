@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections import Counter, defaultdict
 
-from secretariat.features.evoting.rules.ballot_parsing_and_validity import (
+from secretariat.features.evoting.rules.ballot_lines import (
     BallotStatus,
     PollTitleResolver,
     build_ballot_keys,
@@ -18,8 +18,8 @@ from secretariat.features.evoting.rules.column_detection import (
     detect_vote_columns,
 )
 from secretariat.features.evoting.rules.import_context import VoteImportContext
-from secretariat.features.evoting.rules.poll_and_answer_matching import VoteAnswerParser
 from secretariat.features.evoting.rules.totals import parse_table_totals
+from secretariat.features.evoting.rules.value_matching import VoteAnswerParser
 from secretariat.formats.header_detection import split_header_words
 from secretariat.formats.table_types import VoteFile
 

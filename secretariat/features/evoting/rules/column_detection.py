@@ -11,7 +11,7 @@ from dataclasses import dataclass
 
 from secretariat.core.i18n import N_, TextChoices, _
 from secretariat.features.evoting.rules.import_context import Poll, VoteImportContext
-from secretariat.features.evoting.rules.poll_and_answer_matching import (
+from secretariat.features.evoting.rules.value_matching import (
     MappingPrompt,
     VoteAnswerParser,
     has_resolution_number,

@@ -12,8 +12,8 @@ from secretariat.features.association.rules import TieBreak
 from secretariat.features.meetings.live_meeting.rows import LiveMeetingDetail
 from secretariat.features.meetings.live_meeting.rules import Elector, PresenceSnapshot
 from secretariat.features.meetings.proxies.rules import VALID_PROXY_STATUSES
-from secretariat.features.meetings.rules import Ballot, MeetingState
-from secretariat.features.meetings.rules.subjects_and_standard_resolutions import AgendaSubject
+from secretariat.features.meetings.rules.agenda_subjects import AgendaSubject
+from secretariat.features.meetings.rules.states import Ballot, MeetingState
 from secretariat.features.meetings.voting.rules.election_winners import Contender, find_list_heads
 from secretariat.features.meetings.voting.rules.enums import ElectionKind, VoteChannel
 from secretariat.features.meetings.voting.rules.imported_ballots import (

@@ -10,10 +10,10 @@ from dataclasses import dataclass, field, replace
 from datetime import datetime, time
 
 from secretariat.core.errors import UserError
-from secretariat.core.i18n import N_, _
+from secretariat.core.i18n import N_, Reason, _
 from secretariat.core.locale_formatting import format_list, format_long_date
 from secretariat.features.evoting.rules.anonymous_ballots import count_anonymous_ballots, has_anonymous_ballots
-from secretariat.features.evoting.rules.ballot_parsing_and_validity import (
+from secretariat.features.evoting.rules.ballot_lines import (
     UNRESOLVED_BALLOT_STATUSES,
     BallotLine,
     BallotStatus,
@@ -29,7 +29,6 @@ from secretariat.features.evoting.rules.column_detection import (
     detect_vote_columns,
 )
 from secretariat.features.evoting.rules.import_context import Poll, VoteImportContext
-from secretariat.features.evoting.rules.poll_and_answer_matching import MappingPrompt, VoteAnswerParser
 from secretariat.features.evoting.rules.totals import (
     AnswerTotal,
     BallotBox,
@@ -40,8 +39,8 @@ from secretariat.features.evoting.rules.totals import (
     parse_result_totals,
     parse_table_totals,
 )
+from secretariat.features.evoting.rules.value_matching import MappingPrompt, VoteAnswerParser
 from secretariat.features.meetings.live_meeting.rules import QuorumCount
-from secretariat.features.meetings.rules import Reason
 from secretariat.features.meetings.voting.rules.election_winners import RoundOutcome
 from secretariat.features.meetings.voting.rules.electorate import ADVANCE_CHANNELS, get_allowed_advance_channels
 from secretariat.features.meetings.voting.rules.enums import VoteChannel

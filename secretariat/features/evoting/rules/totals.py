@@ -8,8 +8,8 @@ from dataclasses import dataclass, field, replace
 from typing import NamedTuple
 
 from secretariat.core.errors import UserError
-from secretariat.core.i18n import N_, _
-from secretariat.features.evoting.rules.ballot_parsing_and_validity import (
+from secretariat.core.i18n import N_, Reason, _
+from secretariat.features.evoting.rules.ballot_lines import (
     BallotLine,
     BallotStatus,
     PollTitleResolver,
@@ -18,13 +18,12 @@ from secretariat.features.evoting.rules.ballot_parsing_and_validity import (
     may_cast,
 )
 from secretariat.features.evoting.rules.import_context import Poll, VoteImportContext
-from secretariat.features.evoting.rules.poll_and_answer_matching import (
+from secretariat.features.evoting.rules.value_matching import (
     VoteAnswerParser,
     build_topic_title,
     normalize_phrase,
     parse_vote_choice,
 )
-from secretariat.features.meetings.rules import Reason
 from secretariat.features.meetings.voting.rules.election_winners import (
     RoundOutcome,
     check_round_count,

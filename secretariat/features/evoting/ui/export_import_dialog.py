@@ -27,7 +27,7 @@ from secretariat.features.evoting.ui.import_preview import format_earlier_import
 from secretariat.features.evoting.ui.vote_import_view import VoteImportView
 from secretariat.features.evoting.ui.voter_export_view import VoterExportView
 from secretariat.features.meetings.routes import LiveMeetingRoute
-from secretariat.features.meetings.text import format_vote_count
+from secretariat.features.meetings.text.meeting_phrases import format_vote_count
 from secretariat.features.meetings.voting.rules.electorate import get_allowed_advance_channels
 from secretariat.features.meetings.voting.rules.imported_ballots import VoteImportSummary
 from secretariat.formats.sandboxed_readers import open_votes
@@ -60,7 +60,7 @@ from secretariat.ui.widgets.filter_chips import SegmentedControl
 from secretariat.ui.widgets.form_to_command import is_submit_key
 from secretariat.ui.widgets.job_progress_bar import JobProgressBar
 from secretariat.ui.widgets.layout_containers import EmptyState, Panel, ScrollColumn
-from secretariat.ui.widgets.notice_and_footer_bars import ResultStrip
+from secretariat.ui.widgets.notice_bar import ResultStrip
 
 PREPARE_TAB = "prepare"
 IMPORT_TAB = "take"

@@ -13,7 +13,7 @@ from PySide6.QtWidgets import QWidget
 
 from secretariat.core.i18n import N_, _, ngettext
 from secretariat.core.locale_formatting import format_day_month, format_list, format_short_day_month, format_time
-from secretariat.features.evoting.rules.ballot_parsing_and_validity import (
+from secretariat.features.evoting.rules.ballot_lines import (
     UNRESOLVED_BALLOT_STATUSES,
     BallotLine,
     BallotStatus,
@@ -22,7 +22,7 @@ from secretariat.features.evoting.rules.ballot_parsing_and_validity import (
 from secretariat.features.evoting.rules.import_context import Poll, VoteImportContext
 from secretariat.features.evoting.rules.import_preview import VoteImportBlocker, VoteImportOptions, VoteImportPreview
 from secretariat.features.evoting.rules.totals import BallotBox
-from secretariat.features.meetings.text import format_vote_count
+from secretariat.features.meetings.text.meeting_phrases import format_vote_count
 from secretariat.features.meetings.ui.shared.vote_text import (
     build_quorum_segments,
     format_quorum_margin,
@@ -39,7 +39,7 @@ from secretariat.features.meetings.voting.text import (
     format_vote_import_summary,
 )
 from secretariat.formats.table_types import VoteFile
-from secretariat.ui.badge_and_gauge_painting import BarPart
+from secretariat.ui.indicator_painting import BarPart
 from secretariat.ui.widgets.basic_controls import (
     LayoutItem,
     Pill,
@@ -55,7 +55,7 @@ from secretariat.ui.widgets.basic_controls import (
 from secretariat.ui.widgets.charts import StackBar
 from secretariat.ui.widgets.elided_label import ElidedLabel
 from secretariat.ui.widgets.layout_containers import CardPanel
-from secretariat.ui.widgets.notice_and_footer_bars import ResultStrip
+from secretariat.ui.widgets.notice_bar import ResultStrip
 
 FILTERS = {
     "all": (N_("All lines of votes"), frozenset(BallotStatus)),

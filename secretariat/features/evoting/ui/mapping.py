@@ -11,11 +11,7 @@ from PySide6.QtGui import QFontMetrics, QKeyEvent, QResizeEvent
 from PySide6.QtWidgets import QAbstractItemView, QGridLayout, QLabel, QWidget
 
 from secretariat.core.i18n import _, pgettext
-from secretariat.features.evoting.rules.ballot_parsing_and_validity import (
-    UNRESOLVED_BALLOT_STATUSES,
-    BallotLine,
-    BallotStatus,
-)
+from secretariat.features.evoting.rules.ballot_lines import UNRESOLVED_BALLOT_STATUSES, BallotLine, BallotStatus
 from secretariat.features.evoting.rules.column_detection import (
     COLUMN_ROLE_VALUES,
     VoteColumnRole,
@@ -24,7 +20,7 @@ from secretariat.features.evoting.rules.column_detection import (
 )
 from secretariat.features.evoting.rules.import_context import VoteImportContext
 from secretariat.features.evoting.rules.import_preview import VoteImportPreview
-from secretariat.features.evoting.rules.poll_and_answer_matching import MappingPrompt
+from secretariat.features.evoting.rules.value_matching import MappingPrompt
 from secretariat.features.evoting.ui import import_preview as evoting_text
 from secretariat.features.meetings.ui.shared.voter_picker import VoterPicker, VoterSearchIndex
 from secretariat.formats.table_types import VoteFile

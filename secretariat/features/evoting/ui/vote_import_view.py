@@ -11,7 +11,7 @@ from PySide6.QtCore import Signal
 
 from secretariat.core.i18n import _, ngettext
 from secretariat.core.roles import Permission
-from secretariat.features.evoting.rules.ballot_parsing_and_validity import (
+from secretariat.features.evoting.rules.ballot_lines import (
     SET_ASIDE,
     UNRESOLVED_BALLOT_STATUSES,
     BallotLine,
@@ -51,7 +51,7 @@ from secretariat.ui.widgets.elided_label import ElidedLabel
 from secretariat.ui.widgets.filter_chips import ChipBar
 from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
 from secretariat.ui.widgets.layout_containers import CardPanel, EmptyState, make_centred_panel
-from secretariat.ui.widgets.notice_and_footer_bars import ResultStrip
+from secretariat.ui.widgets.notice_bar import ResultStrip
 
 
 class VoteImportView(EvotingSplitView):

@@ -24,13 +24,13 @@ from secretariat.features.evoting.rules.voter_list_export import (
     get_voter_login,
 )
 from secretariat.features.evoting.ui.two_pane_layout import EvotingSplitView
-from secretariat.features.meetings.text import format_vote_count
+from secretariat.features.meetings.text.meeting_phrases import format_vote_count
 from secretariat.ui.icons import set_icon
 from secretariat.ui.widgets.basic_controls import Pill, ThemedIcon, button, column, label, row, wrap_layout
 from secretariat.ui.widgets.elided_label import ElidedLabel
 from secretariat.ui.widgets.filter_chips import ChipBar
 from secretariat.ui.widgets.layout_containers import CardPanel, wrap_in_card
-from secretariat.ui.widgets.notice_and_footer_bars import ResultStrip
+from secretariat.ui.widgets.notice_bar import ResultStrip
 from secretariat.ui.widgets.table_column import TableColumn
 from secretariat.ui.widgets.table_model import RowTableModel
 from secretariat.ui.widgets.table_view import RowTableView

@@ -12,7 +12,7 @@ from PySide6.QtWidgets import QPlainTextEdit
 from secretariat.core.i18n import _, ngettext, pgettext
 from secretariat.core.locale_formatting import format_list, format_money, format_short_date
 from secretariat.core.money import EUR
-from secretariat.features.dues.text import PAYMENT_METHOD_LABELS
+from secretariat.features.dues.text.dues_phrases import PAYMENT_METHOD_LABELS
 from secretariat.features.gifts.commands import CancelTaxReceipt, IssueTaxReceipt, SaveEntitlement
 from secretariat.features.gifts.rows import (
     DonorRow,
@@ -24,7 +24,7 @@ from secretariat.features.gifts.rows import (
     list_pending_in,
 )
 from secretariat.features.gifts.rules import BeneficiaryQuality
-from secretariat.features.ledger.rules import ZERO, PaymentMethod
+from secretariat.features.ledger.rules.kinds import ZERO, PaymentMethod
 from secretariat.ui.context import UiContext
 from secretariat.ui.kit.file_button import FileButton
 from secretariat.ui.widgets.basic_controls import label

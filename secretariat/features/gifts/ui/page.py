@@ -15,7 +15,7 @@ from secretariat.core.i18n import N_, _, ngettext, pgettext
 from secretariat.core.locale_formatting import format_money, format_short_date, join_details
 from secretariat.core.roles import Permission
 from secretariat.core.routes import MemberRoute, Route
-from secretariat.features.dues.text import format_means
+from secretariat.features.dues.text.dues_phrases import format_means
 from secretariat.features.dues.ui.shared.payment_dialog import open_payment_form
 from secretariat.features.gifts.documents import format_gift_dates
 from secretariat.features.gifts.routes import GiftsRoute, NewGiftRoute, SendTaxReceiptsRoute, TaxReceiptsRoute
@@ -25,22 +25,22 @@ from secretariat.features.gifts.service import GiftsService
 from secretariat.features.gifts.summaries import format_declaration, format_declaration_deadline, format_receipt_state
 from secretariat.features.gifts.ui import forms
 from secretariat.features.ledger.routes import TransactionsRoute
-from secretariat.features.ledger.rows import TransactionFilter
-from secretariat.features.ledger.rules import ZERO, CategoryKey
+from secretariat.features.ledger.rows.book import TransactionFilter
+from secretariat.features.ledger.rules.kinds import ZERO, CategoryKey
 from secretariat.ui.actions import act
-from secretariat.ui.badge_and_gauge_painting import PillSpec
 from secretariat.ui.context import UiContext
+from secretariat.ui.indicator_painting import PillSpec
 from secretariat.ui.kit.columns import Columns
 from secretariat.ui.kit.list_page import ListedRow, ListGroupPage, ListPage
 from secretariat.ui.kit.menus import MenuItem
 from secretariat.ui.kit.record_inspector import RecordSummary
 from secretariat.ui.live_query import LiveQuery
-from secretariat.ui.pdf_preview_and_printing import preview_print
+from secretariat.ui.pdf_output import preview_print
 from secretariat.ui.permissions import needs
 from secretariat.ui.widgets.basic_controls import button, column, icon_button, set_shown, wrap_layout
 from secretariat.ui.widgets.form_panel import FormPanel
 from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
-from secretariat.ui.widgets.notice_and_footer_bars import ResultStrip
+from secretariat.ui.widgets.notice_bar import ResultStrip
 
 if TYPE_CHECKING:
     from secretariat.application import Application

@@ -12,8 +12,8 @@ from itertools import accumulate, pairwise
 from sqlalchemy import func, select
 from sqlalchemy.orm import Session
 
-from secretariat.core.date_parsing_and_holidays import add_months
-from secretariat.core.field_copying_and_validation import copy_fields
+from secretariat.core.date_parsing import add_months
+from secretariat.core.field_copying import copy_fields
 from secretariat.core.money import round_half_up
 from secretariat.db.column_types import Cents
 from secretariat.features.association.queries import load_year_starting_in
@@ -38,8 +38,8 @@ from secretariat.features.ledger.models import (
 from secretariat.features.ledger.queries.accounts import load_category_id
 from secretariat.features.ledger.queries.allocations import is_booked, select_splits
 from secretariat.features.ledger.queries.transactions import load_transaction_rows
-from secretariat.features.ledger.rows import TransactionFilter, TransactionRow
-from secretariat.features.ledger.rules import CategoryKey, CategoryKind, TransactionKind
+from secretariat.features.ledger.rows.book import TransactionFilter, TransactionRow
+from secretariat.features.ledger.rules.kinds import CategoryKey, CategoryKind, TransactionKind
 from secretariat.features.members.models import Party
 from secretariat.features.tasks.models import Task
 

@@ -16,10 +16,10 @@ from secretariat.core.text_normalization import is_same_name, normalize
 from secretariat.features.association.queries import load_association, load_statute_text
 from secretariat.features.association.rules import MeetingKind
 from secretariat.features.association.rules.statutes_in_force import SINCE_ALWAYS
-from secretariat.features.committees.queries.officers_and_declarations import load_officers
+from secretariat.features.committees.queries.officers import load_officers
 from secretariat.features.grants import text as grants_text
 from secretariat.features.grants.models import Funder, GrantFile
-from secretariat.features.grants.queries import (
+from secretariat.features.grants.queries.grants import (
     compute_grant_year_total,
     load_accounts_votes,
     load_financial_year,
@@ -40,8 +40,8 @@ from secretariat.features.grants.rules import (
     get_cerfa_number,
 )
 from secretariat.features.meetings.models import Annex, Meeting, MeetingDocument
-from secretariat.features.meetings.rules import MeetingState
-from secretariat.features.meetings.rules.subjects_and_standard_resolutions import AgendaSubject, guess_subject
+from secretariat.features.meetings.rules.agenda_subjects import AgendaSubject, guess_subject
+from secretariat.features.meetings.rules.states import MeetingState
 
 ActivityLoader = Callable[[Session, int], YearActivitySummary]
 _AUDITOR_KEYWORDS = ("commissaire", "auditor")

@@ -49,7 +49,7 @@ from secretariat.ui.widgets.elided_label import ElidedLabel
 from secretariat.ui.widgets.file_drop import FileDropOverlay
 from secretariat.ui.widgets.filter_chips import SegmentedControl
 from secretariat.ui.widgets.layout_containers import EmptyState, Panel, ScrollColumn, make_centred_panel, wrap_in_card
-from secretariat.ui.widgets.notice_and_footer_bars import ResultStrip
+from secretariat.ui.widgets.notice_bar import ResultStrip
 from secretariat.ui.widgets.pdf_preview import PdfPreview
 from secretariat.ui.widgets.table_checkable import CheckableTableView
 from secretariat.ui.widgets.table_column import TableColumn, checkbox_column

@@ -13,7 +13,7 @@ from PySide6.QtCore import QSize
 from PySide6.QtGui import QTextCursor
 from PySide6.QtWidgets import QLineEdit, QPlainTextEdit
 
-from secretariat.core.date_parsing_and_holidays import DateTense
+from secretariat.core.date_parsing import DateTense
 from secretariat.core.errors import UserError, ValidationError
 from secretariat.core.i18n import N_, _
 from secretariat.core.locale_formatting import format_date, format_money, format_number, format_short_date
@@ -54,8 +54,8 @@ from secretariat.features.grants.service import GrantsService
 from secretariat.features.grants.text import format_budget_variance, format_grant_amount, format_whole_percent
 from secretariat.features.grants.ui.expense_table import build_day_column, format_shares
 from secretariat.features.ledger.routes import NewTransactionRoute
-from secretariat.features.ledger.rows import ReceivableFilter, ReceivableRow
-from secretariat.features.ledger.rules import CategoryKey, CategoryKind, PaymentMethod
+from secretariat.features.ledger.rows.book import ReceivableFilter, ReceivableRow
+from secretariat.features.ledger.rules.kinds import CategoryKey, CategoryKind, PaymentMethod
 from secretariat.features.ledger.ui.shared.pickers import AccountComboBox
 from secretariat.ui.actions import act
 from secretariat.ui.dialogs.base import ModalDialog
@@ -64,15 +64,15 @@ from secretariat.ui.page_base import Page
 from secretariat.ui.widgets.autocomplete import make_completer
 from secretariat.ui.widgets.basic_controls import button, label, with_accessible_name
 from secretariat.ui.widgets.basic_controls import row as layout_row
-from secretariat.ui.widgets.count_and_money_fields import CountEdit, MoneyEdit
 from secretariat.ui.widgets.labelled_search_combo_fields import SearchField
 from secretariat.ui.widgets.layout_containers import wrap_in_card
 from secretariat.ui.widgets.name_picker import build_text_picker
-from secretariat.ui.widgets.notice_and_footer_bars import ResultStrip
+from secretariat.ui.widgets.notice_bar import ResultStrip
 from secretariat.ui.widgets.table_checkable import CheckableTableView
 from secretariat.ui.widgets.table_column import TableColumn, checkbox_column
 from secretariat.ui.widgets.table_model import RowTableModel
 from secretariat.ui.widgets.validated_form_grid import FieldValidator, FormWidget
+from secretariat.ui.widgets.value_edits import CountEdit, MoneyEdit
 
 _YEAR_ERROR = N_("Enter a four-digit year.")
 PERCENT_ERROR = N_("Type a whole percentage, from 1 to 100.")

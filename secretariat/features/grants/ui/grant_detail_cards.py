@@ -20,13 +20,13 @@ from secretariat.features.grants.rules import (
     GrantStepKind,
 )
 from secretariat.features.grants.text import format_document_readiness
-from secretariat.ui import badge_and_gauge_painting
+from secretariat.ui import indicator_painting
 from secretariat.ui.widgets.basic_controls import button, label, row
 from secretariat.ui.widgets.charts import Legend, StackBar
 from secretariat.ui.widgets.elided_label import ElidedLabel
 from secretariat.ui.widgets.inspector_items import EntryList, ListEntry, WrappedEntryButton
 from secretariat.ui.widgets.layout_containers import CardPanel
-from secretariat.ui.widgets.stepper_and_timeline import ProgressStep, StepState
+from secretariat.ui.widgets.progress_stepper import ProgressStep, StepState
 
 _MARGINS = (16, 10, 16, 12)
 
@@ -78,7 +78,7 @@ def _build_payment_step(grant_detail: GrantDetail, kind: GrantStepKind) -> Progr
     )
 
 
-def build_readiness_pill(document: DossierDocumentRow) -> badge_and_gauge_painting.PillSpec:
+def build_readiness_pill(document: DossierDocumentRow) -> indicator_painting.PillSpec:
     """Build the status badge of a dossier document."""
     styles = {
         DocumentReadiness.READY: ("ok", "done"),
@@ -86,7 +86,7 @@ def build_readiness_pill(document: DossierDocumentRow) -> badge_and_gauge_painti
         DocumentReadiness.MISSING: ("bad", "wait"),
     }
     tone, sign = styles.get(document.readiness, ("warn", "act"))
-    return badge_and_gauge_painting.PillSpec(text=format_document_readiness(document), tone=tone, sign=sign)
+    return indicator_painting.PillSpec(text=format_document_readiness(document), tone=tone, sign=sign)
 
 
 def _build_entry(document: DossierDocumentRow) -> ListEntry:
@@ -114,7 +114,7 @@ class FundingSourcesCard(CardPanel):
         grant = detail.row
         grant_amount = grant.received + grant.awaited - detail.withheld if grant.granted else grant.asked
         parts = [
-            badge_and_gauge_painting.BarPart(
+            indicator_painting.BarPart(
                 value=float(amount),
                 token=token,
                 text=template.format(amount=grants_text.format_grant_amount(amount, grant.currency)),

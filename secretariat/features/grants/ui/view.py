@@ -64,9 +64,9 @@ from secretariat.ui.widgets.file_drop import FileDropOverlay
 from secretariat.ui.widgets.inspector_items import draw_elided_text
 from secretariat.ui.widgets.labelled_search_combo_fields import SearchField
 from secretariat.ui.widgets.layout_containers import EmptyState, Panel, ScrollColumn, make_centred_panel
-from secretariat.ui.widgets.notice_and_footer_bars import ResultStrip
+from secretariat.ui.widgets.notice_bar import ResultStrip
 from secretariat.ui.widgets.page_header import PageHeader
-from secretariat.ui.widgets.stepper_and_timeline import ProgressStepper
+from secretariat.ui.widgets.progress_stepper import ProgressStepper
 from secretariat.ui.widgets.table_column import TableColumn
 from secretariat.ui.widgets.table_model import RowTableModel
 from secretariat.ui.widgets.table_view import RowTableView

@@ -11,15 +11,15 @@ from sqlalchemy import ColumnElement, func, select
 from sqlalchemy.orm import Session
 
 from secretariat.core.errors import UserError, ValidationError
-from secretariat.core.field_copying_and_validation import copy_fields
+from secretariat.core.field_copying import copy_fields
 from secretariat.core.i18n import N_
 from secretariat.core.text_normalization import normalize
 from secretariat.db.column_types import Cents
 from secretariat.features.association.queries import load_currency
 from secretariat.features.ledger.models import Account, FinanceCategory, Split, Transaction
 from secretariat.features.ledger.queries.allocations import is_booked, select_splits
-from secretariat.features.ledger.rows import AccountRow, FinanceCategoryRow
-from secretariat.features.ledger.rules import LATEST, ZERO, AccountKind, CategoryKey, CategoryKind, PaymentMethod
+from secretariat.features.ledger.rows.book import AccountRow, FinanceCategoryRow
+from secretariat.features.ledger.rules.kinds import LATEST, ZERO, AccountKind, CategoryKey, CategoryKind, PaymentMethod
 
 
 def load_category_id(session: Session, key: CategoryKey) -> int:

@@ -16,7 +16,7 @@ from secretariat.db.column_types import Cents
 from secretariat.db.statement_cache import alias
 from secretariat.features.association.queries import load_currency
 from secretariat.features.ledger.models import Credit, Payment, Refund, Split, Transaction
-from secretariat.features.ledger.rules import LATEST, PartlyRefundedError, PaymentMethod
+from secretariat.features.ledger.rules.kinds import LATEST, PartlyRefundedError, PaymentMethod
 
 
 class Allocation(NamedTuple):

@@ -29,16 +29,6 @@ from secretariat.features.ledger.models import (
 )
 from secretariat.features.ledger.queries.accounts import load_category_id
 from secretariat.features.ledger.queries.allocations import select_splits
-from secretariat.features.ledger.rules import (
-    LATEST,
-    ZERO,
-    AccountingBasis,
-    AdjustmentKind,
-    BookFigure,
-    CategoryKey,
-    ReceivableKind,
-    TransactionKind,
-)
 from secretariat.features.ledger.rules.entries import (
     FIGURE_TARGETS,
     AmountChange,
@@ -49,6 +39,16 @@ from secretariat.features.ledger.rules.entries import (
     ReceivableHistory,
     TargetKind,
     build_entries,
+)
+from secretariat.features.ledger.rules.kinds import (
+    LATEST,
+    ZERO,
+    AccountingBasis,
+    AdjustmentKind,
+    BookFigure,
+    CategoryKey,
+    ReceivableKind,
+    TransactionKind,
 )
 
 

@@ -17,10 +17,10 @@ from secretariat.features.ledger.models import Budget, Receivable, Transaction, 
 from secretariat.features.ledger.queries.accounts import load_account_balances, load_account_rows, load_category_rows
 from secretariat.features.ledger.queries.entries import load_entries, load_period_basis
 from secretariat.features.ledger.queries.receivables import load_unsettled_rows
-from secretariat.features.ledger.rows import FinanceCategoryRow
+from secretariat.features.ledger.rows.book import FinanceCategoryRow
 from secretariat.features.ledger.rows.financial_report import AccountFigures, CategoryFigures, FinancialReport
-from secretariat.features.ledger.rules import ZERO, AccountingBasis, AccountKind, BookFigure, CategoryKind
 from secretariat.features.ledger.rules.entries import FIGURE_TARGETS, BookEntry, PostingTarget, TargetKind
+from secretariat.features.ledger.rules.kinds import ZERO, AccountingBasis, AccountKind, BookFigure, CategoryKind
 from secretariat.features.ledger.rules.periods import AccountingPeriod, list_years_since
 
 _POSSIBLE_YEARS = range(1901, 2200)

@@ -10,11 +10,11 @@ from typing import Any
 from sqlalchemy import ColumnElement, Select, exists, func, select
 from sqlalchemy.orm import Session
 
-from secretariat.core.field_copying_and_validation import copy_fields
+from secretariat.core.field_copying import copy_fields
 from secretariat.db.statement_cache import alias
 from secretariat.features.ledger.models import Invoice, InvoiceItem, Receivable
 from secretariat.features.ledger.rows.invoices import InvoiceRow
-from secretariat.features.ledger.rules import ReceivableKind
+from secretariat.features.ledger.rules.kinds import ReceivableKind
 
 
 def is_credited() -> ColumnElement[bool]:

@@ -13,8 +13,8 @@ from secretariat.features.ledger.models import Receivable
 from secretariat.features.ledger.queries.accounts import load_category_rows
 from secretariat.features.ledger.queries.invoices import build_due_date
 from secretariat.features.ledger.queries.receivable_balances import BalanceSql
-from secretariat.features.ledger.rows import ReceivableFilter, ReceivableRow
-from secretariat.features.ledger.rules import LATEST, CategoryKind, ReceivableKind
+from secretariat.features.ledger.rows.book import ReceivableFilter, ReceivableRow
+from secretariat.features.ledger.rules.kinds import LATEST, CategoryKind, ReceivableKind
 from secretariat.features.members.models import Party
 
 

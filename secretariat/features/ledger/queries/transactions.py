@@ -28,14 +28,15 @@ from secretariat.features.ledger.queries.allocations import (
 )
 from secretariat.features.ledger.queries.entries import load_entries
 from secretariat.features.ledger.queries.receivables import load_receivable_rows
-from secretariat.features.ledger.rows import (
+from secretariat.features.ledger.rows.book import (
     ReceivableFilter,
     ReceivableRow,
     SplitRow,
     TransactionFilter,
     TransactionRow,
 )
-from secretariat.features.ledger.rules import (
+from secretariat.features.ledger.rules.entries import FIGURE_TARGETS, EntryCause, TargetKind
+from secretariat.features.ledger.rules.kinds import (
     LATEST,
     STATEMENT_ACCOUNT_KINDS,
     ZERO,
@@ -48,7 +49,6 @@ from secretariat.features.ledger.rules import (
     ReceivableKind,
     TransactionKind,
 )
-from secretariat.features.ledger.rules.entries import FIGURE_TARGETS, EntryCause, TargetKind
 from secretariat.features.ledger.rules.periods import DAY
 from secretariat.features.members.models import Party
 

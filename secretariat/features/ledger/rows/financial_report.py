@@ -5,7 +5,7 @@ from __future__ import annotations
 from dataclasses import dataclass
 from decimal import Decimal
 
-from secretariat.features.ledger.rules import ZERO, AccountingBasis, CategoryKey, CategoryKind
+from secretariat.features.ledger.rules.kinds import ZERO, AccountingBasis, CategoryKey, CategoryKind
 from secretariat.features.ledger.rules.periods import AccountingPeriod
 
 

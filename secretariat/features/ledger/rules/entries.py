@@ -17,7 +17,7 @@ from operator import attrgetter
 from typing import NamedTuple
 
 from secretariat.core.money import Currency, round_half_up
-from secretariat.features.ledger.rules import ZERO, AccountingBasis, BookFigure, ReceivableKind, TransactionKind
+from secretariat.features.ledger.rules.kinds import ZERO, AccountingBasis, BookFigure, ReceivableKind, TransactionKind
 
 
 class TargetKind(enum.StrEnum):

@@ -6,7 +6,7 @@ from decimal import Decimal
 
 from secretariat.core.i18n import N_, TextChoices
 from secretariat.features.association.rules import Territory
-from secretariat.features.ledger.rules import ZERO
+from secretariat.features.ledger.rules.kinds import ZERO
 
 
 class Taxation(TextChoices):

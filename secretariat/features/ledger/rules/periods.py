@@ -5,7 +5,8 @@ from __future__ import annotations
 from datetime import date, timedelta
 from typing import NamedTuple
 
-from secretariat.core.date_parsing_and_holidays import add_months, next_working_day
+from secretariat.core.date_parsing import add_months
+from secretariat.core.working_days import next_working_day
 
 DAY = timedelta(days=1)
 

@@ -1,10 +1,1 @@
-"""Provide the outbox service, which queues messages and tracks their delivery."""
-
-from secretariat.features.mail.service.delivery_status_and_resend import DeliveryTrackingActions
-from secretariat.features.mail.service.enqueue_pause_and_withdraw import EnqueueActions
-from secretariat.features.mail.service.recovery import RecoveryActions
-from secretariat.features.mail.service.send_attempts import SendQueueActions
-
-
-class OutboxService(EnqueueActions, DeliveryTrackingActions, SendQueueActions, RecoveryActions):
-    """Queue messages and track their delivery. Each public method is one action or one query."""
+"""Provide the user actions of mail."""

@@ -15,9 +15,14 @@ from secretariat.features.mail.hookspecs import find_mailing_kinds
 from secretariat.features.mail.models import Mailing, Message
 from secretariat.features.mail.queries import PendingMessage
 from secretariat.features.mail.rows import OutgoingMessage
-from secretariat.features.mail.rules import IN_PROGRESS_STATES, MANUAL_SEND_STATES, MessageState, StaleReason
+from secretariat.features.mail.rules.message_states import (
+    IN_PROGRESS_STATES,
+    MANUAL_SEND_STATES,
+    MessageState,
+    StaleReason,
+)
 from secretariat.features.mail.stale_mail import find_stale_reason
-from secretariat.features.members.rules import Channel
+from secretariat.features.members.rules.members import Channel
 from secretariat.formats.eml_writer import generate_message_id
 
 # Messages are sent in id order, so descending order finds a pending one fast. Abandoned ones count as unsent.

@@ -15,7 +15,8 @@ from sqlalchemy.orm import Session
 from secretariat.core.errors import SecretariatError
 from secretariat.db.attachment_chunk_deduplication import BlobPacker, store_blob_pieces
 from secretariat.db.change_journal import counter, journal_change
-from secretariat.db.engines_and_file_checks import check_database_file, create_sqlite_engine
+from secretariat.db.engines import create_sqlite_engine
+from secretariat.db.file_checks import check_database_file
 from secretariat.db.file_lineage_check import hash_name
 from secretariat.db.journal_actions import JournalAction
 from secretariat.db.kept_versions import read_lacking_actions
@@ -23,7 +24,12 @@ from secretariat.db.raw_sqlite import raw_connection
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.mail.models import Mailing, Message, MessageFile
 from secretariat.features.mail.queries import MessagePartsCache
-from secretariat.features.mail.rules import IN_PROGRESS_STATES, SENT_STATES, UNDELIVERED_STATES, MessageState
+from secretariat.features.mail.rules.message_states import (
+    IN_PROGRESS_STATES,
+    SENT_STATES,
+    UNDELIVERED_STATES,
+    MessageState,
+)
 from secretariat.features.mail.service.outbox_service_base import OutboxBase
 from secretariat.features.members.models import Contact, Erasure, Party
 

@@ -25,7 +25,7 @@ from secretariat.features.mail.holds import CLOCK_TOLERANCE, IS_HELD, build_hold
 from secretariat.features.mail.models import Mailing, Message
 from secretariat.features.mail.refusal_streak import RefusalStreak, RefusedEmail
 from secretariat.features.mail.rows import ClaimedEmail
-from secretariat.features.mail.rules import QUEUED_STATES, HoldReason, MessageState, StaleReason
+from secretariat.features.mail.rules.message_states import QUEUED_STATES, HoldReason, MessageState, StaleReason
 from secretariat.features.mail.rules.smtp import compute_retry_time
 from secretariat.features.mail.service.outbox_service_base import OutboxBase
 from secretariat.net.smtp_replies import RefusalScope, classify_reply

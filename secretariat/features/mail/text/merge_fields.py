@@ -16,13 +16,9 @@ from secretariat.features.mail.text.template_engine import MergeField, MergeFiel
 from secretariat.features.members.importing.existing_member_values import format_field_value
 from secretariat.features.members.importing.importable_fields import BY_KEY
 from secretariat.features.members.models import Party
-from secretariat.features.members.rules import Gender, PartyKind, format_civility_salutation, infer_gender
 from secretariat.features.members.rules.family_mail import FamilyMail
-from secretariat.features.members.rules.field_definitions_and_defaults import (
-    REGISTRY_ID,
-    TEMPLATE_FACTS,
-    list_fields_tagged,
-)
+from secretariat.features.members.rules.field_definitions import REGISTRY_ID, TEMPLATE_FACTS, list_fields_tagged
+from secretariat.features.members.rules.members import Gender, PartyKind, format_civility_salutation, infer_gender
 
 MEMBER_FACT_FIELDS: Mapping[str, str] = {f"member_{name}": name for name in TEMPLATE_FACTS}
 """Member attribute by merge field name; the attributes are declared with the member's fields."""

@@ -42,7 +42,7 @@ from secretariat.features.mail.accounts import (
     verify_mail_account,
     verify_microsoft_account,
 )
-from secretariat.features.mail.rules import SendingHaltReason
+from secretariat.features.mail.rules.message_states import SendingHaltReason
 from secretariat.features.mail.rules.smtp import BREVO, DEFAULT_PORT, OUTLOOK_COM, RELAYS, find_provider_by_smtp_server
 from secretariat.features.mail.ui.composer.sender_selection import SenderSettings
 from secretariat.features.mail.ui.shared.background_sender import BackgroundMailSender
@@ -69,12 +69,12 @@ from secretariat.ui.widgets.basic_controls import (
     set_shown,
     wrap_layout,
 )
-from secretariat.ui.widgets.count_and_money_fields import CountEdit
 from secretariat.ui.widgets.filter_chips import SegmentedControl
 from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
 from secretariat.ui.widgets.layout_containers import CardPanel, Panel, ScrollColumn
-from secretariat.ui.widgets.notice_and_footer_bars import ResultStrip
+from secretariat.ui.widgets.notice_bar import ResultStrip
 from secretariat.ui.widgets.validated_form_grid import FormWidget, make_field_validator, set_control_value
+from secretariat.ui.widgets.value_edits import CountEdit
 
 _TOP = Qt.AlignmentFlag.AlignTop
 _SIZE = QSize(888, 520)

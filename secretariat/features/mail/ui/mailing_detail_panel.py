@@ -19,7 +19,12 @@ from secretariat.core.roles import Permission
 from secretariat.core.routes import MemberRoute
 from secretariat.core.text_normalization import matches_search_key
 from secretariat.features.mail.rows import MailingRow, MessageRow
-from secretariat.features.mail.rules import IN_PROGRESS_STATES, NEEDS_REVIEW_STATES, SENT_STATES, MessageState
+from secretariat.features.mail.rules.message_states import (
+    IN_PROGRESS_STATES,
+    NEEDS_REVIEW_STATES,
+    SENT_STATES,
+    MessageState,
+)
 from secretariat.features.mail.ui.outbox_actions import (
     MailingActions,
     build_address_correction,
@@ -33,10 +38,10 @@ from secretariat.features.mail.ui.shared.background_sender import BackgroundMail
 from secretariat.features.mail.ui.shared.message_dialogs import open_mailing_recipients, open_sent_message
 from secretariat.features.mail.ui.table_columns import build_message_search_key
 from secretariat.features.members.rows import MemberDetail
-from secretariat.features.members.rules import Channel
+from secretariat.features.members.rules.members import Channel
 from secretariat.ui.actions import act, submit_form_command
-from secretariat.ui.badge_and_gauge_painting import BarPart
 from secretariat.ui.context import UiContext
+from secretariat.ui.indicator_painting import BarPart
 from secretariat.ui.live_query import LiveQuery
 from secretariat.ui.permissions import needs
 from secretariat.ui.widgets.ampersand_safe_controls import PlainMenu

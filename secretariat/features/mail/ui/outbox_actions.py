@@ -11,26 +11,26 @@ from PySide6.QtCore import QObject, QSize
 from PySide6.QtWidgets import QWidget
 
 from secretariat.application import Application
-from secretariat.core.date_parsing_and_holidays import DateTense
+from secretariat.core.date_parsing import DateTense
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import _, ngettext, pgettext
 from secretariat.core.roles import Permission
 from secretariat.features.mail.letter_reprinting import print_letters, print_resent_letters
 from secretariat.features.mail.rows import MailingRow, MessageRow
-from secretariat.features.mail.rules import SEND_DELAY_S, MessageState, ReturnReason
+from secretariat.features.mail.rules.message_states import SEND_DELAY_S, MessageState, ReturnReason
 from secretariat.features.mail.ui.shared import delivery_status_text as mailing_text
 from secretariat.features.mail.ui.shared.background_sender import BackgroundMailSender
 from secretariat.features.mail.ui.shared.delivery_status_text import format_queued_notice
 from secretariat.features.mail.ui.table_columns import build_delivery_columns, build_message_search_key
 from secretariat.features.members.commands import EditContact, EditMember
 from secretariat.features.members.rows import MemberDetail
-from secretariat.features.members.rules import Channel
+from secretariat.features.members.rules.members import Channel
 from secretariat.ui.actions import act
 from secretariat.ui.barcode_scanner import ScanHandler
 from secretariat.ui.context import Notice, UiContext
 from secretariat.ui.dialogs.base import ModalDialog
 from secretariat.ui.live_query import LiveQuery
-from secretariat.ui.pdf_preview_and_printing import PdfWriteFunction, preview_print
+from secretariat.ui.pdf_output import PdfWriteFunction, preview_print
 from secretariat.ui.permissions import needs
 from secretariat.ui.widgets.basic_controls import label, row
 from secretariat.ui.widgets.date_time_fields import DateEdit

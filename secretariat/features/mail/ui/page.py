@@ -14,7 +14,7 @@ from secretariat.core.roles import Permission
 from secretariat.core.routes import Route
 from secretariat.features.mail.routes import ComposerRoute, FailedDeliveriesRoute, LettersToPostRoute, MailingRoute
 from secretariat.features.mail.rows import MailingRow
-from secretariat.features.mail.rules import NEEDS_REVIEW_STATES, MessageState
+from secretariat.features.mail.rules.message_states import NEEDS_REVIEW_STATES, MessageState
 from secretariat.features.mail.ui.account_dialog import MailAccountButton, open_saved_account_dialog
 from secretariat.features.mail.ui.composer.drafts import LetterDraftsMenu
 from secretariat.features.mail.ui.mailing_detail_panel import WIDTH, MailingPanel

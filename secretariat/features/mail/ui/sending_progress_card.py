@@ -10,11 +10,17 @@ from PySide6.QtWidgets import QWidget
 from secretariat.core.i18n import _, ngettext
 from secretariat.core.roles import Permission
 from secretariat.features.mail.rows import MailingRow
-from secretariat.features.mail.rules import IN_PROGRESS_STATES, SENT_STATES, HoldReason, MessageState, SendingHaltReason
+from secretariat.features.mail.rules.message_states import (
+    IN_PROGRESS_STATES,
+    SENT_STATES,
+    HoldReason,
+    MessageState,
+    SendingHaltReason,
+)
 from secretariat.features.mail.ui.shared import delivery_status_text as mailing_text
 from secretariat.features.mail.ui.shared.background_sender import BackgroundMailSender
-from secretariat.ui.badge_and_gauge_painting import BarPart
 from secretariat.ui.icons import set_icon
+from secretariat.ui.indicator_painting import BarPart
 from secretariat.ui.permissions import needs
 from secretariat.ui.widgets.ampersand_safe_controls import PlainMenu
 from secretariat.ui.widgets.basic_controls import (
@@ -29,7 +35,7 @@ from secretariat.ui.widgets.basic_controls import (
 )
 from secretariat.ui.widgets.charts import StackBar
 from secretariat.ui.widgets.layout_containers import CardPanel
-from secretariat.ui.widgets.notice_and_footer_bars import ResultStrip
+from secretariat.ui.widgets.notice_bar import ResultStrip
 
 _SECOND_MS = 1_000
 

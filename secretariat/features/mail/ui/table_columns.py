@@ -10,7 +10,7 @@ from secretariat.core.i18n import _, pgettext
 from secretariat.core.locale_formatting import format_short_date
 from secretariat.core.text_normalization import search_key
 from secretariat.features.mail.rows import MailingRow, MessageRow
-from secretariat.features.mail.rules import NEEDS_REVIEW_STATES, MessageState
+from secretariat.features.mail.rules.message_states import NEEDS_REVIEW_STATES, MessageState
 from secretariat.features.mail.ui.shared import delivery_status_text as mailing_text
 from secretariat.ui.widgets.table_column import TableColumn
 

@@ -8,7 +8,7 @@ from zoneinfo import ZoneInfo
 
 from secretariat.cli.command_context import CommandContext, add_command, add_command_group, check_document_path
 from secretariat.cli.console import ConsoleProgress, echo, echo_error, echo_json, echo_table
-from secretariat.core.date_parsing_and_holidays import DateTense, parse_date
+from secretariat.core.date_parsing import DateTense, parse_date
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_, _, ngettext
 from secretariat.core.locale_formatting import format_date_and_time, format_long_date, format_short_date, format_time
@@ -19,8 +19,8 @@ from secretariat.features.meetings.planning.text import (
     format_deadline_status,
     format_late_warning,
 )
-from secretariat.features.meetings.rules import CONVOCATION_WAYS, VERBAL_CONVOCATION, RollEntry
-from secretariat.features.members.rules import Channel
+from secretariat.features.meetings.rules.electoral_roll import CONVOCATION_WAYS, VERBAL_CONVOCATION, RollEntry
+from secretariat.features.members.rules.members import Channel
 
 
 class MinutesAlreadyStartedError(UserError):

@@ -13,7 +13,7 @@ from secretariat.cli.command_context import (
     check_document_path,
 )
 from secretariat.cli.console import echo, echo_error, echo_json_rows, echo_table
-from secretariat.core.date_parsing_and_holidays import DateTense, parse_date
+from secretariat.core.date_parsing import DateTense, parse_date
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_, _, ngettext
 from secretariat.core.locale_formatting import format_short_date

@@ -7,12 +7,12 @@ from datetime import date
 from sqlalchemy import func, select
 from sqlalchemy.orm import Session
 
-from secretariat.core.field_copying_and_validation import copy_fields
+from secretariat.core.field_copying import copy_fields
 from secretariat.features.committees.models import Committee
 from secretariat.features.meetings.decisions.models import MeetingDecision
 from secretariat.features.meetings.decisions.rows import DecisionRow
 from secretariat.features.meetings.models import Meeting
-from secretariat.features.meetings.rules import MeetingState
+from secretariat.features.meetings.rules.states import MeetingState
 from secretariat.features.members.models import Party
 from secretariat.features.tasks.models import Task
 

@@ -5,7 +5,7 @@ from __future__ import annotations
 from datetime import date
 
 from secretariat.features.association.rules import MeetingKind
-from secretariat.features.meetings.rules import SERIES
+from secretariat.features.meetings.rules.states import SERIES
 
 
 def format_decision_series(kind: MeetingKind, held_on: date) -> str:

@@ -21,7 +21,7 @@ from secretariat.features.meetings.decisions.rules import (
 from secretariat.features.meetings.models import Meeting
 from secretariat.features.members.models import Party
 from secretariat.features.tasks.models import Task
-from secretariat.features.tasks.rules import MAX_TASK_LENGTH
+from secretariat.features.tasks.rules.tasks import MAX_TASK_LENGTH
 
 
 class DecisionsService(BaseService):

@@ -11,16 +11,16 @@ from random import Random
 from typing import Any
 
 from secretariat.application import Application
-from secretariat.core.date_parsing_and_holidays import next_working_day
+from secretariat.core.working_days import next_working_day
 from secretariat.demo.association_profiles import DemoProfile
 from secretariat.demo.context import DemoContext
-from secretariat.demo.event_and_assembly_dates import (
+from secretariat.demo.placeholder_pdf import build_placeholder_pdf
+from secretariat.demo.schedule import (
     compute_next_assembly_date,
     compute_past_assembly_date,
     compute_report_year,
     find_next_thursday,
 )
-from secretariat.demo.placeholder_pdf import build_placeholder_pdf
 from secretariat.features.association.rules import MeetingKind
 from secretariat.features.committees.demo import DemoBoard, appoint_bureau_and_co_opt, create_demo_mandates
 from secretariat.features.committees.rules import CommitteeKind

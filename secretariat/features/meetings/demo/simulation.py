@@ -23,15 +23,12 @@ from secretariat.features.meetings.live_meeting.commands import (
 from secretariat.features.meetings.live_meeting.rules import ParticipationMode
 from secretariat.features.meetings.minutes.commands import RecordExternalConvocation
 from secretariat.features.meetings.proxies.commands import RecordProxy
-from secretariat.features.meetings.rules import AttendanceStatus, Ballot
-from secretariat.features.meetings.rules.subjects_and_standard_resolutions import (
-    get_standard_resolution_text,
-    guess_subject,
-)
+from secretariat.features.meetings.rules.agenda_subjects import get_standard_resolution_text, guess_subject
+from secretariat.features.meetings.rules.states import AttendanceStatus, Ballot
 from secretariat.features.meetings.voting.commands import RecordCounts, RecordRound, SaveCandidate, SaveElection
 from secretariat.features.meetings.voting.rules.for_against_majority import VoteTally
 from secretariat.features.meetings.voting.rules.result_snapshots import GroupTally
-from secretariat.features.members.rules import Channel
+from secretariat.features.members.rules.members import Channel
 
 ASSEMBLY_NOTES = (
     "La coprésidence salue les adhérents présents, en salle et à distance, et remercie l’équipe bénévole : un "

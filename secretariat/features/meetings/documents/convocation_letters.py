@@ -10,7 +10,7 @@ from datetime import date, datetime, timedelta
 from functools import cached_property
 from typing import Any, ClassVar, Self
 
-from secretariat.core.date_parsing_and_holidays import compute_end_datetime
+from secretariat.core.date_parsing import compute_end_datetime
 from secretariat.core.file_names import safe_file_name
 from secretariat.core.i18n import N_, Reason, _, ngettext
 from secretariat.core.locale_formatting import format_date, format_long_date, format_short_date
@@ -22,7 +22,11 @@ from secretariat.features.mail.family_letters import number_envelope_letters
 from secretariat.features.mail.rows import Addressee, Enclosure, MailAttachment
 from secretariat.features.mail.sender_details import SenderDetail, find_missing_sender_details
 from secretariat.features.mail.text.template_engine import render_subject
-from secretariat.features.meetings.documents import ConvocationBuilder, ConvocationOptions, build_meeting_values
+from secretariat.features.meetings.documents.convocation_content import (
+    ConvocationBuilder,
+    ConvocationOptions,
+    build_meeting_values,
+)
 from secretariat.features.meetings.models import Meeting
 from secretariat.features.meetings.pdf.convocation import (
     build_convocation_letter,
@@ -30,10 +34,11 @@ from secretariat.features.meetings.pdf.convocation import (
     write_convocations,
 )
 from secretariat.features.meetings.rows import ConvocationDraft, MeetingDetail, RecipientRow, group_by_envelope
-from secretariat.features.meetings.rules import NO_ADDRESS, NO_SIGNATORY, MeetingState
-from secretariat.features.meetings.text import TO_MEETING, format_convocation_gaps, format_meeting_time
+from secretariat.features.meetings.rules.convocation import NO_ADDRESS, NO_SIGNATORY
+from secretariat.features.meetings.rules.states import MeetingState
 from secretariat.features.meetings.text.letter_templates import CONVOCATION, get_convocation_template
-from secretariat.features.members.rules import Channel
+from secretariat.features.meetings.text.meeting_phrases import TO_MEETING, format_convocation_gaps, format_meeting_time
+from secretariat.features.members.rules.members import Channel
 from secretariat.formats.icalendar_writer import CalendarEvent, build_calendar_bytes
 from secretariat.pdf.atomic_file_output import Target
 from secretariat.pdf.attendance_sheet import write_attendance_sheet
@@ -206,7 +211,7 @@ class ConvocationLetters(Correspondence):
         The documents follow the last letter of each envelope. Hand-delivered letters come last, with the list of
         receipts to sign (AG-9).
         """
-        from secretariat.pdf.merge_and_sanitize import is_pdf, write_with_enclosures
+        from secretariat.pdf.enclosures import is_pdf, write_with_enclosures
 
         letters = self._get_builder(by_email=False)
         on_recto = self.draft.association.letters_on_recto

@@ -11,16 +11,16 @@ from secretariat.core.member_kind import MemberKind
 from secretariat.core.postal_addresses import PostalAddress
 from secretariat.features.association.rows import AssociationDetail
 from secretariat.features.association.rules import MeetingKind, MembershipYearKind, Statutes, Territory
-from secretariat.features.meetings.documents import ConvocationOptions, build_common_values, build_member_values
-from secretariat.features.meetings.rows import ConvocationDraft, DocumentRow, MeetingDetail, MinutesRow, RecipientRow
-from secretariat.features.meetings.rules import (
-    DocumentState,
-    MeetingState,
-    MinutesState,
-    QuorumFigures,
-    compute_convocation_deadline,
+from secretariat.features.meetings.documents.convocation_content import (
+    ConvocationOptions,
+    build_common_values,
+    build_member_values,
 )
-from secretariat.features.members.rules import Channel
+from secretariat.features.meetings.rows import ConvocationDraft, DocumentRow, MeetingDetail, MinutesRow, RecipientRow
+from secretariat.features.meetings.rules.convocation import compute_convocation_deadline
+from secretariat.features.meetings.rules.quorum import QuorumFigures
+from secretariat.features.meetings.rules.states import DocumentState, MeetingState, MinutesState
+from secretariat.features.members.rules.members import Channel
 
 _TODAY = date(2027, 5, 31)
 _DAY = date(2027, 6, 17)

@@ -6,7 +6,7 @@ from dataclasses import dataclass
 from datetime import datetime
 
 from secretariat.core.errors import UserError, ValidationError
-from secretariat.core.field_copying_and_validation import FieldValidator
+from secretariat.core.field_validation import FieldValidator
 from secretariat.core.i18n import N_
 from secretariat.features.meetings.live_meeting.rules import ParticipationMode
 

@@ -7,9 +7,8 @@ from dataclasses import replace
 
 from sqlalchemy.orm import Session
 
-from secretariat.core.field_copying_and_validation import copy_fields
+from secretariat.core.field_copying import copy_fields
 from secretariat.core.text_normalization import is_same_name, name_key
-from secretariat.features.meetings import queries
 from secretariat.features.meetings.live_meeting.rows import LiveMeetingDetail, MovementRow
 from secretariat.features.meetings.live_meeting.rules import (
     ATTENDANCE_BY_MODE,
@@ -19,14 +18,16 @@ from secretariat.features.meetings.live_meeting.rules import (
     count_quorum,
 )
 from secretariat.features.meetings.models import Attendance, Meeting
-from secretariat.features.meetings.rules import HELD_MEETING_STATES, AttendanceStatus, MinutesState
+from secretariat.features.meetings.queries.meetings import is_short_minutes_started, load_attendance_records
+from secretariat.features.meetings.rules.electoral_roll import HELD_MEETING_STATES
+from secretariat.features.meetings.rules.states import AttendanceStatus, MinutesState
 
 MODE_BY_ATTENDANCE = {presence: mode for mode, presence in ATTENDANCE_BY_MODE.items()}
 
 
 def load_listed_snapshot(session: Session, meeting: Meeting, detail: LiveMeetingDetail) -> PresenceSnapshot:
     """Compute the attendees, valid proxies and quorum of a meeting from its attendance list."""
-    rows = queries.load_attendance_records(session, meeting.id)
+    rows = load_attendance_records(session, meeting.id)
     # A list has no hours: whatever was entered, and whenever, holds for the whole meeting.
     times = [detail.now]
     for proxy in detail.proxies:
@@ -73,7 +74,7 @@ def _list_electors(session: Session, detail: LiveMeetingDetail, rows: Sequence[A
         for row in rows
         if row.votes and row.party_id is not None and row.party_id not in known_ids
     )
-    if others and queries.is_short_minutes_started(session, detail.meeting.id):
+    if others and is_short_minutes_started(session, detail.meeting.id):
         return detail.electors + others
     return detail.electors
 

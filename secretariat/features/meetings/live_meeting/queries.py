@@ -9,13 +9,12 @@ from datetime import date, datetime, timedelta
 from sqlalchemy import func, select
 from sqlalchemy.orm import Session
 
-from secretariat.core.field_copying_and_validation import copy_fields
+from secretariat.core.field_copying import copy_fields
 from secretariat.core.signed_qr_codes import ScannedCodeVerifier
 from secretariat.db.statement_cache import Query, cache_statement, find_record_by, load_records_by
 from secretariat.features.association.rules import ASSEMBLIES
-from secretariat.features.committees.queries import load_mandate_rows
+from secretariat.features.committees.queries.mandates import load_mandate_rows
 from secretariat.features.committees.rules import MandateFunction
-from secretariat.features.meetings import queries as meeting_queries
 from secretariat.features.meetings.live_meeting.models import (
     AttendeeMovement,
     LiveMeeting,
@@ -42,6 +41,11 @@ from secretariat.features.meetings.models import Meeting
 from secretariat.features.meetings.proxies import queries as proxy_queries
 from secretariat.features.meetings.proxies.models import Proxy
 from secretariat.features.meetings.queries import electoral_roll as rolls
+from secretariat.features.meetings.queries.meetings import (
+    load_attendance_records,
+    load_meeting_detail,
+    load_meeting_statutes,
+)
 from secretariat.features.meetings.queries.members_to_convene import load_meeting_mandates
 from secretariat.features.meetings.rows import RollDetail
 from secretariat.features.members.models import Party
@@ -81,13 +85,13 @@ def load_live_meeting_detail(
     Membership card codes are loaded only if ``reads_codes``.
     """
     live_meeting = load_live_meeting_record(session, meeting.id)
-    statutes = meeting_queries.load_meeting_statutes(session, meeting)
+    statutes = load_meeting_statutes(session, meeting)
     roll = rolls.load_roll_detail(session, meeting, statutes, today)
     electors = build_electors(roll)
     movements = load_movement_rows(session, meeting.id, electors)
     is_opened = live_meeting and live_meeting.opened_at
     return LiveMeetingDetail(
-        meeting=meeting_queries.load_meeting_detail(session, meeting, today),
+        meeting=load_meeting_detail(session, meeting, today),
         version=live_meeting.version if live_meeting else None,
         opened_at=live_meeting.opened_at if live_meeting else None,
         closed_at=live_meeting.closed_at if live_meeting else None,
@@ -128,7 +132,7 @@ def _load_premarked_attendees(
     awaited = {elector.party_id for elector in electors} - {movement.party_id for movement in movements}
     return tuple(
         (row.party_id, mode, row.organisation if meeting.kind in ASSEMBLIES and row.organisation != row.name else "")
-        for row in meeting_queries.load_attendance_records(session, meeting.id)
+        for row in load_attendance_records(session, meeting.id)
         for mode, presence in ATTENDANCE_BY_MODE.items()
         if row.party_id in awaited and row.presence is presence
     )

@@ -20,7 +20,7 @@ from secretariat.features.meetings.live_meeting.rules import (
 )
 from secretariat.features.meetings.proxies.rules import ReceivedProxy
 from secretariat.features.meetings.rows import MeetingDetail
-from secretariat.features.meetings.rules import QuorumFigures
+from secretariat.features.meetings.rules.quorum import QuorumFigures
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

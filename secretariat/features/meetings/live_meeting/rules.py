@@ -7,6 +7,7 @@ from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
 from datetime import datetime
 
+from secretariat.core.i18n import Reason
 from secretariat.core.text_normalization import is_same_name
 from secretariat.features.association.rules import Statutes
 from secretariat.features.meetings.proxies.rules import (
@@ -16,7 +17,9 @@ from secretariat.features.meetings.proxies.rules import (
     ReceivedProxy,
     evaluate_proxies,
 )
-from secretariat.features.meetings.rules import AttendanceStatus, QuorumFigures, Reason, RollChange
+from secretariat.features.meetings.rules.electoral_roll import RollChange
+from secretariat.features.meetings.rules.quorum import QuorumFigures
+from secretariat.features.meetings.rules.states import AttendanceStatus
 
 
 class MovementKind(enum.StrEnum):

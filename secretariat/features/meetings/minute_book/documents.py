@@ -15,14 +15,14 @@ from secretariat.features.association.rules import Territory
 from secretariat.features.mail.correspondence import LetterCorrespondence
 from secretariat.features.mail.rows import Addressee, MailAttachment
 from secretariat.features.mail.text.template_engine import Placeholder
-from secretariat.features.meetings.documents import build_meeting_values
+from secretariat.features.meetings.documents.convocation_content import build_meeting_values
 from secretariat.features.meetings.minute_book.rows import PostMeetingTasks, SealRow, SignedDocumentRow
 from secretariat.features.meetings.minute_book.rules import format_fingerprint
 from secretariat.features.meetings.minutes.rules.attendance_text import format_markdown_heading
 from secretariat.features.meetings.minutes.rules.markdown_escaping import escape_markdown_inline
 from secretariat.features.meetings.pdf.minutes import MinutesContent
 from secretariat.features.meetings.rows import MeetingDetail, MinutesDraft
-from secretariat.features.meetings.rules import LOCKED_MINUTES
+from secretariat.features.meetings.rules.states import LOCKED_MINUTES
 from secretariat.pdf.letter_content import LetterParagraphs, LetterPart
 from secretariat.pdf.printed_list import PdfColumn, PrintedList
 

@@ -14,7 +14,7 @@ def check_mailed_minutes_current(unit: WriteUnit, mailing: Mailing, stamp: str) 
 
     ``stamp`` is the latest fingerprint at preparation time; a mismatch raises a stale-record error.
     """
-    from secretariat.features.meetings.minute_book.queries import load_signed_document_rows
+    from secretariat.features.meetings.minute_book.queries.seals import load_signed_document_rows
     from secretariat.features.meetings.text.letter_templates import MINUTES
 
     if mailing.kind != MINUTES.name or mailing.about_id is None:

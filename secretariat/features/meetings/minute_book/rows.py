@@ -15,7 +15,7 @@ from secretariat.features.meetings.minute_book.rules import (
     SealKind,
     format_fingerprint_citation,
 )
-from secretariat.features.meetings.rules import MeetingState, MinutesState
+from secretariat.features.meetings.rules.states import MeetingState, MinutesState
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -11,10 +11,9 @@ from datetime import UTC, date, datetime, timedelta
 from typing import Any
 
 from secretariat.core.errors import UserError
-from secretariat.core.i18n import N_, TextChoices, _, get_choice_labels
+from secretariat.core.i18n import N_, Reason, TextChoices, _, get_choice_labels
 from secretariat.core.locale_formatting import format_short_date
 from secretariat.core.text_normalization import normalize
-from secretariat.features.meetings.rules import Reason
 
 CONTENT_FORMAT = 2
 """Version of the hashed content. In format 1, approval preceded signing and the seal held the facts."""

@@ -19,9 +19,7 @@ from secretariat.features.meetings.minute_book.rules import (
     APPROVAL_COLUMNS,
 )
 from secretariat.features.meetings.models import Meeting, MeetingDocument, MeetingMinutes
-from secretariat.features.meetings.service.base_and_state_checks import (
-    check_minutes_not_signed,
-)
+from secretariat.features.meetings.service.service_base import check_minutes_not_signed
 from secretariat.features.meetings.voting.models import (
     BallotMark,
     Candidate,

@@ -12,8 +12,14 @@ from secretariat.core.i18n import _
 from secretariat.db.attachments import store_attachment
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association import queries as association_queries
-from secretariat.features.meetings.minute_book import queries
 from secretariat.features.meetings.minute_book.models import Seal, SignedDocument
+from secretariat.features.meetings.minute_book.queries.seals import (
+    SERIES,
+    find_last_seal,
+    find_last_signed_document,
+    load_signed_document_rows,
+    load_signed_records,
+)
 from secretariat.features.meetings.minute_book.rows import (
     format_version_line,
     select_versions,
@@ -28,9 +34,7 @@ from secretariat.features.meetings.minute_book.rules import (
 )
 from secretariat.features.meetings.models import Meeting
 from secretariat.features.meetings.pdf.minutes import MinutesContent, write_minutes
-from secretariat.features.meetings.rules import (
-    MinutesState,
-)
+from secretariat.features.meetings.rules.states import MinutesState
 
 _LOCK_SERIES = "signed"  # A counter used only as a lock between workstations.
 
@@ -49,7 +53,7 @@ def add_version(
 
     ``values`` is what its fingerprint covers.
     """
-    earlier = select_versions(queries.load_signed_document_rows(unit.session, meeting))
+    earlier = select_versions(load_signed_document_rows(unit.session, meeting))
     values = {**values, "version": len(earlier) + 1}
     document = replace(document, state=format_version_line(earlier, dated))
     _archive_document(unit, meeting, kind, dated, values, document)
@@ -58,8 +62,8 @@ def add_version(
 
 def seal_archived_documents(unit: WriteUnit, meeting: Meeting, today: date) -> None:
     """Give a number to each archived document of a meeting that has none, and lock the meeting."""
-    rows = {row.fingerprint: row for row in queries.load_signed_document_rows(unit.session, meeting)}
-    for document in queries.load_signed_records(unit.session, meeting.id):
+    rows = {row.fingerprint: row for row in load_signed_document_rows(unit.session, meeting)}
+    for document in load_signed_records(unit.session, meeting.id):
         row = rows[document.fingerprint]
         if row.number is None:
             _seal_document(unit, meeting, document, row.version_number, today)
@@ -78,8 +82,8 @@ def _archive_document(
     """Chain ``values`` after the last document, and store the document as a PDF that bears their fingerprint."""
     session = unit.session
     unit.take_number(_LOCK_SERIES)
-    last = queries.find_last_signed_document(session)
-    seal = queries.find_last_seal(session)
+    last = find_last_signed_document(session)
+    seal = find_last_seal(session)
     previous = last.fingerprint if last else ""
     after_seal = seal.number if seal else 0
     content = _build_base_content(unit, meeting, kind, last) | {
@@ -119,10 +123,10 @@ def _seal_document(unit: WriteUnit, meeting: Meeting, document: SignedDocument, 
     """Enter an archived document in the minute book under the next number, keeping its PDF."""
     unit.take_number(_LOCK_SERIES)
     session = unit.session
-    number = unit.take_number(queries.SERIES)
+    number = unit.take_number(SERIES)
     session.flush()
     session.expire_all()
-    last = queries.find_last_seal(session)
+    last = find_last_seal(session)
     title = meeting.title
     if document.kind is SealKind.ERRATUM:
         title = _("Erratum: {title}", title=title)
@@ -133,7 +137,7 @@ def _seal_document(unit: WriteUnit, meeting: Meeting, document: SignedDocument, 
         "title": title,
         "sealed_on": today.isoformat(),
         "pdf": document.pdf_digest,
-        "quotes": _build_quotes(document, queries.find_last_signed_document(session)),
+        "quotes": _build_quotes(document, find_last_signed_document(session)),
     }
     previous = last.fingerprint if last else ""
     text = to_canonical_json(content)

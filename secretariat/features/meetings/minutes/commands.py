@@ -7,7 +7,7 @@ from dataclasses import dataclass, field
 from datetime import date, datetime, time
 
 from secretariat.core.errors import UserError, ValidationError
-from secretariat.core.field_copying_and_validation import FieldValidator
+from secretariat.core.field_validation import FieldValidator
 from secretariat.core.i18n import N_
 from secretariat.core.text_normalization import name_key
 from secretariat.features.committees.rules import CommitteeKind, MandateFunction
@@ -17,7 +17,7 @@ from secretariat.features.meetings.voting.rules.enums import BallotChoice, Resol
 from secretariat.features.meetings.voting.rules.for_against_majority import VoteTally
 from secretariat.features.meetings.voting.rules.result_snapshots import GroupTally
 from secretariat.features.meetings.voting.rules.stated_result import StatedResult
-from secretariat.features.members.rules import Channel
+from secretariat.features.members.rules.members import Channel
 
 TITLE_OR_PLACE = {"title_or_place": True}
 """Marks a field that corrects the meeting's column of the same name."""

@@ -8,12 +8,19 @@ from datetime import datetime
 from sqlalchemy.orm import Session
 
 from secretariat.core.i18n import N_, _
-from secretariat.features.meetings import queries as meeting_queries
 from secretariat.features.meetings.models import Meeting, MeetingAgendaItem
-from secretariat.features.meetings.rules import AssemblyPart, AttendanceStatus
-from secretariat.features.meetings.voting import queries
+from secretariat.features.meetings.queries.applicable_statutes import load_statutes_for_part
+from secretariat.features.meetings.queries.meetings import load_attendance_records
+from secretariat.features.meetings.rules.states import AssemblyPart, AttendanceStatus
 from secretariat.features.meetings.voting.models import Election
 from secretariat.features.meetings.voting.queries import elections as election_queries
+from secretariat.features.meetings.voting.queries.resolutions import (
+    build_majority_rule,
+    load_attendance_at,
+    load_counting_rules,
+    load_electorate,
+    resolve_part,
+)
 from secretariat.features.meetings.voting.rules.election_winners import (
     InconsistentCountsError,
 )
@@ -29,23 +36,23 @@ NEEDS_COLLEGES_MESSAGE = N_("Votes are weighted by college. Enter the votes of e
 
 
 def load_voters(session: Session, meeting: Meeting, at: datetime) -> Electorate:
-    moment = queries.load_attendance_at(session, meeting, AssemblyPart.ORDINARY, at, meeting.held_on, from_list=True)
-    return queries.load_electorate(session, meeting, moment)
+    moment = load_attendance_at(session, meeting, AssemblyPart.ORDINARY, at, meeting.held_on, from_list=True)
+    return load_electorate(session, meeting, moment)
 
 
 def load_list_rules(session: Session, meeting: Meeting, election: Election, voters: Electorate) -> CountingRules:
     """Load the rules of a vote on a whole list, which are those of a resolution under the same agenda item."""
     item_id = election.agenda_item_id
     part = session.get_one(MeetingAgendaItem, item_id).part if item_id else AssemblyPart.ORDINARY
-    statutes = queries.load_statutes_for_part(session, meeting, queries.resolve_part(meeting, part), item_id)
-    return queries.load_counting_rules(session, meeting, queries.build_majority_rule(statutes), voters)
+    statutes = load_statutes_for_part(session, meeting, resolve_part(meeting, part), item_id)
+    return load_counting_rules(session, meeting, build_majority_rule(statutes), voters)
 
 
 def check_against_attendance(session: Session, meeting: Meeting, count: int, at: datetime) -> Electorate:
     """Return the voters. Raises ``InconsistentCountsError`` if ``count`` exceeds the votes present."""
     voters = load_voters(session, meeting, at)
     # The time of the vote is unknown, and some may have left since.
-    attendance = meeting_queries.load_attendance_records(session, meeting.id)
+    attendance = load_attendance_records(session, meeting.id)
     left = (
         row.votes
         for row in attendance

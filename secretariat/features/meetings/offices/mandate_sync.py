@@ -11,7 +11,7 @@ from typing import Any
 from sqlalchemy import select
 
 from secretariat.core.errors import UserError, ValidationError
-from secretariat.core.field_copying_and_validation import copy_fields
+from secretariat.core.field_copying import copy_fields
 from secretariat.core.i18n import N_
 from secretariat.db.statement_cache import load_records_by
 from secretariat.db.unit_of_work import WriteUnit
@@ -25,15 +25,15 @@ from secretariat.features.committees.officer_changes import (
     seat_officers,
     unseat_officers,
 )
-from secretariat.features.committees.queries import load_committee_mandates
+from secretariat.features.committees.queries.mandates import load_committee_mandates
 from secretariat.features.committees.rules import CommitteeKind
 from secretariat.features.meetings.models import Meeting
-from secretariat.features.meetings.rules import LOCKED_MINUTES, MeetingState
-from secretariat.features.meetings.text import format_reasons
+from secretariat.features.meetings.rules.states import LOCKED_MINUTES, MeetingState
+from secretariat.features.meetings.text.meeting_phrases import format_reasons
 from secretariat.features.meetings.voting.models import Candidate, Election
 from secretariat.features.meetings.voting.queries import elections as election_queries
 from secretariat.features.meetings.voting.rules.election_winners import keeps_seat
-from secretariat.features.members.queries import resolve_merged_party_id
+from secretariat.features.members.queries.members import resolve_merged_party_id
 
 _NEW_MANDATE = (Mandate.__tablename__, "insert")
 

@@ -15,7 +15,12 @@ from secretariat.db.statement_cache import load_records_by
 from secretariat.features.association.rules import ASSEMBLIES, MeetingKind
 from secretariat.features.association.rules.statutes_in_force import SINCE_ALWAYS
 from secretariat.features.committees.models import Committee
-from secretariat.features.committees.queries import has_mandates, load_mandate_rows, load_person_choices, select_seats
+from secretariat.features.committees.queries.mandates import (
+    has_mandates,
+    load_mandate_rows,
+    load_person_choices,
+    select_seats,
+)
 from secretariat.features.committees.rules import (
     GOVERNING_KINDS,
     MAX_GAP,
@@ -25,10 +30,7 @@ from secretariat.features.committees.rules import (
     list_held_offices,
 )
 from secretariat.features.meetings.minutes.rules.fact_placeholders import MinutesEntryKind, build_entry_key
-from secretariat.features.meetings.minutes.rules.names_and_numbers import (
-    build_formatted_name,
-    format_deciding_committee,
-)
+from secretariat.features.meetings.minutes.rules.name_formatting import build_formatted_name, format_deciding_committee
 from secretariat.features.meetings.models import Meeting, MeetingAgendaItem
 from secretariat.features.meetings.offices.rows import ElectableBody, ElectionChoices, SittingMember
 from secretariat.features.meetings.offices.text import (
@@ -41,10 +43,10 @@ from secretariat.features.meetings.offices.text import (
     is_board_election_title,
     is_office_election_title,
 )
-from secretariat.features.meetings.queries import load_meeting_statutes
+from secretariat.features.meetings.queries.meetings import load_meeting_statutes
 from secretariat.features.meetings.voting.models import Candidate, Election
 from secretariat.features.meetings.voting.queries import elections as election_queries
-from secretariat.features.meetings.voting.queries import load_meeting_college_weights
+from secretariat.features.meetings.voting.queries.resolutions import load_meeting_college_weights
 from secretariat.features.meetings.voting.rules.election_winners import keeps_seat
 from secretariat.features.meetings.voting.rules.list_vote import ListVote
 from secretariat.features.members.models import Party

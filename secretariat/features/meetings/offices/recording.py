@@ -8,7 +8,7 @@ from dataclasses import replace
 from sqlalchemy import select
 
 from secretariat.core.errors import UserError, ValidationError
-from secretariat.core.field_copying_and_validation import copy_fields
+from secretariat.core.field_copying import copy_fields
 from secretariat.core.i18n import N_, _
 from secretariat.core.locale_formatting import format_list
 from secretariat.core.questions import ActionQuestion, chooses_alternative
@@ -25,7 +25,6 @@ from secretariat.features.committees.rules import (
     CommitteeKind,
     MandateFunction,
 )
-from secretariat.features.meetings import queries as meeting_queries
 from secretariat.features.meetings.minutes.commands import StatedBallots, StatedCandidate, TypeUpElection
 from secretariat.features.meetings.models import Meeting, MeetingAgendaItem
 from secretariat.features.meetings.offices.count_checks import (
@@ -42,10 +41,11 @@ from secretariat.features.meetings.offices.mandate_sync import (
 )
 from secretariat.features.meetings.offices.queries import load_sitting_members
 from secretariat.features.meetings.offices.text import is_office_election_title
-from secretariat.features.meetings.voting import queries
+from secretariat.features.meetings.queries.meetings import load_agenda_records, load_meeting_statutes
 from secretariat.features.meetings.voting.models import Candidate, Election, ElectionRound, OnlineBox
 from secretariat.features.meetings.voting.queries import elections as election_queries
 from secretariat.features.meetings.voting.queries.imported_ballots import has_imported_ballots
+from secretariat.features.meetings.voting.queries.resolutions import find_slate_resolution
 from secretariat.features.meetings.voting.rules.election_winners import (
     Contender,
     InconsistentCountsError,
@@ -67,11 +67,11 @@ from secretariat.features.meetings.voting.rules.resolution_outcome import (
     sum_by_college,
 )
 from secretariat.features.meetings.voting.rules.result_snapshots import GroupTally, VoteDecision
-from secretariat.features.meetings.voting.service.base_and_state_checks import VoteStateError
 from secretariat.features.meetings.voting.service.election_results import delete_slate_resolution
 from secretariat.features.meetings.voting.service.election_rounds import save_round_count
 from secretariat.features.meetings.voting.service.resolution_setup import delete_placeholder_resolutions
 from secretariat.features.meetings.voting.service.resolution_vote_lifecycle import check_no_excess_votes
+from secretariat.features.meetings.voting.service.service_base import VoteStateError
 from secretariat.features.members.models import Party
 
 RECORDED_LIVE_MESSAGE = N_("The votes on “{title}” were recorded during the meeting. Correct their figures instead.")
@@ -233,7 +233,7 @@ def _save_election(unit: WriteUnit, meeting: Meeting, election: Election | None,
         election = _build_election(unit, meeting, body, command.agenda_item_id)
     else:
         _clear_rounds(unit, election)
-        if (slate := queries.find_slate_resolution(unit.session, election.id)) is not None:
+        if (slate := find_slate_resolution(unit.session, election.id)) is not None:
             delete_slate_resolution(unit, slate)
         if election.body_id != body.id:
             for candidate in election_queries.load_candidates(unit.session, election.id):
@@ -258,13 +258,13 @@ def _build_election(unit: WriteUnit, meeting: Meeting, body: Committee, item_id:
     if item_id is not None:
         title = unit.get(MeetingAgendaItem, item_id).title
         delete_placeholder_resolutions(unit, meeting.id, item_id)
-    tie_break = meeting_queries.load_meeting_statutes(unit.session, meeting).tie_break
+    tie_break = load_meeting_statutes(unit.session, meeting).tie_break
     return Election(meeting_id=meeting.id, agenda_item_id=item_id, title=title, tie_break=tie_break)
 
 
 def _find_waiting_item(unit: WriteUnit, meeting: Meeting) -> int | None:
     done = set(unit.session.scalars(select(Election.agenda_item_id).where(Election.meeting_id == meeting.id)))
-    items = meeting_queries.load_agenda_records(unit.session, meeting.id)
+    items = load_agenda_records(unit.session, meeting.id)
     return next((item.id for item in items if item.id not in done and is_office_election_title(item.title)), None)
 
 
@@ -347,7 +347,7 @@ def _compute_winners(
     named: Mapping[int, int],
 ) -> dict[int, int]:
     """Return the winning round by candidate id. The ``named`` winners settle what the figures leave open."""
-    statutes = meeting_queries.load_meeting_statutes(unit.session, meeting)
+    statutes = load_meeting_statutes(unit.session, meeting)
     won_in: dict[int, int] = {}
     for number, count in counts.items():
         seats = election.seats - len(won_in)

@@ -9,7 +9,7 @@ from secretariat.core.i18n import N_, _, ngettext
 from secretariat.core.locale_formatting import format_list
 from secretariat.core.text_normalization import capitalise_first, normalize
 from secretariat.features.committees.rules import CommitteeKind, MandateFunction, format_offices_title, neutralise_title
-from secretariat.features.meetings.minutes.rules.names_and_numbers import build_formatted_name
+from secretariat.features.meetings.minutes.rules.name_formatting import build_formatted_name
 from secretariat.features.meetings.voting.rules.list_vote import ListVote
 
 _OFFICE_ELECTION = re.compile(

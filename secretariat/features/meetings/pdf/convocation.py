@@ -11,7 +11,7 @@ from secretariat.features.meetings.pdf.convocation_content import Convocation, C
 from secretariat.pdf.atomic_file_output import Target
 from secretariat.pdf.bulk_letter_writer import LetterPageWriter, build_series_pdfs, write_series
 from secretariat.pdf.letter_content import Letter, LetterList, LetterParagraphs
-from secretariat.pdf.reply_and_proxy_form import ProxyPages
+from secretariat.pdf.reply_page import ProxyPages
 from secretariat.pdf.writer import PdfWriter
 
 

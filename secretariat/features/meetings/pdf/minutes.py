@@ -11,6 +11,7 @@ from secretariat.core.progress import Progress
 from secretariat.features.meetings.minutes.rules.fact_placeholders import split_annexes
 from secretariat.features.meetings.minutes.rules.markdown_escaping import escape_markdown_inline
 from secretariat.pdf.accessibility_tags import CHAPTER, FIRST_ITEM, ITEM_BODY, NEXT_ITEM
+from secretariat.pdf.archive_metadata import EmbeddedFile
 from secretariat.pdf.atomic_file_output import Target
 from secretariat.pdf.block_layout import Block, PlacedText, Strip, gap, keep_last_lines_with_next, paragraph
 from secretariat.pdf.docx_writer import WordColumns, WordDocument, write_docx
@@ -22,7 +23,6 @@ from secretariat.pdf.signature_blocks import DocumentSignatory, build_signature_
 from secretariat.pdf.styles import INK, INK_SOFT, MARGIN, TEXT_WIDTH
 from secretariat.pdf.text_wrapping import break_lines
 from secretariat.pdf.writer import create_pdf
-from secretariat.pdf.xmp_and_embedded_files import EmbeddedFile
 
 _LABEL_WIDTH = 42.0
 

@@ -11,7 +11,7 @@ from secretariat.features.meetings.models import Meeting
 from secretariat.features.meetings.planning.rows import MeetingPlan
 from secretariat.features.meetings.planning.rules import PlanningStep
 from secretariat.features.meetings.planning.text import format_deadline_name, format_deadline_rule
-from secretariat.features.meetings.rules import MeetingState
+from secretariat.features.meetings.rules.states import MeetingState
 from secretariat.formats.icalendar_writer import CalendarEvent
 
 

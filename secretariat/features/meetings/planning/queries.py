@@ -7,9 +7,8 @@ from datetime import date, timedelta
 from sqlalchemy import func, select
 from sqlalchemy.orm import Session
 
-from secretariat.core.field_copying_and_validation import copy_fields
+from secretariat.core.field_copying import copy_fields
 from secretariat.features.association import queries as association_queries
-from secretariat.features.meetings import queries as meeting_queries
 from secretariat.features.meetings.models import Meeting, MeetingAgendaItem
 from secretariat.features.meetings.planning.rows import MeetingPlan, SecondMeetingWindow
 from secretariat.features.meetings.planning.rules import (
@@ -19,8 +18,14 @@ from secretariat.features.meetings.planning.rules import (
 )
 from secretariat.features.meetings.proxies.models import Proxy
 from secretariat.features.meetings.queries.convocation_send_log import load_unsent_convocations
-from secretariat.features.meetings.rules import Ballot, DocumentState, MeetingState, compute_convocation_deadline
-from secretariat.features.meetings.rules.subjects_and_standard_resolutions import AgendaSubject
+from secretariat.features.meetings.queries.meetings import (
+    load_agenda_records,
+    load_document_records,
+    load_meeting_statutes,
+)
+from secretariat.features.meetings.rules.agenda_subjects import AgendaSubject
+from secretariat.features.meetings.rules.convocation import compute_convocation_deadline
+from secretariat.features.meetings.rules.states import Ballot, DocumentState, MeetingState
 from secretariat.features.meetings.voting.models import Candidate, Election, Resolution
 
 _UPCOMING_STATES = (MeetingState.DRAFT, MeetingState.CONVENED)
@@ -28,9 +33,9 @@ _UPCOMING_STATES = (MeetingState.DRAFT, MeetingState.CONVENED)
 
 def load_meeting_plan(session: Session, meeting: Meeting, today: date) -> MeetingPlan:
     """Load the deadlines of a meeting and the agenda items that still need preparing."""
-    statutes = meeting_queries.load_meeting_statutes(session, meeting)
-    agenda = meeting_queries.load_agenda_records(session, meeting.id)
-    documents = meeting_queries.load_document_records(session, meeting.id)
+    statutes = load_meeting_statutes(session, meeting)
+    agenda = load_agenda_records(session, meeting.id)
+    documents = load_document_records(session, meeting.id)
     election_rows = session.execute(
         select(Election.id, Election.agenda_item_id).where(Election.meeting_id == meeting.id)
     ).all()
@@ -84,7 +89,7 @@ def load_upcoming_meetings(session: Session, today: date, limit: int) -> list[Me
 
 def load_second_meeting_window(session: Session, meeting: Meeting, today: date) -> SecondMeetingWindow:
     """Load the allowed dates of the second meeting, and its id if already called (AG-11)."""
-    statutes = meeting_queries.load_meeting_statutes(session, meeting)
+    statutes = load_meeting_statutes(session, meeting)
     second_id = session.scalar(
         select(Meeting.id).where(Meeting.first_meeting_id == meeting.id, Meeting.state != MeetingState.CANCELLED)
     )

@@ -7,8 +7,8 @@ from datetime import date, time
 
 from secretariat.features.association.rules import MeetingKind
 from secretariat.features.meetings.planning.rules import AgendaSuggestionKind, DeadlineStatus, MeetingDeadline
-from secretariat.features.meetings.rules import AssemblyPart, Ballot, MeetingState
-from secretariat.features.meetings.rules.subjects_and_standard_resolutions import AgendaSubject
+from secretariat.features.meetings.rules.agenda_subjects import AgendaSubject
+from secretariat.features.meetings.rules.states import AssemblyPart, Ballot, MeetingState
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

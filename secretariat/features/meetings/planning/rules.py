@@ -6,7 +6,7 @@ import enum
 from dataclasses import dataclass
 from datetime import date, timedelta
 
-from secretariat.core.date_parsing_and_holidays import add_months
+from secretariat.core.date_parsing import add_months
 from secretariat.core.i18n import N_, TextChoices, get_choice_labels
 from secretariat.features.association.rules import (
     ASSEMBLIES,
@@ -18,8 +18,9 @@ from secretariat.features.association.rules import (
     compute_earliest_second_meeting_date,
     compute_membership_period,
 )
-from secretariat.features.meetings.rules import AssemblyPart, Ballot, compute_convocation_deadline
-from secretariat.features.meetings.rules.subjects_and_standard_resolutions import AgendaSubject, guess_subject
+from secretariat.features.meetings.rules.agenda_subjects import AgendaSubject, guess_subject
+from secretariat.features.meetings.rules.convocation import compute_convocation_deadline
+from secretariat.features.meetings.rules.states import AssemblyPart, Ballot
 
 AUDITORS_DAYS = 45
 """Days before the meeting when an auditor receives the accounts to be approved."""

@@ -4,14 +4,18 @@ from __future__ import annotations
 
 from datetime import date
 
-from secretariat.core.field_copying_and_validation import copy_fields
+from secretariat.core.field_copying import copy_fields
 from secretariat.core.i18n import N_, _, ngettext
 from secretariat.core.locale_formatting import format_date, format_long_date, format_short_day_month
 from secretariat.core.text_normalization import capitalise_first
 from secretariat.features.meetings.planning.rows import SecondMeetingWindow
 from secretariat.features.meetings.planning.rules import DeadlineStatus, MeetingDeadline, PlanningStep
-from secretariat.features.meetings.rules import ConvocationDeadline
-from secretariat.features.meetings.text import append_safety_day, explain_sending_deadline, format_article
+from secretariat.features.meetings.rules.convocation import ConvocationDeadline
+from secretariat.features.meetings.text.meeting_phrases import (
+    append_safety_day,
+    explain_sending_deadline,
+    format_article,
+)
 
 _STATUS_LABELS = {
     DeadlineStatus.DONE: N_("completed"),

@@ -6,7 +6,7 @@ from collections.abc import Mapping
 from dataclasses import dataclass, field
 from datetime import date, datetime
 
-from secretariat.core.field_copying_and_validation import FieldValidator
+from secretariat.core.field_validation import FieldValidator
 from secretariat.core.i18n import N_
 
 

@@ -7,10 +7,9 @@ from contextlib import contextmanager
 from datetime import date, datetime
 
 from secretariat.core.errors import UserError
-from secretariat.core.field_copying_and_validation import copy_fields
+from secretariat.core.field_copying import copy_fields
 from secretariat.core.i18n import N_
 from secretariat.db.unit_of_work import WriteUnit
-from secretariat.features.meetings import queries
 from secretariat.features.meetings.live_meeting.listed_attendance import (
     load_listed_snapshot,
     match_listed_holders,
@@ -24,9 +23,14 @@ from secretariat.features.meetings.proxies.queries import (
     load_assignment_records,
     load_proxy_records,
 )
+from secretariat.features.meetings.queries.meetings import (
+    is_short_minutes_started,
+    load_attendance_records,
+    load_meeting_statutes,
+)
 from secretariat.features.meetings.queries.quorum import load_counting_detail
-from secretariat.features.meetings.rules import AttendanceStatus, MeetingState, MinutesState
-from secretariat.features.meetings.service.base_and_state_checks import check_minutes_not_signed
+from secretariat.features.meetings.rules.states import AttendanceStatus, MeetingState, MinutesState
+from secretariat.features.meetings.service.service_base import check_minutes_not_signed
 from secretariat.features.members.models import Party
 
 
@@ -35,7 +39,7 @@ def add_proxy(unit: WriteUnit, meeting: Meeting, command: RecordProxy, today: da
     received_at = command.received_at or find_closed_sitting_start(unit, meeting) or unit.now
     is_over = meeting.state is MeetingState.CLOSED or (meeting.held_on < today and is_listed(unit, meeting))
     if command.received_at is None and is_over:
-        due_at = compute_proxy_deadline(meeting, queries.load_meeting_statutes(unit.session, meeting))
+        due_at = compute_proxy_deadline(meeting, load_meeting_statutes(unit.session, meeting))
         received_at = min(due_at or received_at, received_at)
     return unit.add(copy_fields(Proxy, command, received_at=received_at, instructions=dict(command.instructions)))
 
@@ -95,7 +99,7 @@ def changing_attendance(unit: WriteUnit, meeting: Meeting, today: date) -> Itera
 
 
 def _mark_represented(unit: WriteUnit, meeting: Meeting, today: date) -> None:
-    rows = {row.party_id: row for row in queries.load_attendance_records(unit.session, meeting.id)}
+    rows = {row.party_id: row for row in load_attendance_records(unit.session, meeting.id)}
     holders: dict[int | None, str] = {}
     if rows and (records := {record.id: record for record in load_proxy_records(unit.session, meeting.id)}):
         detail = load_counting_detail(unit.session, meeting, today)
@@ -118,7 +122,7 @@ def _mark_represented(unit: WriteUnit, meeting: Meeting, today: date) -> None:
             unit.add(row)
         elif row.presence is not AttendanceStatus.REPRESENTED:
             row.represented_by = ""
-        elif queries.is_short_minutes_started(unit.session, meeting.id):  # Their rows are also the list of members.
+        elif is_short_minutes_started(unit.session, meeting.id):  # Their rows are also the list of members.
             row.presence = AttendanceStatus.ABSENT
             row.represented_by = ""
         else:
@@ -128,7 +132,7 @@ def _mark_represented(unit: WriteUnit, meeting: Meeting, today: date) -> None:
 def _convert_listed_holders(unit: WriteUnit, meeting: Meeting, today: date) -> None:
     """Record as proxies the holders typed in old finished minutes, now that their attendance is being corrected."""
     meeting.quorum_counts_list_only = False
-    rows = queries.load_attendance_records(unit.session, meeting.id)
+    rows = load_attendance_records(unit.session, meeting.id)
     names = {row.party_id: row.represented_by for row in rows}
     holders = match_listed_holders(rows)
     delete_given_proxies(unit, meeting, holders.keys())

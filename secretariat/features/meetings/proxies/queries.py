@@ -8,13 +8,13 @@ from zoneinfo import ZoneInfo
 from sqlalchemy import select
 from sqlalchemy.orm import Session
 
-from secretariat.core.field_copying_and_validation import copy_fields
+from secretariat.core.field_copying import copy_fields
 from secretariat.db.statement_cache import load_records_by
 from secretariat.features.association.rules import Statutes
 from secretariat.features.meetings.models import Meeting
 from secretariat.features.meetings.proxies.models import Proxy, ProxyAssignment
 from secretariat.features.meetings.proxies.rules import ProxyHolderChange, ReceivedProxy
-from secretariat.features.meetings.rules import compute_proxy_due_date
+from secretariat.features.meetings.rules.convocation import compute_proxy_due_date
 
 
 def load_proxy_records(session: Session, meeting_id: int) -> list[Proxy]:

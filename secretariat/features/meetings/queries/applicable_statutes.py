@@ -10,14 +10,18 @@ from sqlalchemy.orm import Session
 
 from secretariat.features.association import queries as association_queries
 from secretariat.features.association.rules import ASSEMBLIES, MeetingKind, Statutes
-from secretariat.features.meetings import queries
 from secretariat.features.meetings.models import Meeting, MeetingAgendaItem
-from secretariat.features.meetings.rules import AssemblyPart, MeetingState
-from secretariat.features.meetings.rules.subjects_and_standard_resolutions import (
+from secretariat.features.meetings.queries.meetings import (
+    is_short_minutes_started,
+    load_agenda_records,
+    load_meeting_statutes,
+)
+from secretariat.features.meetings.rules.agenda_subjects import (
     SPECIAL_RULE_SUBJECTS,
     AgendaSubject,
     adapt_statutes_to_subject,
 )
+from secretariat.features.meetings.rules.states import AssemblyPart, MeetingState
 
 _EXTRAORDINARY_PART_KEY = "extraordinary_part"
 
@@ -29,7 +33,7 @@ def find_next_vote_requiring_dues(session: Session, on: date) -> date | None:
     )
     coming = session.scalars(query.order_by(Meeting.held_on))
     return next(
-        (meeting.held_on for meeting in coming if queries.load_meeting_statutes(session, meeting).requires_up_to_date),
+        (meeting.held_on for meeting in coming if load_meeting_statutes(session, meeting).requires_up_to_date),
         None,
     )
 
@@ -39,14 +43,14 @@ def requires_minutes_approval(session: Session, meeting: Meeting, on: date) -> b
 
     The minutes of a meeting without a quorum, and short minutes, never need approval.
     """
-    if meeting.state is MeetingState.QUORUM_FAILED or queries.is_short_minutes_started(session, meeting.id):
+    if meeting.state is MeetingState.QUORUM_FAILED or is_short_minutes_started(session, meeting.id):
         return False
     return association_queries.load_statutes_on(session, meeting.kind, max(on, meeting.held_on)).minutes_approved
 
 
 def build_statutes_snapshot(session: Session, meeting: Meeting) -> dict[str, Any]:
     """Serialise the rules that a meeting stores when convened, so that later edits do not affect it."""
-    snapshot = queries.load_meeting_statutes(session, meeting).to_json()
+    snapshot = load_meeting_statutes(session, meeting).to_json()
     if meeting.kind in (MeetingKind.ORDINARY, MeetingKind.MIXED):
         snapshot[_EXTRAORDINARY_PART_KEY] = _load_extraordinary_statutes(session, meeting).to_json()
     return snapshot
@@ -73,16 +77,14 @@ def load_statutes_for_subject(
         meeting.kind is MeetingKind.MIXED and part is AssemblyPart.EXTRAORDINARY
     )
     rules = (
-        _load_extraordinary_statutes(session, meeting)
-        if is_extraordinary
-        else queries.load_meeting_statutes(session, meeting)
+        _load_extraordinary_statutes(session, meeting) if is_extraordinary else load_meeting_statutes(session, meeting)
     )
     return adapt_statutes_to_subject(rules, subject)
 
 
 def list_vote_statutes(session: Session, meeting: Meeting) -> list[Statutes]:
     """Return the rules that a vote may follow besides the meeting's own: by part, and by subject on the agenda."""
-    subjects = {item.subject for item in queries.load_agenda_records(session, meeting.id)} & SPECIAL_RULE_SUBJECTS
+    subjects = {item.subject for item in load_agenda_records(session, meeting.id)} & SPECIAL_RULE_SUBJECTS
     if meeting.kind is MeetingKind.MIXED:
         subjects.add(AgendaSubject.OTHER)
     return [load_statutes_for_subject(session, meeting, AssemblyPart.EXTRAORDINARY, subject) for subject in subjects]
@@ -92,6 +94,6 @@ def _load_extraordinary_statutes(session: Session, meeting: Meeting) -> Statutes
     if meeting.statutes is not None and _EXTRAORDINARY_PART_KEY in meeting.statutes:
         return Statutes.from_json(meeting.statutes[_EXTRAORDINARY_PART_KEY])
     if meeting.kind is MeetingKind.EXTRAORDINARY or (meeting.kind is MeetingKind.ORDINARY and meeting.statutes):
-        return queries.load_meeting_statutes(session, meeting)
+        return load_meeting_statutes(session, meeting)
     other = association_queries.load_statutes_on(session, MeetingKind.EXTRAORDINARY, meeting.held_on)
     return other.for_second_meeting() if meeting.rank == 2 else other

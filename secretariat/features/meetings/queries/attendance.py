@@ -10,22 +10,21 @@ from datetime import date, timedelta
 from sqlalchemy import and_, select
 from sqlalchemy.orm import Session
 
-from secretariat.core.field_copying_and_validation import copy_fields
+from secretariat.core.field_copying import copy_fields
+from secretariat.core.i18n import Reason
 from secretariat.features.association.rules import ASSEMBLIES, MeetingKind
-from secretariat.features.committees.queries import load_committee_rows, load_mandates_in_office
-from secretariat.features.committees.queries.composition_and_vacancies import (
-    MEETING_KIND_BY_COMMITTEE,
-    load_committee_statutes,
-)
+from secretariat.features.committees.queries.composition import MEETING_KIND_BY_COMMITTEE, load_committee_statutes
+from secretariat.features.committees.queries.mandates import load_committee_rows, load_mandates_in_office
 from secretariat.features.committees.rows import CommitteeWarning, CommitteeWarningKind, MandateRow
-from secretariat.features.meetings import queries
 from secretariat.features.meetings.models import Attendance, Meeting, Roll, RollLine
 from secretariat.features.meetings.proxies.queries import load_proxy_records
 from secretariat.features.meetings.proxies.rules import MOOT_STATUSES
+from secretariat.features.meetings.queries.meetings import load_attendance_records, load_meeting_statutes
 from secretariat.features.meetings.queries.members_to_convene import load_meeting_mandates
 from secretariat.features.meetings.rows import AbsenceRow, MeetingAttendanceRow, RollDetail
-from secretariat.features.meetings.rules import AttendanceStatus, MeetingState, Reason, RollEntry, find_guardian_note
-from secretariat.features.meetings.text import format_reasons
+from secretariat.features.meetings.rules.electoral_roll import RollEntry, find_guardian_note
+from secretariat.features.meetings.rules.states import AttendanceStatus, MeetingState
+from secretariat.features.meetings.text.meeting_phrases import format_reasons
 from secretariat.features.members.rules.name_parsing import build_name_sort_key
 
 
@@ -35,7 +34,7 @@ def load_attendance_rows(
     """Load the attendance of everyone on the roll, followed by other attendees and guests."""
     recorded: dict[int, Attendance] = {}
     guests: list[Attendance] = []
-    for attendance in queries.load_attendance_records(session, meeting.id):
+    for attendance in load_attendance_records(session, meeting.id):
         if attendance.party_id is None:
             guests.append(attendance)
         else:
@@ -111,7 +110,7 @@ def load_absence_warnings(session: Session, meeting: Meeting) -> tuple[Reason, .
 
     Only recorded meetings within the current mandate count. The warning has no effect on the mandate.
     """
-    statutes = queries.load_meeting_statutes(session, meeting)
+    statutes = load_meeting_statutes(session, meeting)
     if statutes.absences_limit is None:
         return ()
     seats = {seat.person_id: seat for seat in load_meeting_mandates(session, meeting)}

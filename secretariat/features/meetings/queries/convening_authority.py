@@ -9,10 +9,10 @@ from sqlalchemy.orm import Session
 
 from secretariat.core.i18n import _, pgettext
 from secretariat.features.association.rules import ConveningOrgan, Statutes
-from secretariat.features.committees.queries import load_mandate_rows
+from secretariat.features.committees.queries.mandates import load_mandate_rows
 from secretariat.features.committees.rules import MandateFunction
 from secretariat.features.members.models import Party
-from secretariat.features.members.rules import Gender, infer_gender
+from secretariat.features.members.rules.members import Gender, infer_gender
 
 
 def load_convener_label(session: Session, statutes: Statutes, on: date) -> str:

@@ -10,15 +10,15 @@ from zoneinfo import ZoneInfo
 from sqlalchemy import not_, select
 from sqlalchemy.orm import Session
 
-from secretariat.core.field_copying_and_validation import copy_fields
-from secretariat.core.i18n import N_
+from secretariat.core.field_copying import copy_fields
+from secretariat.core.i18n import N_, Reason
 from secretariat.core.locale_formatting import format_short_date
 from secretariat.features.association.rules import ASSEMBLIES
 from secretariat.features.mail.models import Mailing, Message
 from secretariat.features.mail.rows import Addressee
 from secretariat.features.meetings.models import Meeting
-from secretariat.features.meetings.queries import load_attendance_records, load_meeting_statutes
 from secretariat.features.meetings.queries.convocation_send_log import select_current_convocations
+from secretariat.features.meetings.queries.meetings import load_attendance_records, load_meeting_statutes
 from secretariat.features.meetings.queries.members_to_convene import (
     CONVENED_STATES,
     is_member_after,
@@ -26,13 +26,13 @@ from secretariat.features.meetings.queries.members_to_convene import (
     takes_part_on,
 )
 from secretariat.features.meetings.rows import RecipientRow, RollDetail
-from secretariat.features.meetings.rules import Reason, RollEntry
+from secretariat.features.meetings.rules.electoral_roll import RollEntry
 from secretariat.features.members.models import Membership, Party
 from secretariat.features.members.queries.addressees import (
     AddressBook,
 )
 from secretariat.features.members.rows import MemberAddressee
-from secretariat.features.members.rules import Channel, State
+from secretariat.features.members.rules.members import Channel, State
 
 
 def load_convocation_recipients(

@@ -9,7 +9,7 @@ from sqlalchemy.orm import Session
 
 from secretariat.db.statement_cache import Query, alias, cache_statement
 from secretariat.features.mail.models import Mailing, Message
-from secretariat.features.mail.rules import MessageState
+from secretariat.features.mail.rules.message_states import MessageState
 from secretariat.features.meetings.models import Meeting
 
 CONVOCATION = "convocation"

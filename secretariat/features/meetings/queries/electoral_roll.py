@@ -10,35 +10,34 @@ from typing import Any, NamedTuple
 from sqlalchemy import select
 from sqlalchemy.orm import Session
 
-from secretariat.core.date_parsing_and_holidays import add_months
-from secretariat.core.i18n import N_
+from secretariat.core.date_parsing import add_months
+from secretariat.core.i18n import N_, Reason
 from secretariat.db.statement_cache import alias
 from secretariat.features.association.queries import load_member_kind
 from secretariat.features.association.rules import ASSEMBLIES, MeetingKind, Statutes
-from secretariat.features.committees.queries import load_mandate_rows
+from secretariat.features.committees.queries.mandates import load_mandate_rows
 from secretariat.features.committees.rules import CommitteeKind, MandateFunction, select_in_office
 from secretariat.features.dues.queries import load_dues_statuses
-from secretariat.features.dues.rules import DuesStatusResult
-from secretariat.features.meetings import queries
+from secretariat.features.dues.rules.settlement import DuesStatusResult
 from secretariat.features.meetings.live_meeting.models import LiveMeeting
 from secretariat.features.meetings.models import Attendance, Meeting, RollLine
 from secretariat.features.meetings.queries.applicable_statutes import list_vote_statutes
+from secretariat.features.meetings.queries.meetings import load_roll_record
 from secretariat.features.meetings.queries.members_to_convene import (
     CONVENED_STATES,
     load_meeting_mandates,
     takes_part_on,
 )
 from secretariat.features.meetings.rows import RollDetail
-from secretariat.features.meetings.rules import (
-    AttendanceStatus,
-    Reason,
+from secretariat.features.meetings.rules.electoral_roll import (
     RollChange,
     RollEntry,
     Voter,
     build_electoral_roll,
-    compute_quorum_figures,
     compute_roll_reference_date,
 )
+from secretariat.features.meetings.rules.quorum import compute_quorum_figures
+from secretariat.features.meetings.rules.states import AttendanceStatus
 from secretariat.features.members.models import (
     Category,
     College,
@@ -49,8 +48,8 @@ from secretariat.features.members.models import (
     PartyMerge,
 )
 from secretariat.features.members.queries.addressees import find_contact_name_by_role, load_role_holders
-from secretariat.features.members.rules import ContactRoleKind, Gender, PartyKind, State, infer_gender
 from secretariat.features.members.rules.age import is_younger_than
+from secretariat.features.members.rules.members import ContactRoleKind, Gender, PartyKind, State, infer_gender
 
 
 def load_roll_detail(session: Session, meeting: Meeting, statutes: Statutes, today: date) -> RollDetail:
@@ -61,7 +60,7 @@ def load_roll_detail(session: Session, meeting: Meeting, statutes: Statutes, tod
     reference_on = compute_roll_reference_date(
         statutes, held_on=meeting.held_on, convened_on=meeting.convened_on, fixed_on=meeting.roll_on, today=today
     )
-    frozen = queries.load_roll_record(session, meeting.id)
+    frozen = load_roll_record(session, meeting.id)
     if frozen is None and meeting.kind not in ASSEMBLIES:
         reference_on = meeting.held_on
         entries = _load_committee_entries(session, meeting)
@@ -111,7 +110,7 @@ def load_missing_roll_entries(
     session: Session, meeting: Meeting, statutes: Statutes, today: date
 ) -> tuple[RollEntry, ...]:
     """Load the members missing from an assembly's frozen roll, evaluated at its reference date."""
-    frozen = queries.load_roll_record(session, meeting.id)
+    frozen = load_roll_record(session, meeting.id)
     if frozen is None or meeting.kind not in ASSEMBLIES:
         return ()
     listed_ids = set(session.scalars(select(RollLine.party_id).where(RollLine.roll_id == frozen.id)))

@@ -10,20 +10,20 @@ from sqlalchemy.orm import Session
 
 from secretariat.features.association.rules import ASSEMBLIES, MeetingKind
 from secretariat.features.committees.models import Committee
-from secretariat.features.committees.queries import load_mandate_rows, select_seats
+from secretariat.features.committees.queries.mandates import load_mandate_rows, select_seats
 from secretariat.features.committees.rows import MandateRow
 from secretariat.features.committees.rules import CommitteeKind
 from secretariat.features.dues.queries.dues_status import load_dues_statuses
 from secretariat.features.dues.queries.enrolments import joins_later_season
 from secretariat.features.dues.queries.season_prices import load_season_terms
 from secretariat.features.mail.models import Message
-from secretariat.features.mail.rules import SENT_STATES
+from secretariat.features.mail.rules.message_states import SENT_STATES
 from secretariat.features.meetings.models import Meeting, Roll, RollLine
 from secretariat.features.meetings.queries.convocation_send_log import select_current_convocations
-from secretariat.features.meetings.rules import MeetingState
+from secretariat.features.meetings.rules.states import MeetingState
 from secretariat.features.meetings.voting.models import Election
 from secretariat.features.members.models import Membership, Party
-from secretariat.features.members.rules import State
+from secretariat.features.members.rules.members import State
 
 _COMMITTEE_KINDS = {MeetingKind.BOARD: CommitteeKind.BOARD, MeetingKind.BUREAU: CommitteeKind.BUREAU}
 # The kinds of meeting that elect each committee, most likely first.

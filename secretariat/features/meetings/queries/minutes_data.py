@@ -9,24 +9,24 @@ from sqlalchemy.orm import Session
 from secretariat.features.association import queries as association_queries
 from secretariat.features.association.rules import ASSEMBLIES
 from secretariat.features.mail.models import Message
-from secretariat.features.meetings import queries
 from secretariat.features.meetings.models import Meeting
 from secretariat.features.meetings.queries import electoral_roll
 from secretariat.features.meetings.queries.attendance import load_attendance_rows
 from secretariat.features.meetings.queries.convocation_send_log import select_current_convocations
+from secretariat.features.meetings.queries.meetings import load_meeting_detail, load_meeting_statutes
 from secretariat.features.meetings.queries.quorum import load_meeting_quorum
 from secretariat.features.meetings.rows import MinutesDraft
-from secretariat.features.members.rules import Channel
+from secretariat.features.members.rules.members import Channel
 
 
 def load_minutes_draft(session: Session, meeting: Meeting, today: date) -> MinutesDraft:
     """Load the data needed to print the minutes and the attendance sheet of a meeting."""
-    roll = electoral_roll.load_roll_detail(session, meeting, queries.load_meeting_statutes(session, meeting), today)
+    roll = electoral_roll.load_roll_detail(session, meeting, load_meeting_statutes(session, meeting), today)
     sent = set(
         session.scalars(select_current_convocations(meeting.id, Message.channel).where(Message.sent_on.is_not(None)))
     )
     return MinutesDraft(
-        meeting=queries.load_meeting_detail(session, meeting, today),
+        meeting=load_meeting_detail(session, meeting, today),
         association=association_queries.load_association_detail(session),
         logo=association_queries.load_logo(session),
         signatories=association_queries.load_signatories(session),

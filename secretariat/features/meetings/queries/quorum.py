@@ -7,7 +7,6 @@ from datetime import UTC, date, datetime, time
 
 from sqlalchemy.orm import Session
 
-from secretariat.features.meetings import queries
 from secretariat.features.meetings.live_meeting.listed_attendance import load_listed_snapshot
 from secretariat.features.meetings.live_meeting.queries import load_live_meeting_detail, load_live_meeting_record
 from secretariat.features.meetings.live_meeting.rows import LiveMeetingDetail
@@ -19,10 +18,11 @@ from secretariat.features.meetings.live_meeting.rules import (
 from secretariat.features.meetings.models import Meeting
 from secretariat.features.meetings.proxies.queries import load_proxy_records
 from secretariat.features.meetings.proxies.rules import VALID_PROXY_STATUSES
+from secretariat.features.meetings.queries.meetings import load_attendance_records
 from secretariat.features.meetings.rows import RollDetail
-from secretariat.features.meetings.rules import MeetingState, MinutesState
-from secretariat.features.meetings.voting.queries import add_advance_voters
+from secretariat.features.meetings.rules.states import MeetingState, MinutesState
 from secretariat.features.meetings.voting.queries.imported_ballots import load_voters_imported_after
+from secretariat.features.meetings.voting.queries.resolutions import add_advance_voters
 
 
 def load_meeting_quorum(
@@ -41,7 +41,7 @@ def load_meeting_quorum(
     if not (
         load_live_meeting_record(session, meeting.id)
         or load_proxy_records(session, meeting.id)
-        or queries.load_attendance_records(session, meeting.id)
+        or load_attendance_records(session, meeting.id)
     ):
         return count_quorum(roll.quorum, {}, {}, {})
     detail = load_counting_detail(session, meeting, today, now)

@@ -11,9 +11,9 @@ from typing import TYPE_CHECKING
 from sqlalchemy import bindparam, select
 
 from secretariat.core.errors import StaleRecordError, UserError
-from secretariat.core.field_copying_and_validation import copy_fields
+from secretariat.core.field_copying import copy_fields
 from secretariat.core.file_names import safe_file_name
-from secretariat.core.i18n import N_, _
+from secretariat.core.i18n import N_, Reason, _
 from secretariat.db.attachments import load_attachment_content
 from secretariat.db.change_journal import load_insertion_times
 from secretariat.db.unit_of_work import ReadUnit, WriteUnit
@@ -22,9 +22,8 @@ from secretariat.features.association.rules import ASSEMBLIES, MeetingKind
 from secretariat.features.mail.models import Mailing, Message
 from secretariat.features.mail.queries import PendingMessage, load_previous_messages
 from secretariat.features.mail.rows import MailAttachment, build_addressee, find_already_sent_reason
-from secretariat.features.mail.rules import MessageState, StaleReason
+from secretariat.features.mail.rules.message_states import MessageState, StaleReason
 from secretariat.features.mail.service.common_letter_data import LetterServiceBase, build_card_enclosure
-from secretariat.features.meetings import queries
 from secretariat.features.meetings.models import Meeting, MeetingAgendaItem
 from secretariat.features.meetings.queries.applicable_statutes import build_statutes_snapshot
 from secretariat.features.meetings.queries.convocation_recipients import (
@@ -36,18 +35,20 @@ from secretariat.features.meetings.queries.convocation_send_log import (
     load_unsent_convocations,
     select_current_convocations,
 )
+from secretariat.features.meetings.queries.meetings import (
+    compute_convocation_digest,
+    find_failed_quorum_date,
+    load_agenda_records,
+    load_meeting_detail,
+)
 from secretariat.features.meetings.queries.members_to_convene import count_remaining_recipients
 from secretariat.features.meetings.rows import ConvocationDraft
-from secretariat.features.meetings.rules import (
-    ENDED_MEETING_STATES,
-    LOCKED_MINUTES,
-    MeetingState,
-    Reason,
-    compute_convocation_deadline,
-)
-from secretariat.features.meetings.service.base_and_state_checks import MeetingsServiceBase, check_meeting_editable
-from secretariat.features.meetings.text import format_convocation_gaps
+from secretariat.features.meetings.rules.convocation import compute_convocation_deadline
+from secretariat.features.meetings.rules.electoral_roll import ENDED_MEETING_STATES
+from secretariat.features.meetings.rules.states import LOCKED_MINUTES, MeetingState
+from secretariat.features.meetings.service.service_base import MeetingsServiceBase, check_meeting_editable
 from secretariat.features.meetings.text.letter_templates import CANCELLATION, PROXY, get_convocation_template
+from secretariat.features.meetings.text.meeting_phrases import format_convocation_gaps
 from secretariat.features.members.rows import MemberAddressee
 
 if TYPE_CHECKING:
@@ -99,7 +100,7 @@ class ConvocationActions(MeetingsServiceBase, LetterServiceBase):
                 recipients=load_convocation_recipients(
                     unit.session, meeting, roll, today=detail.today, with_candidates=with_candidates
                 ),
-                failed_on=queries.find_failed_quorum_date(unit.session, meeting),
+                failed_on=find_failed_quorum_date(unit.session, meeting),
                 departing=load_departing_members(unit.session, meeting),
                 extraordinary=(
                     association_queries.load_statutes_on(unit.session, MeetingKind.EXTRAORDINARY, meeting.held_on)
@@ -112,7 +113,7 @@ class ConvocationActions(MeetingsServiceBase, LetterServiceBase):
                 },
                 issued_on=detail.today,
                 actor=self._store.person,
-                stamp=queries.compute_convocation_digest(detail),
+                stamp=compute_convocation_digest(detail),
                 elections=load_announced_elections(unit.session, meeting_id),
             )
 
@@ -184,13 +185,13 @@ def check_convocation_mailing(unit: WriteUnit, mailing: Mailing, stamp: str) -> 
         return
     meeting = unit.get(Meeting, mailing.about_id)
     check_meeting_editable(meeting)
-    detail = queries.load_meeting_detail(unit.session, meeting, mailing.created_at.date())
+    detail = load_meeting_detail(unit.session, meeting, mailing.created_at.date())
     if detail.gaps:
         raise ConvocationIncompleteError(
             N_("The convocation is missing {what}. Add this information, then try again."),
             what=LazyGapsText(detail.gaps),
         )
-    if queries.compute_convocation_digest(detail) != stamp:
+    if compute_convocation_digest(detail) != stamp:
         raise ConvocationChangedError
 
 
@@ -239,7 +240,7 @@ def on_convocations_sent(unit: WriteUnit, mailing: Mailing) -> None:
 
 def mark_convened(unit: WriteUnit, meeting: Meeting, on: date, *, issued_at: datetime) -> None:
     """Mark a meeting as convened, freeze its statutes and flag items added after ``issued_at`` (AG-10)."""
-    items = queries.load_agenda_records(unit.session, meeting.id)
+    items = load_agenda_records(unit.session, meeting.id)
     created_at = load_insertion_times(unit.session, MeetingAgendaItem.__tablename__, [item.id for item in items])
     for item in items:
         if item.id in created_at and created_at[item.id] > issued_at:

@@ -18,9 +18,9 @@ from secretariat.features.meetings.minutes.rules.attendance_text import format_o
 from secretariat.features.meetings.minutes.rules.markdown_escaping import escape_markdown_inline
 from secretariat.features.meetings.pdf.minutes import MinutesContent
 from secretariat.features.meetings.proxies.rules import WAIVABLE_DEFECTS
-from secretariat.features.meetings.rules import AttendanceStatus
+from secretariat.features.meetings.rules.states import AttendanceStatus
 from secretariat.features.meetings.short_minutes.rows import ListedPerson, ShortMinutes, ShortMinutesPage
-from secretariat.features.meetings.text import format_meeting_time
+from secretariat.features.meetings.text.meeting_phrases import format_meeting_time
 from secretariat.pdf.signature_blocks import DocumentSignatory
 
 _SIGNING_OFFICES = (

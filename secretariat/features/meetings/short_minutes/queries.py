@@ -16,11 +16,10 @@ from secretariat.features.association.rules import ASSEMBLIES, MeetingKind
 from secretariat.features.committees.models import Committee
 from secretariat.features.committees.rows import MandateRow
 from secretariat.features.committees.rules import CommitteeKind, neutralise_title
-from secretariat.features.meetings import queries
 from secretariat.features.meetings.decisions.queries import load_earlier_tasks
 from secretariat.features.meetings.decisions.text import format_task_line
 from secretariat.features.meetings.live_meeting.rules import ParticipationMode, count_quorum
-from secretariat.features.meetings.minute_book.queries import load_signed_document_rows
+from secretariat.features.meetings.minute_book.queries.seals import load_signed_document_rows
 from secretariat.features.meetings.minutes.rules.markdown_escaping import escape_markdown_inline
 from secretariat.features.meetings.models import Meeting, MeetingMinutes
 from secretariat.features.meetings.offices.queries import load_election_statements
@@ -28,15 +27,18 @@ from secretariat.features.meetings.pdf.minutes import MinutesContent
 from secretariat.features.meetings.proxies.models import Proxy
 from secretariat.features.meetings.proxies.queries import load_proxy_records
 from secretariat.features.meetings.proxies.rules import MOOT_STATUSES, VALID_PROXY_STATUSES, EvaluatedProxy
+from secretariat.features.meetings.queries.meetings import (
+    has_short_minutes,
+    load_agenda_records,
+    load_attendance_records,
+    load_meeting_statutes,
+    load_minutes_record,
+)
 from secretariat.features.meetings.queries.members_to_convene import load_meeting_mandates
 from secretariat.features.meetings.queries.quorum import load_counting_detail, load_opening_snapshot
-from secretariat.features.meetings.rules import (
-    AttendanceStatus,
-    MeetingState,
-    MinutesState,
-    RollEntry,
-    compute_quorum_figures,
-)
+from secretariat.features.meetings.rules.electoral_roll import RollEntry
+from secretariat.features.meetings.rules.quorum import compute_quorum_figures
+from secretariat.features.meetings.rules.states import AttendanceStatus, MeetingState, MinutesState
 from secretariat.features.meetings.short_minutes.documents import build_short_minutes_document
 from secretariat.features.meetings.short_minutes.rows import (
     FollowedTask,
@@ -46,7 +48,7 @@ from secretariat.features.meetings.short_minutes.rows import (
     ShortMinutesPage,
 )
 from secretariat.features.members.models import Party
-from secretariat.features.members.queries import resolve_merged_party_id
+from secretariat.features.members.queries.members import resolve_merged_party_id
 from secretariat.features.tasks.models import Task
 
 _KINDS = {CommitteeKind.BUREAU: MeetingKind.BUREAU, CommitteeKind.BOARD: MeetingKind.BOARD}
@@ -90,15 +92,15 @@ def find_planned_meeting(session: Session, body: MinutesBody, today: date) -> Me
         Meeting.minutes_state == MinutesState.NONE,
     )
     meetings = session.scalars(query.order_by(Meeting.held_on.desc())).all()
-    return next((meeting for meeting in meetings if queries.has_short_minutes(session, meeting)), None)
+    return next((meeting for meeting in meetings if has_short_minutes(session, meeting)), None)
 
 
 def load_page(session: Session, meeting: Meeting) -> ShortMinutesPage:
     """Load a meeting's short minutes, proposing what is not stored yet. The meeting may be an unsaved one."""
     is_new = meeting.id is None
-    minutes = None if is_new else queries.load_minutes_record(session, meeting.id)
+    minutes = None if is_new else load_minutes_record(session, meeting.id)
     versions = () if is_new else load_signed_document_rows(session, meeting)
-    agenda = [] if is_new else queries.load_agenda_records(session, meeting.id)
+    agenda = [] if is_new else load_agenda_records(session, meeting.id)
     earlier = _load_earlier_meetings(session, meeting)
     seats = load_meeting_mandates(session, meeting)
     last, last_minutes = earlier[-1] if earlier else (None, None)
@@ -123,7 +125,7 @@ def load_page(session: Session, meeting: Meeting) -> ShortMinutesPage:
         text="\n".join(topics) if minutes is None else minutes.body,
     )
     bodies = load_bodies(session)
-    statutes = queries.load_meeting_statutes(session, meeting)
+    statutes = load_meeting_statutes(session, meeting)
     bodies.setdefault(body, meeting.title)
     elections = load_election_statements(session, meeting.id)
     return ShortMinutesPage(
@@ -184,7 +186,7 @@ def _load_attendance(session: Session, meeting: Meeting) -> list[ListedPerson]:
             presence=row.presence,
             represented_by=row.represented_by,
         )
-        for row in queries.load_attendance_records(session, meeting.id)
+        for row in load_attendance_records(session, meeting.id)
     ]
 
 
@@ -272,7 +274,7 @@ def _format_quorum(
     session: Session, meeting: Meeting, people: Sequence[ListedPerson], proxies: Mapping[int | None, EvaluatedProxy]
 ) -> str:
     members = [person for person in people if not person.is_guest]
-    figures = compute_quorum_figures(build_roll_entries(members), queries.load_meeting_statutes(session, meeting))
+    figures = compute_quorum_figures(build_roll_entries(members), load_meeting_statutes(session, meeting))
     if figures.threshold is None or not members:
         return ""
     by_id = {person.party_id: person for person in members if person.party_id is not None}
@@ -309,7 +311,7 @@ def build_roll_entries(people: Sequence[ListedPerson]) -> list[RollEntry]:
 
 def build_signed_facts(session: Session, meeting: Meeting) -> dict[str, Any]:
     """Return, as plain values, the stored data that the last version of short minutes covers."""
-    minutes = queries.load_minutes_record(session, meeting.id)
+    minutes = load_minutes_record(session, meeting.id)
     return {
         "minutes": {"body": minutes.body if minutes else ""},
         "followed": (minutes.links or {}).get("followed", []) if minutes else [],

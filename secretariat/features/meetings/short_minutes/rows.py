@@ -9,7 +9,7 @@ from secretariat.features.association.rules import MeetingKind
 from secretariat.features.committees.rules import MandateFunction
 from secretariat.features.meetings.minute_book.rows import SignedDocumentRow
 from secretariat.features.meetings.proxies.rules import VOID_STATUSES, EvaluatedProxy
-from secretariat.features.meetings.rules import AttendanceStatus
+from secretariat.features.meetings.rules.states import AttendanceStatus
 
 
 @dataclass(frozen=True, slots=True)

@@ -9,11 +9,11 @@ from datetime import date
 from difflib import SequenceMatcher
 from typing import Any
 
-from secretariat.core.date_parsing_and_holidays import DateTense, parse_date
+from secretariat.core.date_parsing import DateTense, parse_date
 from secretariat.core.errors import UserError
 from secretariat.core.text_normalization import collapse_spaces, normalize
 from secretariat.features.meetings.short_minutes.rows import ListedPerson, ShortMinutes
-from secretariat.features.tasks.rules import MAX_TASK_LENGTH
+from secretariat.features.tasks.rules.tasks import MAX_TASK_LENGTH
 
 DECISION_MARK = "✓"
 TODO_MARK = "→"

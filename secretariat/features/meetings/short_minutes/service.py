@@ -8,7 +8,7 @@ from datetime import date, time
 from sqlalchemy import select
 
 from secretariat.core.errors import StaleRecordError, UserError
-from secretariat.core.field_copying_and_validation import copy_fields
+from secretariat.core.field_copying import copy_fields
 from secretariat.core.file_names import safe_file_name
 from secretariat.core.i18n import N_, _
 from secretariat.db.statement_cache import load_records_by
@@ -17,18 +17,17 @@ from secretariat.features.association.rows import SignatoryRow
 from secretariat.features.association.rules import MeetingKind
 from secretariat.features.committees.models import Committee
 from secretariat.features.mail.rows import Enclosure, MailAttachment, build_addressee
-from secretariat.features.meetings import queries as meeting_queries
 from secretariat.features.meetings.commands import SaveMeeting
 from secretariat.features.meetings.decisions.mutations import unlink_tasks
 from secretariat.features.meetings.live_meeting.service.service_base import lock_meeting
 from secretariat.features.meetings.minute_book.documents import MinutesLetters
-from secretariat.features.meetings.minute_book.queries import load_signed_records, record_latest_fingerprint
 from secretariat.features.meetings.minute_book.queries.last_version import load_last_content
 from secretariat.features.meetings.minute_book.queries.post_meeting_tasks import load_minutes_recipients
+from secretariat.features.meetings.minute_book.queries.seals import load_signed_records, record_latest_fingerprint
 from secretariat.features.meetings.minute_book.rules import SealKind
 from secretariat.features.meetings.minute_book.service.generate_official_documents import MinutesOutputActions
 from secretariat.features.meetings.minute_book.versions import add_version
-from secretariat.features.meetings.minutes.service.save_text_and_annexes import get_or_create_minutes
+from secretariat.features.meetings.minutes.service.drafting import get_or_create_minutes
 from secretariat.features.meetings.models import Attendance, Meeting, RollLine
 from secretariat.features.meetings.offices.recording import delete_election
 from secretariat.features.meetings.proxies.mutations import (
@@ -39,15 +38,23 @@ from secretariat.features.meetings.proxies.mutations import (
 )
 from secretariat.features.meetings.proxies.queries import load_proxy_records
 from secretariat.features.meetings.queries.electoral_roll import load_roll_detail
-from secretariat.features.meetings.rules import (
+from secretariat.features.meetings.queries.meetings import (
+    has_short_minutes,
+    load_attendance_records,
+    load_document_records,
+    load_meeting_statutes,
+    load_minutes_record,
+    load_roll_record,
+)
+from secretariat.features.meetings.rules.states import (
     SERIES,
     AttendanceStatus,
     MeetingState,
     MinutesState,
     format_meeting_reference,
 )
-from secretariat.features.meetings.service import add_meeting, ensure_committee_id
-from secretariat.features.meetings.service.roll_and_attendance import save_frozen_roll
+from secretariat.features.meetings.service.meetings import add_meeting, ensure_committee_id
+from secretariat.features.meetings.service.roll import save_frozen_roll
 from secretariat.features.meetings.short_minutes import queries
 from secretariat.features.meetings.short_minutes.documents import format_file_stem
 from secretariat.features.meetings.short_minutes.linked_rows import sync_linked_rows
@@ -62,7 +69,7 @@ from secretariat.features.meetings.short_minutes.rules import find_edits
 from secretariat.features.meetings.text.letter_templates import SHORT_MINUTES, SHORT_MINUTES_DRAFT
 from secretariat.features.meetings.voting.models import Election
 from secretariat.features.members.rows import MemberAddressee
-from secretariat.features.members.rules import Channel
+from secretariat.features.members.rules.members import Channel
 
 
 class ShortMinutesError(UserError):
@@ -144,9 +151,9 @@ class ShortMinutesService(MinutesOutputActions):
             if page.versions and facts == load_last_content(session, meeting_id)["facts"]:
                 return
             get_or_create_minutes(unit, meeting).signed_on = today
-            meeting.statutes = meeting_queries.load_meeting_statutes(session, meeting).to_json()
+            meeting.statutes = load_meeting_statutes(session, meeting).to_json()
             _replace_roll(unit, meeting, page.content, today)
-            party_ids = [row.party_id for row in meeting_queries.load_attendance_records(session, meeting_id)]
+            party_ids = [row.party_id for row in load_attendance_records(session, meeting_id)]
             values = {"facts": facts, "party_ids": party_ids}
             document = queries.load_short_minutes_document(session, page, today)
             add_version(unit, meeting, SealKind.SHORT, values, document, dated=today, today=today)
@@ -171,7 +178,7 @@ class ShortMinutesService(MinutesOutputActions):
                 if election.stated is not None:
                     delete_election(unit, meeting, election)
             unit.delete(get_or_create_minutes(unit, meeting))
-            if page.is_planned or meeting_queries.load_document_records(unit.session, meeting_id):
+            if page.is_planned or load_document_records(unit.session, meeting_id):
                 meeting.minutes_state = MinutesState.NONE
                 meeting.state = MeetingState.CONVENED if meeting.convened_on else MeetingState.DRAFT
             else:
@@ -188,14 +195,14 @@ class ShortMinutesService(MinutesOutputActions):
             if load_last_content(unit.session, meeting_id):
                 raise ShortMinutesError(N_("These notes are already finished."))
             unit.get(Committee, meeting.body_id).has_formal_minutes = is_formal
-            if not is_formal and not meeting_queries.has_short_minutes(unit.session, meeting):
+            if not is_formal and not has_short_minutes(unit.session, meeting):
                 raise ShortMinutesError(
                     N_(
                         "This meeting was run live or has recorded votes. Its formal minutes cannot be replaced "
                         "with notes."
                     )
                 )
-            minutes = meeting_queries.load_minutes_record(unit.session, meeting_id)
+            minutes = load_minutes_record(unit.session, meeting_id)
             if minutes is not None and minutes.is_short and is_formal:
                 minutes.is_short = False
                 if not minutes.body.strip():
@@ -246,7 +253,7 @@ class ShortMinutesService(MinutesOutputActions):
 
 def _lock_short_meeting(unit: WriteUnit, meeting_id: int) -> Meeting:
     meeting = lock_meeting(unit, meeting_id)
-    if not meeting_queries.has_short_minutes(unit.session, meeting):
+    if not has_short_minutes(unit.session, meeting):
         raise ShortMinutesError(N_("“{title}” has formal minutes. Open the meeting again."), title=meeting.title)
     return meeting
 
@@ -297,7 +304,7 @@ def _store_content(unit: WriteUnit, meeting: Meeting, old: ShortMinutes, new: Sh
 
 def _store_attendance(unit: WriteUnit, meeting: Meeting, people: tuple[ListedPerson, ...]) -> None:
     """Write one row per person, reusing the rows in order, since their ids give the printed order."""
-    rows = meeting_queries.load_attendance_records(unit.session, meeting.id)
+    rows = load_attendance_records(unit.session, meeting.id)
     for index, person in enumerate(people):
         row = rows[index] if index < len(rows) else Attendance(meeting_id=meeting.id)
         row.party_id = person.party_id
@@ -331,7 +338,7 @@ def _restore_last_version(unit: WriteUnit, meeting: Meeting, content: ShortMinut
     """Store the finished content again. Its list stands even where the rules would now judge a proxy otherwise."""
     last = _load_last_version(unit, meeting, content.body)
     _store_content(unit, meeting, content, last)
-    rows = meeting_queries.load_attendance_records(unit.session, meeting.id)
+    rows = load_attendance_records(unit.session, meeting.id)
     meeting.quorum_counts_list_only = [row.presence for row in rows] != [person.presence for person in last.people]
     _store_attendance(unit, meeting, last.people)
 
@@ -339,12 +346,12 @@ def _restore_last_version(unit: WriteUnit, meeting: Meeting, content: ShortMinut
 def _replace_roll(unit: WriteUnit, meeting: Meeting, content: ShortMinutes, today: date) -> None:
     """Store who sat on the committee, from which absences and attendance rates are computed."""
     session = unit.session
-    if (roll := meeting_queries.load_roll_record(session, meeting.id)) is not None:
+    if (roll := load_roll_record(session, meeting.id)) is not None:
         for line in session.scalars(select(RollLine).where(RollLine.roll_id == roll.id)).all():
             unit.delete(line)
         unit.delete(roll)
     if entries := tuple(queries.build_roll_entries(content.people)):
-        detail = load_roll_detail(session, meeting, meeting_queries.load_meeting_statutes(session, meeting), today)
+        detail = load_roll_detail(session, meeting, load_meeting_statutes(session, meeting), today)
         save_frozen_roll(unit, meeting, replace(detail, entries=entries))
 
 

@@ -7,12 +7,12 @@ from dataclasses import dataclass, field
 from datetime import date
 from typing import Any
 
-from secretariat.core.field_copying_and_validation import FieldValidator
+from secretariat.core.field_validation import FieldValidator
 from secretariat.core.i18n import N_
 from secretariat.features.association.commands import SetStatute
 from secretariat.features.association.rules import PARAMETERS_BY_NAME
 from secretariat.features.association.rules.statutes_in_force import SINCE_ALWAYS
-from secretariat.features.meetings.statutes.rules import FilledBlanks
+from secretariat.features.meetings.statutes.rules.interview import FilledBlanks
 from secretariat.features.meetings.statutes.rules.questions import QUESTIONS_BY_KEY
 
 

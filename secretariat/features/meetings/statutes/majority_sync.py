@@ -9,9 +9,13 @@ from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.rules import MeetingKind
 from secretariat.features.meetings.models import Meeting, MeetingAgendaItem
 from secretariat.features.meetings.queries.applicable_statutes import load_statutes_for_subject
-from secretariat.features.meetings.rules import AssemblyPart
-from secretariat.features.meetings.rules.subjects_and_standard_resolutions import AgendaSubject
-from secretariat.features.meetings.voting.queries import build_majority_rule, get_resolution_rule, load_resolutions
+from secretariat.features.meetings.rules.agenda_subjects import AgendaSubject
+from secretariat.features.meetings.rules.states import AssemblyPart
+from secretariat.features.meetings.voting.queries.resolutions import (
+    build_majority_rule,
+    get_resolution_rule,
+    load_resolutions,
+)
 from secretariat.features.meetings.voting.rules.enums import ResolutionState, VoteProcedure
 
 

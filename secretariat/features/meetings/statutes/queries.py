@@ -20,14 +20,15 @@ from secretariat.features.association.rules import (
     resolve_statutes,
 )
 from secretariat.features.association.rules.statutes_in_force import SINCE_ALWAYS, DatedParameter
-from secretariat.features.committees.queries import load_mandates_in_office
+from secretariat.features.committees.queries.mandates import load_mandates_in_office
 from secretariat.features.committees.rules import CommitteeKind
-from secretariat.features.meetings import queries as meeting_queries
 from secretariat.features.meetings.models import Meeting, MeetingAgendaItem, Roll
 from secretariat.features.meetings.queries.applicable_statutes import load_statutes_for_part
 from secretariat.features.meetings.queries.electoral_roll import load_roll_detail
-from secretariat.features.meetings.rules import LOCKED_MINUTES, AssemblyPart, MeetingState, RollEntry
-from secretariat.features.meetings.rules.subjects_and_standard_resolutions import AgendaSubject
+from secretariat.features.meetings.queries.meetings import find_committee_by_kind, load_meeting_statutes
+from secretariat.features.meetings.rules.agenda_subjects import AgendaSubject
+from secretariat.features.meetings.rules.electoral_roll import RollEntry
+from secretariat.features.meetings.rules.states import LOCKED_MINUTES, AssemblyPart, MeetingState
 from secretariat.features.meetings.statutes.commands import AnswerQuestion
 from secretariat.features.meetings.statutes.rows import (
     StatuteEffect,
@@ -36,8 +37,8 @@ from secretariat.features.meetings.statutes.rows import (
     StatutesInterview,
     StatutesText,
 )
-from secretariat.features.meetings.statutes.rules import build_answer, filter_question_rules
 from secretariat.features.meetings.statutes.rules.fill_in_blank_sentences import BOARD
+from secretariat.features.meetings.statutes.rules.interview import build_answer, filter_question_rules
 from secretariat.features.meetings.statutes.rules.passage_search import find_statutes_passage, split_statutes_sentences
 from secretariat.features.meetings.statutes.rules.questions import (
     INTERVIEW_RULE_KEYS,
@@ -61,7 +62,7 @@ _ROLL_RULE_NAMES = tuple(
 def load_interview(session: Session, today: date) -> StatutesInterview:
     """Load the latest answers of the statutes interview, even if not in force yet, and their history."""
     recorded = association_queries.load_statute_rows(session)
-    body = meeting_queries.find_committee_by_kind(session, CommitteeKind.BOARD)
+    body = find_committee_by_kind(session, CommitteeKind.BOARD)
     board = {name: getattr(body, name) for name in BOARD.names if name not in PARAMETERS_BY_NAME} if body else {}
     histories = {}
     for question in QUESTIONS:
@@ -212,7 +213,7 @@ class _EffectsCalculator:
         self._session = session
         self._today = today
         self._rolls: dict[tuple[Any, ...], Sequence[RollEntry]] = {}
-        body = meeting_queries.find_committee_by_kind(session, CommitteeKind.BOARD)
+        body = find_committee_by_kind(session, CommitteeKind.BOARD)
         in_office = load_mandates_in_office(session, body.id, today) if body else ()
         self._board_count = len({mandate.person_id for mandate in in_office})
 
@@ -225,7 +226,7 @@ class _EffectsCalculator:
 
     def compute_for_meeting(self, meeting: Meeting) -> dict[str, StatuteEffect]:
         """Compute the effects of the rules frozen in a convened assembly."""
-        own = meeting_queries.load_meeting_statutes(self._session, meeting)
+        own = load_meeting_statutes(self._session, meeting)
         board = association_queries.load_statutes_on(self._session, MeetingKind.BOARD, meeting.held_on)
         return self._compute_effects(
             meeting, own, load_statutes_for_part(self._session, meeting, AssemblyPart.EXTRAORDINARY), board

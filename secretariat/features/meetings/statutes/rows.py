@@ -9,7 +9,7 @@ from datetime import date
 from typing import Any
 
 from secretariat.features.association.rules import MeetingKind
-from secretariat.features.meetings.statutes.rules import StatuteAnswer
+from secretariat.features.meetings.statutes.rules.interview import StatuteAnswer
 from secretariat.features.meetings.statutes.rules.passage_search import StatutesPassage
 
 

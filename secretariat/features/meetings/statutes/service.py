@@ -19,21 +19,25 @@ from secretariat.features.association.models import StatuteParameter, StatuteTex
 from secretariat.features.association.rules.statutes_in_force import SINCE_ALWAYS, select_rules_in_force
 from secretariat.features.association.save_statute_rules import save_statute_rules
 from secretariat.features.committees.models import Committee
-from secretariat.features.committees.queries import find_committee_by_name
+from secretariat.features.committees.queries.mandates import find_committee_by_name
 from secretariat.features.committees.rules import CommitteeKind
-from secretariat.features.meetings import queries as meeting_queries
 from secretariat.features.meetings.models import Meeting
 from secretariat.features.meetings.queries.applicable_statutes import build_statutes_snapshot, load_statutes_for_part
+from secretariat.features.meetings.queries.meetings import find_committee_by_kind
 from secretariat.features.meetings.statutes import queries
 from secretariat.features.meetings.statutes.commands import AnswerQuestion
 from secretariat.features.meetings.statutes.rows import StatuteEffectsPreview, StatutesInterview
 from secretariat.features.meetings.statutes.rules.questions import INTERVIEW_RULE_KEYS, QUESTIONS_BY_KEY
-from secretariat.features.meetings.voting import queries as voting_queries
 from secretariat.features.meetings.voting.models import Resolution
+from secretariat.features.meetings.voting.queries.resolutions import (
+    build_majority_rule,
+    get_resolution_rule,
+    load_resolutions,
+)
 from secretariat.features.meetings.voting.rules.enums import ResolutionState
 from secretariat.features.meetings.voting.rules.for_against_majority import MajorityRule
 from secretariat.features.meetings.voting.service.resolution_setup import set_majority_rule
-from secretariat.pdf.merge_and_sanitize import extract_page_texts, sanitize_pdf
+from secretariat.pdf.enclosures import extract_page_texts, sanitize_pdf
 
 
 class EffectiveDateConflictError(UserError):
@@ -180,7 +184,7 @@ def _find_statute_text(unit: WriteUnit, effective_on: date) -> StatuteText | Non
 
 def _get_or_create_board(unit: WriteUnit) -> Committee:
     name = _(CommitteeKind.BOARD.label)
-    board = meeting_queries.find_committee_by_kind(unit.session, CommitteeKind.BOARD)
+    board = find_committee_by_kind(unit.session, CommitteeKind.BOARD)
     if board is None and find_committee_by_name(unit.session, name) is not None:
         raise UserError(N_("A committee named “{name}” already exists. Choose another name."), name=name)
     return board or unit.add(Committee(kind=CommitteeKind.BOARD, name=name))
@@ -196,11 +200,11 @@ def sync_resolution_rules(unit: WriteUnit, convened: Sequence[Meeting] = ()) -> 
     def load_default_rules() -> dict[Resolution, MajorityRule]:
         session = unit.session
         return {
-            resolution: voting_queries.build_majority_rule(
+            resolution: build_majority_rule(
                 load_statutes_for_part(session, meeting, resolution.part, resolution.agenda_item_id)
             )
             for meeting in (*queries.load_unfrozen_meetings(session), *convened)
-            for resolution in voting_queries.load_resolutions(session, meeting.id)
+            for resolution in load_resolutions(session, meeting.id)
             if resolution.state is ResolutionState.PENDING
         }
 
@@ -208,5 +212,5 @@ def sync_resolution_rules(unit: WriteUnit, convened: Sequence[Meeting] = ()) -> 
     yield
     unit.session.flush()
     for resolution, rule in load_default_rules().items():
-        if voting_queries.get_resolution_rule(resolution) == before[resolution] != rule:
+        if get_resolution_rule(resolution) == before[resolution] != rule:
             set_majority_rule(resolution, rule)

@@ -10,12 +10,14 @@ from secretariat.core.i18n import _, ngettext
 from secretariat.core.locale_formatting import NO_BREAK, format_list, format_long_date
 from secretariat.features.association.rules import BlankProxyPolicy, Statutes, Territory, compute_quorum_threshold
 from secretariat.features.meetings.planning.rules import compute_earliest_second_meeting
-from secretariat.features.meetings.rules import RollEntry, compute_convocation_deadline, compute_quorum_figures
+from secretariat.features.meetings.rules.convocation import compute_convocation_deadline
+from secretariat.features.meetings.rules.electoral_roll import RollEntry
+from secretariat.features.meetings.rules.quorum import compute_quorum_figures
 from secretariat.features.meetings.statutes.rows import StatuteEffect
-from secretariat.features.meetings.statutes.rules import StatuteAnswer, StatuteQuestion
 from secretariat.features.meetings.statutes.rules.fill_in_blank_sentences import BLANK_PROXY, CONVENER
+from secretariat.features.meetings.statutes.rules.interview import StatuteAnswer, StatuteQuestion
 from secretariat.features.meetings.statutes.rules.question_blanks import SECRET_BALLOT_REQUESTERS
-from secretariat.features.meetings.text import (
+from secretariat.features.meetings.text.meeting_phrases import (
     append_safety_day,
     format_majority,
     format_notice_period,

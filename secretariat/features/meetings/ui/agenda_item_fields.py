@@ -12,15 +12,16 @@ from secretariat.core.i18n import _, get_choice_labels
 from secretariat.features.association.rules import MeetingKind
 from secretariat.features.meetings.commands import SaveAgendaItem
 from secretariat.features.meetings.rows import AgendaRow, MeetingDetail
-from secretariat.features.meetings.rules import BALLOT_LABELS, AssemblyPart, Ballot
-from secretariat.features.meetings.rules.subjects_and_standard_resolutions import (
+from secretariat.features.meetings.rules.agenda_subjects import (
     AgendaSubject,
     get_default_ballot,
     get_standard_resolution_text,
     guess_subject,
     omit_standard_text,
 )
-from secretariat.features.meetings.text import format_majority_share
+from secretariat.features.meetings.rules.electoral_roll import BALLOT_LABELS
+from secretariat.features.meetings.rules.states import AssemblyPart, Ballot
+from secretariat.features.meetings.text.meeting_phrases import format_majority_share
 from secretariat.features.meetings.voting.rules.for_against_majority import MajorityRule
 from secretariat.ui.actions import act
 from secretariat.ui.context import UiContext

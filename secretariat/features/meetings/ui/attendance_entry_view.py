@@ -24,8 +24,9 @@ from secretariat.features.meetings.live_meeting.rules import QuorumCount
 from secretariat.features.meetings.planning.rows import SecondMeetingWindow
 from secretariat.features.meetings.proxies.rules import VOID_STATUSES
 from secretariat.features.meetings.rows import MeetingAttendanceRow, MeetingDetail
-from secretariat.features.meetings.rules import LOCKED_MINUTES, PRESENCE_LABELS, AttendanceStatus, MeetingState
-from secretariat.features.meetings.text import format_quorum_count
+from secretariat.features.meetings.rules.electoral_roll import PRESENCE_LABELS
+from secretariat.features.meetings.rules.states import LOCKED_MINUTES, AttendanceStatus, MeetingState
+from secretariat.features.meetings.text.meeting_phrases import format_quorum_count
 from secretariat.features.meetings.ui.meeting_forms import SecondMeetingDialog
 from secretariat.features.meetings.ui.void_proxy_strip import VoidProxyStrip
 from secretariat.ui.accidental_shortcut_guard import TypedNameDetector, make_undo_checkpoint
@@ -45,14 +46,14 @@ from secretariat.ui.widgets.basic_controls import (
     wrap_layout,
 )
 from secretariat.ui.widgets.filter_chips import ChipBar
+from secretariat.ui.widgets.flow_layout import FlowLayout
 from secretariat.ui.widgets.labelled_search_combo_fields import SearchField
 from secretariat.ui.widgets.layout_containers import wrap_in_card
 from secretariat.ui.widgets.name_picker import NamePicker, PersonNameEdit
-from secretariat.ui.widgets.notice_and_footer_bars import ResultStrip
+from secretariat.ui.widgets.notice_bar import ResultStrip
 from secretariat.ui.widgets.table_checkable import CheckableTableView
 from secretariat.ui.widgets.table_column import TableColumn, checkbox_column
 from secretariat.ui.widgets.table_model import RowTableModel
-from secretariat.ui.widgets.tag_and_town_fields import FlowLayout
 
 _PRESENCE_STYLES = {
     AttendanceStatus.PRESENT: ("ok", "done"),

@@ -6,7 +6,7 @@ from collections.abc import Sequence
 from functools import partial
 
 from secretariat.application import Application
-from secretariat.core.date_parsing_and_holidays import DateTense
+from secretariat.core.date_parsing import DateTense
 from secretariat.core.i18n import N_, _, pgettext
 from secretariat.core.locale_formatting import format_short_date
 from secretariat.core.roles import Permission

@@ -22,13 +22,9 @@ from secretariat.features.meetings.planning.text import (
     format_late_warning,
 )
 from secretariat.features.meetings.rows import DocumentRow, MeetingDetail
-from secretariat.features.meetings.rules import DocumentState, MeetingState
-from secretariat.features.meetings.rules.subjects_and_standard_resolutions import (
-    AgendaSubject,
-    guess_subject,
-    lacks_amended_statutes,
-)
-from secretariat.features.meetings.text import (
+from secretariat.features.meetings.rules.agenda_subjects import AgendaSubject, guess_subject, lacks_amended_statutes
+from secretariat.features.meetings.rules.states import DocumentState, MeetingState
+from secretariat.features.meetings.text.meeting_phrases import (
     explain_sending_deadline,
     format_notice_warning,
     format_reasons,
@@ -36,7 +32,7 @@ from secretariat.features.meetings.text import (
     format_sending_title,
     format_voting_age_rule,
 )
-from secretariat.features.meetings.ui.labels_and_status_pills import (
+from secretariat.features.meetings.ui.meeting_labels import (
     format_sending_progress,
     format_to_convene_count,
     format_truncated_names,

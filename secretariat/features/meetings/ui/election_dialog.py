@@ -13,7 +13,7 @@ from typing import Any
 from PySide6.QtCore import Qt
 from PySide6.QtWidgets import QCheckBox, QLineEdit, QSizePolicy, QWidget
 
-from secretariat.core.date_parsing_and_holidays import DateTense
+from secretariat.core.date_parsing import DateTense
 from secretariat.core.errors import UserError, ValidationError
 from secretariat.core.i18n import N_, _, pgettext
 from secretariat.features.committees.rows import CommitteePersonChoice
@@ -40,14 +40,14 @@ from secretariat.features.meetings.voting.rules.for_against_majority import Vote
 from secretariat.features.meetings.voting.rules.list_vote import ListVote
 from secretariat.features.meetings.voting.rules.result_snapshots import GroupTally
 from secretariat.features.meetings.voting.rules.stated_result import StatedResult
-from secretariat.features.members.rules import Gender
+from secretariat.features.members.rules.members import Gender
 from secretariat.ui.actions import act
 from secretariat.ui.widgets.basic_controls import button
-from secretariat.ui.widgets.count_and_money_fields import CountEdit
 from secretariat.ui.widgets.date_time_fields import DateEdit
 from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
 from secretariat.ui.widgets.name_picker import NamePicker, Outsiders
 from secretariat.ui.widgets.validated_form_grid import FormWidget, set_control_value
+from secretariat.ui.widgets.value_edits import CountEdit
 
 _SPARE_LINES = 24
 _MEMBER_LINES_IN_VIEW = 3

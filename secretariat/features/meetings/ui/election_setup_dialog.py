@@ -10,7 +10,7 @@ from PySide6.QtCore import QSize
 from PySide6.QtGui import QIntValidator
 from PySide6.QtWidgets import QLineEdit, QWidget
 
-from secretariat.core.date_parsing_and_holidays import DateTense
+from secretariat.core.date_parsing import DateTense
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import _, ngettext
 from secretariat.core.locale_formatting import format_short_date
@@ -22,8 +22,8 @@ from secretariat.features.committees.ui.shared.person_choices import (
     describe_person,
 )
 from secretariat.features.meetings.rows import AgendaRow, MeetingDetail
-from secretariat.features.meetings.rules import Ballot
-from secretariat.features.meetings.text import format_reasons
+from secretariat.features.meetings.rules.states import Ballot
+from secretariat.features.meetings.text.meeting_phrases import format_reasons
 from secretariat.features.meetings.voting.commands import SaveCandidate, SaveElection
 from secretariat.features.meetings.voting.rows import CandidateRow, ElectionRow
 from secretariat.features.meetings.voting.rules.enums import ELECTION_KIND_LABELS, ElectionKind
@@ -49,7 +49,7 @@ from secretariat.ui.widgets.form_to_command import build_command_from_form
 from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
 from secretariat.ui.widgets.layout_containers import ScrollColumn
 from secretariat.ui.widgets.name_picker import Outsiders
-from secretariat.ui.widgets.notice_and_footer_bars import ResultStrip
+from secretariat.ui.widgets.notice_bar import ResultStrip
 from secretariat.ui.widgets.validated_form_grid import FormWidget
 
 _SIZE = QSize(760, 600)

@@ -13,14 +13,14 @@ from secretariat.core.roles import Permission
 from secretariat.core.text_normalization import search_key
 from secretariat.features.association.rules import ASSEMBLIES
 from secretariat.features.meetings.rows import MeetingDetail, RollDetail
-from secretariat.features.meetings.rules import ENDED_MEETING_STATES, RollEntry
-from secretariat.features.meetings.text import (
+from secretariat.features.meetings.rules.electoral_roll import ENDED_MEETING_STATES, RollEntry
+from secretariat.features.meetings.text.meeting_phrases import (
     format_no_vote,
     format_quorum_summary,
     format_reasons,
     format_representative,
 )
-from secretariat.features.meetings.ui import labels_and_status_pills
+from secretariat.features.meetings.ui import meeting_labels
 from secretariat.ui import theme
 from secretariat.ui.actions import act
 from secretariat.ui.context import UiContext
@@ -95,14 +95,14 @@ def _build_columns(has_organisations: bool) -> tuple[TableColumn, ...]:
         TableColumn(
             key="vote",
             title=lambda: _("Right to vote"),
-            text=lambda line: labels_and_status_pills.build_voting_right_pill(line.entry).text,
+            text=lambda line: meeting_labels.build_voting_right_pill(line.entry).text,
             width=300,
             min_width=236,
             max_width=300,
             stretch=1,
             kind="pill",
-            tone=lambda line: labels_and_status_pills.build_voting_right_pill(line.entry).tone,
-            sign=lambda line: labels_and_status_pills.build_voting_right_pill(line.entry).sign,
+            tone=lambda line: meeting_labels.build_voting_right_pill(line.entry).tone,
+            sign=lambda line: meeting_labels.build_voting_right_pill(line.entry).sign,
             sort=lambda line: (line.entry.may_vote, line.entry.votes),
             written=_EXPORTED_VOTE_COLUMNS,
             tip=lambda line: "" if line.entry.may_vote else format_no_vote(line.entry.reasons),

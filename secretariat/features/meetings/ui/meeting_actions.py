@@ -25,7 +25,13 @@ from secretariat.features.meetings.commands import SaveAgendaItem, SaveDocument
 from secretariat.features.meetings.planning.commands import AcceptAgendaSuggestions
 from secretariat.features.meetings.routes import DecisionsRoute, MeetingStep, MinuteBookRoute, SendConvocationRoute
 from secretariat.features.meetings.rows import AgendaRow, DocumentRow, MeetingDetail
-from secretariat.features.meetings.rules import LOCKED_MINUTES, AssemblyPart, MeetingState, MinutesState, awaits_closing
+from secretariat.features.meetings.rules.states import (
+    LOCKED_MINUTES,
+    AssemblyPart,
+    MeetingState,
+    MinutesState,
+    awaits_closing,
+)
 from secretariat.features.meetings.ui.meeting_overview import MeetingView
 from secretariat.features.meetings.ui.print_dialogs import MeetingPrintActions
 from secretariat.features.meetings.ui.resolution_editor import ResolutionEditor
@@ -40,7 +46,7 @@ from secretariat.features.meetings.voting.rows import ResolutionRow
 from secretariat.ui.actions import act
 from secretariat.ui.open_external import open_file, write_temporary_copy
 from secretariat.ui.page_base import Page
-from secretariat.ui.pdf_preview_and_printing import preview_print
+from secretariat.ui.pdf_output import preview_print
 from secretariat.ui.permissions import needs
 from secretariat.ui.save_file import get_pdf_file_types, notify_file_saved, save_word_document, write_file
 from secretariat.ui.widgets.ampersand_safe_controls import PlainMenu

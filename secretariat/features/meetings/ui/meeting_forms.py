@@ -9,7 +9,7 @@ from typing import Any
 from PySide6.QtCore import QSize
 from PySide6.QtWidgets import QCheckBox, QLineEdit, QPlainTextEdit, QWidget
 
-from secretariat.core.date_parsing_and_holidays import DateTense
+from secretariat.core.date_parsing import DateTense
 from secretariat.core.i18n import _, pgettext
 from secretariat.features.association.date_warnings import check_upcoming_date
 from secretariat.features.association.rules import ASSEMBLIES, MeetingKind
@@ -21,8 +21,8 @@ from secretariat.features.meetings.planning.rows import SecondMeetingWindow
 from secretariat.features.meetings.planning.text import format_carried_proxies, format_second_meeting_dates
 from secretariat.features.meetings.rows import AgendaRow, DocumentRow, MeetingDetail
 from secretariat.features.meetings.ui.agenda_item_fields import AgendaItemFields
-from secretariat.features.meetings.ui.labels_and_status_pills import list_meeting_kinds
-from secretariat.features.members.rules.field_definitions_and_defaults import LOCATION_FACTS
+from secretariat.features.meetings.ui.meeting_labels import list_meeting_kinds
+from secretariat.features.members.rules.field_definitions import LOCATION_FACTS
 from secretariat.ui.actions import act
 from secretariat.ui.context import UiContext
 from secretariat.ui.dialogs.base import ModalDialog

@@ -17,8 +17,8 @@ from secretariat.core.roles import Permission
 from secretariat.core.text_normalization import matches_full_text_key, matches_search_key
 from secretariat.features.association.rules import MEETING_KIND_LABELS, MeetingKind
 from secretariat.features.meetings.rows import MeetingRow
-from secretariat.features.meetings.ui import labels_and_status_pills
-from secretariat.ui import badge_and_gauge_painting, theme
+from secretariat.features.meetings.ui import meeting_labels
+from secretariat.ui import indicator_painting, theme
 from secretariat.ui.widgets.ampersand_safe_controls import PlainMenu
 from secretariat.ui.widgets.basic_controls import button, divider_line, make_stack, row
 from secretariat.ui.widgets.filter_chips import ChipBar
@@ -60,11 +60,11 @@ class MeetingListModel(QAbstractListModel):
         if role in (Qt.ItemDataRole.DisplayRole, Qt.ItemDataRole.AccessibleTextRole):
             if isinstance(item, str):
                 return item
-            pill = labels_and_status_pills.build_list_pill(item, self.today)
+            pill = meeting_labels.build_list_pill(item, self.today)
             parts = (
                 format_short_day_month(item.held_on, self.today),
-                labels_and_status_pills.format_short_title(item),
-                labels_and_status_pills.format_list_subtitle(item),
+                meeting_labels.format_short_title(item),
+                meeting_labels.format_list_subtitle(item),
             )
             return ", ".join((*parts, pill.text) if pill else parts)
         return None
@@ -104,14 +104,14 @@ class MeetingDelegate(QStyledItemDelegate):
         model = index.model()
         today = model.today if isinstance(model, MeetingListModel) else date.min
         self.paint_date(painter, item.held_on, today, box, is_selected)
-        pill = labels_and_status_pills.build_list_pill(item, today)
+        pill = meeting_labels.build_list_pill(item, today)
         right = box.right() - 12
         if pill is not None:
-            size = badge_and_gauge_painting.pill_size(pill, True)
+            size = indicator_painting.pill_size(pill, True)
             ratio = painter.device().devicePixelRatioF()
             right -= size.width()
             painter.drawPixmap(
-                QPoint(right, box.bottom() - 6 - size.height()), badge_and_gauge_painting.pill_pixmap(pill, ratio, True)
+                QPoint(right, box.bottom() - 6 - size.height()), indicator_painting.pill_pixmap(pill, ratio, True)
             )
             right -= 6
         title = look.font("bodyb" if is_selected else "bodym")
@@ -122,14 +122,14 @@ class MeetingDelegate(QStyledItemDelegate):
         painter.setPen(look.color("text"))
         text_rect = QRect(left, box.top() + 6, box.right() - 10 - left, half - 6)
         elided = QFontMetrics(title).elidedText(
-            labels_and_status_pills.format_short_title(item), Qt.TextElideMode.ElideRight, text_rect.width()
+            meeting_labels.format_short_title(item), Qt.TextElideMode.ElideRight, text_rect.width()
         )
         painter.drawText(text_rect, int(Qt.AlignmentFlag.AlignVCenter), elided)
         painter.setFont(small)
         painter.setPen(look.color("text2"))
         text_rect = QRect(left, box.top() + half, right - left, half - 5)
         elided = QFontMetrics(small).elidedText(
-            labels_and_status_pills.format_list_subtitle(item), Qt.TextElideMode.ElideRight, text_rect.width()
+            meeting_labels.format_list_subtitle(item), Qt.TextElideMode.ElideRight, text_rect.width()
         )
         painter.drawText(text_rect, int(Qt.AlignmentFlag.AlignVCenter), elided)
 
@@ -298,10 +298,7 @@ class MeetingList(QFrame):
         matches = [
             meeting
             for meeting in self._rows
-            if (
-                kind in ("all", "")
-                or kind in (labels_and_status_pills.get_filter_key(meeting.kind), meeting.kind.value)
-            )
+            if (kind in ("all", "") or kind in (meeting_labels.get_filter_key(meeting.kind), meeting.kind.value))
             and (
                 matches_search_key(query, meeting.search_key)
                 or matches_full_text_key(query, self._search_texts.get(meeting.id, ""))
@@ -377,7 +374,7 @@ def build_meeting_list_columns() -> tuple[TableColumn, ...]:
         TableColumn(
             key="minutes",
             title=lambda: _("Minutes"),
-            text=lambda row: labels_and_status_pills.format_minutes_state(row.minutes_state, row.has_short_minutes),
+            text=lambda row: meeting_labels.format_minutes_state(row.minutes_state, row.has_short_minutes),
             width=130,
         ),
     )

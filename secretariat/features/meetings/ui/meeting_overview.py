@@ -33,26 +33,20 @@ from secretariat.features.meetings.planning.rows import AgendaSuggestion, Meetin
 from secretariat.features.meetings.planning.rules import SUGGESTION_LABELS
 from secretariat.features.meetings.routes import MeetingStep
 from secretariat.features.meetings.rows import AgendaRow, MeetingDetail, RollDetail
-from secretariat.features.meetings.rules import (
-    LOCKED_MINUTES,
-    AssemblyPart,
-    Ballot,
-    MeetingState,
-    find_guardian_note,
-    is_too_young_to_vote,
-)
-from secretariat.features.meetings.rules.subjects_and_standard_resolutions import AgendaSubject, omit_standard_text
-from secretariat.features.meetings.text import explain_quorum, format_quorum_summary, format_vote_count
-from secretariat.features.meetings.ui import labels_and_status_pills
+from secretariat.features.meetings.rules.agenda_subjects import AgendaSubject, omit_standard_text
+from secretariat.features.meetings.rules.electoral_roll import find_guardian_note, is_too_young_to_vote
+from secretariat.features.meetings.rules.states import LOCKED_MINUTES, AssemblyPart, Ballot, MeetingState
+from secretariat.features.meetings.text.meeting_phrases import explain_quorum, format_quorum_summary, format_vote_count
+from secretariat.features.meetings.ui import meeting_labels
 from secretariat.features.meetings.ui.documents_checks_deadlines_cards import (
     DocumentsCard,
     MeetingDeadlinesCard,
     StatuteChecksCard,
 )
-from secretariat.features.meetings.ui.labels_and_status_pills import format_truncated_names
-from secretariat.ui import badge_and_gauge_painting, theme
-from secretariat.ui.badge_and_gauge_painting import BarPart
+from secretariat.features.meetings.ui.meeting_labels import format_truncated_names
+from secretariat.ui import indicator_painting, theme
 from secretariat.ui.icons import icon_pixmap
+from secretariat.ui.indicator_painting import BarPart
 from secretariat.ui.kit.master_detail_page import DetailHeading
 from secretariat.ui.permissions import needs, restrict
 from secretariat.ui.widgets.ampersand_safe_controls import PlainMenu
@@ -70,8 +64,8 @@ from secretariat.ui.widgets.basic_controls import (
 )
 from secretariat.ui.widgets.charts import Gauge, Legend
 from secretariat.ui.widgets.layout_containers import CardPanel, Panel, ScrollColumn, SectionTitle
-from secretariat.ui.widgets.notice_and_footer_bars import ResultStrip
-from secretariat.ui.widgets.stepper_and_timeline import ProgressStepper
+from secretariat.ui.widgets.notice_bar import ResultStrip
+from secretariat.ui.widgets.progress_stepper import ProgressStepper
 from secretariat.ui.widgets.text_list import TextList
 
 
@@ -188,19 +182,19 @@ class _Delegate(QStyledItemDelegate):
         painter.drawText(QRect(box.left() + 16, box.top() + 1, 26, tall), middle, str(item.position))
         more = icon_pixmap("more", "text2", 16, ratio)
         painter.drawPixmap(QPoint(box.right() - 31, box.center().y() - 8), more)
-        pill = labels_and_status_pills.build_ballot_pill(item.ballot)
-        size = badge_and_gauge_painting.pill_size(pill, True)
+        pill = meeting_labels.build_ballot_pill(item.ballot)
+        size = indicator_painting.pill_size(pill, True)
         left = box.right() - 40 - size.width()
         painter.drawPixmap(
-            QPoint(left, box.center().y() - size.height() // 2), badge_and_gauge_painting.pill_pixmap(pill, ratio, True)
+            QPoint(left, box.center().y() - size.height() // 2), indicator_painting.pill_pixmap(pill, ratio, True)
         )
         if item.is_late:
-            late = badge_and_gauge_painting.PillSpec(text=_("Not on the convocation"), tone="warn", sign="act")
-            size = badge_and_gauge_painting.pill_size(late, True)
+            late = indicator_painting.PillSpec(text=_("Not on the convocation"), tone="warn", sign="act")
+            size = indicator_painting.pill_size(late, True)
             left -= size.width() + 6
             painter.drawPixmap(
                 QPoint(left, box.center().y() - size.height() // 2),
-                badge_and_gauge_painting.pill_pixmap(late, ratio, True),
+                indicator_painting.pill_pixmap(late, ratio, True),
             )
         text_width = left - box.left() - 44 - 8
         title = look.font("bodym")
@@ -227,7 +221,7 @@ def _format_accessible_text(item: AgendaRow) -> str:
         str(item.position),
         item.title,
         format_agenda_item_subtitle(item),
-        labels_and_status_pills.build_ballot_pill(item.ballot).text,
+        meeting_labels.build_ballot_pill(item.ballot).text,
     )
     return ", ".join(filter(None, parts))
 
@@ -537,9 +531,9 @@ class MeetingView(QFrame):
         self.roll = roll
         self.plan = plan
         self._update_header()
-        spec = labels_and_status_pills.build_meeting_state_pill(detail)
+        spec = meeting_labels.build_meeting_state_pill(detail)
         self.pill.set_state(spec.text, spec.tone, spec.sign)
-        self.rail.set_steps(labels_and_status_pills.build_meeting_steps(detail, is_club=self._is_club))
+        self.rail.set_steps(meeting_labels.build_meeting_steps(detail, is_club=self._is_club))
         self.agenda.show_detail(detail)
         is_coming = _is_coming(detail)
         self.agenda.show_suggestions(suggestions if is_coming and detail.first_meeting_id is None else ())
@@ -698,10 +692,8 @@ class MeetingView(QFrame):
     def _update_header(self) -> None:
         detail = self.detail
         if detail is not None:
-            title = labels_and_status_pills.format_short_title(detail) if self._is_narrow else detail.title
-            self.header.set_texts(
-                title, labels_and_status_pills.format_date_and_venue(detail, is_short=self._is_narrow)
-            )
+            title = meeting_labels.format_short_title(detail) if self._is_narrow else detail.title
+            self.header.set_texts(title, meeting_labels.format_date_and_venue(detail, is_short=self._is_narrow))
             count = str(len(detail.documents) or "")
             full_label = "  ".join(filter(None, (_("Documents"), count)))
             self.documents_button.setText(count if self._is_narrow else full_label)  # leave space for the title

@@ -32,10 +32,10 @@ from secretariat.features.meetings.routes import (
     NewShortMinutesRoute,
 )
 from secretariat.features.meetings.rows import MeetingDetail, MeetingRow, RollDetail
-from secretariat.features.meetings.rules import MeetingState, MinutesState
+from secretariat.features.meetings.rules.states import MeetingState, MinutesState
 from secretariat.features.meetings.ui.electoral_roll import ElectoralRollView
-from secretariat.features.meetings.ui.labels_and_status_pills import is_held_today
 from secretariat.features.meetings.ui.meeting_actions import MeetingActions
+from secretariat.features.meetings.ui.meeting_labels import is_held_today
 from secretariat.features.meetings.ui.meeting_list import MeetingList, build_meeting_list_columns
 from secretariat.features.meetings.ui.meeting_overview import MeetingView
 from secretariat.features.meetings.ui.minutes.editor_screen import MinutesView, is_minutes_only_change

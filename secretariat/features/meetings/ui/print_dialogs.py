@@ -23,7 +23,7 @@ from secretariat.ui.actions import act
 from secretariat.ui.context import UiContext
 from secretariat.ui.dialogs.base import ModalDialog
 from secretariat.ui.dialogs.file_chooser import ask_folder
-from secretariat.ui.pdf_preview_and_printing import PdfWriteFunction, preview_print
+from secretariat.ui.pdf_output import PdfWriteFunction, preview_print
 from secretariat.ui.permissions import needs
 from secretariat.ui.save_file import notify_file_saved
 from secretariat.ui.widgets.ampersand_safe_controls import PlainMenu

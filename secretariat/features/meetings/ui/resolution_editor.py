@@ -10,7 +10,7 @@ from PySide6.QtWidgets import QWidget
 from secretariat.core.i18n import _
 from secretariat.features.association.rules import MAJORITY_BASE_LABELS, MajorityBase
 from secretariat.features.meetings.rows import AgendaRow, MeetingDetail
-from secretariat.features.meetings.rules import Ballot
+from secretariat.features.meetings.rules.states import Ballot
 from secretariat.features.meetings.voting.commands import SaveResolution
 from secretariat.features.meetings.voting.rows import ResolutionRow
 from secretariat.features.meetings.voting.rules.enums import METHOD_LABELS, VoteProcedure

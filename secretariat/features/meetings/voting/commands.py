@@ -8,11 +8,11 @@ from datetime import date
 from typing import Any
 
 from secretariat.core.errors import UserError, ValidationError
-from secretariat.core.field_copying_and_validation import FieldValidator
+from secretariat.core.field_validation import FieldValidator
 from secretariat.core.i18n import N_
 from secretariat.features.association.rules import TieBreak
 from secretariat.features.committees.rules import CommitteeKind
-from secretariat.features.meetings.rules import AssemblyPart
+from secretariat.features.meetings.rules.states import AssemblyPart
 from secretariat.features.meetings.voting.rules.enums import BallotChoice, ElectionKind, VoteChannel, VoteProcedure
 from secretariat.features.meetings.voting.rules.for_against_majority import MajorityRule
 from secretariat.features.meetings.voting.rules.result_snapshots import GroupTally

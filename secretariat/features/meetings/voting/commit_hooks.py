@@ -20,8 +20,7 @@ from secretariat.features.meetings.live_meeting.models import LiveMeeting
 from secretariat.features.meetings.models import MeetingAgendaItem
 from secretariat.features.meetings.proxies.models import Proxy
 from secretariat.features.meetings.proxies.queries import load_proxy_holders
-from secretariat.features.meetings.rules import Ballot
-from secretariat.features.meetings.voting import queries
+from secretariat.features.meetings.rules.states import Ballot
 from secretariat.features.meetings.voting.models import (
     Candidate,
     Election,
@@ -33,6 +32,7 @@ from secretariat.features.meetings.voting.models import (
 )
 from secretariat.features.meetings.voting.queries.elections import load_rounds
 from secretariat.features.meetings.voting.queries.imported_ballots import has_imported_ballots, map_givers_to_holders
+from secretariat.features.meetings.voting.queries.resolutions import find_slate_resolution, load_named_votes
 from secretariat.features.meetings.voting.rules.enums import ResolutionState, RoundState, VoteProcedure
 from secretariat.features.members.models import Party
 
@@ -160,7 +160,7 @@ def _make_secret(unit: WriteUnit, item_id: int) -> Iterator[str]:
     for resolution in _load_pending_resolutions(unit, item_id):
         if resolution.method is VoteProcedure.SECRET:
             continue
-        if queries.load_named_votes(session, resolution.id) or has_imported_ballots(
+        if load_named_votes(session, resolution.id) or has_imported_ballots(
             session, OnlineBox.resolution_id, resolution.id
         ):
             yield resolution.title
@@ -169,7 +169,7 @@ def _make_secret(unit: WriteUnit, item_id: int) -> Iterator[str]:
         if resolution.election_id is not None:
             unit.get(Election, resolution.election_id).is_secret = True
     for election in _load_unclosed_elections(unit, item_id):
-        if election.is_secret or queries.find_slate_resolution(session, election.id) is not None:
+        if election.is_secret or find_slate_resolution(session, election.id) is not None:
             continue
         if load_rounds(session, election.id) or has_imported_ballots(session, OnlineBox.election_id, election.id):
             yield election.title

@@ -12,7 +12,7 @@ from secretariat.db.model_base import Record
 from secretariat.features.association.rules import MajorityBase, TieBreak
 from secretariat.features.committees.rules import MandateFunction
 from secretariat.features.meetings.models import MeetingAgendaItem
-from secretariat.features.meetings.rules import AssemblyPart
+from secretariat.features.meetings.rules.states import AssemblyPart
 from secretariat.features.meetings.voting.rules.enums import (
     BallotChoice,
     ElectionKind,

@@ -7,10 +7,11 @@ from dataclasses import dataclass
 from datetime import date, datetime
 from typing import Any
 
+from secretariat.core.i18n import Reason
 from secretariat.features.association.rules import TieBreak
 from secretariat.features.committees.rules import MandateFunction
 from secretariat.features.meetings.live_meeting.rules import QuorumCount
-from secretariat.features.meetings.rules import AssemblyPart, Reason
+from secretariat.features.meetings.rules.states import AssemblyPart
 from secretariat.features.meetings.voting.rules.election_winners import RoundCount, RoundFigures
 from secretariat.features.meetings.voting.rules.enums import (
     BallotChoice,
@@ -29,7 +30,7 @@ from secretariat.features.meetings.voting.rules.result_snapshots import (
     VoteDecision,
     VoteFigures,
 )
-from secretariat.features.members.rules import Gender
+from secretariat.features.members.rules.members import Gender
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

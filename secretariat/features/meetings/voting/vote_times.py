@@ -25,9 +25,9 @@ from secretariat.features.meetings.live_meeting.models import (
 from secretariat.features.meetings.live_meeting.rows import VotingProgress
 from secretariat.features.meetings.models import MeetingMinutes, Roll, RollLine
 from secretariat.features.meetings.proxies.models import Proxy, ProxyAssignment
-from secretariat.features.meetings.rules import RollChange
+from secretariat.features.meetings.rules.electoral_roll import RollChange
 from secretariat.features.meetings.voting.models import Election, ElectionRound, Resolution
-from secretariat.features.meetings.voting.queries import load_advance_voter_ids
+from secretariat.features.meetings.voting.queries.resolutions import load_advance_voter_ids
 from secretariat.features.meetings.voting.rules.enums import ResolutionState, RoundState
 
 _DECIDED = (ResolutionState.ADOPTED, ResolutionState.REJECTED)

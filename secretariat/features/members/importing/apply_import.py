@@ -35,13 +35,9 @@ from secretariat.features.members.mutations.find_or_create_persons import (
     find_existing_persons,
 )
 from secretariat.features.members.mutations.membership_states import change_membership_state
-from secretariat.features.members.queries import select_absorbed_ids
-from secretariat.features.members.rules import AddressKind
-from secretariat.features.members.rules.field_definitions_and_defaults import (
-    ADDRESS_FACTS,
-    MEMBERSHIP_FACTS,
-    PARTY_FACTS,
-)
+from secretariat.features.members.queries.members import select_absorbed_ids
+from secretariat.features.members.rules.field_definitions import ADDRESS_FACTS, MEMBERSHIP_FACTS, PARTY_FACTS
+from secretariat.features.members.rules.members import AddressKind
 
 _CHUNK_SIZE = 5_000
 _DEFERRED_CHUNK_SIZE = 250

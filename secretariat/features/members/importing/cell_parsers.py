@@ -19,7 +19,7 @@ from secretariat.core.text_normalization import collapse_spaces, normalize
 from secretariat.features.members.commands import NewConsent
 from secretariat.features.members.importing.enum_parsing import CANCELLED
 from secretariat.features.members.models import Consent
-from secretariat.features.members.rules import Purpose
+from secretariat.features.members.rules.members import Purpose
 
 _LINE = re.compile(r"(.{1,80}?) : (\d\d/\d\d/\d{4})(?: – (\d\d/\d\d/\d{4}))?(?: : (.*))?")
 

@@ -10,8 +10,8 @@ from secretariat.core.i18n import N_
 from secretariat.core.member_kind import MemberKind
 from secretariat.core.text_normalization import group_key
 from secretariat.features.members.importing.importable_fields import BILLING, BY_KEY
-from secretariat.features.members.rules import PartyKind
-from secretariat.features.members.rules.field_definitions_and_defaults import OrganisationField
+from secretariat.features.members.rules.field_definitions import OrganisationField
+from secretariat.features.members.rules.members import PartyKind
 from secretariat.formats.header_detection import split_header_words
 from secretariat.importing.cells import is_yes_no
 

@@ -8,11 +8,7 @@ from typing import NamedTuple
 
 from secretariat.core.name_recognition import is_civility, is_first_name
 from secretariat.features.members.importing.importable_fields import KEPT_AS_EXTRA
-from secretariat.features.members.rules.field_definitions_and_defaults import (
-    CONTACT_DETAIL,
-    PERSONAL_ID,
-    list_fields_tagged,
-)
+from secretariat.features.members.rules.field_definitions import CONTACT_DETAIL, PERSONAL_ID, list_fields_tagged
 from secretariat.features.members.rules.name_parsing import FullName, split_full_name
 
 _AND = re.compile(r"\s+(?:et|and)\s+|\s*[&+/]\s*", re.IGNORECASE)

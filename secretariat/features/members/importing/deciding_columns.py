@@ -9,7 +9,7 @@ from datetime import date
 from functools import cache, partial
 from pathlib import PurePath
 
-from secretariat.core.date_parsing_and_holidays import DateTense, parse_date
+from secretariat.core.date_parsing import DateTense, parse_date
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import _
 from secretariat.features.members.importing.cell_parsers import has_month_first, swap_month_and_day
@@ -18,7 +18,7 @@ from secretariat.features.members.importing.enum_parsing import parse_member_sta
 from secretariat.features.members.importing.importable_fields import BY_KEY, KEPT_AS_EXTRA
 from secretariat.features.members.importing.imported_line_draft import MemberImportDraft
 from secretariat.features.members.importing.newsletter_answers import NEWSLETTER_KEY, NewsletterAnswer
-from secretariat.features.members.rules import ENDED, Channel, PartyKind, State, adapt_state_to_kind
+from secretariat.features.members.rules.members import ENDED, Channel, PartyKind, State, adapt_state_to_kind
 from secretariat.formats.table_reader import ParsedTable
 from secretariat.importing.values import (
     ValueAnswers,

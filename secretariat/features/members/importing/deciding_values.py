@@ -6,7 +6,7 @@ from collections.abc import Sequence
 
 from secretariat.core.i18n import N_
 from secretariat.core.text_normalization import NO_WORDS, YES_WORDS
-from secretariat.features.members.rules import State
+from secretariat.features.members.rules.members import State
 from secretariat.importing.cells import are_mostly, has_year, is_answer, is_date
 from secretariat.importing.values import ValueChoice, normalize_value
 

@@ -27,7 +27,7 @@ from secretariat.features.members.importing.repeated_lines import (
     has_conflicting_values,
     is_shortened_name,
 )
-from secretariat.features.members.rules import PartyKind
+from secretariat.features.members.rules.members import PartyKind
 
 _NEIGHBOURS = 5
 _PUNCTUATION = {ord(sign): None for sign in "."} | {ord(sign): " " for sign in "'-,;:()/&\""}

@@ -9,7 +9,7 @@ from typing import TypeVar
 
 from secretariat.core.i18n import _
 from secretariat.core.text_normalization import NO_WORDS, normalize, split_words
-from secretariat.features.members.rules import (
+from secretariat.features.members.rules.members import (
     CHANNEL_LABELS,
     PARTY_KIND_LABELS,
     ROLE_LABELS,

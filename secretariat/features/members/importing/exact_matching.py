@@ -27,10 +27,10 @@ from secretariat.features.members.importing.repeated_lines import (
 )
 from secretariat.features.members.importing.rows import ImportDuplicateCandidate
 from secretariat.features.members.models import ImportMapping, Membership, Party
-from secretariat.features.members.queries import load_former_numbers, select_current_memberships
 from secretariat.features.members.queries.former_identities import FormerIdentities
-from secretariat.features.members.rules import PartyKind
-from secretariat.features.members.rules.field_definitions_and_defaults import REGISTRY_ID, list_fields_tagged
+from secretariat.features.members.queries.members import load_former_numbers, select_current_memberships
+from secretariat.features.members.rules.field_definitions import REGISTRY_ID, list_fields_tagged
+from secretariat.features.members.rules.members import PartyKind
 
 _BLOCK = 1_000
 

@@ -15,7 +15,6 @@ from sqlalchemy.orm import InstrumentedAttribute, Session
 from secretariat.core import locale_formatting
 from secretariat.core.i18n import _
 from secretariat.db.change_journal import journal_change, journal_entry, unpack_row_values
-from secretariat.features.members import queries
 from secretariat.features.members.importing.importable_fields import BY_KEY, get_base_field
 from secretariat.features.members.models import (
     Category,
@@ -29,8 +28,10 @@ from secretariat.features.members.models import (
     PartyDomain,
 )
 from secretariat.features.members.mutations.bulk_insert import ADDED_BY_HAND, PROSPECT_ADDED
+from secretariat.features.members.queries.members import load_contacts, load_former_names, select_current_memberships
 from secretariat.features.members.rows import ContactRow
-from secretariat.features.members.rules import (
+from secretariat.features.members.rules.field_definitions import ADDRESS_FACTS, PARTY_FACTS
+from secretariat.features.members.rules.members import (
     CHANNEL_LABELS,
     PARTY_KIND_LABELS,
     ROLE_LABELS,
@@ -40,7 +41,6 @@ from secretariat.features.members.rules import (
     PartyKind,
     State,
 )
-from secretariat.features.members.rules.field_definitions_and_defaults import ADDRESS_FACTS, PARTY_FACTS
 from secretariat.features.members.rules.name_parsing import FullName
 
 MAX_IDS_IN_QUERY = 900
@@ -183,7 +183,7 @@ def _iter_members(session: Session, party_ids: Collection[int] | None) -> Iterab
     columns = [getattr(Party, name) for name in PARTY_FIELDS]
     of_membership = [getattr(Membership, name) for name in MEMBERSHIP_FIELDS]
     query: Any = (
-        queries.select_current_memberships(
+        select_current_memberships(
             *columns,
             *of_membership,
             Party.id.label("party_id"),
@@ -204,7 +204,7 @@ def _iter_members(session: Session, party_ids: Collection[int] | None) -> Iterab
         session.execute(query) if wanted is None else _execute_for_ids(session, query, Party.id, wanted)
     )
     names = (*PARTY_FIELDS, *MEMBERSHIP_FIELDS)
-    former = queries.load_former_names(session)
+    former = load_former_names(session)
     for row in rows:
         if wanted is not None and row.party_id not in wanted:
             continue
@@ -224,7 +224,7 @@ def _iter_members(session: Session, party_ids: Collection[int] | None) -> Iterab
 
 def _attach_contacts(session: Session, members: dict[int, ExistingMember], on: date) -> None:
     ids = None if len(members) > MAX_IDS_IN_QUERY else list(members)
-    for row in queries.load_contacts(session, on, organisation_ids=ids):
+    for row in load_contacts(session, on, organisation_ids=ids):
         if row.organisation_id in members and row.is_present(on):
             members[row.organisation_id].contacts.append(row)
 

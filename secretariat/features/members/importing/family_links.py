@@ -35,11 +35,11 @@ from secretariat.features.members.importing.rows import Difference, ImportAnswer
 from secretariat.features.members.models import Category, Membership, Party
 from secretariat.features.members.mutations.find_or_create_persons import build_person_values
 from secretariat.features.members.mutations.households import group_into_household, set_guardian
-from secretariat.features.members.queries import select_absorbed_ids, select_current_memberships
 from secretariat.features.members.queries.households import load_guardian_ids, load_household_ids
-from secretariat.features.members.rules import ENDED, PartyKind
+from secretariat.features.members.queries.members import select_absorbed_ids, select_current_memberships
 from secretariat.features.members.rules.age import AGE_OF_MAJORITY, is_minor, is_younger_than
-from secretariat.features.members.rules.field_definitions_and_defaults import PARTY_FACTS
+from secretariat.features.members.rules.field_definitions import PARTY_FACTS
+from secretariat.features.members.rules.members import ENDED, PartyKind
 from secretariat.features.members.rules.name_parsing import split_full_name
 
 _RESIDENT_KEYS = tuple(spec.name for spec in fields(Resident) if spec.name in PARTY_FACTS and spec.name != "name")

@@ -10,7 +10,7 @@ from secretariat.features.members.importing.importable_fields import KEPT_AS_EXT
 from secretariat.features.members.importing.rows import MemberImportSource
 from secretariat.formats.header_detection import split_header_words
 from secretariat.formats.statements import bank_keywords
-from secretariat.formats.statements.date_and_amount_parsing import is_date_cell
+from secretariat.formats.statements.cell_parsing import is_date_cell
 from secretariat.formats.table_types import Row
 
 _ORDER_TEXT = "campagne code commande date formule moyen paiement payeur produit tarif transaction verse versement"

@@ -9,7 +9,7 @@ from dataclasses import dataclass
 from typing import Any
 
 from secretariat.core import locale_formatting
-from secretariat.core.date_parsing_and_holidays import DateTense
+from secretariat.core.date_parsing import DateTense
 from secretariat.core.i18n import N_, _
 from secretariat.core.identifier_validation import check_ape, check_iban, check_ridet, check_siret, check_vat
 from secretariat.core.name_recognition import is_civility
@@ -27,8 +27,8 @@ from secretariat.features.members.importing.enum_parsing import (
     parse_member_state,
     parse_party_kind,
 )
-from secretariat.features.members.rules import PartyKind
-from secretariat.features.members.rules.field_definitions_and_defaults import ADDRESS_FACTS
+from secretariat.features.members.rules.field_definitions import ADDRESS_FACTS
+from secretariat.features.members.rules.members import PartyKind
 from secretariat.importing import cells
 from secretariat.importing.fields import ImportField
 from secretariat.importing.header_words import NEGATIVE_WORDS, PAYMENT_WORDS

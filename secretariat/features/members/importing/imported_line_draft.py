@@ -14,8 +14,8 @@ from secretariat.core.i18n import _
 from secretariat.core.text_normalization import compute_name_keys, name_key_from_normalized, normalize
 from secretariat.features.members.importing.couples import CoupleLine
 from secretariat.features.members.importing.importable_fields import BY_KEY, KEPT_AS_EXTRA
-from secretariat.features.members.rules import STATE_LABELS, PartyKind, State, adapt_state_to_kind
-from secretariat.features.members.rules.field_definitions_and_defaults import PERSON_FACTS
+from secretariat.features.members.rules.field_definitions import PERSON_FACTS
+from secretariat.features.members.rules.members import STATE_LABELS, PartyKind, State, adapt_state_to_kind
 
 LARGE_VALUE_KEYS = ("notes", KEPT_AS_EXTRA)
 """Fields of unlimited length, which are not used for matching."""

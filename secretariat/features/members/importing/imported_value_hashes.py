@@ -20,7 +20,7 @@ from secretariat.features.members.importing.importable_fields import BY_KEY
 from secretariat.features.members.importing.imported_line_draft import MemberImportDraft
 from secretariat.features.members.importing.member_builder import CONTACT_DETAIL_KEYS
 from secretariat.features.members.models import ImportMapping
-from secretariat.features.members.rules.field_definitions_and_defaults import ADDRESS_FACTS
+from secretariat.features.members.rules.field_definitions import ADDRESS_FACTS
 
 IMPORTED_HASHES_KEY = "said"
 """Key under which a saved layout stores the hashes, as one string per party id."""

@@ -32,12 +32,6 @@ from secretariat.features.members.hookspecs import (
     ListedPayments,
     NewPrices,
 )
-from secretariat.features.members.importing.absent_and_deleted_members import (
-    flag_deleted_members,
-    format_absent_members_note,
-    format_first_few_names,
-    warn_about_existing_contacts,
-)
 from secretariat.features.members.importing.apply_import import (
     ImportGroupIds,
     apply_member_change,
@@ -72,6 +66,12 @@ from secretariat.features.members.importing.family_links import FamilyLinks
 from secretariat.features.members.importing.importable_fields import BY_KEY, KEPT_AS_EXTRA, get_export_header
 from secretariat.features.members.importing.imported_line_draft import LARGE_VALUE_KEYS, MemberImportDraft
 from secretariat.features.members.importing.imported_value_hashes import hash_draft_values, load_imported_hashes
+from secretariat.features.members.importing.known_member_warnings import (
+    flag_deleted_members,
+    format_absent_members_note,
+    format_first_few_names,
+    warn_about_existing_contacts,
+)
 from secretariat.features.members.importing.member_builder import has_contact_detail_columns
 from secretariat.features.members.importing.member_comparison import (
     MemberImportUpdate,
@@ -120,17 +120,17 @@ from secretariat.features.members.importing.wrong_file_detection import (
 )
 from secretariat.features.members.models import Category, Membership, Party
 from secretariat.features.members.mutations.custom_fields import declare_custom_fields
-from secretariat.features.members.queries import select_current_memberships
 from secretariat.features.members.queries.custom_fields import load_extra_fields
 from secretariat.features.members.queries.former_identities import load_former_identities
-from secretariat.features.members.rules import PartyKind, State
+from secretariat.features.members.queries.members import select_current_memberships
 from secretariat.features.members.rules.extra_fields import ExtraField, ExtraKind, parse_extra_values
-from secretariat.features.members.rules.field_definitions_and_defaults import (
+from secretariat.features.members.rules.field_definitions import (
     CONTACT_DETAIL,
     LOCATION,
     REGISTRY_ID,
     list_fields_tagged,
 )
+from secretariat.features.members.rules.members import PartyKind, State
 from secretariat.formats.statements.bank_keywords import is_refunded
 
 _IDENTIFYING_KEYS = list_fields_tagged(REGISTRY_ID, CONTACT_DETAIL, LOCATION)

@@ -26,11 +26,13 @@ from secretariat.features.members.importing.couples import WHOLE_NAME_KEYS
 from secretariat.features.members.importing.enum_parsing import infer_state_from_remark, is_accounts_function
 from secretariat.features.members.importing.importable_fields import BY_KEY
 from secretariat.features.members.importing.imported_line_draft import NO_NAMES, MemberImportDraft
-from secretariat.features.members.rules import AddressKind, ContactRoleKind, PartyKind, State, adapt_state_to_kind
-from secretariat.features.members.rules.field_definitions_and_defaults import (
-    ADDRESS_FACTS,
-    CONTACT_DETAIL,
-    list_fields_tagged,
+from secretariat.features.members.rules.field_definitions import ADDRESS_FACTS, CONTACT_DETAIL, list_fields_tagged
+from secretariat.features.members.rules.members import (
+    AddressKind,
+    ContactRoleKind,
+    PartyKind,
+    State,
+    adapt_state_to_kind,
 )
 from secretariat.features.members.rules.name_parsing import (
     FullName,

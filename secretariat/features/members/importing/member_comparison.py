@@ -31,9 +31,8 @@ from secretariat.features.members.importing.rows import Difference
 from secretariat.features.members.models import Headcount
 from secretariat.features.members.queries.former_identities import FormerIdentities
 from secretariat.features.members.rows import ContactRow
-from secretariat.features.members.rules import ENDED, ROLE_LABELS, STATE_LABELS, TRANSITIONS, ContactRoleKind, State
 from secretariat.features.members.rules.extra_fields import format_extra_value, get_extra_title
-from secretariat.features.members.rules.field_definitions_and_defaults import (
+from secretariat.features.members.rules.field_definitions import (
     ADDRESS_FACTS,
     CONTACT_DETAIL,
     LOCATION,
@@ -42,6 +41,14 @@ from secretariat.features.members.rules.field_definitions_and_defaults import (
     PERSONAL_ID,
     REGISTRY_ID,
     list_fields_tagged,
+)
+from secretariat.features.members.rules.members import (
+    ENDED,
+    ROLE_LABELS,
+    STATE_LABELS,
+    TRANSITIONS,
+    ContactRoleKind,
+    State,
 )
 from secretariat.features.members.rules.name_parsing import FullName, is_personal_email
 

@@ -14,7 +14,7 @@ from secretariat.core.i18n import _
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.members.models import Consent
 from secretariat.features.members.mutations.consent_withdrawal import withdraw_party_consent
-from secretariat.features.members.rules import Purpose
+from secretariat.features.members.rules.members import Purpose
 
 NEWSLETTER_KEY = "newsletter"
 """Key of a line's ``NewsletterAnswer`` among the values of its draft."""

@@ -13,13 +13,13 @@ from secretariat.features.members.importing.column_mapping import MemberColumnMa
 from secretariat.features.members.importing.enum_parsing import infer_state_from_remark
 from secretariat.features.members.importing.importable_fields import KEPT_AS_EXTRA, MATCHED_FIELDS, get_base_field
 from secretariat.features.members.importing.imported_line_draft import MemberImportDraft
-from secretariat.features.members.rules import PartyKind
-from secretariat.features.members.rules.field_definitions_and_defaults import (
+from secretariat.features.members.rules.field_definitions import (
     CONTACT_DETAIL,
     LOCATION,
     REGISTRY_ID,
     list_fields_tagged,
 )
+from secretariat.features.members.rules.members import PartyKind
 from secretariat.formats.table_reader import ParsedTable
 from secretariat.importing.cells import SAMPLE_ROW_COUNT
 from secretariat.importing.headers import get_vocabulary

@@ -6,7 +6,7 @@ from decimal import Decimal
 
 from secretariat.core.text_normalization import YES_WORDS, collapse_spaces, normalize
 from secretariat.formats.header_detection import split_header_words
-from secretariat.formats.statements.date_and_amount_parsing import detect_decimal_mark, parse_amount_cell
+from secretariat.formats.statements.cell_parsing import detect_decimal_mark, parse_amount_cell
 
 _HEADERS = {
     "order": re.compile(r"(?:reference|numero|n) (?:de )?(?:la )?commande"),

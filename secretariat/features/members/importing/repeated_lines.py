@@ -19,13 +19,8 @@ from secretariat.features.members.importing.imported_line_draft import LARGE_VAL
 from secretariat.features.members.importing.member_builder import CONTACT_DETAIL_KEYS
 from secretariat.features.members.importing.newsletter_answers import NEWSLETTER_KEY
 from secretariat.features.members.importing.rows import ImportDuplicateCandidate
-from secretariat.features.members.rules import ContactRoleKind, PartyKind, State
-from secretariat.features.members.rules.field_definitions_and_defaults import (
-    LOCATION,
-    PERSONAL_ID,
-    REGISTRY_ID,
-    list_fields_tagged,
-)
+from secretariat.features.members.rules.field_definitions import LOCATION, PERSONAL_ID, REGISTRY_ID, list_fields_tagged
+from secretariat.features.members.rules.members import ContactRoleKind, PartyKind, State
 from secretariat.features.members.rules.name_parsing import FullName
 
 # Fields that distinguish two namesakes at the same location, and at any location. An organisation's e-mail is not

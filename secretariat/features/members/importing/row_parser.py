@@ -9,7 +9,7 @@ from datetime import date, timedelta
 from itertools import chain, repeat, starmap
 from typing import Any, Literal
 
-from secretariat.core.date_parsing_and_holidays import DateTense, InvalidDateError, add_months, parse_date
+from secretariat.core.date_parsing import DateTense, InvalidDateError, add_months, parse_date
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_, _
 from secretariat.core.locale_formatting import format_short_date
@@ -47,8 +47,8 @@ from secretariat.features.members.importing.member_builder import (
     assemble_member_draft,
 )
 from secretariat.features.members.importing.non_member_lines import ImportLineClassifier
-from secretariat.features.members.rules import PartyKind, State
 from secretariat.features.members.rules.extra_fields import SECOND_EMAIL
+from secretariat.features.members.rules.members import PartyKind, State
 from secretariat.features.members.rules.name_parsing import is_column_family_first
 from secretariat.formats.header_detection import split_header_words
 from secretariat.formats.table_reader import ParsedTable, Row

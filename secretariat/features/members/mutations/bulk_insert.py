@@ -34,8 +34,11 @@ from secretariat.features.members.models import (
 from secretariat.features.members.mutations.custom_fields import declare_custom_fields
 from secretariat.features.members.mutations.dues_options import check_discount
 from secretariat.features.members.mutations.find_or_create_persons import ContactPersonResolver, build_contact_values
-from secretariat.features.members.queries import compute_next_member_number, load_latest_numbers
-from secretariat.features.members.rules import (
+from secretariat.features.members.queries.members import compute_next_member_number, load_latest_numbers
+from secretariat.features.members.rules.discounts import Discount
+from secretariat.features.members.rules.errors import NoCategoryError, NumberTakenError, TwoRepresentativesError
+from secretariat.features.members.rules.field_definitions import PARTY_FACTS
+from secretariat.features.members.rules.members import (
     ENDED,
     NUMBER_SERIES,
     ContactRoleKind,
@@ -46,9 +49,6 @@ from secretariat.features.members.rules import (
     find_departement_or_province,
     format_party_name,
 )
-from secretariat.features.members.rules.discounts import Discount
-from secretariat.features.members.rules.errors import NoCategoryError, NumberTakenError, TwoRepresentativesError
-from secretariat.features.members.rules.field_definitions_and_defaults import PARTY_FACTS
 
 ADDED_BY_HAND = N_("Member {name} added")
 PROSPECT_ADDED = N_("Prospect {name} added")

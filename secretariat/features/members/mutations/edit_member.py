@@ -11,7 +11,7 @@ from zoneinfo import ZoneInfo
 from sqlalchemy import or_
 
 from secretariat.core.errors import NotFoundError
-from secretariat.core.field_copying_and_validation import UNCHANGED, Unchanged
+from secretariat.core.field_copying import UNCHANGED, Unchanged
 from secretariat.core.i18n import N_, _
 from secretariat.core.questions import ActionQuestion, chooses_alternative
 from secretariat.core.text_normalization import is_named_in, name_key, normalize, tidy_name_case
@@ -34,16 +34,16 @@ from secretariat.features.members.mutations.custom_fields import declare_custom_
 from secretariat.features.members.mutations.dues_options import set_activities, set_discount
 from secretariat.features.members.mutations.households import unlink_person
 from secretariat.features.members.queries.addressees import load_contact_emails
-from secretariat.features.members.rules import (
+from secretariat.features.members.rules.errors import InUseError
+from secretariat.features.members.rules.extra_fields import ExtraKind
+from secretariat.features.members.rules.field_definitions import MEMBERSHIP_FACTS, PARTY_FACTS
+from secretariat.features.members.rules.members import (
     ContactRoleKind,
     PartyKind,
     build_party_sort_key,
     find_departement_or_province,
     format_party_name,
 )
-from secretariat.features.members.rules.errors import InUseError
-from secretariat.features.members.rules.extra_fields import ExtraKind
-from secretariat.features.members.rules.field_definitions_and_defaults import MEMBERSHIP_FACTS, PARTY_FACTS
 from secretariat.features.members.rules.name_parsing import is_general_email, split_full_name
 
 _TYPO_MIN_SIMILARITY = 85

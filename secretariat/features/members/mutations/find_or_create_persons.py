@@ -13,9 +13,9 @@ from secretariat.core.text_normalization import name_key
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.members.commands import NewContact
 from secretariat.features.members.models import Party
-from secretariat.features.members.queries import select_absorbed_ids
-from secretariat.features.members.rules import PartyKind, build_party_sort_key, format_party_name
-from secretariat.features.members.rules.field_definitions_and_defaults import PERSON_FACTS
+from secretariat.features.members.queries.members import select_absorbed_ids
+from secretariat.features.members.rules.field_definitions import PERSON_FACTS
+from secretariat.features.members.rules.members import PartyKind, build_party_sort_key, format_party_name
 
 _CHUNK = 500
 Row = dict[str, Any]

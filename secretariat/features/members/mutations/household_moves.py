@@ -13,7 +13,7 @@ from secretariat.features.members.mutations.edit_member import set_departement
 from secretariat.features.members.mutations.households import remove_from_household
 from secretariat.features.members.queries.households import load_guardian, load_housemates, load_wards
 from secretariat.features.members.rules.age import is_adult
-from secretariat.features.members.rules.field_definitions_and_defaults import ADDRESS_FACTS
+from secretariat.features.members.rules.field_definitions import ADDRESS_FACTS
 
 _HOME_FIELDS = tuple(name for name in ADDRESS_FACTS if name not in ("name", "attention"))
 

@@ -15,11 +15,11 @@ from secretariat.features.association.queries import load_time_zone
 from secretariat.features.members.commands import NewContact, NewGuardian
 from secretariat.features.members.models import Guardianship, Household, HouseholdMember, Party
 from secretariat.features.members.mutations.find_or_create_persons import build_person_values
-from secretariat.features.members.queries import select_absorbed_ids
 from secretariat.features.members.queries.households import load_guardian, load_housemates
+from secretariat.features.members.queries.members import select_absorbed_ids
 from secretariat.features.members.queries.references import find_referenced_ids
-from secretariat.features.members.rules import PartyKind
 from secretariat.features.members.rules.age import is_adult, is_minor
+from secretariat.features.members.rules.members import PartyKind
 
 
 def group_into_household(unit: WriteUnit, party_ids: Collection[int]) -> int:

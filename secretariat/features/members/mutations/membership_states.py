@@ -8,7 +8,7 @@ from datetime import date
 from sqlalchemy import select
 from sqlalchemy.orm import Session
 
-from secretariat.core.date_parsing_and_holidays import check_not_far_future
+from secretariat.core.date_parsing import check_not_far_future
 from secretariat.core.i18n import N_, _
 from secretariat.core.locale_formatting import format_short_date
 from secretariat.db.calendar_entries import revert_premature_entries, write_calendar_entry
@@ -17,8 +17,8 @@ from secretariat.db.store import Store
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.queries import load_time_zone, load_today
 from secretariat.features.members.models import Membership, MembershipState, Party
-from secretariat.features.members.rules import ENDED, TRANSITIONS, State, adapt_state_to_kind
 from secretariat.features.members.rules.errors import WrongStateError
+from secretariat.features.members.rules.members import ENDED, TRANSITIONS, State, adapt_state_to_kind
 
 
 def change_membership_state(

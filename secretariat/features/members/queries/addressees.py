@@ -13,8 +13,8 @@ from typing import NamedTuple
 from sqlalchemy import Select, and_, case, func, or_, select
 from sqlalchemy.orm import Session
 
-from secretariat.core.date_parsing_and_holidays import add_months
-from secretariat.core.field_copying_and_validation import copy_fields
+from secretariat.core.date_parsing import add_months
+from secretariat.core.field_copying import copy_fields
 from secretariat.core.identifier_validation import has_ascii_local_part
 from secretariat.core.postal_addresses import (
     PostalAddress,
@@ -34,15 +34,15 @@ from secretariat.features.members.models import (
     Party,
     PartyAddress,
 )
-from secretariat.features.members.queries import select_current_memberships
 from secretariat.features.members.queries.households import load_guardian_ids, load_household_ids, select_deceased_ids
+from secretariat.features.members.queries.members import select_current_memberships
 from secretariat.features.members.queries.search_details import load_search_details
 from secretariat.features.members.rows import MemberAddressee, PayerRow
-from secretariat.features.members.rules import ENDED, AddressKind, Channel, ContactRoleKind, PartyKind, State
 from secretariat.features.members.rules.age import AGE_OF_MAJORITY, is_adult, is_minor
 from secretariat.features.members.rules.extra_fields import SECOND_EMAIL
 from secretariat.features.members.rules.family_mail import FamilyMail, NamedPerson, sort_persons
-from secretariat.features.members.rules.field_definitions_and_defaults import TEMPLATE_FACTS
+from secretariat.features.members.rules.field_definitions import TEMPLATE_FACTS
+from secretariat.features.members.rules.members import ENDED, AddressKind, Channel, ContactRoleKind, PartyKind, State
 from secretariat.features.members.rules.name_parsing import is_general_email
 
 LETTER_RECIPIENT_ROLES = (ContactRoleKind.CONVOCATIONS, ContactRoleKind.REPRESENTATIVE, ContactRoleKind.ALTERNATE)

@@ -7,7 +7,7 @@ from typing import Any
 from sqlalchemy import select
 from sqlalchemy.orm import Session
 
-from secretariat.core.field_copying_and_validation import copy_fields
+from secretariat.core.field_copying import copy_fields
 from secretariat.features.members.models import CustomField, Party
 from secretariat.features.members.rows import CustomFieldRow
 from secretariat.features.members.rules.extra_fields import PROGRAM_FIELDS, ExtraField

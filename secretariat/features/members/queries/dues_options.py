@@ -5,7 +5,7 @@ from datetime import date
 from sqlalchemy import select
 from sqlalchemy.orm import Session
 
-from secretariat.core.field_copying_and_validation import copy_fields
+from secretariat.core.field_copying import copy_fields
 from secretariat.features.association.queries import load_year_starting_in
 from secretariat.features.members.models import Activity, MemberActivity, MemberDiscount
 from secretariat.features.members.rules.discounts import Discount

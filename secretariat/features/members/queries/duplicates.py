@@ -12,9 +12,9 @@ from sqlalchemy.orm import Session
 from secretariat.core.name_recognition import LEGAL_FORMS
 from secretariat.core.text_normalization import name_key
 from secretariat.features.members.models import Membership, NonDuplicatePair, Party, PartyMerge
-from secretariat.features.members.queries import select_current_memberships
+from secretariat.features.members.queries.members import select_current_memberships
 from secretariat.features.members.rows import DuplicatePairRow
-from secretariat.features.members.rules import ENDED, PartyKind
+from secretariat.features.members.rules.members import ENDED, PartyKind
 
 _MATCH_COLUMNS = (Party.siret, Party.ridet, Party.folded_name)
 _MAX_GROUP_SIZE = 5  # larger groups are branches of a network, or share a common name

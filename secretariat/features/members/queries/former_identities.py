@@ -13,7 +13,7 @@ from sqlalchemy.orm import InstrumentedAttribute, Session
 from secretariat.core.text_normalization import name_key
 from secretariat.db.change_journal import journal_change, journal_entry, unpack_row_values
 from secretariat.features.members.models import Contact, Membership, Party, PartyMerge, PartyName
-from secretariat.features.members.queries import select_current_memberships
+from secretariat.features.members.queries.members import select_current_memberships
 from secretariat.features.members.rules.extra_fields import SECOND_EMAIL
 
 TextsByParty = Mapping[int, tuple[str, ...]]

@@ -10,8 +10,8 @@ from sqlalchemy.orm import Session
 
 from secretariat.features.members.models import Guardianship, HouseholdMember, Membership, Party
 from secretariat.features.members.rows import RelativeRow
-from secretariat.features.members.rules import State
 from secretariat.features.members.rules.age import is_adult, is_minor
+from secretariat.features.members.rules.members import State
 
 
 def load_household_ids(session: Session) -> dict[int, int]:

@@ -17,16 +17,20 @@ from secretariat.features.association.rows import AssociationDetail
 from secretariat.features.association.rules import MembershipPeriod, MembershipYearKind, compute_membership_period
 from secretariat.features.members.hookspecs import LATER_JOINERS, SEASON_ENROLMENTS
 from secretariat.features.members.models import Category, College, ContactRole, Membership, Party
-from secretariat.features.members.queries import iter_ranked_contacts, load_former_numbers, select_current_memberships
 from secretariat.features.members.queries.card_fields import (
     load_card_details,
     load_card_field_titles,
     load_chosen_card_fields,
 )
 from secretariat.features.members.queries.former_identities import load_former_identities
+from secretariat.features.members.queries.members import (
+    iter_ranked_contacts,
+    load_former_numbers,
+    select_current_memberships,
+)
 from secretariat.features.members.queries.photos import load_photos
 from secretariat.features.members.rows import CardRow, CardsDraft
-from secretariat.features.members.rules import ContactRoleKind, State
+from secretariat.features.members.rules.members import ContactRoleKind, State
 
 
 class CardContact(NamedTuple):

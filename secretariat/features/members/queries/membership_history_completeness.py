@@ -11,7 +11,7 @@ from sqlalchemy.orm import Session
 from secretariat.db.change_journal import journal_change, journal_entry
 from secretariat.features.association.queries import load_time_zone
 from secretariat.features.members.models import Membership, MembershipState
-from secretariat.features.members.rules import State
+from secretariat.features.members.rules.members import State
 from secretariat.features.members.rules.membership_history_completeness import MembershipHistoryCoverage
 
 

@@ -23,8 +23,8 @@ from secretariat.features.members.models import (
     PartyMerge,
     PartyName,
 )
-from secretariat.features.members.queries import select_current_memberships
 from secretariat.features.members.queries.dues_options import load_taken_activities
+from secretariat.features.members.queries.members import select_current_memberships
 from secretariat.features.members.rules.extra_fields import format_extra_value
 
 _FETCH_SIZE = 1_000

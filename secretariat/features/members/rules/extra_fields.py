@@ -13,7 +13,7 @@ from datetime import date
 from decimal import Decimal
 from typing import Any
 
-from secretariat.core.date_parsing_and_holidays import DateTense, parse_date
+from secretariat.core.date_parsing import DateTense, parse_date
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_, TextChoices, _, get_choice_labels, pgettext
 from secretariat.core.locale_formatting import NOTHING, format_list, format_number, format_short_date

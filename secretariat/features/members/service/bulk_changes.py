@@ -6,7 +6,7 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 from datetime import date
 
-from secretariat.core.field_copying_and_validation import UNCHANGED, Unchanged
+from secretariat.core.field_copying import UNCHANGED, Unchanged
 from secretariat.core.i18n import N_, _
 from secretariat.core.text_normalization import normalize
 from secretariat.db.unit_of_work import ReadUnit, WriteUnit
@@ -27,9 +27,15 @@ from secretariat.features.members.mutations.edit_member import set_departement
 from secretariat.features.members.mutations.membership_states import change_membership_state
 from secretariat.features.members.queries.dues_options import load_member_activity_ids
 from secretariat.features.members.rows import AdmissionSummary, BulkLine, BulkSummary
-from secretariat.features.members.rules import ENDED, TRANSITIONS, State, adapt_state_to_kind, get_category_title
 from secretariat.features.members.rules.errors import WrongStateError
 from secretariat.features.members.rules.extra_fields import format_extra_value
+from secretariat.features.members.rules.members import (
+    ENDED,
+    TRANSITIONS,
+    State,
+    adapt_state_to_kind,
+    get_category_title,
+)
 
 WAITING = frozenset({State.PROSPECT, State.CANDIDATE})
 _MAX_LISTED_NAMES = 5

@@ -1,1 +1,1 @@
-"""Provide the member fields, dialogs and settings. The list and the record are in ``member_directory``."""
+"""Provide the member fields, dialogs and settings. The list and the record are in ``members_tab``."""

@@ -15,7 +15,7 @@ from secretariat.ui.kit.settings_card import CardList, RecordEditCard
 from secretariat.ui.kit.settings_section import SettingsSection
 from secretariat.ui.widgets.basic_controls import button
 from secretariat.ui.widgets.labelled_search_combo_fields import EnumField
-from secretariat.ui.widgets.tag_and_town_fields import TagsEdit
+from secretariat.ui.widgets.tags_edit import TagsEdit
 
 if TYPE_CHECKING:
     from secretariat.application import Application

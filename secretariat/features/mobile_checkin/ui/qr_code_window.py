@@ -16,7 +16,7 @@ from secretariat.core.locale_formatting import format_list, format_time
 from secretariat.core.progress import Progress
 from secretariat.features.events.letter_templates import REGISTRATION
 from secretariat.features.events.routes import WriteToParticipantsRoute
-from secretariat.features.events.rows import EventRow, PromotedParticipant
+from secretariat.features.events.rows.events import EventRow, PromotedParticipant
 from secretariat.features.events.ui.shared.checkin_messages import build_promotion_message
 from secretariat.features.mobile_checkin.server import MobileCheckInServer
 from secretariat.net.local_web_server import is_local_address

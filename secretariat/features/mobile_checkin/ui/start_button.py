@@ -8,8 +8,8 @@ from typing import TYPE_CHECKING
 
 from secretariat.core.i18n import _
 from secretariat.core.roles import Permission
-from secretariat.features.events.rows import EventRow
-from secretariat.features.events.rules import EventState, EventStatus
+from secretariat.features.events.rows.events import EventRow
+from secretariat.features.events.rules.events import EventState, EventStatus
 from secretariat.features.events.ui.shared.checkin_tool import CheckInTool
 from secretariat.ui.context import UiContext
 from secretariat.ui.widgets.basic_controls import button, row, set_shown

@@ -10,7 +10,7 @@ from PySide6.QtCore import QEvent, QObject, QPoint, Qt, Signal
 from PySide6.QtGui import QGuiApplication, QKeyEvent, QKeySequence, QMouseEvent, QTextCursor
 from PySide6.QtWidgets import QApplication, QCheckBox, QFrame, QGridLayout, QLineEdit, QTextEdit, QWidget
 
-from secretariat.core.date_parsing_and_holidays import DateTense
+from secretariat.core.date_parsing import DateTense
 from secretariat.core.errors import StaleRecordError, UserError
 from secretariat.core.i18n import _, ngettext
 from secretariat.core.locale_formatting import format_day_month, format_short_day_month, format_time
@@ -49,7 +49,7 @@ from secretariat.ui.widgets.form_frame import format_edit_conflict_message
 from secretariat.ui.widgets.form_to_command import build_command_from_form, show_field_errors
 from secretariat.ui.widgets.inspector_items import ListEntry, ListEntryButton
 from secretariat.ui.widgets.layout_containers import Panel, ScrollColumn
-from secretariat.ui.widgets.tag_and_town_fields import TagsEdit
+from secretariat.ui.widgets.tags_edit import TagsEdit
 from secretariat.ui.widgets.validated_form_grid import FormWidget, set_control_value
 
 _DEBOUNCE_MS = 300

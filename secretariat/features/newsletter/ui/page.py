@@ -52,7 +52,7 @@ from secretariat.features.newsletter.ui.blocks import (
     format_programme_summary,
     get_clipboard_link,
 )
-from secretariat.features.newsletter.ui.header_and_footer import NewsletterIssueHeader, SentIssueFooter, SubjectField
+from secretariat.features.newsletter.ui.issue_widgets import NewsletterIssueHeader, SentIssueFooter, SubjectField
 from secretariat.features.newsletter.ui.readers_dialog import NewsletterReadersDialog
 from secretariat.ui.actions import act
 from secretariat.ui.background_jobs import Job

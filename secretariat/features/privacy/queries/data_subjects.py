@@ -26,22 +26,22 @@ from secretariat.features.committees.rules import CommitteeKind, get_mandate_end
 from secretariat.features.dues.models import Due
 from secretariat.features.dues.queries.due_balances import load_unpaid_dues
 from secretariat.features.events.models import Event, Registration
-from secretariat.features.events.rules import EXPECTED, RegistrationState
+from secretariat.features.events.rules.events import EXPECTED, RegistrationState
 from secretariat.features.events.rules.participant_import.participant_line import parse_companion_host
 from secretariat.features.ledger.models import Invoice, Receivable
 from secretariat.features.ledger.queries.receivable_balances import BalanceSql
-from secretariat.features.ledger.rules import LATEST, ReceivableKind
+from secretariat.features.ledger.rules.kinds import LATEST, ReceivableKind
 from secretariat.features.members.models import Consent, Contact, Erasure, Guardianship, Membership, Party, PartyMerge
-from secretariat.features.members.queries import resolve_merged_party_id, select_current_memberships
 from secretariat.features.members.queries.households import load_household_ids
-from secretariat.features.members.rules import ENDED, PartyKind, Purpose, State, is_sole_trader
+from secretariat.features.members.queries.members import resolve_merged_party_id, select_current_memberships
 from secretariat.features.members.rules.age import AGE_OF_MAJORITY
+from secretariat.features.members.rules.members import ENDED, PartyKind, Purpose, State, is_sole_trader
 from secretariat.features.members.rules.name_parsing import split_full_name
 from secretariat.features.privacy.models import RetentionExtension
-from secretariat.features.privacy.queries import load_retention_years
+from secretariat.features.privacy.queries.data_requests import load_retention_years
 from secretariat.features.privacy.queries.rows_mentioning_people import PERSONAL_DATA_SPECS
 from secretariat.features.privacy.rows import STILL_A_CONTACT, DataSubjectRow
-from secretariat.features.privacy.rules import DEBT_YEARS, VOUCHER_YEARS, RetentionCategory, years_after
+from secretariat.features.privacy.rules.data_rights import DEBT_YEARS, VOUCHER_YEARS, RetentionCategory, years_after
 from secretariat.hookspecs.people import EXTERNAL_PEOPLE
 
 _GOVERNING_KINDS = (CommitteeKind.BOARD, CommitteeKind.BUREAU)

@@ -24,10 +24,10 @@ from secretariat.features.association.models import AssociationSignatory
 from secretariat.features.closing.models import AccountantExport
 from secretariat.features.ledger.bank_models import BankLine, BankStatement
 from secretariat.features.ledger.models import Account, Invoice, Receivable, Transaction
-from secretariat.features.ledger.rules import AccountKind
+from secretariat.features.ledger.rules.kinds import AccountKind
 from secretariat.features.mail.models import Mailing, Message, MessageFile
 from secretariat.features.mail.queries import HTML_MEDIA_TYPE, TEXT_MEDIA_TYPE
-from secretariat.features.mail.rules import IN_PROGRESS_STATES
+from secretariat.features.mail.rules.message_states import IN_PROGRESS_STATES
 from secretariat.features.meetings.models import Meeting
 from secretariat.features.meetings.voting.models import NamedVote
 from secretariat.features.members.models import ImportMapping, MemberPhoto
@@ -41,8 +41,8 @@ from secretariat.features.privacy.queries.rows_mentioning_people import (
     load_rows_by_column,
 )
 from secretariat.features.privacy.rows import ErasurePlan
-from secretariat.features.privacy.rules import VOUCHER_YEARS, DataSubjectRight, years_after
-from secretariat.features.privacy.rules.pii_matching_and_redaction import TraceKind
+from secretariat.features.privacy.rules.data_rights import VOUCHER_YEARS, DataSubjectRight, years_after
+from secretariat.features.privacy.rules.personal_traces import TraceKind
 from secretariat.formats.text_extraction import FileText
 
 TextExtractor = Callable[[bytes, str], FileText]

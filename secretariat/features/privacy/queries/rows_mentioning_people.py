@@ -20,16 +20,16 @@ from secretariat.features.association.models import Association
 from secretariat.features.events.models import Registration
 from secretariat.features.mail.models import Message, MessageFile
 from secretariat.features.meetings.models import Meeting
-from secretariat.features.meetings.rules import MeetingState, MinutesState
+from secretariat.features.meetings.rules.states import MeetingState, MinutesState
 from secretariat.features.meetings.voting.models import OnlineVote
 from secretariat.features.members.models import Contact, Party, PartyAddress
-from secretariat.features.members.rules import PartyKind
 from secretariat.features.members.rules.extra_fields import SECOND_EMAIL
-from secretariat.features.members.rules.field_definitions_and_defaults import CONTACT_DETAIL, list_fields_tagged
+from secretariat.features.members.rules.field_definitions import CONTACT_DETAIL, list_fields_tagged
+from secretariat.features.members.rules.members import PartyKind
 from secretariat.features.members.rules.name_parsing import email_contains_name, is_personal_email, split_full_name
 from secretariat.features.privacy.rows import DataSubjectRow
-from secretariat.features.privacy.rules import VOUCHER_YEARS, years_after
-from secretariat.features.privacy.rules.pii_matching_and_redaction import (
+from secretariat.features.privacy.rules.data_rights import VOUCHER_YEARS, years_after
+from secretariat.features.privacy.rules.personal_traces import (
     PersonalDataTrace,
     TraceKind,
     TraceMatcher,

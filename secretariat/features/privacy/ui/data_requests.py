@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING, Any
 from PySide6.QtCore import QSize, Qt
 
 from secretariat.core import locale_formatting
-from secretariat.core.date_parsing_and_holidays import DateTense
+from secretariat.core.date_parsing import DateTense
 from secretariat.core.i18n import _, get_choice_labels
 from secretariat.core.identifier_validation import check_email
 from secretariat.core.name_matching import NameChoice
@@ -18,7 +18,7 @@ from secretariat.core.text_normalization import is_same_name
 from secretariat.features.privacy.commands import SaveDataRequest
 from secretariat.features.privacy.routes import DataRequestsRoute, PersonalDataRoute
 from secretariat.features.privacy.rows import DataRequestRow, DataSubjectRow
-from secretariat.features.privacy.rules import DataSubjectRight, compute_answer_deadline
+from secretariat.features.privacy.rules.data_rights import DataSubjectRight, compute_answer_deadline
 from secretariat.features.privacy.text import format_request_state
 from secretariat.features.privacy.ui.section_base import PrivacySection, fill_remaining_height
 from secretariat.ui.actions import act

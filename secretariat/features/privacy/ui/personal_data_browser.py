@@ -14,8 +14,8 @@ from secretariat.core.progress import Progress
 from secretariat.core.roles import Permission
 from secretariat.core.routes import Route
 from secretariat.features.mail.routes import WriteToMembersRoute
-from secretariat.features.mail.rules import ACCESS_ANSWER_KIND
-from secretariat.features.members.ui.shared.consent_history_and_dialog import (
+from secretariat.features.mail.rules.message_states import ACCESS_ANSWER_KIND
+from secretariat.features.members.ui.shared.consents import (
     ConsentHistoryWidget,
     list_unused_purposes,
     open_consent_dialog,
@@ -24,11 +24,11 @@ from secretariat.features.privacy.routes import PersonalDataRoute
 from secretariat.features.privacy.rows import DataSubjectRow, DossierSection, PersonalDataDossier
 from secretariat.features.privacy.text import format_retention
 from secretariat.features.privacy.ui.data_requests import open_data_request_dialog
-from secretariat.features.privacy.ui.retention_and_erasure import open_erasure_dialog
+from secretariat.features.privacy.ui.erasure_dialog import open_erasure_dialog
 from secretariat.features.privacy.ui.section_base import PERSON_COLUMNS, PrivacySection, fill_remaining_height
 from secretariat.ui import theme
 from secretariat.ui.context import UiContext
-from secretariat.ui.pdf_preview_and_printing import preview_print
+from secretariat.ui.pdf_output import preview_print
 from secretariat.ui.permissions import needs
 from secretariat.ui.save_file import write_file
 from secretariat.ui.widgets.basic_controls import (

@@ -39,7 +39,7 @@ from secretariat.ui.widgets.basic_controls import (
 )
 from secretariat.ui.widgets.elided_label import ElidedLabel
 from secretariat.ui.widgets.layout_containers import CardPanel, Panel, ScrollColumn, SectionTitle
-from secretariat.ui.widgets.stepper_and_timeline import ProgressStepper
+from secretariat.ui.widgets.progress_stepper import ProgressStepper
 
 ProjectActionHandler = Callable[..., Any]
 """Callback taking a ``ProjectPageAction`` and, optionally, the review or follow-up concerned."""

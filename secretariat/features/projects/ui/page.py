@@ -31,7 +31,7 @@ from secretariat.features.projects.ui.workflow_step_forms import ProjectForms
 from secretariat.ui.context import UiContext
 from secretariat.ui.kit.master_detail_page import MasterDetailPage, popup_below
 from secretariat.ui.live_query import LiveQuery
-from secretariat.ui.pdf_preview_and_printing import preview_print
+from secretariat.ui.pdf_output import preview_print
 from secretariat.ui.permissions import needs
 from secretariat.ui.widgets.ampersand_safe_controls import PlainMenu
 from secretariat.ui.widgets.basic_controls import button, make_stack

@@ -9,12 +9,12 @@ from secretariat.core.i18n import N_, _, ngettext
 from secretariat.core.locale_formatting import format_short_date, format_short_day_month
 from secretariat.core.roles import Permission
 from secretariat.core.text_normalization import search_key
-from secretariat.features.meetings.rules import MeetingState
+from secretariat.features.meetings.rules.states import MeetingState
 from secretariat.features.meetings.voting.rules.enums import ResolutionState
 from secretariat.features.projects import text as projects_text
 from secretariat.features.projects.rows import OpinionRow, ProjectRow
 from secretariat.features.projects.rules import RAPPORTEUR_COUNT, Opinion, ProjectStage
-from secretariat.ui.widgets.stepper_and_timeline import ProgressStep, StepState
+from secretariat.ui.widgets.progress_stepper import ProgressStep, StepState
 from secretariat.ui.widgets.table_column import TableColumn
 
 

@@ -9,7 +9,7 @@ from typing import Any
 
 from PySide6.QtWidgets import QLineEdit, QPlainTextEdit
 
-from secretariat.core.date_parsing_and_holidays import DateTense
+from secretariat.core.date_parsing import DateTense
 from secretariat.core.errors import UserError, ValidationError
 from secretariat.core.i18n import N_, _, get_choice_labels
 from secretariat.core.locale_formatting import format_date, format_long_date, format_number, format_short_date
@@ -49,12 +49,12 @@ from secretariat.features.projects.ui.detail_view import ProjectsPageData
 from secretariat.ui.kit.master_detail_page import MasterDetailPage, build_identity_kwargs
 from secretariat.ui.widgets.autocomplete import make_completer
 from secretariat.ui.widgets.basic_controls import label
-from secretariat.ui.widgets.count_and_money_fields import CountEdit, MoneyEdit, ValueEdit
 from secretariat.ui.widgets.date_time_fields import DateEdit, TimeEdit
 from secretariat.ui.widgets.labelled_search_combo_fields import ComboField, EnumField
 from secretariat.ui.widgets.name_picker import Outsiders, build_text_picker
-from secretariat.ui.widgets.tag_and_town_fields import NamesEdit
+from secretariat.ui.widgets.tags_edit import NamesEdit
 from secretariat.ui.widgets.validated_form_grid import FormWidget
+from secretariat.ui.widgets.value_edits import CountEdit, MoneyEdit, ValueEdit
 
 _MARK_ERROR = N_("Enter a whole score from 0 to 5.")
 

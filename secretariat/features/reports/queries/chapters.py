@@ -19,7 +19,7 @@ from secretariat.core.locale_formatting import NO_BREAK, format_date, format_day
 from secretariat.core.text_normalization import normalize
 from secretariat.db.attachments import load_attachment_content
 from secretariat.features.committees.models import Committee
-from secretariat.features.committees.queries import load_committee_rows, load_mandates_in_office
+from secretariat.features.committees.queries.mandates import load_committee_rows, load_mandates_in_office
 from secretariat.features.committees.rows import MandateRow
 from secretariat.features.committees.rules import (
     GOVERNING_KINDS,
@@ -32,16 +32,12 @@ from secretariat.features.events.models import Event
 from secretariat.features.ledger.rules.periods import AccountingPeriod
 from secretariat.features.meetings.minutes.rules.markdown_escaping import escape_markdown_inline
 from secretariat.features.meetings.models import Meeting
-from secretariat.features.meetings.rules import HELD_MEETING_STATES
+from secretariat.features.meetings.rules.electoral_roll import HELD_MEETING_STATES
 from secretariat.features.members.models import Party
-from secretariat.features.members.rules import Gender, infer_gender
+from secretariat.features.members.rules.members import Gender, infer_gender
 from secretariat.features.reports.hookspecs import REPORT_FIGURES, ChapterSource
 from secretariat.features.reports.models import ReportChapter, ReportPhoto, ReportVersion
-from secretariat.features.reports.queries.attendance_and_membership_sql import (
-    HeldEvent,
-    load_held_events,
-    load_participations,
-)
+from secretariat.features.reports.queries.counted_records import HeldEvent, load_held_events, load_participations
 from secretariat.features.reports.queries.figure_builders import ReportContext, group_by_key
 from secretariat.features.reports.queries.figures import count_actions
 from secretariat.features.reports.rows import ReportChapterRow, ReportPhotoRow

@@ -18,8 +18,8 @@ from secretariat.features.association.queries import load_association, load_enab
 from secretariat.features.ledger.rules.periods import DAY, AccountingPeriod
 from secretariat.features.members.models import Party
 from secretariat.features.members.queries.membership_history_completeness import load_member_coverage
-from secretariat.features.members.rules import PartyKind, is_sole_trader
-from secretariat.features.reports.queries.attendance_and_membership_sql import (
+from secretariat.features.members.rules.members import PartyKind, is_sole_trader
+from secretariat.features.reports.queries.counted_records import (
     MembershipSpan,
     load_membership_periods,
     load_publication_opt_outs,

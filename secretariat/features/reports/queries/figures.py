@@ -10,7 +10,7 @@ from zoneinfo import ZoneInfo
 
 from sqlalchemy import func, select
 
-from secretariat.core.date_parsing_and_holidays import add_months
+from secretariat.core.date_parsing import add_months
 from secretariat.core.i18n import _
 from secretariat.core.locale_formatting import format_month_year
 from secretariat.core.text_normalization import name_key, normalize
@@ -21,15 +21,16 @@ from secretariat.features.dues.models import Due
 from secretariat.features.dues.queries.balance_sql import is_due_active
 from secretariat.features.dues.queries.due_balances import load_year_dues
 from secretariat.features.dues.queries.dues_status import load_dues_statuses
-from secretariat.features.dues.rules import DuesStatus, DuesStatusResult
-from secretariat.features.events.rules import EventKind
+from secretariat.features.dues.rules.settlement import DuesStatus, DuesStatusResult
+from secretariat.features.events.rules.events import EventKind
 from secretariat.features.ledger.rules.periods import DAY, AccountingPeriod
 from secretariat.features.meetings.models import Attendance, Meeting, Roll, RollLine
-from secretariat.features.meetings.rules import HELD_MEETING_STATES, AttendanceStatus
+from secretariat.features.meetings.rules.electoral_roll import HELD_MEETING_STATES
+from secretariat.features.meetings.rules.states import AttendanceStatus
 from secretariat.features.meetings.voting.models import Resolution
 from secretariat.features.meetings.voting.rules.enums import ResolutionState
 from secretariat.features.members.models import Category, CompetenceDomain, Headcount, Party, PartyDomain
-from secretariat.features.members.rules import PartyKind
+from secretariat.features.members.rules.members import PartyKind
 from secretariat.features.reports.hookspecs import REPORT_FIGURES
 from secretariat.features.reports.indicators import (
     get_all_indicators,
@@ -37,7 +38,7 @@ from secretariat.features.reports.indicators import (
     get_indicator_key,
     list_indicators,
 )
-from secretariat.features.reports.queries.attendance_and_membership_sql import (
+from secretariat.features.reports.queries.counted_records import (
     EventParticipation,
     HeldEvent,
     load_held_events,
@@ -75,7 +76,7 @@ from secretariat.features.reports.text import (
 )
 from secretariat.features.tasks.models import Note, Task
 from secretariat.features.tasks.queries import IS_PLANNED
-from secretariat.features.tasks.rules import NoteKind
+from secretariat.features.tasks.rules.tasks import NoteKind
 
 _TREND_YEARS = 6
 

@@ -29,7 +29,7 @@ from secretariat.ui.context import UiContext
 from secretariat.ui.double_click_guard import call_unless_busy
 from secretariat.ui.live_query import LiveQuery
 from secretariat.ui.page_base import Page
-from secretariat.ui.pdf_preview_and_printing import preview_print
+from secretariat.ui.pdf_output import preview_print
 from secretariat.ui.permissions import needs
 from secretariat.ui.save_file import save_word_document, write_file
 from secretariat.ui.widgets.ampersand_safe_controls import PlainMenu

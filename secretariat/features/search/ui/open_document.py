@@ -9,11 +9,11 @@ from PySide6.QtWidgets import QWidget
 from secretariat.core.i18n import _
 from secretariat.core.progress import Progress
 from secretariat.hookspecs.search import StoredFilePage
-from secretariat.pdf.merge_and_sanitize import is_pdf, sanitize_pdf
+from secretariat.pdf.enclosures import is_pdf, sanitize_pdf
 from secretariat.ui.actions import act
 from secretariat.ui.context import UiContext
 from secretariat.ui.open_external import open_file, write_temporary_copy
-from secretariat.ui.pdf_preview_and_printing import show_pdf
+from secretariat.ui.pdf_output import show_pdf
 
 
 def open_search_document(context: UiContext, window: QWidget, file: StoredFilePage, title: str) -> None:

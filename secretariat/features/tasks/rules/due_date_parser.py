@@ -8,13 +8,8 @@ from contextlib import suppress
 from dataclasses import dataclass
 from datetime import date, timedelta
 
-from secretariat.core.date_parsing_and_holidays import (
-    DateTense,
-    InvalidDateError,
-    add_months,
-    is_working_day,
-    parse_date,
-)
+from secretariat.core.date_parsing import DateTense, InvalidDateError, add_months, parse_date
+from secretariat.core.working_days import is_working_day
 
 _WEEKDAY = r"(?:lundi|mardi|mercredi|jeudi|vendredi|samedi|dimanche|(?:mon|tues|wednes|thurs|fri|satur|sun)day)"
 _MONTH = (

@@ -10,8 +10,8 @@ from datetime import date
 
 from secretariat.core.i18n import _
 from secretariat.core.text_normalization import collapse_spaces, normalize
-from secretariat.features.tasks.rules import MAX_TASK_LENGTH, ParsedTask
 from secretariat.features.tasks.rules.due_date_parser import find_due_date
+from secretariat.features.tasks.rules.tasks import MAX_TASK_LENGTH, ParsedTask
 
 _CONTACT_VERBS = "rappeler|appeler|relancer|recontacter|contacter|joindre|prevenir|remercier|call back|remind"
 _ACTION_VERBS = (

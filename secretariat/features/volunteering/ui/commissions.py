@@ -17,7 +17,7 @@ from secretariat.core.routes import EventRoute, NewEventRoute
 from secretariat.features.committees.rows import CommitteeRow, CommitteeWarning
 from secretariat.features.committees.rules import JOINABLE_KINDS, JOINING_LABELS
 from secretariat.features.committees.ui.shared.person_choices import build_person_picker
-from secretariat.features.events.rules import EventStatus
+from secretariat.features.events.rules.events import EventStatus
 from secretariat.features.events.ui.shared.calendar_entry import EventCalendarEntry, build_event_entry
 from secretariat.features.meetings.decisions.rows import DecisionRow
 from secretariat.features.meetings.routes import DecisionsRoute, MeetingRoute
@@ -32,7 +32,7 @@ from secretariat.ui.widgets.basic_controls import button, column, make_stack, ro
 from secretariat.ui.widgets.elided_label import ElidedLabel
 from secretariat.ui.widgets.filter_chips import ChipBar
 from secretariat.ui.widgets.layout_containers import EmptyState, make_centred_panel, wrap_in_card
-from secretariat.ui.widgets.notice_and_footer_bars import ResultStrip
+from secretariat.ui.widgets.notice_bar import ResultStrip
 from secretariat.ui.widgets.table_column import TableColumn
 from secretariat.ui.widgets.table_model import RowTableModel
 from secretariat.ui.widgets.table_view import RowTableView

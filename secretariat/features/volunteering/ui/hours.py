@@ -13,7 +13,7 @@ from PySide6.QtCore import QPoint, Signal
 from PySide6.QtGui import QResizeEvent
 from PySide6.QtWidgets import QLineEdit, QWidget
 
-from secretariat.core.date_parsing_and_holidays import DateTense
+from secretariat.core.date_parsing import DateTense
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_, _, ngettext, pgettext
 from secretariat.core.locale_formatting import format_duration, format_number, format_short_date, format_year_containing
@@ -26,7 +26,7 @@ from secretariat.features.committees.ui.shared.person_choices import (
     build_person_picker,
     describe_person,
 )
-from secretariat.features.events.rows import EventRow
+from secretariat.features.events.rows.events import EventRow
 from secretariat.features.volunteering.commands import SaveHours, SetHourRate
 from secretariat.features.volunteering.rows import (
     AnnualVolunteerHours,
@@ -45,20 +45,20 @@ from secretariat.features.volunteering.text import (
 from secretariat.ui.actions import act
 from secretariat.ui.context import UiContext
 from secretariat.ui.form_drafts import FormDrafts
-from secretariat.ui.pdf_preview_and_printing import PdfWriteFunction, preview_print
+from secretariat.ui.pdf_output import PdfWriteFunction, preview_print
 from secretariat.ui.permissions import needs
 from secretariat.ui.widgets.ampersand_safe_controls import PlainMenu
 from secretariat.ui.widgets.basic_controls import button, column, label, row, with_accessible_name
-from secretariat.ui.widgets.count_and_money_fields import MoneyEdit
 from secretariat.ui.widgets.date_time_fields import DateEdit
 from secretariat.ui.widgets.form_panel import FormPanel
 from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
 from secretariat.ui.widgets.layout_containers import CardPanel
-from secretariat.ui.widgets.notice_and_footer_bars import ResultStrip
+from secretariat.ui.widgets.notice_bar import ResultStrip
 from secretariat.ui.widgets.table_column import TableColumn
 from secretariat.ui.widgets.table_model import RowTableModel
 from secretariat.ui.widgets.table_view import RowTableView
 from secretariat.ui.widgets.validated_form_grid import FormWidget
+from secretariat.ui.widgets.value_edits import MoneyEdit
 
 _LENGTHS = (*range(30, 240, 30), *range(240, 481, 60))  # minutes
 _MAX_NAMES = 3

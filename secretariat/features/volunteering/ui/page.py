@@ -17,8 +17,8 @@ from secretariat.features.committees.rows import CommitteeRow
 from secretariat.features.committees.rules import CommitteeKind, find_dated_committees
 from secretariat.features.committees.ui.shared.mandates_page import MANDATES, MandatesData, MandatesPage
 from secretariat.features.committees.ui.shared.person_choices import describe_person
-from secretariat.features.events.rows import EventRow
-from secretariat.features.events.rules import EventState
+from secretariat.features.events.rows.events import EventRow
+from secretariat.features.events.rules.events import EventState
 from secretariat.features.volunteering.routes import VolunteerHoursRoute
 from secretariat.features.volunteering.rows import AnnualVolunteerHours, HoursRow, VolunteerOccasion
 from secretariat.features.volunteering.service import VolunteeringService

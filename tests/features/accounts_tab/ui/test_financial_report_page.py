@@ -19,9 +19,9 @@ from secretariat.features.accounts_tab.ui.financial_report_page import Financial
 from secretariat.features.association.rules import MeetingKind
 from secretariat.features.closing.rows import ClosingIssueKind
 from secretariat.features.ledger.routes import FinancialReportRoute
-from secretariat.features.ledger.rules import CategoryKey, PaymentMethod
+from secretariat.features.ledger.rules.kinds import CategoryKey, PaymentMethod
 from secretariat.features.meetings.commands import SaveDocument, SaveMeeting
-from secretariat.ui.shell.main_window import MainWindow
+from secretariat.startup.ui.main_window import MainWindow
 from tests.helpers.club_year import enter_club_year, record
 from tests.helpers.ui.windows import settle
 

@@ -20,12 +20,12 @@ from secretariat.features.accounts_tab.transaction_routes import (
     ReceivablesRoute,
 )
 from secretariat.features.accounts_tab.ui.transactions_page import ConversionNotesDialog
-from secretariat.features.events.commands import CreateEvent
+from secretariat.features.events.commands.events import CreateEvent
 from secretariat.features.ledger.commands import SaveReceivable, SaveTransaction, SplitDraft
 from secretariat.features.ledger.models import ConversionNote, ReceivableAdjustment
 from secretariat.features.ledger.routes import NewTransactionRoute, TransactionsRoute
-from secretariat.features.ledger.rows import ReceivableFilter, TransactionFilter
-from secretariat.features.ledger.rules import (
+from secretariat.features.ledger.rows.book import ReceivableFilter, TransactionFilter
+from secretariat.features.ledger.rules.kinds import (
     AccountingBasis,
     AdjustmentKind,
     BookFigure,
@@ -35,9 +35,9 @@ from secretariat.features.ledger.rules import (
 )
 from secretariat.features.ledger.ui.shared.payment_means_picker import NewPaymentMeansDialog, PaymentMeansPicker
 from secretariat.features.members.commands import AddMember
-from secretariat.features.members.rules import PartyKind
+from secretariat.features.members.rules.members import PartyKind
+from secretariat.startup.ui.main_window import MainWindow
 from secretariat.ui.dialogs.form import FormDialog
-from secretariat.ui.shell.main_window import MainWindow
 from tests.helpers.backdating import on_day
 from tests.helpers.club_year import settle_debt
 from tests.helpers.ui.book_driver import TODAY, BookDriver, show_book

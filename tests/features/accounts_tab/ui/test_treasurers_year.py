@@ -9,11 +9,11 @@ from pathlib import Path
 from PySide6.QtWidgets import QPushButton
 
 from secretariat.features.accounts_tab.transaction_routes import NewReceivableRoute, ReceivablesRoute
-from secretariat.features.events.commands import CreateEvent, RegisterParticipant
-from secretariat.features.ledger.rules import AccountingBasis
+from secretariat.features.events.commands.events import CreateEvent, RegisterParticipant
+from secretariat.features.ledger.rules.kinds import AccountingBasis
 from secretariat.features.members.commands import AddMember
-from secretariat.features.members.rules import PartyKind
-from secretariat.ui.shell.main_window import MainWindow
+from secretariat.features.members.rules.members import PartyKind
+from secretariat.startup.ui.main_window import MainWindow
 from tests.helpers.ui.book_driver import TODAY, BookDriver, show_book
 from tests.helpers.ui.forms import close_dialogs
 from tests.helpers.ui.money_received import save_payment

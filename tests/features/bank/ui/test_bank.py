@@ -19,10 +19,10 @@ from secretariat.features.bank.service import BankService
 from secretariat.features.bank.ui.reconciliation_view import BankView
 from secretariat.features.closing.routes import AccountingRoute
 from secretariat.features.dues.commands import AdjustDue, CancelPayment
-from secretariat.features.dues.rows import DueRow
+from secretariat.features.dues.rows.dues import DueRow
 from secretariat.features.ledger.commands import SaveReceivable
-from secretariat.features.ledger.rules import CategoryKey, PaymentMethod
-from secretariat.ui.shell.main_window import MainWindow
+from secretariat.features.ledger.rules.kinds import CategoryKey, PaymentMethod
+from secretariat.startup.ui.main_window import MainWindow
 from tests.helpers.services.bank_sample import accept_first_proposals, classed, import_bank_lines
 from tests.helpers.services.grants import granted
 from tests.helpers.ui.layout_checks import assert_accessible, assert_no_cut_text

@@ -18,7 +18,7 @@ from secretariat.features.charters.service import ChartersService
 from secretariat.features.charters.ui.page import ChartersPage
 from secretariat.features.mail.mail_merge import queue_mailing
 from secretariat.hookspecs.dashboard import TodoItem
-from secretariat.ui.shell.main_window import MainWindow
+from secretariat.startup.ui.main_window import MainWindow
 from tests.helpers.dashboard import load_todos
 from tests.helpers.ui.forms import find_open_form, get_members_page, open_charters_page
 from tests.helpers.ui.menus import list_entries

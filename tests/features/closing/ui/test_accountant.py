@@ -20,11 +20,11 @@ from secretariat.features.closing.rows import AccountingDocumentKind, ClosingIss
 from secretariat.features.closing.text import format_closing_issue
 from secretariat.features.dues.commands import CancelPayment, RecordPayment
 from secretariat.features.dues.ui.page import DuesPage
-from secretariat.features.ledger.rules import PaymentMethod
+from secretariat.features.ledger.rules.kinds import PaymentMethod
 from secretariat.features.ledger.rules.periods import AccountingPeriod
 from secretariat.formats.table_reader import read_table
+from secretariat.startup.ui.main_window import MainWindow
 from secretariat.ui.context import Notice
-from secretariat.ui.shell.main_window import MainWindow
 from tests.helpers.ui.forms import find_open_form
 from tests.helpers.ui.layout_checks import assert_accessible, assert_no_cut_text
 from tests.helpers.ui.menus import list_entries

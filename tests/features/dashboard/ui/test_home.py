@@ -20,14 +20,14 @@ from secretariat.features.dues.routes import LateDuesRoute
 from secretariat.features.meetings.live_meeting.commands import MeetingCheckIn
 from secretariat.features.meetings.proxies.commands import RecordProxy
 from secretariat.features.meetings.routes import MeetingRoute, MeetingStep
-from secretariat.features.member_directory.routes import ApplicantsRoute, UnreachableMembersRoute
 from secretariat.features.members.commands import NewMemberData, SaveCategory, SaveCollege
+from secretariat.features.members_tab.routes import ApplicantsRoute, UnreachableMembersRoute
 from secretariat.hookspecs.dashboard import TodoItem, Urgency
-from secretariat.ui.shell.about_dialog import AboutDialog
-from secretariat.ui.shell.main_window import MainWindow
-from secretariat.ui.shell.settings.backups import BackupsSection
-from secretariat.ui.shell.settings.dialog import SettingsDialog
-from secretariat.ui.shell.unsafe_database_location_banner import format_new_file_warning
+from secretariat.startup.ui.about_dialog import AboutDialog
+from secretariat.startup.ui.main_window import MainWindow
+from secretariat.startup.ui.settings.backups import BackupsSection
+from secretariat.startup.ui.settings.dialog import SettingsDialog
+from secretariat.startup.ui.unsafe_database_location_banner import format_new_file_warning
 from secretariat.ui.widgets.charts import Sparkline
 from tests.helpers.ui.layout_checks import assert_accessible, assert_no_cut_text
 from tests.helpers.ui.windows import get_page_key, settle, until

@@ -14,13 +14,13 @@ import pytest
 from secretariat.core.routes import MembersRoute
 from secretariat.features.bank.demo import import_sample_statement
 from secretariat.features.dashboard.ui.cards import TodoList
-from secretariat.features.dues.service import DuesService
-from secretariat.features.events.service import EventsService
-from secretariat.features.meetings.planning.service import MeetingPlanningService
+from secretariat.features.dues.service.dues import DuesService
+from secretariat.features.events.service.events import EventsService
+from secretariat.features.meetings.planning.service.planning import MeetingPlanningService
 from secretariat.features.privacy.service import PrivacyService
 from secretariat.features.tasks.commands import SaveTask
 from secretariat.features.tasks.service import NotesService
-from secretariat.ui.shell.main_window import MainWindow
+from secretariat.startup.ui.main_window import MainWindow
 from tests.helpers.ui.windows import settle
 
 WATCHED = {

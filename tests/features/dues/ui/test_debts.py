@@ -9,7 +9,7 @@ from PySide6.QtWidgets import QPushButton
 
 from secretariat.application import Application
 from secretariat.core.errors import UserError
-from secretariat.core.field_copying_and_validation import copy_fields
+from secretariat.core.field_copying import copy_fields
 from secretariat.core.locale_formatting import format_money
 from secretariat.core.routes import PaymentsRoute
 from secretariat.features.dues.commands import CallDues, CancelDue, CancelPayment, RecordPayment, SetDueFollowUp
@@ -21,13 +21,13 @@ from secretariat.features.dues.ui.page import DuesPage
 from secretariat.features.dues.ui.shared.payment_dialog import PaymentDialog
 from secretariat.features.invoices.commands import IssueInvoices
 from secretariat.features.invoices.service import InvoicesService
-from secretariat.features.ledger.rules import PaymentMethod
 from secretariat.features.ledger.rules.invoice_tax import Taxation
+from secretariat.features.ledger.rules.kinds import PaymentMethod
 from secretariat.features.mail.mail_merge import queue_mailing
-from secretariat.features.mail.rules import MessageState
+from secretariat.features.mail.rules.message_states import MessageState
 from secretariat.features.mail.ui.composer.page import MailComposerPage
-from secretariat.features.members.rules import Channel
-from secretariat.ui.shell.main_window import MainWindow
+from secretariat.features.members.rules.members import Channel
+from secretariat.startup.ui.main_window import MainWindow
 from tests.helpers.ui.layout_checks import assert_accessible, assert_no_cut_text
 from tests.helpers.ui.menus import list_entries
 from tests.helpers.ui.screens import get_app

@@ -10,14 +10,14 @@ import pytest
 from PySide6.QtWidgets import QAbstractButton
 
 from secretariat.core.errors import UserError
-from secretariat.core.field_copying_and_validation import copy_fields
+from secretariat.core.field_copying import copy_fields
 from secretariat.core.locale_formatting import format_money
 from secretariat.core.routes import MembersRoute, PaymentsRoute, Route
 from secretariat.features.dues.commands import CallDues, CancelPayment, RecordPayment
 from secretariat.features.dues.routes import LateDuesRoute
 from secretariat.features.ledger.commands import SaveAccount
-from secretariat.features.ledger.rules import AccountKind, PaymentMethod
-from secretariat.ui.shell.main_window import MainWindow
+from secretariat.features.ledger.rules.kinds import AccountKind, PaymentMethod
+from secretariat.startup.ui.main_window import MainWindow
 from tests.helpers.ui.layout_checks import assert_no_cut_text
 from tests.helpers.ui.menus import list_entries
 from tests.helpers.ui.screens import get_app

@@ -26,14 +26,14 @@ from secretariat.features.dues.routes import (
     SendReceiptsRoute,
     SendRemindersRoute,
 )
-from secretariat.features.dues.rules import DuesStatus
+from secretariat.features.dues.rules.settlement import DuesStatus
 from secretariat.features.dues.ui.campaign_actions import RequestDuesDialog
 from secretariat.features.dues.ui.page import DuesPage
 from secretariat.features.invoices.commands import IssueInvoices
 from secretariat.features.invoices.service import InvoicesService
 from secretariat.features.ledger.commands import SaveAccount
-from secretariat.features.ledger.rules import AccountKind, PaymentMethod
 from secretariat.features.ledger.rules.invoice_tax import Taxation
+from secretariat.features.ledger.rules.kinds import AccountKind, PaymentMethod
 from secretariat.features.members.commands import EditMember
 from secretariat.ui.context import make_context
 from secretariat.ui.list_export import build_exportable_list

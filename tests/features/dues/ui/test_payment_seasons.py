@@ -16,8 +16,8 @@ from secretariat.features.dues.commands import RecordPayment
 from secretariat.features.dues.ui.payment_form import PaymentForm
 from secretariat.features.dues.ui.shared.mark_paid_dialog import MarkPaidDialog, ask_and_mark_paid
 from secretariat.features.dues.ui.shared.payment_dialog import PaymentDialog, open_payment_form
-from secretariat.features.ledger.rows import TransactionFilter
-from secretariat.features.ledger.rules import CategoryKey, CategoryKind, PaymentMethod
+from secretariat.features.ledger.rows.book import TransactionFilter
+from secretariat.features.ledger.rules.kinds import CategoryKey, CategoryKind, PaymentMethod
 from secretariat.ui.context import make_context
 from secretariat.ui.theme import Theme
 from tests.helpers.renewing_club import RenewingClub

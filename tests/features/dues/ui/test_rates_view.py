@@ -12,9 +12,9 @@ from pytestqt.qtbot import QtBot
 
 from secretariat.application import Application
 from secretariat.features.dues.commands import StartSeason
-from secretariat.features.dues.rules import Prorata
 from secretariat.features.dues.rules.pricing import LateJoining
 from secretariat.features.dues.rules.rates import PricedActivity
+from secretariat.features.dues.rules.settlement import Prorata
 from secretariat.features.dues.ui.rates_view import ActivityPricesDialog, NewSeasonDialog, RatesView
 from secretariat.features.dues.ui.scale_editor import ScaleView
 from secretariat.features.members.rules.discounts import Discount

@@ -20,8 +20,8 @@ from secretariat.features.dues.ui.campaign_actions import RequestAnnualDuesDialo
 from secretariat.features.dues.ui.page import DuesPage
 from secretariat.features.dues.ui.rates_view import NewRateDialog
 from secretariat.features.dues.ui.scale_editor import ScaleView
-from secretariat.features.member_directory.ui.page import MembersPage
-from secretariat.ui.shell.main_window import MainWindow
+from secretariat.features.members_tab.ui.page import MembersPage
+from secretariat.startup.ui.main_window import MainWindow
 from tests.helpers.pdf.pdf_samples import flat
 from tests.helpers.services.dues_sample import prepare, prepare_with_dues
 from tests.helpers.ui.dues_page import Screen, app, members, screen  # noqa: F401

@@ -28,8 +28,8 @@ from secretariat.features.dues.routes import (
     SendRemindersRoute,
     SendRenewalLettersRoute,
 )
-from secretariat.features.dues.rules import Prorata
 from secretariat.features.dues.rules.rates import PricedActivity
+from secretariat.features.dues.rules.settlement import Prorata
 from secretariat.features.dues.search import load_overdue_details
 from secretariat.features.dues.ui.page import DuesPage
 from secretariat.features.dues.ui.rates_view import NewSeasonDialog
@@ -37,11 +37,11 @@ from secretariat.features.dues.ui.season_columns import EARLIER, TO_RENEW
 from secretariat.features.dues.ui.shared.enrol_dialog import EnrolDialog
 from secretariat.features.dues.ui.shared.mark_paid_dialog import MarkPaidDialog
 from secretariat.features.dues.ui.shared.payment_dialog import PaymentDialog
-from secretariat.features.ledger.rules import PaymentMethod
-from secretariat.features.member_directory.ui.filter_definitions import format_state_chip
+from secretariat.features.ledger.rules.kinds import PaymentMethod
 from secretariat.features.members.commands import AddMember
-from secretariat.features.members.rules import PartyKind
 from secretariat.features.members.rules.discounts import Discount
+from secretariat.features.members.rules.members import PartyKind
+from secretariat.features.members_tab.ui.filter_definitions import format_state_chip
 from secretariat.hookspecs.dashboard import Urgency
 from secretariat.ui.context import make_context
 from secretariat.ui.dialogs.form import FormDialog

@@ -20,8 +20,8 @@ from secretariat.core.clock import FixedClock
 from secretariat.core.errors import UserError
 from secretariat.db.store import Store
 from secretariat.features.dues.models import ActivityPrice
-from secretariat.features.events.commands import RegisterParticipant
-from secretariat.features.events.rules import CLUB_KINDS, EventKind, RegistrationState
+from secretariat.features.events.commands.events import RegisterParticipant
+from secretariat.features.events.rules.events import CLUB_KINDS, EventKind, RegistrationState
 from secretariat.features.events.ui.attendance_dialog import EventAttendanceDialog
 from secretariat.features.members.models import Activity, MemberActivity
 from secretariat.features.reports import text as reports_text

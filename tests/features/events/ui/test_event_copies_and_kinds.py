@@ -18,13 +18,13 @@ from secretariat.db.store import Store
 from secretariat.features.association.commands import CreateAssociation
 from secretariat.features.committees.commands import SaveCommittee
 from secretariat.features.committees.rules import CommitteeKind
-from secretariat.features.events.commands import RegisterParticipant
+from secretariat.features.events.commands.events import RegisterParticipant
 from secretariat.features.events.routes import EventSettingsRoute
-from secretariat.features.events.rows import EventRow
-from secretariat.features.events.rules import EventKind, EventState
+from secretariat.features.events.rows.events import EventRow
+from secretariat.features.events.rules.events import EventKind, EventState
 from secretariat.features.events.ui.editor import DatesSummary
-from secretariat.ui.shell.app import make_window
-from secretariat.ui.shell.main_window import MainWindow
+from secretariat.startup.ui.app import make_window
+from secretariat.startup.ui.main_window import MainWindow
 from tests.helpers.season_sample import NOW, add_events, build_event
 from tests.helpers.ui.events_page import collect_menu_actions
 from tests.helpers.ui.simulated_user import SimulatedUser

@@ -15,13 +15,13 @@ from pytestqt.qtbot import QtBot
 
 from secretariat.application import Application
 from secretariat.core.clock import FixedClock
-from secretariat.features.events.commands import RegisterParticipant
-from secretariat.features.events.rules import EventKind
+from secretariat.features.events.commands.events import RegisterParticipant
+from secretariat.features.events.rules.events import EventKind
 from secretariat.features.events.ui.half_day_attendance_dialog import HalfDaysDialog
 from secretariat.features.mobile_checkin.server import MobileCheckInServer
 from secretariat.features.mobile_checkin.ui import qr_code_window as mobile_checkin_window
 from secretariat.features.mobile_checkin.ui.qr_code_window import MobileCheckInWindow
-from secretariat.ui.shell.main_window import MainWindow
+from secretariat.startup.ui.main_window import MainWindow
 from secretariat.ui.theme import Theme
 from tests.helpers.services.events import draft
 from tests.helpers.services.mobile_checkin import exchange, gesture, request

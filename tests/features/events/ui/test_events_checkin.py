@@ -13,12 +13,12 @@ from secretariat.application import Application
 from secretariat.core.clock import FixedClock
 from secretariat.core.routes import EventRoute
 from secretariat.core.signed_qr_codes import build_card_code
-from secretariat.features.events.commands import CreateEvent, RegisterParticipant
+from secretariat.features.events.commands.events import CreateEvent, RegisterParticipant
 from secretariat.features.events.routes import WriteToParticipantsRoute
-from secretariat.features.events.rules import EventKind, RegistrationState
+from secretariat.features.events.rules.events import EventKind, RegistrationState
 from secretariat.features.events.ui.checkin_panel import EventCheckInPanel
 from secretariat.features.members.models import Category, Contact, Membership, Party
-from secretariat.features.members.rules import PartyKind
+from secretariat.features.members.rules.members import PartyKind
 from secretariat.ui.theme import Theme
 from tests.helpers.ui.events_page import Screen, app, clock, event, show
 from tests.helpers.ui.layout_checks import assert_no_cut_text

@@ -11,8 +11,8 @@ from pytestqt.qtbot import QtBot
 
 from secretariat.application import Application
 from secretariat.db.change_feed import Changes
-from secretariat.features.events.commands import RegisterParticipant
-from secretariat.features.events.rules import EventKind
+from secretariat.features.events.commands.events import RegisterParticipant
+from secretariat.features.events.rules.events import EventKind
 from secretariat.ui.theme import Theme
 from tests.helpers.ui.events_page import Screen, app, clock, event, show
 from tests.helpers.ui.layout_checks import assert_no_cut_text

@@ -16,7 +16,7 @@ from secretariat.application import Application
 from secretariat.core.clock import FixedClock
 from secretariat.core.routes import Route
 from secretariat.db.store import Store
-from secretariat.features.events.rules import EventKind, EventState, EventStatus, RegistrationState
+from secretariat.features.events.rules.events import EventKind, EventState, EventStatus, RegistrationState
 from secretariat.features.meetings.routes import MeetingRoute
 from secretariat.ui.theme import Theme
 from tests.helpers.ui.events_page import PARIS, Screen, collect_menu_actions, event, show

@@ -19,15 +19,15 @@ from secretariat.core.clock import FixedClock
 from secretariat.core.progress import Progress
 from secretariat.core.routes import EventRoute
 from secretariat.db.store import Store
-from secretariat.features.events.commands import RegisterParticipant
+from secretariat.features.events.commands.events import RegisterParticipant
 from secretariat.features.events.commands.tickets import ImportParticipants
 from secretariat.features.events.letter_templates import format_wrong_event_warning
 from secretariat.features.events.routes import WriteToParticipantsRoute
-from secretariat.features.events.rules import RegistrationState
+from secretariat.features.events.rules.events import RegistrationState
 from secretariat.features.events.ui.participant_actions import build_caterer_list, build_participant_list
 from secretariat.features.events.ui.participant_import.dialog import ParticipantImportDialog
 from secretariat.features.events.ui.participant_import.preview import ParticipantPreviewTable
-from secretariat.features.member_directory.ui.import_wizard import open_member_import
+from secretariat.features.members_tab.ui.import_wizard import open_member_import
 from secretariat.ui.list_export import write_list_pdf, write_list_spreadsheet
 from secretariat.ui.theme import Theme
 from tests.helpers.proofreading import extract_pdf_text

@@ -32,8 +32,8 @@ from secretariat.features.meetings.voting.commands import SaveResolution
 from secretariat.features.meetings.voting.queries.imported_ballots import describe_vote_imports
 from secretariat.features.meetings.voting.rules.enums import VoteChannel, VoteProcedure
 from secretariat.features.meetings.voting.rules.for_against_majority import VoteTally
+from secretariat.startup.ui.main_window import MainWindow
 from secretariat.ui.background_jobs import JobRunner
-from secretariat.ui.shell.main_window import MainWindow
 from secretariat.ui.theme import Theme
 from secretariat.ui.widgets.basic_controls import Pill
 from tests.helpers.services.evoting_sample import EVENING, FILES, prepare_evoting

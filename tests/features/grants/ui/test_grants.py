@@ -16,9 +16,9 @@ from secretariat.features.grants.service import GrantsService
 from secretariat.features.grants.ui.dossier_dialog import GrantDossierDialog
 from secretariat.features.grants.ui.forms import build_new_name_check
 from secretariat.features.grants.ui.view import GrantsView
-from secretariat.features.ledger.rules import CategoryKey
+from secretariat.features.ledger.rules.kinds import CategoryKey
 from secretariat.features.ledger.ui.shared.pickers import AccountComboBox
-from secretariat.ui.shell.main_window import MainWindow
+from secretariat.startup.ui.main_window import MainWindow
 from secretariat.ui.widgets.table_checkable import CheckableTableView
 from tests.helpers.services.grants import book, category_id
 from tests.helpers.statutes_pdf import statutes_pdf

@@ -8,17 +8,17 @@ import pytest
 from PySide6.QtWidgets import QPushButton
 
 from secretariat.core.routes import DuesRoute
-from secretariat.features.events.commands import RegisterParticipant
+from secretariat.features.events.commands.events import RegisterParticipant
 from secretariat.features.invoices.commands import IssueInvoices
 from secretariat.features.invoices.routes import InvoicesRoute
 from secretariat.features.invoices.service import InvoicesService
 from secretariat.features.invoices.ui import InvoicesPage
 from secretariat.features.ledger.commands import SaveReceivable
 from secretariat.features.ledger.routes import InvoiceReceivablesRoute
-from secretariat.features.ledger.rows import ReceivableFilter
-from secretariat.features.ledger.rules import CategoryKey, ReceivableKind
+from secretariat.features.ledger.rows.book import ReceivableFilter
 from secretariat.features.ledger.rules.invoice_tax import Taxation
-from secretariat.ui.shell.main_window import MainWindow
+from secretariat.features.ledger.rules.kinds import CategoryKey, ReceivableKind
+from secretariat.startup.ui.main_window import MainWindow
 from tests.helpers.ui.menus import list_entries
 from tests.helpers.ui.money_received import save_payment
 from tests.helpers.ui.screens import get_app

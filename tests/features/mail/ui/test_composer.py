@@ -13,7 +13,7 @@ from pytestqt.qtbot import QtBot
 from secretariat.core.errors import UserError
 from secretariat.core.routes import MembersRoute
 from secretariat.features.association.commands import SaveSignatory, SetTemplate
-from secretariat.features.events.commands import CreateEvent, RegisterParticipant
+from secretariat.features.events.commands.events import CreateEvent, RegisterParticipant
 from secretariat.features.events.routes import WriteToParticipantsRoute
 from secretariat.features.mail.mail_merge import queue_mailing
 from secretariat.features.mail.routes import ComposerRoute, WriteToMembersRoute
@@ -25,13 +25,13 @@ from secretariat.features.mail.ui.composer.page import MailComposerPage
 from secretariat.features.mail.ui.composer.preview import EmailPreview
 from secretariat.features.mail.ui.shared import composer_page as composer_sending
 from secretariat.features.mail.ui.shared.recipients import EMAIL_AND_PAPER
-from secretariat.features.member_directory.ui.page import MembersPage
 from secretariat.features.members.commands import AddContact, NewContact
 from secretariat.features.members.models import Contact
-from secretariat.features.members.rules import Channel
+from secretariat.features.members.rules.members import Channel
+from secretariat.features.members_tab.ui.page import MembersPage
 from secretariat.pdf.letter_content import Letter, LetterParagraphs
-from secretariat.ui.pdf_preview_and_printing import PrintPreview
-from secretariat.ui.shell.main_window import MainWindow
+from secretariat.startup.ui.main_window import MainWindow
+from secretariat.ui.pdf_output import PrintPreview
 from tests.helpers.microsoft_servers import WORK_ACCOUNT
 from tests.helpers.ui.correspondence_sample import load_sample_correspondence
 from tests.helpers.ui.simulated_user import SimulatedUser

@@ -12,8 +12,8 @@ from secretariat.features.mail.ui import account_dialog as eml_drafts_folder_pic
 from secretariat.features.mail.ui.account_dialog import open_account_dialog
 from secretariat.features.mail.ui.composer.page import MailComposerPage
 from secretariat.features.mail.ui.shared import composer_page as composer_sending
-from secretariat.features.members.rules import Channel
-from secretariat.ui.shell.main_window import MainWindow
+from secretariat.features.members.rules.members import Channel
+from secretariat.startup.ui.main_window import MainWindow
 from tests.helpers.ui.mail_page import write_to
 from tests.helpers.ui.simulated_user import SimulatedUser
 

@@ -14,7 +14,7 @@ from secretariat.features.mail.routes import ComposerRoute, WriteToMembersRoute
 from secretariat.features.mail.ui.composer.page import MailComposerPage
 from secretariat.features.meetings.commands import SaveMeeting
 from secretariat.features.meetings.routes import SendConvocationRoute
-from secretariat.ui.shell.main_window import MainWindow
+from secretariat.startup.ui.main_window import MainWindow
 from tests.helpers.club import create_club
 from tests.helpers.families import add_families, add_person
 from tests.helpers.ui.simulated_user import SimulatedUser

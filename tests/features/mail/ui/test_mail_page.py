@@ -17,12 +17,12 @@ from secretariat.core.routes import MemberRoute
 from secretariat.core.signed_qr_codes import build_card_code
 from secretariat.db.errors import ReadOnlyError
 from secretariat.features.dues.commands import RecordPayment
-from secretariat.features.ledger.rules import PaymentMethod
+from secretariat.features.ledger.rules.kinds import PaymentMethod
 from secretariat.features.mail.commands import QueueMailing
 from secretariat.features.mail.mail_merge import queue_mailing
 from secretariat.features.mail.routes import FailedDeliveriesRoute, LettersToPostRoute, MailingRoute
 from secretariat.features.mail.rows import MailAttachment, OutgoingMessage
-from secretariat.features.mail.rules import MessageState, ReturnReason, StaleReason
+from secretariat.features.mail.rules.message_states import MessageState, ReturnReason, StaleReason
 from secretariat.features.mail.ui.mailing_detail_panel import FailedDeliveryRow
 from secretariat.features.mail.ui.outbox_actions import MarkSentDialog, ReturnedLetterDialog
 from secretariat.features.mail.ui.page import MailPage
@@ -34,11 +34,11 @@ from secretariat.features.mail.ui.shared.message_dialogs import (
     open_sent_message,
 )
 from secretariat.features.members.commands import EditMember
-from secretariat.features.members.rules import Channel
+from secretariat.features.members.rules.members import Channel
 from secretariat.formats.table_reader import read_table
 from secretariat.pdf.writer import PdfWriter
+from secretariat.startup.ui.main_window import MainWindow
 from secretariat.ui.list_export import build_exportable_list, write_list_spreadsheet
-from secretariat.ui.shell.main_window import MainWindow
 from secretariat.ui.widgets.ampersand_safe_controls import PlainMenu
 from tests.helpers.services.mail_sample import account_at, states
 from tests.helpers.ui.layout_checks import assert_accessible, assert_no_cut_text, assert_within_reach

@@ -8,9 +8,9 @@ from PySide6.QtWidgets import QLabel, QPushButton
 from secretariat import bootstrap
 from secretariat.features.dues.routes import SendRemindersRoute
 from secretariat.features.mail.ui.composer.page import MailComposerPage
+from secretariat.startup.ui.main_window import MainWindow
 from secretariat.ui.dialogs.form import FormDialog
-from secretariat.ui.pdf_preview_and_printing import PrintPreview
-from secretariat.ui.shell.main_window import MainWindow
+from secretariat.ui.pdf_output import PrintPreview
 from tests.helpers.club import create_club
 from tests.helpers.families import add_person
 from tests.helpers.ui.windows import home, settle, window  # noqa: F401

@@ -12,7 +12,7 @@ from secretariat.application import Application
 from secretariat.core.clock import FixedClock
 from secretariat.features.committees.ui.page import CommitteesPage
 from secretariat.features.meetings.commands import RecordPresence
-from secretariat.features.meetings.rules import AttendanceStatus
+from secretariat.features.meetings.rules.states import AttendanceStatus
 from secretariat.ui.context import UiContext
 from tests.helpers.services.board_sample import at, check_in_all_and_open, prepare_board
 from tests.helpers.services.voting_sample import set_rule

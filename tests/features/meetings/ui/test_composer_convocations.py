@@ -18,12 +18,12 @@ from secretariat.features.mail.ui.composer.page import MailComposerPage
 from secretariat.features.mail.ui.shared import composer_page as composer_sending
 from secretariat.features.meetings.commands import SaveAgendaItem
 from secretariat.features.meetings.routes import SendConvocationRoute
-from secretariat.features.meetings.rules import MeetingState
+from secretariat.features.meetings.rules.states import MeetingState
 from secretariat.features.members.commands import ChangeState
-from secretariat.features.members.rules import Channel, State
+from secretariat.features.members.rules.members import Channel, State
 from secretariat.ui.background_jobs import JobRunner
 from secretariat.ui.context import UiContext
-from secretariat.ui.pdf_preview_and_printing import PrintPreview
+from secretariat.ui.pdf_output import PrintPreview
 from secretariat.ui.theme import Theme
 from tests.helpers.proofreading import extract_pdf_text
 from tests.helpers.services.meetings_sample import MeetingSample, list_convocations, prepare

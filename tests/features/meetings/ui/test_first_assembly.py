@@ -14,8 +14,8 @@ from secretariat.features.association.rules import MeetingKind
 from secretariat.features.meetings.commands import SaveMeeting
 from secretariat.features.meetings.routes import MeetingRoute, MeetingStep
 from secretariat.features.meetings.ui.meeting_overview import MeetingView
+from secretariat.startup.ui.main_window import MainWindow
 from secretariat.ui.dialogs.form import FormDialog
-from secretariat.ui.shell.main_window import MainWindow
 from tests.helpers.club import create_club
 from tests.helpers.families import add_person
 from tests.helpers.ui.forms import call_on_page

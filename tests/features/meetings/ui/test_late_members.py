@@ -15,10 +15,10 @@ from secretariat.features.dashboard.ui.cards import TodoRow
 from secretariat.features.dues.commands import AgreeInstalments, CancelPayment, RecordPayment, SetDueFollowUp
 from secretariat.features.dues.routes import LateDuesRoute
 from secretariat.features.dues.rules.expected_payments import build_monthly_instalments
-from secretariat.features.ledger.rules import PaymentMethod
+from secretariat.features.ledger.rules.kinds import PaymentMethod
 from secretariat.features.meetings.queries.electoral_roll import load_voters
-from secretariat.features.members.rules import State
-from secretariat.ui.shell.main_window import MainWindow
+from secretariat.features.members.rules.members import State
+from secretariat.startup.ui.main_window import MainWindow
 from tests.helpers.ui.screens import get_app
 from tests.helpers.ui.simulated_user import SimulatedUser
 

@@ -17,7 +17,7 @@ from secretariat.core.i18n import set_language
 from secretariat.db.store import Store
 from secretariat.features.association.rules import MeetingKind
 from secretariat.features.meetings.live_meeting.commands import MeetingCheckOut
-from secretariat.features.meetings.rules import AssemblyPart, MeetingState
+from secretariat.features.meetings.rules.states import AssemblyPart, MeetingState
 from secretariat.features.meetings.voting.rules.enums import BallotChoice, ResolutionState
 from secretariat.features.meetings.voting.rules.for_against_majority import Verdict
 from secretariat.ui.background_jobs import JobRunner

@@ -13,7 +13,7 @@ from secretariat.features.committees.models import Mandate
 from secretariat.features.committees.rules import CommitteeKind, MandateFunction, MandateOrigin
 from secretariat.features.meetings.commands import SaveAgendaItem
 from secretariat.features.meetings.minutes.commands import StatedCandidate, TypeUpElection
-from secretariat.features.meetings.rules import Ballot
+from secretariat.features.meetings.rules.states import Ballot
 from secretariat.features.meetings.ui.election_dialog import open_election_dialog
 from secretariat.features.meetings.ui.live_meeting.election_view import assess_round_counts
 from secretariat.features.meetings.voting.models import Candidate, Election

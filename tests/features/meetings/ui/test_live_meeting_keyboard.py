@@ -5,7 +5,7 @@ from __future__ import annotations
 from PySide6.QtCore import Qt
 
 from secretariat.features.meetings.live_meeting.rules import MovementKind
-from secretariat.features.meetings.rules import MeetingState
+from secretariat.features.meetings.rules.states import MeetingState
 from secretariat.features.meetings.ui.minutes.text_edit import MinutesTextEdit
 from secretariat.features.meetings.voting.rules.enums import ResolutionState, VoteProcedure
 from tests.helpers.ui.live_assembly import evening

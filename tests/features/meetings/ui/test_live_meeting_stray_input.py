@@ -11,7 +11,7 @@ from PySide6.QtWidgets import QComboBox, QLineEdit, QPlainTextEdit
 
 from secretariat.core.signed_qr_codes import build_card_code
 from secretariat.features.meetings.commands import SaveAgendaItem
-from secretariat.features.meetings.rules import Ballot
+from secretariat.features.meetings.rules.states import Ballot
 from secretariat.features.meetings.ui.live_meeting.page import LiveMeetingPage
 from secretariat.features.meetings.voting.rules.enums import ResolutionState, VoteProcedure
 from secretariat.features.members.commands import AddContact, EditMember, NewContact

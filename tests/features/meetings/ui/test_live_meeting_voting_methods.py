@@ -12,7 +12,7 @@ from PySide6.QtWidgets import QApplication
 
 from secretariat.features.committees.rules import CommitteeKind
 from secretariat.features.meetings.commands import SaveAgendaItem
-from secretariat.features.meetings.rules import Ballot
+from secretariat.features.meetings.rules.states import Ballot
 from secretariat.features.meetings.ui.election_setup_dialog import ElectionSetupDialog
 from secretariat.features.meetings.ui.live_meeting.meeting_state import load_live_meeting_data
 from secretariat.features.meetings.ui.live_meeting.projector_window import ProjectorWindow

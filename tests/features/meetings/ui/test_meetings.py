@@ -21,12 +21,12 @@ from secretariat.features.mail.ui.shared.message_dialogs import open_mailing_rec
 from secretariat.features.meetings.commands import SaveDocument
 from secretariat.features.meetings.live_meeting.commands import MeetingCheckIn, MeetingCheckOut, OpenLiveMeeting
 from secretariat.features.meetings.routes import SendConvocationRoute
-from secretariat.features.meetings.rules import AttendanceStatus, MeetingState, MinutesState
-from secretariat.features.meetings.ui.labels_and_status_pills import build_list_pill, build_meeting_steps
+from secretariat.features.meetings.rules.states import AttendanceStatus, MeetingState, MinutesState
+from secretariat.features.meetings.ui.meeting_labels import build_list_pill, build_meeting_steps
 from secretariat.features.meetings.ui.meeting_list import MeetingDelegate
 from secretariat.features.meetings.ui.page import MeetingsPage
 from secretariat.features.members.commands import AddMember, ChangeState
-from secretariat.features.members.rules import Channel, State
+from secretariat.features.members.rules.members import Channel, State
 from secretariat.features.related_members.routes import RelatedVotersRoute
 from secretariat.ui.context import UiContext
 from tests.helpers.services.meetings_sample import (

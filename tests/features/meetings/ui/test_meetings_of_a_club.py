@@ -20,12 +20,12 @@ from secretariat.features.dues.ui.page import DuesPage
 from secretariat.features.meetings.commands import SaveMeeting
 from secretariat.features.meetings.dashboard import load_meeting_todos
 from secretariat.features.meetings.routes import MeetingRoute
-from secretariat.features.meetings.rules import MeetingState
+from secretariat.features.meetings.rules.states import MeetingState
 from secretariat.features.meetings.ui.election_setup_dialog import ElectionSetupDialog
-from secretariat.features.meetings.ui.labels_and_status_pills import build_meeting_steps
+from secretariat.features.meetings.ui.meeting_labels import build_meeting_steps
 from secretariat.features.meetings.ui.page import MeetingsPage
 from secretariat.features.meetings.ui.shared.calendar_entry import build_meeting_entry
-from secretariat.ui.shell.main_window import MainWindow
+from secretariat.startup.ui.main_window import MainWindow
 from secretariat.ui.widgets.validated_form_grid import FormWidget
 from tests.helpers.club import create_club
 from tests.helpers.families import add_person

@@ -15,8 +15,8 @@ from secretariat.application import Application
 from secretariat.core.clock import FixedClock
 from secretariat.features.meetings.commands import SaveDocument
 from secretariat.features.meetings.routes import MeetingStep
-from secretariat.features.meetings.rules import Ballot, MeetingState
-from secretariat.features.meetings.rules.subjects_and_standard_resolutions import AgendaSubject
+from secretariat.features.meetings.rules.agenda_subjects import AgendaSubject
+from secretariat.features.meetings.rules.states import Ballot, MeetingState
 from secretariat.features.meetings.ui.page import MeetingsPage
 from secretariat.features.members.models import Category
 from secretariat.ui.theme import Theme

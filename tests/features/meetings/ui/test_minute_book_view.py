@@ -15,7 +15,7 @@ from pytestqt.qtbot import QtBot
 from secretariat.application import Application
 from secretariat.features.meetings.ui.minute_book import MinuteBookView
 from secretariat.ui.context import UiContext
-from secretariat.ui.pdf_preview_and_printing import PrintPreview
+from secretariat.ui.pdf_output import PrintPreview
 from tests.helpers.minute_book import finish_again, forge_minute_book, seal_minutes
 from tests.helpers.services.minute_book import change
 from tests.helpers.ui.closed_board_meeting import (  # noqa: F401

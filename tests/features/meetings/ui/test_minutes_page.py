@@ -25,11 +25,8 @@ from secretariat.features.meetings.minutes.rules.completeness_checks import Minu
 from secretariat.features.meetings.minutes.rules.fact_placeholders import strip_fact_references
 from secretariat.features.meetings.minutes.rules.paragraphs import split_paragraphs
 from secretariat.features.meetings.routes import SendMinutesRoute
-from secretariat.features.meetings.rules import MeetingState, MinutesState
-from secretariat.features.meetings.rules.subjects_and_standard_resolutions import (
-    AgendaSubject,
-    get_standard_resolution_text,
-)
+from secretariat.features.meetings.rules.agenda_subjects import AgendaSubject, get_standard_resolution_text
+from secretariat.features.meetings.rules.states import MeetingState, MinutesState
 from secretariat.features.meetings.ui.minutes.autocomplete_popups import MinutesSuggestionList
 from secretariat.features.meetings.ui.minutes.editor_screen import MinutesView
 from secretariat.features.meetings.ui.minutes.generic_fact_dialog import FactDialog

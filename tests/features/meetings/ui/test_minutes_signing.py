@@ -17,7 +17,7 @@ from secretariat.core.routes import Route, StatutesRoute
 from secretariat.features.committees.commands import EndMandate
 from secretariat.features.meetings.commands import SaveMinutes
 from secretariat.features.meetings.routes import SendMinutesRoute
-from secretariat.features.meetings.rules import MinutesState
+from secretariat.features.meetings.rules.states import MinutesState
 from secretariat.features.meetings.ui import print_dialogs
 from secretariat.features.meetings.ui.minutes.finishing import ApproveDialog, FinishDialog
 from secretariat.features.meetings.ui.minutes.follow_up_panel import FinishedMinutesPanel
@@ -25,7 +25,7 @@ from secretariat.features.meetings.ui.minutes.header import MinutesHeader
 from secretariat.features.meetings.ui.page import MeetingsPage
 from secretariat.features.meetings.ui.print_dialogs import ExtractDialog, PrefecturePackDialog
 from secretariat.ui.context import UiContext
-from secretariat.ui.pdf_preview_and_printing import PrintPreview
+from secretariat.ui.pdf_output import PrintPreview
 from tests.helpers.services.after_the_assembly import held
 from tests.helpers.services.board_sample import at
 from tests.helpers.services.decisions import board

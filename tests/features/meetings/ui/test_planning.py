@@ -24,7 +24,7 @@ from secretariat.features.committees.rules import CommitteeKind
 from secretariat.features.dashboard.todos import sort_todos
 from secretariat.features.meetings.commands import SaveAgendaItem, SaveDocument, SaveMeeting
 from secretariat.features.meetings.dashboard import iter_preparation_todos
-from secretariat.features.meetings.rules import Ballot, MeetingState
+from secretariat.features.meetings.rules.states import Ballot, MeetingState
 from secretariat.features.meetings.ui.election_setup_dialog import ElectionSetupDialog
 from secretariat.features.meetings.ui.meeting_forms import SecondMeetingDialog
 from secretariat.features.meetings.ui.page import MeetingsPage

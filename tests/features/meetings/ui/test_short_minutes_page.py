@@ -15,10 +15,10 @@ from secretariat.features.committees.commands import NameOfficers
 from secretariat.features.committees.rules import MandateFunction
 from secretariat.features.mail.ui.shared import composer_page
 from secretariat.features.meetings.routes import MeetingRoute, MeetingStep, NewShortMinutesRoute
-from secretariat.features.meetings.rules import AttendanceStatus
+from secretariat.features.meetings.rules.states import AttendanceStatus
 from secretariat.features.meetings.ui.page import MeetingsPage
 from secretariat.features.meetings.ui.short_minutes.view import ShortMinutesView
-from secretariat.ui.shell.main_window import MainWindow
+from secretariat.startup.ui.main_window import MainWindow
 from tests.helpers.club import create_club
 from tests.helpers.families import add_person
 from tests.helpers.services.voting_sample import set_rule

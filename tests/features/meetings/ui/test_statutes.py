@@ -16,11 +16,11 @@ from secretariat.core.routes import StatutesRoute
 from secretariat.core.workstation_settings import Settings
 from secretariat.features.association.commands import CreateAssociation
 from secretariat.features.association.rules import ASSEMBLIES, MeetingKind, resolve_statutes
-from secretariat.features.meetings.rules import MeetingState
+from secretariat.features.meetings.rules.states import MeetingState
 from secretariat.features.meetings.ui.statutes.questionnaire_dialog import StatutesDialog
+from secretariat.startup.ui.main_window import MainWindow
 from secretariat.ui import theme
-from secretariat.ui.pdf_preview_and_printing import PrintPreview
-from secretariat.ui.shell.main_window import MainWindow
+from secretariat.ui.pdf_output import PrintPreview
 from tests.helpers.dashboard import load_todos
 from tests.helpers.real_statutes import SINCE, TEXTS, parse_answers
 from tests.helpers.statutes_pdf import statutes_pdf

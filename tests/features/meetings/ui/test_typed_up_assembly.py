@@ -16,14 +16,14 @@ from secretariat.core.workstation_settings import Settings
 from secretariat.features.association.rules import MeetingKind
 from secretariat.features.meetings.commands import SaveAgendaItem, SaveMeeting
 from secretariat.features.meetings.routes import NewMeetingRoute
-from secretariat.features.meetings.rules import AttendanceStatus, Ballot
-from secretariat.features.meetings.ui.labels_and_status_pills import build_meeting_steps, format_short_title
+from secretariat.features.meetings.rules.states import AttendanceStatus, Ballot
 from secretariat.features.meetings.ui.meeting_forms import SecondMeetingDialog
+from secretariat.features.meetings.ui.meeting_labels import build_meeting_steps, format_short_title
 from secretariat.features.meetings.ui.minutes.editor_screen import MinutesView
 from secretariat.features.meetings.ui.minutes.finishing import FinishDialog
 from secretariat.features.meetings.ui.minutes.generic_fact_dialog import FactDialog
 from secretariat.features.meetings.ui.page import MeetingsPage
-from secretariat.ui.shell.main_window import MainWindow
+from secretariat.startup.ui.main_window import MainWindow
 from secretariat.ui.widgets.validated_form_grid import set_control_value
 from tests.helpers.club import create_club
 from tests.helpers.families import add_person

@@ -29,15 +29,15 @@ from secretariat.features.mail.ui.shared import composer_page as composer_sendin
 from secretariat.features.meetings.commands import SaveMeeting
 from secretariat.features.meetings.live_meeting.rules import MovementKind
 from secretariat.features.meetings.routes import LiveMeetingRoute, MeetingRoute
-from secretariat.features.meetings.rules import MeetingState, MinutesState
+from secretariat.features.meetings.rules.states import MeetingState, MinutesState
 from secretariat.features.meetings.ui.election_setup_dialog import ElectionSetupDialog
 from secretariat.features.meetings.ui.live_meeting.page import LiveMeetingPage
 from secretariat.features.meetings.ui.page import MeetingsPage
 from secretariat.features.meetings.voting.rules.enums import ResolutionState
-from secretariat.features.members.rules import Channel
-from secretariat.ui.pdf_preview_and_printing import PrintPreview
-from secretariat.ui.shell.app import make_window
-from secretariat.ui.shell.main_window import MainWindow
+from secretariat.features.members.rules.members import Channel
+from secretariat.startup.ui.app import make_window
+from secretariat.startup.ui.main_window import MainWindow
+from secretariat.ui.pdf_output import PrintPreview
 from tests.helpers.minute_book import sealed_pdf
 from tests.helpers.services.assembly_sample import AssemblySample, create_assembly_sample
 from tests.helpers.services.meetings_sample import list_convocations

@@ -10,12 +10,12 @@ import pytest
 
 from secretariat.application import Application
 from secretariat.core.workstation_settings import Settings
-from secretariat.features.member_directory.ui.page import MembersPage
 from secretariat.features.members.commands import SaveCustomField
 from secretariat.features.members.rules.extra_fields import ExtraKind
 from secretariat.features.members.ui.custom_field_settings import CustomFieldCard, CustomFieldsSection
+from secretariat.features.members_tab.ui.page import MembersPage
+from secretariat.startup.ui.main_window import MainWindow
 from secretariat.ui.list_export import build_exportable_list
-from secretariat.ui.shell.main_window import MainWindow
 from secretariat.ui.theme import Theme
 from tests.helpers.ui.members_sample import app, open_page, page, settle  # noqa: F401
 from tests.helpers.ui.simulated_user import SimulatedUser

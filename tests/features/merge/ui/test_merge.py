@@ -10,14 +10,14 @@ import pytest
 from PySide6.QtWidgets import QApplication, QDialog, QPushButton
 
 from secretariat.core.locale_formatting import format_money
-from secretariat.features.member_directory.routes import DuplicatesRoute, UnmergeRoute
-from secretariat.features.member_directory.rows import MemberRow
-from secretariat.features.member_directory.ui.contact_dialog import open_contact_dialog
-from secretariat.features.member_directory.ui.contact_transfer_death_dialogs import open_employer_change_dialog
-from secretariat.features.member_directory.ui.merge_dialogs import MergeDialog, open_merge_dialog
-from secretariat.features.member_directory.ui.page import MembersPage
 from secretariat.features.members.commands import AddMember
-from secretariat.features.members.rules import PartyKind
+from secretariat.features.members.rules.members import PartyKind
+from secretariat.features.members_tab.routes import DuplicatesRoute, UnmergeRoute
+from secretariat.features.members_tab.rows import MemberRow
+from secretariat.features.members_tab.ui.contact_dialog import open_contact_dialog
+from secretariat.features.members_tab.ui.contact_transfer_death_dialogs import open_employer_change_dialog
+from secretariat.features.members_tab.ui.merge_dialogs import MergeDialog, open_merge_dialog
+from secretariat.features.members_tab.ui.page import MembersPage
 from tests.helpers.ui.layout_checks import assert_no_cut_text, assert_within_reach
 from tests.helpers.ui.members_sample import app, page, settle  # noqa: F401
 from tests.helpers.ui.simulated_user import SimulatedUser

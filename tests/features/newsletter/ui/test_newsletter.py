@@ -25,7 +25,7 @@ from secretariat.features.newsletter.ui.page import NewsletterPage
 from secretariat.features.newsletter.ui.readers_dialog import NewsletterReadersDialog
 from secretariat.ui.background_jobs import JobRunner
 from secretariat.ui.context import Notice, UiContext
-from secretariat.ui.pdf_preview_and_printing import PrintPreview
+from secretariat.ui.pdf_output import PrintPreview
 from secretariat.ui.theme import Theme
 from tests.helpers.services.newsletter import event, tender
 from tests.helpers.services.newsletter_sample import MAN, SAFETY, WEB, WOMAN, add_newsletter_readers

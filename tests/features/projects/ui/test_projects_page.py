@@ -13,7 +13,7 @@ from secretariat.features.committees.commands import SaveCommittee
 from secretariat.features.committees.rules import CommitteeKind
 from secretariat.features.meetings.commands import RecordPresence
 from secretariat.features.meetings.routes import LiveMeetingRoute
-from secretariat.features.meetings.rules import AttendanceStatus
+from secretariat.features.meetings.rules.states import AttendanceStatus
 from secretariat.features.meetings.ui.live_meeting.page import LiveMeetingPage
 from secretariat.features.members.ui.shared.member_choices import format_payer_label
 from secretariat.features.projects.queries import load_examined_between
@@ -23,7 +23,7 @@ from secretariat.features.projects.service import ProjectsService
 from secretariat.features.projects.ui.page import ProjectsPage
 from secretariat.features.projects.ui.workflow_display import ProjectPageAction, choose_next_project_action
 from secretariat.hookspecs.search import SearchGroup
-from secretariat.ui.shell.main_window import MainWindow
+from secretariat.startup.ui.main_window import MainWindow
 from secretariat.ui.widgets.table_view import RowTableView
 from tests.helpers.ui.project_forms import show_project
 from tests.helpers.ui.simulated_user import SimulatedUser

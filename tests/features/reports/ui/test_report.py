@@ -14,13 +14,13 @@ from secretariat.core.routes import YearReportRoute
 from secretariat.features.events.ui.page import EventsPage
 from secretariat.features.mail.ui.composer.page import MailComposerPage
 from secretariat.features.meetings.routes import MeetingRoute
-from secretariat.features.meetings.rules.subjects_and_standard_resolutions import AgendaSubject
+from secretariat.features.meetings.rules.agenda_subjects import AgendaSubject
 from secretariat.features.reports.commands import SaveReportChapter, SaveReportSentence
 from secretariat.features.reports.rules import ReportCard
 from secretariat.features.reports.ui.drill_down import DrillDownPanel
 from secretariat.features.reports.ui.figure_cards import ReportCardGrid
 from secretariat.features.reports.ui.page import ReportPage
-from secretariat.ui.shell.main_window import MainWindow
+from secretariat.startup.ui.main_window import MainWindow
 from tests.helpers.ui.screens import assembly, get_app
 from tests.helpers.ui.screens_steps import walk
 from tests.helpers.ui.simulated_user import SimulatedUser

@@ -15,10 +15,10 @@ from secretariat.features.meetings.commands import SaveMinutes
 from secretariat.features.meetings.minutes.commands import AddAnnex
 from secretariat.features.meetings.routes import DecisionsRoute, LiveMeetingRoute, MeetingRoute, MeetingStep
 from secretariat.features.members.commands import AddMember, EditMember
-from secretariat.features.members.rules import State
+from secretariat.features.members.rules.members import State
 from secretariat.hookspecs.palette import PALETTE_COMMANDS
 from secretariat.hookspecs.search import SearchGroup
-from secretariat.ui.shell.main_window import MainWindow
+from secretariat.startup.ui.main_window import MainWindow
 from tests.helpers.statutes_pdf import statutes_pdf
 from tests.helpers.ui.form_navigation import put_away
 from tests.helpers.ui.layout_checks import assert_accessible, assert_no_cut_text

@@ -10,14 +10,14 @@ from PySide6.QtWidgets import QApplication, QLabel
 
 from secretariat.core.routes import EventRoute, LogCallRoute, MemberRoute, NewMemberRoute
 from secretariat.features.mail.routes import WriteToMembersRoute
-from secretariat.features.member_directory.routes import ApplicantsRoute
-from secretariat.features.member_directory.ui import formatters_and_sort_keys
-from secretariat.features.member_directory.ui.list_totals_text import format_print_summary
 from secretariat.features.members.commands import AddMember, EditMember
-from secretariat.features.members.rules import Channel, PartyKind, State
+from secretariat.features.members.rules.members import Channel, PartyKind, State
+from secretariat.features.members_tab.routes import ApplicantsRoute
+from secretariat.features.members_tab.ui import cell_values
+from secretariat.features.members_tab.ui.list_totals_text import format_print_summary
 from secretariat.features.privacy.routes import DataRequestsRoute
 from secretariat.hookspecs.search import SearchGroup
-from secretariat.ui.shell.main_window import MainWindow
+from secretariat.startup.ui.main_window import MainWindow
 from secretariat.ui.widgets.labelled_search_combo_fields import FieldRow
 from tests.helpers.ui.screens import get_app
 from tests.helpers.ui.search_everywhere import ask, titles
@@ -51,7 +51,7 @@ def test_a_prospect_is_typed_on_the_first_screen_and_called_so(opened: MainWindo
     assert [contact.last_name for contact in page.app.members.member(row.id).contacts] == ["Roy"]
     assert "Prospect Lumen ajouté" in [label.text() for label in opened.overlay.notice.findChildren(QLabel)]
     assert " candidats et 1 prospect" in " ".join(format_print_summary(page.view.shown_rows())[0].split())
-    assert formatters_and_sort_keys.format_dues_cell(row, "EUR") == "adhésion non demandée"
+    assert cell_values.format_dues_cell(row, "EUR") == "adhésion non demandée"
     assert page.view.visualRect(page.view.currentIndex()).bottom() < page.view.height() * 2 / 3, "not under the message"
     page.go_to(ApplicantsRoute())
     settle(opened)

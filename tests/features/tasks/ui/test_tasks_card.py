@@ -7,8 +7,8 @@ from PySide6.QtWidgets import QPushButton
 
 from secretariat.core.routes import AllTasksRoute, NewTaskRoute
 from secretariat.features.tasks.ui.shared.task_list import TasksCard
+from secretariat.startup.ui.main_window import MainWindow
 from secretariat.ui.dialogs.form import FormDialog
-from secretariat.ui.shell.main_window import MainWindow
 from tests.helpers.ui.windows import settle
 
 

@@ -11,7 +11,7 @@ from secretariat.features.meetings.routes import MeetingRoute
 from secretariat.features.related_members.ui import RelatedVotersDialog
 from secretariat.features.volunteering.routes import VolunteerHoursRoute
 from secretariat.features.volunteering.service import VolunteeringService
-from secretariat.ui.shell.main_window import MainWindow
+from secretariat.startup.ui.main_window import MainWindow
 from tests.helpers.pdf.pdf_samples import flat, texts
 from tests.helpers.ui.screens import assembly, get_app
 from tests.helpers.ui.simulated_user import SimulatedUser

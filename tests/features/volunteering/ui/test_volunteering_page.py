@@ -14,7 +14,7 @@ from secretariat.application import Application
 from secretariat.core.routes import CommitteeRoute
 from secretariat.features.committees.commands import SaveCommittee
 from secretariat.features.committees.rules import CommitteeKind
-from secretariat.features.events.commands import CreateEvent
+from secretariat.features.events.commands.events import CreateEvent
 from secretariat.features.meetings.ui.page import MeetingsPage
 from secretariat.features.volunteering.service import VolunteeringService
 from secretariat.features.volunteering.ui.page import VolunteeringPage

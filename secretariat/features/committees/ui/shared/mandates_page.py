@@ -13,7 +13,7 @@ from PySide6.QtGui import QResizeEvent
 from PySide6.QtWidgets import QComboBox, QStackedWidget, QWidget
 
 from secretariat.application import Application
-from secretariat.core.date_parsing_and_holidays import DateTense
+from secretariat.core.date_parsing import DateTense
 from secretariat.core.i18n import _, pgettext
 from secretariat.core.locale_formatting import format_short_date
 from secretariat.core.roles import Permission

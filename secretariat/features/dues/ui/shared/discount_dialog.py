@@ -8,7 +8,7 @@ from PySide6.QtCore import QSize
 
 from secretariat.core.i18n import _, ngettext
 from secretariat.core.money import get_currency
-from secretariat.features.association.rules.quorum_and_statutory_dates import MembershipPeriod
+from secretariat.features.association.rules.statutory_dates import MembershipPeriod
 from secretariat.features.dues.commands import SetDiscount
 from secretariat.features.members.rules.discounts import Discount
 from secretariat.features.members.ui.shared.dues_option_fields import DiscountField

@@ -10,7 +10,7 @@ from secretariat.core.registry import Hook
 if TYPE_CHECKING:
     from PySide6.QtWidgets import QWidget
 
-    from secretariat.features.dues.rows import DueRow
+    from secretariat.features.dues.rows.dues import DueRow
     from secretariat.ui.context import UiContext
     from secretariat.ui.widgets.form_panel import FormPanel
 

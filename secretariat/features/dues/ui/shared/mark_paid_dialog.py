@@ -10,7 +10,7 @@ from functools import partial
 from PySide6.QtWidgets import QCheckBox, QWidget
 
 from secretariat.application import Application
-from secretariat.core.date_parsing_and_holidays import DateTense
+from secretariat.core.date_parsing import DateTense
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import _, ngettext, pgettext
 from secretariat.core.locale_formatting import format_list, format_money
@@ -18,7 +18,7 @@ from secretariat.core.roles import Permission
 from secretariat.features.association.rules import MembershipPeriod
 from secretariat.features.dues.rows.enrolment_plans import SEASON_CHOICES, FullPaymentChoices, FullPaymentPlan
 from secretariat.features.dues.ui.shared.payment_dialog import open_payment_form
-from secretariat.features.ledger.rules import PaymentMethod
+from secretariat.features.ledger.rules.kinds import PaymentMethod
 from secretariat.features.ledger.ui.shared.payment_means_picker import PaymentMeansPicker
 from secretariat.ui.actions import act, submit_form_command
 from secretariat.ui.context import UiContext
@@ -28,7 +28,7 @@ from secretariat.ui.widgets.basic_controls import button, clear_layout, column, 
 from secretariat.ui.widgets.date_time_fields import DateEdit
 from secretariat.ui.widgets.filter_chips import SegmentedControl
 from secretariat.ui.widgets.form_to_command import build_command_from_form, show_field_errors
-from secretariat.ui.widgets.notice_and_footer_bars import ResultStrip
+from secretariat.ui.widgets.notice_bar import ResultStrip
 from secretariat.ui.widgets.validated_form_grid import FormWidget
 
 _MAX_NAMES = 4

@@ -19,8 +19,8 @@ from secretariat.core.i18n import _, pgettext
 from secretariat.core.locale_formatting import join_details
 from secretariat.core.roles import Permission
 from secretariat.features.dues.commands import RecordPayment
-from secretariat.features.dues.rows import PaymentDraft
-from secretariat.features.dues.rows.deposit_slips_and_batches import PaymentDestinations
+from secretariat.features.dues.rows.deposits import PaymentDestinations
+from secretariat.features.dues.rows.dues import PaymentDraft
 from secretariat.features.dues.rows.enrolment_plans import SEASON_CHOICES, FullPaymentChoices
 from secretariat.features.dues.service.payments import build_balance_changed_error
 from secretariat.features.dues.ui.payer_field import PayerChoice
@@ -28,7 +28,7 @@ from secretariat.features.dues.ui.payment_entry import PaymentEntry
 from secretariat.features.dues.ui.payment_form import PaymentForm
 from secretariat.features.dues.ui.payment_form_draft import read_draft, restore_draft
 from secretariat.features.dues.ui.payment_form_lines import ALIGN_TOP
-from secretariat.features.ledger.rules import CategoryKey, PaymentMethod
+from secretariat.features.ledger.rules.kinds import CategoryKey, PaymentMethod
 from secretariat.ui.actions import act, confirm_duplicate_payment, submit_form_command
 from secretariat.ui.context import UiContext
 from secretariat.ui.dialogs.base import ModalDialog

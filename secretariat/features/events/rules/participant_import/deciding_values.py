@@ -9,7 +9,7 @@ from functools import lru_cache
 
 from secretariat.core.i18n import N_, TextChoices
 from secretariat.core.text_normalization import NO_WORDS, YES_WORDS
-from secretariat.features.ledger.rules import PaymentMethod
+from secretariat.features.ledger.rules.kinds import PaymentMethod
 from secretariat.importing.cells import are_distinct, are_mostly, is_date, is_text, is_yes_no
 from secretariat.importing.values import ValueChoice, normalize_value
 

@@ -10,7 +10,7 @@ from dataclasses import dataclass, field, replace
 from decimal import Decimal
 
 from secretariat.core.text_normalization import NamesakeGroups, name_key
-from secretariat.features.events.rules import EXPECTED, OCCUPYING_STATES, RegistrationState
+from secretariat.features.events.rules.events import EXPECTED, OCCUPYING_STATES, RegistrationState
 from secretariat.features.events.rules.participant_import.later_answers import find_replaced_answers
 from secretariat.features.events.rules.participant_import.participant_line import (
     ParticipantLine,
@@ -41,7 +41,7 @@ from secretariat.features.events.rules.tickets import (
     RegistrationChannel,
     TicketPaymentEntry,
 )
-from secretariat.features.ledger.rules import PaymentMethod
+from secretariat.features.ledger.rules.kinds import PaymentMethod
 
 _CANCELLED = RegistrationState.CANCELLED
 _WAITING = RegistrationState.WAITING

@@ -15,9 +15,9 @@ from secretariat.core.identifier_validation import check_email
 from secretariat.core.name_recognition import is_civility
 from secretariat.core.text_normalization import collapse_spaces, split_words, tidy_name_case
 from secretariat.core.total_row_detection import is_total_label
-from secretariat.features.events.rules import RegistrationState
+from secretariat.features.events.rules.events import RegistrationState
 from secretariat.features.events.rules.tickets import ZERO
-from secretariat.features.ledger.rules import PaymentMethod
+from secretariat.features.ledger.rules.kinds import PaymentMethod
 
 _COMPANION = re.compile(r"(?:Accompagnant|Companion)(?: \d+)? (?:de |d[’']|of )(.+)")  # in any language of the file
 _COUNTED = "(?:inscrite?s?|inscriptions?|participante?s?|personnes?|presente?s?|places?|billets?)"

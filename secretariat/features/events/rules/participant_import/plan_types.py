@@ -9,7 +9,7 @@ from datetime import date, datetime
 from decimal import Decimal
 
 from secretariat.core.text_normalization import name_key, split_words
-from secretariat.features.events.rules import CHARGED_STATES, RegistrationState
+from secretariat.features.events.rules.events import CHARGED_STATES, RegistrationState
 from secretariat.features.events.rules.participant_import.participant_line import ParticipantLine
 from secretariat.features.events.rules.participant_import.person_matching import (
     ParticipantCandidate,

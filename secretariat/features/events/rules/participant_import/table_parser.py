@@ -11,7 +11,7 @@ from decimal import Decimal
 from itertools import combinations
 from typing import NamedTuple
 
-from secretariat.core.date_parsing_and_holidays import DateTense, parse_date
+from secretariat.core.date_parsing import DateTense, parse_date
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_
 from secretariat.core.money import Currency, check_amount
@@ -41,9 +41,9 @@ from secretariat.features.events.rules.participant_import.participant_line impor
     parse_email_or_note,
 )
 from secretariat.features.events.rules.tickets import ZERO, EventPrices
-from secretariat.features.ledger.rules import PaymentMethod
+from secretariat.features.ledger.rules.kinds import PaymentMethod
 from secretariat.features.members.rules.name_parsing import is_column_family_first, split_full_name
-from secretariat.formats.statements.date_and_amount_parsing import (
+from secretariat.formats.statements.cell_parsing import (
     DAY_FIRST,
     detect_date_order,
     detect_decimal_mark,

@@ -22,7 +22,7 @@ from secretariat.features.events.commands.tickets import ImportParticipants, Par
 from secretariat.features.events.letter_templates import REGISTRATION, format_import_warnings
 from secretariat.features.events.routes import WriteToParticipantsRoute
 from secretariat.features.events.rows.participant_import import ParticipantImportDetail, ParticipantImportResult
-from secretariat.features.events.rules import EventState
+from secretariat.features.events.rules.events import EventState
 from secretariat.features.events.rules.participant_import.columns import IDENTIFYING_COLUMNS, detect_participant_columns
 from secretariat.features.events.rules.participant_import.fields import PARTICIPANT_FIELDS, ParticipantColumn
 from secretariat.features.events.rules.participant_import.import_planner import plan_participant_import
@@ -68,7 +68,7 @@ from secretariat.ui.widgets.basic_controls import (
 from secretariat.ui.widgets.elided_label import ElidedLabel
 from secretariat.ui.widgets.filter_chips import ChipBar
 from secretariat.ui.widgets.layout_containers import EmptyState, Panel, make_centred_panel, wrap_in_card
-from secretariat.ui.widgets.notice_and_footer_bars import ResultStrip
+from secretariat.ui.widgets.notice_bar import ResultStrip
 
 _ROWS_SAMPLED = 20
 _MAX_COLUMNS = 120

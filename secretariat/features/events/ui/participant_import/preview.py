@@ -11,7 +11,7 @@ from PySide6.QtWidgets import QPlainTextEdit, QTextEdit, QWidget
 
 from secretariat.core.i18n import _, ngettext, pgettext
 from secretariat.core.locale_formatting import format_day_month, format_money
-from secretariat.features.dues.text import format_payment_method
+from secretariat.features.dues.text.dues_phrases import format_payment_method
 from secretariat.features.events.rows.participant_import import ParticipantImportDetail
 from secretariat.features.events.rules.participant_import import planned_action_labels
 from secretariat.features.events.rules.participant_import.participant_line import ParticipantLine
@@ -29,7 +29,7 @@ from secretariat.features.events.rules.participant_import.plan_types import (
 )
 from secretariat.features.events.rules.tickets import ParticipantPriceCategory
 from secretariat.ui import theme
-from secretariat.ui.badge_and_gauge_painting import BarPart
+from secretariat.ui.indicator_painting import BarPart
 from secretariat.ui.widgets.azerty_digit_input import get_key_digit
 from secretariat.ui.widgets.basic_controls import (
     Avatar,

@@ -7,10 +7,10 @@ from datetime import date, datetime
 
 from secretariat.core import locale_formatting
 from secretariat.core.routes import EventRoute, Route
-from secretariat.features.events.rows import EventRow
-from secretariat.features.events.rules import EventStatus
+from secretariat.features.events.rows.events import EventRow
+from secretariat.features.events.rules.events import EventStatus
 from secretariat.features.events.ui.shared import event_text
-from secretariat.ui.badge_and_gauge_painting import PillSpec
+from secretariat.ui.indicator_painting import PillSpec
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

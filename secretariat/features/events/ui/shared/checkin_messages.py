@@ -7,13 +7,13 @@ from typing import NamedTuple
 
 from secretariat.core import locale_formatting
 from secretariat.core.i18n import _, ngettext
-from secretariat.features.events.rows import (
+from secretariat.features.events.rows.events import (
     EventCardHolder,
     EventCheckInResult,
     PromotedParticipant,
     RegistrationResult,
 )
-from secretariat.features.events.rules import RegistrationState
+from secretariat.features.events.rules.events import RegistrationState
 from secretariat.features.events.ui.shared import event_text
 
 

@@ -7,7 +7,7 @@ from collections.abc import Callable
 from PySide6.QtCore import Signal
 from PySide6.QtWidgets import QWidget
 
-from secretariat.features.events.rows import EventRow
+from secretariat.features.events.rows.events import EventRow
 
 
 class CheckInTool(QWidget):

@@ -12,7 +12,7 @@ from PySide6.QtWidgets import QWidget
 from secretariat.core.i18n import _
 from secretariat.core.locale_formatting import format_long_date
 from secretariat.core.routes import EventRoute, NewEventRoute
-from secretariat.features.events.rows import EventRow
+from secretariat.features.events.rows.events import EventRow
 from secretariat.features.events.ui.participant_import.dialog import ParticipantImportDialog
 from secretariat.features.events.ui.shared import event_text
 from secretariat.ui.actions import act

@@ -9,8 +9,8 @@ from functools import partial
 from secretariat.core import locale_formatting
 from secretariat.core.i18n import N_, _, ngettext, pgettext
 from secretariat.core.text_normalization import matches_search_key, search_key
-from secretariat.features.events.rows import EventDetail, EventRow, RegistrationRow
-from secretariat.features.events.rules import (
+from secretariat.features.events.rows.events import EventDetail, EventRow, RegistrationRow
+from secretariat.features.events.rules.events import (
     CLUB_KINDS,
     EventGroup,
     EventKind,
@@ -18,7 +18,7 @@ from secretariat.features.events.rules import (
     EventStatus,
     RegistrationState,
 )
-from secretariat.ui.badge_and_gauge_painting import PillSpec
+from secretariat.ui.indicator_painting import PillSpec
 
 ASSEMBLY = "assembly"
 # An event that lasts this many hours is shown as all-day, without a start time.

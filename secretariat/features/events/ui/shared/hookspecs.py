@@ -12,7 +12,7 @@ from secretariat.core.routes import Route
 
 if TYPE_CHECKING:
     from secretariat.application import Application
-    from secretariat.features.events.rules import EventKind
+    from secretariat.features.events.rules.events import EventKind
     from secretariat.features.events.ui.shared.calendar_entry import EventCalendarEntry
     from secretariat.features.events.ui.shared.checkin_tool import CheckInTool
     from secretariat.ui.context import UiContext

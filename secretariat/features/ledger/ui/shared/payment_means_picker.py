@@ -10,8 +10,8 @@ from PySide6.QtWidgets import QLineEdit, QWidget
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import _, pgettext
 from secretariat.features.ledger.commands import SaveAccount
-from secretariat.features.ledger.rows import AccountRow
-from secretariat.features.ledger.rules import AccountKind, PaymentMethod
+from secretariat.features.ledger.rows.book import AccountRow
+from secretariat.features.ledger.rules.kinds import AccountKind, PaymentMethod
 from secretariat.ui.actions import submit_form_command
 from secretariat.ui.context import UiContext
 from secretariat.ui.dialogs.base import ModalDialog

@@ -8,8 +8,8 @@ from typing import Any
 from PySide6.QtCore import QIdentityProxyModel, QModelIndex, QPersistentModelIndex, Qt
 
 from secretariat.core.text_normalization import normalize
-from secretariat.features.ledger.rows import AccountRow, FinanceCategoryRow
-from secretariat.features.ledger.rules import AccountKind, CategoryKey, CategoryKind
+from secretariat.features.ledger.rows.book import AccountRow, FinanceCategoryRow
+from secretariat.features.ledger.rules.kinds import AccountKind, CategoryKey, CategoryKind
 from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
 
 

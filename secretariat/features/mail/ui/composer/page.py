@@ -45,7 +45,8 @@ from secretariat.features.mail.ui.composer.drafts import (
     restore_withdrawn_drafts,
     save_letter_draft,
 )
-from secretariat.features.mail.ui.composer.header_and_options import OPTIONS_WIDTH, ComposerHeader, ComposerOptionsPanel
+from secretariat.features.mail.ui.composer.header import ComposerHeader
+from secretariat.features.mail.ui.composer.options_panel import OPTIONS_WIDTH, ComposerOptionsPanel
 from secretariat.features.mail.ui.composer.preview import PREVIEW_HEADER_HEIGHT, MailPreviewRequest, list_enclosures
 from secretariat.features.mail.ui.composer.recipients_panel import RecipientsPanel
 from secretariat.features.mail.ui.composer.text_editor import ComposerTextEditor, confirm_template_overwrite
@@ -60,7 +61,7 @@ from secretariat.features.mail.ui.shared.recipients import (
     RecipientExclusion,
     format_exclusion_reason,
 )
-from secretariat.features.members.rules import Channel
+from secretariat.features.members.rules.members import Channel
 from secretariat.features.members.ui.shared.member_choices import describe_payer
 from secretariat.ui.actions import act
 from secretariat.ui.context import UiContext

@@ -40,7 +40,7 @@ from secretariat.features.mail.text.template_parser import (
     parse_template,
     unparse_template,
 )
-from secretariat.ui import badge_and_gauge_painting, theme
+from secretariat.ui import indicator_painting, theme
 from secretariat.ui.widgets.basic_controls import column, label, row
 from secretariat.ui.widgets.layout_containers import Panel
 
@@ -82,7 +82,7 @@ def draw_tile(painter: QPainter, rect: QRectF, text: str, tone: str, *, strong: 
     font = tile_font(tone, strong=strong)
     metrics = QFontMetricsF(font)
     painter.setFont(font)
-    painter.setPen(look.color(badge_and_gauge_painting.get_tone_text_token(tone)))
+    painter.setPen(look.color(indicator_painting.get_tone_text_token(tone)))
     top = rect.top() + (rect.height() - metrics.height()) / 2
     painter.drawText(QPointF(rect.left() + _PADDING, top + metrics.ascent()), text)
     painter.restore()

@@ -32,6 +32,7 @@ from secretariat.core.routes import PreviousPageRoute
 from secretariat.features.mail.correspondence import Correspondence, ObstacleSource
 from secretariat.features.mail.family_letters import address_together
 from secretariat.features.mail.rows import Addressee, Enclosure
+from secretariat.pdf.enclosures import count_pdf_pages, sanitize_pdf
 from secretariat.pdf.letter_content import (
     Letter,
     LetterImage,
@@ -44,7 +45,6 @@ from secretariat.pdf.letter_content import (
     PaymentInstructions,
     ReplyCoupon,
 )
-from secretariat.pdf.merge_and_sanitize import count_pdf_pages, sanitize_pdf
 from secretariat.ui import theme
 from secretariat.ui.actions import act
 from secretariat.ui.context import UiContext
@@ -67,11 +67,11 @@ from secretariat.ui.widgets.basic_controls import (
 )
 from secretariat.ui.widgets.elided_label import ElidedLabel
 from secretariat.ui.widgets.filter_chips import SegmentedControl
+from secretariat.ui.widgets.flow_layout import FlowLayout
 from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
 from secretariat.ui.widgets.layout_containers import CardPanel, EmptyState, Panel, ScrollColumn, make_centred_panel
-from secretariat.ui.widgets.notice_and_footer_bars import ResultStrip
+from secretariat.ui.widgets.notice_bar import ResultStrip
 from secretariat.ui.widgets.pdf_preview import PdfPreview
-from secretariat.ui.widgets.tag_and_town_fields import FlowLayout
 
 _LINE_HEIGHT = 130  # per cent
 _MAX_IMAGE_WIDTH = 480

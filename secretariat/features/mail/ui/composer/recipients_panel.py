@@ -23,7 +23,7 @@ from secretariat.features.mail.ui.shared.recipients import (
     RecipientSelection,
     format_exclusion_reason,
 )
-from secretariat.features.members.rules import Channel
+from secretariat.features.members.rules.members import Channel
 from secretariat.ui.widgets.ampersand_safe_controls import PlainMenu
 from secretariat.ui.widgets.basic_controls import (
     button,

@@ -34,7 +34,7 @@ from secretariat.ui.widgets.basic_controls import (
 )
 from secretariat.ui.widgets.labelled_search_combo_fields import SearchField
 from secretariat.ui.widgets.layout_containers import CardPanel, Panel
-from secretariat.ui.widgets.notice_and_footer_bars import ResultStrip
+from secretariat.ui.widgets.notice_bar import ResultStrip
 
 _DEBOUNCE_MS = 400
 _FIELDS_WIDTH = 236

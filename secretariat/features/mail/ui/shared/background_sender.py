@@ -14,9 +14,9 @@ from secretariat.core.i18n import _, ngettext
 from secretariat.core.progress import Progress
 from secretariat.db.change_feed import Changes
 from secretariat.features.mail.routes import MailAccountRoute, MailingRoute, MailRoute
-from secretariat.features.mail.rules import MessageState, SendingHaltReason
+from secretariat.features.mail.rules.message_states import MessageState, SendingHaltReason
 from secretariat.features.mail.rules.smtp import SMTP_PACE_S
-from secretariat.features.mail.ui.bounces_and_unsubscribes import BounceWatcher
+from secretariat.features.mail.ui.bounce_watcher import BounceWatcher
 from secretariat.ui.background_jobs import Job, JobRunner
 from secretariat.ui.debounce import make_debounce_timer
 

@@ -26,7 +26,7 @@ from secretariat.features.mail.correspondence import Correspondence, ObstacleSou
 from secretariat.features.mail.family_letters import group_addressees
 from secretariat.features.mail.mail_merge import queue_mailing, send_test_email
 from secretariat.features.mail.rows import Addressee
-from secretariat.features.mail.rules import SEND_DELAY_S
+from secretariat.features.mail.rules.message_states import SEND_DELAY_S
 from secretariat.features.mail.sender_details import SenderDetail, format_missing_sender_details
 from secretariat.features.mail.ui.account_dialog import open_account_dialog
 from secretariat.features.mail.ui.composer.preview import (
@@ -45,12 +45,12 @@ from secretariat.features.mail.ui.shared.delivery_status_text import (
 from secretariat.features.mail.ui.shared.recipients import ComposerRecipient, RecipientSelection
 from secretariat.ui.actions import act
 from secretariat.ui.background_jobs import Job
-from secretariat.ui.badge_and_gauge_painting import BarPart
 from secretariat.ui.context import Notice, UiContext
 from secretariat.ui.debounce import make_debounce_timer
 from secretariat.ui.dialogs.file_chooser import ask_folder
+from secretariat.ui.indicator_painting import BarPart
 from secretariat.ui.page_base import Page
-from secretariat.ui.pdf_preview_and_printing import PrintPreview, preview_print, show_pdf
+from secretariat.ui.pdf_output import PrintPreview, preview_print, show_pdf
 from secretariat.ui.widgets.basic_controls import KeyCap, button, column, divider_line, row, shortcut_hint, wrap_layout
 from secretariat.ui.widgets.charts import Legend
 

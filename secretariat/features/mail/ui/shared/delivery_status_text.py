@@ -11,17 +11,17 @@ from secretariat.core.locale_formatting import format_weekday
 from secretariat.core.registry import get_features
 from secretariat.features.mail.hookspecs import MAILING_TOPICS, MailingTopic
 from secretariat.features.mail.rows import MailingRow, MessageRow
-from secretariat.features.mail.rules import (
+from secretariat.features.mail.rules.message_states import (
     IN_PROGRESS_STATES,
     NEEDS_REVIEW_STATES,
     SENT_STATES,
     MessageState,
     StaleReason,
 )
-from secretariat.features.mail.text import format_return_reason
-from secretariat.features.members.rules import Channel
+from secretariat.features.mail.text.return_reasons import format_return_reason
+from secretariat.features.members.rules.members import Channel
 from secretariat.net.smtp_replies import BounceReason
-from secretariat.ui.badge_and_gauge_painting import BarPart, PillSpec
+from secretariat.ui.indicator_painting import BarPart, PillSpec
 
 ToLocalTime = Callable[[datetime], datetime]
 

@@ -15,7 +15,7 @@ from secretariat.core.i18n import _
 from secretariat.core.progress import Progress
 from secretariat.core.roles import Permission
 from secretariat.features.mail.rows import MailAttachment, MailingRow, MessageRow, OutgoingMessage
-from secretariat.features.mail.rules import NEEDS_REVIEW_STATES, SENT_STATES, MessageState
+from secretariat.features.mail.rules.message_states import NEEDS_REVIEW_STATES, SENT_STATES, MessageState
 from secretariat.features.mail.ui.shared import delivery_status_text as mailing_text
 from secretariat.features.mail.ui.shared.background_sender import BackgroundMailSender
 from secretariat.features.mail.ui.table_columns import (
@@ -23,7 +23,7 @@ from secretariat.features.mail.ui.table_columns import (
     build_member_mail_columns,
     build_message_search_key,
 )
-from secretariat.features.members.rules import Channel
+from secretariat.features.members.rules.members import Channel
 from secretariat.ui.actions import act
 from secretariat.ui.context import UiContext
 from secretariat.ui.dialogs.base import ModalDialog
@@ -31,7 +31,7 @@ from secretariat.ui.icons import set_icon
 from secretariat.ui.list_export import build_exportable_list, export_list_to_file, preview_list_print
 from secretariat.ui.live_query import LiveQuery
 from secretariat.ui.open_external import open_file, write_temporary_copy
-from secretariat.ui.pdf_preview_and_printing import save_pdf, send_to_printer
+from secretariat.ui.pdf_output import save_pdf, send_to_printer
 from secretariat.ui.permissions import needs, restrict
 from secretariat.ui.widgets.basic_controls import add_page, divider_line, make_stack, row, with_accessible_name
 from secretariat.ui.widgets.filter_chips import ChipBar

@@ -14,7 +14,7 @@ from secretariat.core.i18n import N_, Reason, TextChoices, _, ngettext
 from secretariat.core.text_normalization import capitalise_first, search_key
 from secretariat.features.mail.family_letters import group_addressees
 from secretariat.features.mail.rows import Addressee
-from secretariat.features.members.rules import Channel
+from secretariat.features.members.rules.members import Channel
 from secretariat.ui.widgets.basic_controls import button, clear_layout, column, label, row, set_shown, wrap_layout
 from secretariat.ui.widgets.elided_label import ElidedLabel
 from secretariat.ui.widgets.layout_containers import Panel

@@ -8,7 +8,7 @@ from contextlib import contextmanager
 from datetime import datetime
 
 from secretariat.core.errors import UserError
-from secretariat.core.field_copying_and_validation import copy_fields
+from secretariat.core.field_copying import copy_fields
 from secretariat.core.i18n import N_, _
 from secretariat.db.unit_of_work import ReadUnit, WriteUnit
 from secretariat.features.meetings.live_meeting.listed_attendance import load_listed_snapshot
@@ -32,8 +32,8 @@ from secretariat.features.meetings.proxies.rules import (
     VALID_PROXY_STATUSES,
     ProxyStatus,
 )
-from secretariat.features.meetings.rules import MeetingState
-from secretariat.features.meetings.service.base_and_state_checks import check_meeting_editable, check_minutes_not_signed
+from secretariat.features.meetings.rules.states import MeetingState
+from secretariat.features.meetings.service.service_base import check_meeting_editable, check_minutes_not_signed
 from secretariat.features.meetings.voting.vote_times import load_voting_progress
 from secretariat.features.members.models import Party
 
@@ -195,9 +195,7 @@ class ProxiesService(LiveMeetingServiceBase):
                 yield
             return
         # The minutes' service imports this package.
-        from secretariat.features.meetings.minutes.service.attendance_and_timeline_corrections import (
-            propagate_correction,
-        )
+        from secretariat.features.meetings.minutes.service.proceedings_corrections import propagate_correction
 
         check_minutes_not_signed(lock_meeting(unit, meeting.id))
         before = self._load_live_detail(unit, meeting)

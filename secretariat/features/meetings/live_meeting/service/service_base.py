@@ -12,15 +12,15 @@ from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_
 from secretariat.core.locale_formatting import format_time
 from secretariat.db.unit_of_work import ReadUnit, WriteUnit
-from secretariat.features.meetings import queries as meeting_queries
 from secretariat.features.meetings.live_meeting import queries
 from secretariat.features.meetings.live_meeting.models import LiveMeeting
 from secretariat.features.meetings.live_meeting.rows import LiveMeetingDetail
 from secretariat.features.meetings.models import Meeting
 from secretariat.features.meetings.queries.applicable_statutes import build_statutes_snapshot
-from secretariat.features.meetings.rules import MeetingState
-from secretariat.features.meetings.service.base_and_state_checks import MeetingsServiceBase
-from secretariat.features.meetings.service.roll_and_attendance import ask_whether_video_counts, save_frozen_roll
+from secretariat.features.meetings.queries.meetings import load_meeting_statutes, load_roll_record
+from secretariat.features.meetings.rules.states import MeetingState
+from secretariat.features.meetings.service.roll import ask_whether_video_counts, save_frozen_roll
+from secretariat.features.meetings.service.service_base import MeetingsServiceBase
 from secretariat.features.meetings.voting.vote_times import load_voting_progress
 
 
@@ -48,7 +48,7 @@ class LiveMeetingServiceBase(MeetingsServiceBase):
         live_meeting = queries.load_live_meeting_record(unit.session, meeting.id)
         if live_meeting is None and meeting.statutes != (snapshot := build_statutes_snapshot(unit.session, meeting)):
             meeting.statutes = snapshot
-        if meeting_queries.load_roll_record(unit.session, meeting.id) is None:
+        if load_roll_record(unit.session, meeting.id) is None:
             save_frozen_roll(unit, meeting, self._load_roll(unit, meeting))
         if live_meeting is not None:
             return live_meeting
@@ -60,7 +60,7 @@ class LiveMeetingServiceBase(MeetingsServiceBase):
         """Ask for the chair's decision once an open meeting has members on video, on whom the statutes are silent."""
         if meeting.state is not MeetingState.OPEN or meeting.counts_video is not None:
             return
-        if meeting_queries.load_meeting_statutes(unit.session, meeting).quorum_counts_remote:
+        if load_meeting_statutes(unit.session, meeting).quorum_counts_remote:
             return
         if self._load_live_detail(unit, meeting, reads_codes=False).snapshot().quorum.video_counts is not None:
             meeting.counts_video = ask_whether_video_counts()

@@ -7,15 +7,15 @@ from datetime import date
 from sqlalchemy import select
 from sqlalchemy.orm import Session
 
-from secretariat.core.field_copying_and_validation import copy_fields
-from secretariat.features.meetings import queries as meeting_queries
-from secretariat.features.meetings.minute_book.queries import load_signed_document_rows
+from secretariat.core.field_copying import copy_fields
+from secretariat.features.meetings.minute_book.queries.seals import load_signed_document_rows
 from secretariat.features.meetings.minute_book.rows import ApprovalRow, ApprovingMeeting
 from secretariat.features.meetings.models import Meeting, MeetingAgendaItem
 from secretariat.features.meetings.planning.rules import AgendaSuggestionKind
 from secretariat.features.meetings.queries.applicable_statutes import requires_minutes_approval
-from secretariat.features.meetings.rules import MeetingState
-from secretariat.features.meetings.rules.subjects_and_standard_resolutions import AgendaSubject
+from secretariat.features.meetings.queries.meetings import load_minutes_record
+from secretariat.features.meetings.rules.agenda_subjects import AgendaSubject
+from secretariat.features.meetings.rules.states import MeetingState
 from secretariat.features.meetings.voting.models import Resolution
 from secretariat.features.meetings.voting.rules.enums import ResolutionState
 
@@ -62,7 +62,7 @@ def find_approving_meeting(session: Session, meeting: Meeting) -> Meeting | None
 
 def load_approval_row(session: Session, meeting: Meeting, today: date) -> ApprovalRow:
     """Load the state, versions and later approval of the minutes of a meeting."""
-    minutes = meeting_queries.load_minutes_record(session, meeting.id)
+    minutes = load_minutes_record(session, meeting.id)
     approved_on = minutes.approved_on if minutes else None
     positions = {item.meeting_id: item.position for item in load_approving_items(session, meeting)}
     if minutes is not None and approved_on is not None:

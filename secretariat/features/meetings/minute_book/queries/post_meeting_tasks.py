@@ -11,21 +11,21 @@ from sqlalchemy.orm import Session
 from secretariat.features.association import queries as association_queries
 from secretariat.features.association.rules import ASSEMBLIES
 from secretariat.features.committees.models import Declaration
-from secretariat.features.committees.queries.officers_and_declarations import load_officers_change
+from secretariat.features.committees.queries.officers import load_officers_change
 from secretariat.features.committees.rules import compute_declaration_deadline
 from secretariat.features.mail.models import Mailing
 from secretariat.features.mail.queries import load_previous_messages
 from secretariat.features.mail.rows import MessageRow
-from secretariat.features.meetings import queries as meeting_queries
-from secretariat.features.meetings.minute_book.queries import load_seal_rows, load_signed_document_rows
+from secretariat.features.meetings.minute_book.queries.seals import load_seal_rows, load_signed_document_rows
 from secretariat.features.meetings.minute_book.rows import PostMeetingTasks
 from secretariat.features.meetings.minute_book.rules import SealKind, parse_article_numbers
-from secretariat.features.meetings.minutes.queries import load_meeting_facts
+from secretariat.features.meetings.minutes.queries.minutes import load_meeting_facts
 from secretariat.features.meetings.models import Meeting, MeetingAgendaItem
 from secretariat.features.meetings.queries import electoral_roll
 from secretariat.features.meetings.queries.convocation_recipients import load_convocation_recipients
+from secretariat.features.meetings.queries.meetings import load_meeting_statutes
 from secretariat.features.meetings.rows import RecipientRow
-from secretariat.features.meetings.rules.subjects_and_standard_resolutions import AgendaSubject, guess_subject
+from secretariat.features.meetings.rules.agenda_subjects import AgendaSubject, guess_subject
 from secretariat.features.meetings.text.letter_templates import MINUTES
 from secretariat.features.meetings.voting.models import Candidate, Election, Resolution
 from secretariat.features.meetings.voting.rules.enums import ResolutionState
@@ -60,9 +60,7 @@ def load_adopted_resolutions(session: Session, meeting: Meeting, *subjects: Agen
 
 def load_minutes_recipients(session: Session, meeting: Meeting, today: date) -> tuple[RecipientRow, ...]:
     """Load the recipients of the minutes: the parties to convene who are still members."""
-    roll = electoral_roll.load_roll_detail(
-        session, meeting, meeting_queries.load_meeting_statutes(session, meeting), today
-    )
+    roll = electoral_roll.load_roll_detail(session, meeting, load_meeting_statutes(session, meeting), today)
     return load_convocation_recipients(session, meeting, roll, today=today, with_candidates=False)
 
 

@@ -24,7 +24,7 @@ from secretariat.features.meetings.live_meeting.models import (
     LiveMeetingPause,
     OfficerHandover,
 )
-from secretariat.features.meetings.minutes.queries import load_annexes
+from secretariat.features.meetings.minutes.queries.minutes import load_annexes
 from secretariat.features.meetings.models import (
     Annex,
     Attendance,
@@ -49,7 +49,7 @@ from secretariat.features.meetings.voting.models import (
     Resolution,
     VoteCount,
 )
-from secretariat.pdf.xmp_and_embedded_files import ANNEX_RELATION, EmbeddedFile
+from secretariat.pdf.archive_metadata import ANNEX_RELATION, EmbeddedFile
 
 # (model, foreign key column, parent model); the parent is None if the key refers to the meeting.
 MEETING_TABLES: tuple[tuple[type[Record], str, type[Record] | None], ...] = (

@@ -10,7 +10,7 @@ from mimetypes import guess_type
 from pathlib import Path
 
 from secretariat.core.errors import UserError
-from secretariat.core.field_copying_and_validation import copy_fields
+from secretariat.core.field_copying import copy_fields
 from secretariat.core.file_names import ensure_folder, find_unused_path, safe_file_name
 from secretariat.core.i18n import N_, _, ngettext
 from secretariat.core.locale_formatting import format_list
@@ -21,8 +21,8 @@ from secretariat.db.unit_of_work import ReadUnit
 from secretariat.features.association import queries as association_queries
 from secretariat.features.association.rules import ASSEMBLIES
 from secretariat.features.committees.documents import build_officers_list, write_officers
-from secretariat.features.committees.queries import load_mandate_rows
-from secretariat.features.committees.queries.officers_and_declarations import (
+from secretariat.features.committees.queries.mandates import load_mandate_rows
+from secretariat.features.committees.queries.officers import (
     build_remaining_bureau_notices,
     build_vacant_office_notices,
     load_officers_change,
@@ -31,7 +31,6 @@ from secretariat.features.committees.rows import OfficersDiff
 from secretariat.features.committees.rules import CommitteeKind
 from secretariat.features.mail.rows import Enclosure, MailAttachment, build_addressee, find_already_sent_reason
 from secretariat.features.mail.service.common_letter_data import LetterServiceBase
-from secretariat.features.meetings.minute_book import queries
 from secretariat.features.meetings.minute_book.documents import (
     MinutesLetters,
     build_extract_source_notes,
@@ -43,24 +42,25 @@ from secretariat.features.meetings.minute_book.queries.post_meeting_tasks import
     load_post_meeting_tasks,
     load_sent_minutes,
 )
+from secretariat.features.meetings.minute_book.queries.seals import load_current_documents, load_latest_citation
 from secretariat.features.meetings.minute_book.queries.snapshot_for_sealing import load_embedded_annexes
 from secretariat.features.meetings.minute_book.rows import FilingPack, PostMeetingTasks, SignedDocumentRow
-from secretariat.features.meetings.minutes.documents import build_certified_extract, build_full_minutes
-from secretariat.features.meetings.minutes.queries import load_annexes, load_meeting_facts
+from secretariat.features.meetings.minutes.documents.minutes import build_certified_extract, build_full_minutes
+from secretariat.features.meetings.minutes.queries.minutes import load_annexes, load_meeting_facts
 from secretariat.features.meetings.minutes.rules.meeting_facts import MeetingFacts
-from secretariat.features.meetings.minutes.service import NoSuchResolutionError, select_resolutions
+from secretariat.features.meetings.minutes.service.minutes import NoSuchResolutionError, select_resolutions
 from secretariat.features.meetings.models import Meeting
 from secretariat.features.meetings.pdf.minutes import MinutesContent, write_minutes, write_minutes_docx
-from secretariat.features.meetings.queries import is_short_minutes_started, load_minutes_record
+from secretariat.features.meetings.queries.meetings import is_short_minutes_started, load_minutes_record
 from secretariat.features.meetings.queries.minutes_data import load_minutes_draft
-from secretariat.features.meetings.rules import LOCKED_MINUTES
-from secretariat.features.meetings.service.base_and_state_checks import MeetingsServiceBase
+from secretariat.features.meetings.rules.states import LOCKED_MINUTES
+from secretariat.features.meetings.service.service_base import MeetingsServiceBase
 from secretariat.features.meetings.short_minutes.queries import load_page as load_short_minutes_page
 from secretariat.features.meetings.short_minutes.queries import load_short_minutes_document
 from secretariat.features.meetings.text.letter_templates import MINUTES, MINUTES_REVIEW
 from secretariat.features.members.rows import MemberAddressee
 from secretariat.pdf.atomic_file_output import Target, open_pdf_output
-from secretariat.pdf.merge_and_sanitize import count_pdf_pages
+from secretariat.pdf.enclosures import count_pdf_pages
 
 
 class MinutesNotFinishedError(UserError):
@@ -110,7 +110,7 @@ class MinutesOutputActions(MeetingsServiceBase, LetterServiceBase):
             draft = load_minutes_draft(unit.session, meeting, self._today(unit))
             document = build_full_minutes(draft, self._load_facts(unit, meeting))
             is_finished = meeting.minutes_state in LOCKED_MINUTES
-            documents = queries.load_current_documents(unit.session, meeting) if is_finished else ()
+            documents = load_current_documents(unit.session, meeting) if is_finished else ()
         state = _("Copy of the minutes. The archived PDF is the original.") if is_finished else document.state
         if documents and documents[0].version_number > 1:
             title = _("{title} (version {number})", title=document.title, number=documents[0].version_number)
@@ -209,7 +209,7 @@ class MinutesOutputActions(MeetingsServiceBase, LetterServiceBase):
             today = self._today(unit)
             check_minutes_finished(meeting)
             detail = self._load_detail(unit, meeting_id)
-            documents = queries.load_current_documents(session, meeting)
+            documents = load_current_documents(session, meeting)
             recipients = [
                 copy_fields(MemberAddressee, row, party_id=row.id)
                 for row in load_minutes_recipients(session, meeting, today)
@@ -220,7 +220,7 @@ class MinutesOutputActions(MeetingsServiceBase, LetterServiceBase):
                 for rank, labelled_file in enumerate(self._load_signed_files(unit, meeting))
             }
             enclosures = [Enclosure(key=key, label=label, is_personal=False) for key, (label, _file) in files.items()]
-            marks = (*(document.citation for document in documents), queries.load_latest_citation(session))
+            marks = (*(document.citation for document in documents), load_latest_citation(session))
             return MinutesLetters(
                 **self._load_letter_fields(unit, MINUTES, recipients, attach_letter=False, annexes=enclosures),
                 title=_("Send the minutes"),
@@ -279,7 +279,7 @@ class MinutesOutputActions(MeetingsServiceBase, LetterServiceBase):
         return load_meeting_facts(unit.session, meeting, now=self._store.clock.now(), today=self._today(unit))
 
     def _get_minutes_pdf(self, unit: ReadUnit, meeting: Meeting, progress: Progress | None = None) -> bytes:
-        documents = queries.load_current_documents(unit.session, meeting)
+        documents = load_current_documents(unit.session, meeting)
         if documents and meeting.minutes_state in LOCKED_MINUTES:
             return load_attachment_content(unit.session, documents[0].pdf_digest)
         if is_short_minutes_started(unit.session, meeting.id):
@@ -298,7 +298,7 @@ class MinutesOutputActions(MeetingsServiceBase, LetterServiceBase):
         files = [(_("Minutes {reference}", reference=meeting.reference), ".pdf", self._get_minutes_pdf(unit, meeting))]
         files += [
             (_("Erratum {number}", number=rank), ".pdf", load_attachment_content(session, erratum.pdf_digest))
-            for rank, erratum in enumerate(queries.load_current_documents(session, meeting)[1:], start=1)
+            for rank, erratum in enumerate(load_current_documents(session, meeting)[1:], start=1)
         ]
         files += [
             (
@@ -349,7 +349,7 @@ class MinutesOutputActions(MeetingsServiceBase, LetterServiceBase):
             facts,
             resolutions,
             elections=elections,
-            notes=build_extract_source_notes(draft, queries.load_current_documents(unit.session, meeting)),
+            notes=build_extract_source_notes(draft, load_current_documents(unit.session, meeting)),
             rewordings=minutes.rewordings if minutes and meeting.minutes_state in LOCKED_MINUTES else "",
             signed_on=draft.meeting.today,
             name=name or (signatory.name if signatory else secretary.text if secretary else ""),

@@ -12,13 +12,16 @@ from secretariat.core.i18n import N_, _
 from secretariat.core.progress import Progress
 from secretariat.db.attachments import load_attachment_content
 from secretariat.features.association.base_service import BaseService
-from secretariat.features.meetings.minute_book import queries
-from secretariat.features.meetings.minute_book.queries import load_recorded_fingerprints, record_latest_fingerprint
 from secretariat.features.meetings.minute_book.queries.hash_chain import (
     find_missing_sealed_meeting,
     load_chain_links,
     load_references_in_correction,
     load_undone_fingerprints,
+)
+from secretariat.features.meetings.minute_book.queries.seals import (
+    count_issued_seal_numbers,
+    load_recorded_fingerprints,
+    record_latest_fingerprint,
 )
 from secretariat.features.meetings.minute_book.rows import EvidenceCheck, MinuteBookVerification
 from secretariat.features.meetings.minute_book.rules import (
@@ -83,7 +86,7 @@ class MinuteBookVerificationActions(BaseService):
 
 
 def _find_broken_link(session: Session, seals: Sequence[ChainLink], signed: Sequence[ChainLink]) -> BrokenLink | None:
-    broken = find_first_broken_link(seals, queries.count_issued_seal_numbers(session), signed)
+    broken = find_first_broken_link(seals, count_issued_seal_numbers(session), signed)
     if broken is None and (title := find_missing_sealed_meeting(session)) is not None:
         message = N_("The minutes of “{title}” are marked as sealed but are not in the minute book.")
         return BrokenLink(number=len(seals) + 1, reason=(message, {"title": title}))

@@ -13,7 +13,7 @@ from secretariat.core.i18n import _
 from secretariat.core.text_normalization import is_same_name, name_key, normalize
 from secretariat.db.statement_cache import find_record_by
 from secretariat.features.association.rules import ASSEMBLIES
-from secretariat.features.committees.queries import load_mandate_rows
+from secretariat.features.committees.queries.mandates import load_mandate_rows
 from secretariat.features.committees.rows import MandateRow
 from secretariat.features.committees.rules import (
     FUNCTION_LABELS,
@@ -24,17 +24,17 @@ from secretariat.features.committees.rules import (
 )
 from secretariat.features.meetings.live_meeting.rows import LiveMeetingDetail
 from secretariat.features.meetings.live_meeting.rules import MeetingOfficers
-from secretariat.features.meetings.minutes.rules.names_and_numbers import (
+from secretariat.features.meetings.minutes.rules.name_formatting import (
     FormattedName,
     build_formatted_name,
     join_formatted_names,
 )
 from secretariat.features.meetings.queries import electoral_roll as rolls
-from secretariat.features.meetings.rules import find_guardian_note
-from secretariat.features.meetings.text import format_reasons
+from secretariat.features.meetings.rules.electoral_roll import find_guardian_note
+from secretariat.features.meetings.text.meeting_phrases import format_reasons
 from secretariat.features.meetings.voting.models import Election
 from secretariat.features.members.models import Party
-from secretariat.features.members.rules import Gender, PartyKind, infer_gender
+from secretariat.features.members.rules.members import Gender, PartyKind, infer_gender
 from secretariat.features.members.rules.name_parsing import build_name_sort_key
 
 _TITLES = ("mme ", "mme. ", "madame ", "m. ", "mr ", "monsieur ")

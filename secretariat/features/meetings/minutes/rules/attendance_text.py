@@ -6,7 +6,7 @@ from collections import Counter
 from collections.abc import Iterable, Sequence
 from datetime import date, time
 
-from secretariat.core.date_parsing_and_holidays import compute_end_datetime
+from secretariat.core.date_parsing import compute_end_datetime
 from secretariat.core.i18n import N_, _, ngettext, pgettext
 from secretariat.core.locale_formatting import NO_BREAK, format_date, format_list, format_time
 from secretariat.core.text_normalization import capitalise_first, drop_repeated_association
@@ -20,18 +20,18 @@ from secretariat.features.meetings.minutes.rules.meeting_facts import (
     PauseFact,
     QuorumFact,
 )
-from secretariat.features.meetings.minutes.rules.names_and_numbers import (
+from secretariat.features.meetings.minutes.rules.name_formatting import (
     FormattedName,
     format_deciding_committee,
     is_all_women,
     join_formatted_names,
     prefix_with_of,
     prefix_with_to,
-    spell_fraction_with_article,
 )
-from secretariat.features.meetings.rules import CONVOCATION_WAYS, VERBAL_CONVOCATION
-from secretariat.features.meetings.text import format_meeting_kind, format_quorum_bounds, join_clauses
-from secretariat.features.members.rules import Gender
+from secretariat.features.meetings.minutes.rules.number_spelling import spell_fraction_with_article
+from secretariat.features.meetings.rules.electoral_roll import CONVOCATION_WAYS, VERBAL_CONVOCATION
+from secretariat.features.meetings.text.meeting_phrases import format_meeting_kind, format_quorum_bounds, join_clauses
+from secretariat.features.members.rules.members import Gender
 
 
 def format_quorum_rule_sentence(quorum: QuorumFact, *, follows_verdict: bool = False) -> str:

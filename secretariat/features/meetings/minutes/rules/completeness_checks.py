@@ -10,7 +10,7 @@ from datetime import date
 from functools import partial
 from textwrap import shorten
 
-from secretariat.core.i18n import N_, _
+from secretariat.core.i18n import N_, Reason, _
 from secretariat.core.locale_formatting import format_date, format_time
 from secretariat.core.text_normalization import capitalise_first, normalize
 from secretariat.features.association.rules import ASSEMBLIES
@@ -32,16 +32,16 @@ from secretariat.features.meetings.minutes.rules.minutes_generator import (
     is_linked_to_facts,
     render_minutes,
 )
-from secretariat.features.meetings.minutes.rules.names_and_numbers import format_resolution_ordinal
+from secretariat.features.meetings.minutes.rules.number_spelling import format_resolution_ordinal
 from secretariat.features.meetings.minutes.rules.result_wording import alters_result
-from secretariat.features.meetings.rules import CONVOCATION_WAYS, Reason
-from secretariat.features.meetings.rules.subjects_and_standard_resolutions import (
+from secretariat.features.meetings.rules.agenda_subjects import (
     SPECIAL_RULE_SUBJECTS,
     AgendaSubject,
     guess_subject,
     lacks_amended_statutes,
     omit_standard_text,
 )
+from secretariat.features.meetings.rules.electoral_roll import CONVOCATION_WAYS
 from secretariat.features.meetings.voting.rules.enums import ResolutionState, VoteProcedure
 
 _VOTED = (ResolutionState.ADOPTED, ResolutionState.REJECTED)

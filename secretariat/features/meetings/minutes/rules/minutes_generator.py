@@ -50,8 +50,8 @@ from secretariat.features.meetings.minutes.rules.vote_text import (
     build_usual_rule_blocks,
     find_usual_rules,
 )
-from secretariat.features.meetings.rules import AssemblyPart
-from secretariat.features.meetings.rules.subjects_and_standard_resolutions import omit_standard_text
+from secretariat.features.meetings.rules.agenda_subjects import omit_standard_text
+from secretariat.features.meetings.rules.states import AssemblyPart
 
 _PARTS = {AssemblyPart.ORDINARY: N_("Ordinary part"), AssemblyPart.EXTRAORDINARY: N_("Extraordinary part")}
 _VOTES = (MinutesEntryKind.VOTE, MinutesEntryKind.ELECTION)

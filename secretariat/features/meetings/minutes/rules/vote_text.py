@@ -28,16 +28,18 @@ from secretariat.features.meetings.minutes.rules.meeting_facts import (
     ResolutionFact,
     RoundFact,
 )
-from secretariat.features.meetings.minutes.rules.names_and_numbers import (
+from secretariat.features.meetings.minutes.rules.name_formatting import (
     FormattedName,
-    format_resolution_ordinal,
     is_all_women,
     join_formatted_names,
+)
+from secretariat.features.meetings.minutes.rules.number_spelling import (
+    format_resolution_ordinal,
     spell_fraction_with_article,
     spell_number,
     spell_ordinal,
 )
-from secretariat.features.meetings.text import format_vote_count, join_clauses
+from secretariat.features.meetings.text.meeting_phrases import format_vote_count, join_clauses
 from secretariat.features.meetings.voting.rules.enums import BallotChoice, ResolutionState, VoteProcedure
 from secretariat.features.meetings.voting.rules.for_against_majority import Verdict, VoteTally
 from secretariat.features.meetings.voting.text import (
@@ -46,7 +48,7 @@ from secretariat.features.meetings.voting.text import (
     format_seats_filled,
     format_tie_break,
 )
-from secretariat.features.members.rules import Gender
+from secretariat.features.members.rules.members import Gender
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

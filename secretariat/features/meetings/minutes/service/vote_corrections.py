@@ -5,7 +5,7 @@ from __future__ import annotations
 from dataclasses import replace
 from datetime import date
 
-from secretariat.core.field_copying_and_validation import copy_fields
+from secretariat.core.field_copying import copy_fields
 from secretariat.core.i18n import N_
 from secretariat.core.text_normalization import collapse_spaces
 from secretariat.db.unit_of_work import WriteUnit
@@ -19,14 +19,12 @@ from secretariat.features.meetings.minutes.commands import (
 )
 from secretariat.features.meetings.minutes.rules.fact_placeholders import MinutesEntryKind, build_entry_key
 from secretariat.features.meetings.minutes.service import vote_recalculation
-from secretariat.features.meetings.minutes.service.attendance_and_timeline_corrections import (
-    build_outside_meeting_error,
-)
-from secretariat.features.meetings.minutes.service.save_text_and_annexes import (
+from secretariat.features.meetings.minutes.service.drafting import (
     MinutesTextActions,
     lock_unsigned_meeting,
     replace_awaited_reference,
 )
+from secretariat.features.meetings.minutes.service.proceedings_corrections import build_outside_meeting_error
 from secretariat.features.meetings.minutes.service.vote_recalculation import (
     WINNERS_DIFFER_MESSAGE,
     ResultWouldChangeError,
@@ -36,11 +34,16 @@ from secretariat.features.meetings.minutes.service.vote_recalculation import (
 )
 from secretariat.features.meetings.models import Meeting, MeetingAgendaItem
 from secretariat.features.meetings.offices.mandate_sync import reapply_elections, set_term
-from secretariat.features.meetings.rules import AssemblyPart, MeetingState
-from secretariat.features.meetings.voting import queries
+from secretariat.features.meetings.rules.states import AssemblyPart, MeetingState
 from secretariat.features.meetings.voting.commands import RecordRound
 from secretariat.features.meetings.voting.models import Election, ElectionRound, Resolution
 from secretariat.features.meetings.voting.queries import elections as election_queries
+from secretariat.features.meetings.voting.queries.resolutions import (
+    load_attendance_at,
+    load_counts,
+    load_electorate,
+    load_named_votes,
+)
 from secretariat.features.meetings.voting.rules.election_winners import (
     Contender,
     RoundCount,
@@ -55,14 +58,14 @@ from secretariat.features.meetings.voting.rules.for_against_majority import (
 )
 from secretariat.features.meetings.voting.rules.result_snapshots import VoteFigures
 from secretariat.features.meetings.voting.rules.stated_result import StatedResult
-from secretariat.features.meetings.voting.service.base_and_state_checks import (
+from secretariat.features.meetings.voting.service.election_results import apply_slate_result
+from secretariat.features.meetings.voting.service.election_rounds import check_only_candidates_counted, save_round_count
+from secretariat.features.meetings.voting.service.resolution_setup import add_resolution, find_item_resolution
+from secretariat.features.meetings.voting.service.service_base import (
     InvalidVoteTimeError,
     VoteStateError,
     build_not_a_voter_error,
 )
-from secretariat.features.meetings.voting.service.election_results import apply_slate_result
-from secretariat.features.meetings.voting.service.election_rounds import check_only_candidates_counted, save_round_count
-from secretariat.features.meetings.voting.service.resolution_setup import add_resolution, find_item_resolution
 from secretariat.features.meetings.voting.service.vote_count_entry import recount_named_votes, replace_counts
 
 _VOTE_NOT_OVER_MESSAGE = N_("This vote is not over. Enter the votes on the live meeting screen.")
@@ -88,10 +91,8 @@ class RecountActions(MinutesTextActions):
             count = copy_fields(RoundCount, command)
             ids = {*stored.elected, *stored.staying}
             check_only_candidates_counted(count, ids)
-            moment = queries.load_attendance_at(
-                unit.session, meeting, AssemblyPart.ORDINARY, stored.at, meeting.held_on
-            )
-            votes = queries.load_electorate(unit.session, meeting, moment, round_id=round_.id).votes
+            moment = load_attendance_at(unit.session, meeting, AssemblyPart.ORDINARY, stored.at, meeting.held_on)
+            votes = load_electorate(unit.session, meeting, moment, round_id=round_.id).votes
             check_round_count(count, election.kind, stored.seats, votes_present=votes)
             candidates = (
                 candidate
@@ -130,13 +131,13 @@ class RecountActions(MinutesTextActions):
             if resolution.figures is None:
                 raise VoteStateError(_VOTE_NOT_OVER_MESSAGE)
             stored = VoteFigures.from_json(resolution.figures)
-            vote = queries.load_named_votes(unit.session, resolution.id).get(command.party_id)
+            vote = load_named_votes(unit.session, resolution.id).get(command.party_id)
             if vote is None or vote.counted_as in ADVANCE_CHANNELS:
                 raise build_not_a_voter_error(unit, command.party_id)
             vote.choice = command.choice
-            moment = queries.load_attendance_at(unit.session, meeting, resolution.part, stored.at, meeting.held_on)
+            moment = load_attendance_at(unit.session, meeting, resolution.part, stored.at, meeting.held_on)
             recount_named_votes(
-                unit, resolution.id, queries.load_electorate(unit.session, meeting, moment, resolution_id=resolution.id)
+                unit, resolution.id, load_electorate(unit.session, meeting, moment, resolution_id=resolution.id)
             )
             figures = vote_recalculation.recompute_vote(unit, meeting, resolution, stored)
             vote_recalculation.save_corrected_result(unit, resolution, figures)
@@ -181,7 +182,7 @@ class VoteCorrectionActions(MinutesTextActions):
                 self._touch_minutes(unit, meeting, key, command.spot)
                 return resolution.id
             stored = VoteFigures.from_json(resolution.figures) if resolution.figures else None
-            named = queries.load_named_votes(unit.session, resolution.id).values()
+            named = load_named_votes(unit.session, resolution.id).values()
             is_roll_call = any(vote.counted_as not in ADVANCE_CHANNELS for vote in named)
             if is_roll_call or resolution.result_text or (stored is None and resolution.election_id):
                 raise VoteStateError(
@@ -242,7 +243,7 @@ def _save_stated_vote(
     resolution.stated = stated.to_json()
     resolution.title = collapse_spaces(command.title) or resolution.title
     resolution.method = stated.method or resolution.method
-    if any(count.tally.total for count in queries.load_counts(unit.session, resolution.id)):
+    if any(count.tally.total for count in load_counts(unit.session, resolution.id)):
         figures = compute_vote_figures_at(unit, meeting, resolution, command.at, command.casting)
         resolution.opened_at = command.at
         save_corrected_result(unit, resolution, apply_stated_outcome(figures, stated, outcome))

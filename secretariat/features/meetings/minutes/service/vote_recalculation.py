@@ -7,16 +7,22 @@ from dataclasses import replace
 from datetime import datetime
 
 from secretariat.core.errors import UserError
-from secretariat.core.field_copying_and_validation import copy_fields
+from secretariat.core.field_copying import copy_fields
 from secretariat.core.i18n import N_, _
 from secretariat.db.statement_cache import load_records_by
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.meetings.live_meeting import queries as live_meeting_queries
 from secretariat.features.meetings.models import Meeting
-from secretariat.features.meetings.rules import AssemblyPart
-from secretariat.features.meetings.voting import queries
+from secretariat.features.meetings.rules.states import AssemblyPart
 from secretariat.features.meetings.voting.models import Election, Resolution
 from secretariat.features.meetings.voting.queries import elections as election_queries
+from secretariat.features.meetings.voting.queries.resolutions import (
+    get_resolution_rule,
+    load_attendance_at,
+    load_counts,
+    load_electorate,
+    load_resolutions,
+)
 from secretariat.features.meetings.voting.rules.electorate import Electorate
 from secretariat.features.meetings.voting.rules.enums import BallotChoice, ResolutionState
 from secretariat.features.meetings.voting.rules.for_against_majority import (
@@ -31,13 +37,13 @@ from secretariat.features.meetings.voting.rules.result_snapshots import (
     VoteFigures,
 )
 from secretariat.features.meetings.voting.rules.stated_result import StatedResult
-from secretariat.features.meetings.voting.service.base_and_state_checks import VoteStateError
 from secretariat.features.meetings.voting.service.resolution_vote_lifecycle import (
     TooManyVotesError,
     check_no_excess_votes,
     compute_vote_figures,
     label_with_vote_result,
 )
+from secretariat.features.meetings.voting.service.service_base import VoteStateError
 
 WINNERS_DIFFER_MESSAGE = N_(
     "These figures would change who was elected. Check them, or write the correction below the election."
@@ -54,7 +60,7 @@ def recompute_votes_since(unit: WriteUnit, meeting: Meeting, since: datetime) ->
     Raises ``TooManyVotesError`` or ``ResultWouldChangeError``.
     """
     session = unit.session
-    for resolution in queries.load_resolutions(session, meeting.id):
+    for resolution in load_resolutions(session, meeting.id):
         if resolution.result_text:
             continue
         if resolution.figures is None or (stored := VoteFigures.from_json(resolution.figures)).at < since:
@@ -70,10 +76,8 @@ def recompute_votes_since(unit: WriteUnit, meeting: Meeting, since: datetime) ->
     for election in load_records_by(session, Election.meeting_id, meeting.id):
         for round_ in election_queries.load_rounds(session, election.id):
             if round_.closed_at is not None and round_.closed_at >= since:
-                moment = queries.load_attendance_at(
-                    session, meeting, AssemblyPart.ORDINARY, round_.closed_at, meeting.held_on
-                )
-                votes = queries.load_electorate(session, meeting, moment, round_id=round_.id).votes
+                moment = load_attendance_at(session, meeting, AssemblyPart.ORDINARY, round_.closed_at, meeting.held_on)
+                votes = load_electorate(session, meeting, moment, round_id=round_.id).votes
                 if round_.ballot_count > votes:
                     raise TooManyVotesError(
                         N_(
@@ -95,7 +99,7 @@ def compute_vote_figures_at(
     """
     session = unit.session
     voters, quorum = _load_voters_and_quorum(unit, meeting, resolution, at)
-    counted = queries.load_counts(session, resolution.id)
+    counted = load_counts(session, resolution.id)
     tally = sum((count.tally for count in counted), VoteTally())
     check_tally_within_votes(resolution, tally, voters.votes)
     if resolution.stated is not None:
@@ -127,7 +131,7 @@ def decide_typed_up_vote_again(unit: WriteUnit, meeting: Meeting, resolution: Re
 
 def refresh_typed_up_votes(unit: WriteUnit, meeting: Meeting) -> None:
     """Decide the typed-up votes of a meeting again after its attendance list changed."""
-    for resolution in queries.load_resolutions(unit.session, meeting.id):
+    for resolution in load_resolutions(unit.session, meeting.id):
         unit.notices.extend(decide_typed_up_vote_again(unit, meeting, resolution))
 
 
@@ -172,7 +176,7 @@ def apply_stated_outcome(figures: VoteFigures, stated: StatedResult, outcome: Re
 def check_unanimity_suffices(unit: WriteUnit, meeting: Meeting, resolution: Resolution, at: datetime) -> None:
     """Raise ``VoteStateError`` if all the votes present fall short of a majority of the whole membership."""
     voters, _quorum = _load_voters_and_quorum(unit, meeting, resolution, at)
-    best = decide_by_majority(VoteTally(for_count=voters.votes), queries.get_resolution_rule(resolution), voters.bases)
+    best = decide_by_majority(VoteTally(for_count=voters.votes), get_resolution_rule(resolution), voters.bases)
     if voters.votes and not best.is_adopted:
         raise VoteStateError(
             N_("This resolution needs {needed} votes, but those present have only {present}. Check the attendance."),
@@ -216,14 +220,14 @@ def _load_voters_and_quorum(
 ) -> tuple[Electorate, QuorumSnapshot]:
     """Load the voters and quorum at an instant, or from the attendance list if not run live."""
     session = unit.session
-    moment = queries.load_attendance_at(
+    moment = load_attendance_at(
         session, meeting, resolution.part, at, meeting.held_on, resolution.agenda_item_id, from_list=True
     )
     live_meeting = live_meeting_queries.load_live_meeting_record(session, meeting.id)
     if live_meeting is not None and live_meeting.closed_at is not None and at > live_meeting.closed_at:
         # Voted online after the closing, without the room.
         moment = replace(moment, present={}, represented={})
-    voters = queries.load_electorate(session, meeting, moment, resolution_id=resolution.id)
+    voters = load_electorate(session, meeting, moment, resolution_id=resolution.id)
     reason = VoteFigures.from_json(resolution.figures).quorum.reason if resolution.figures else ""
     quorum = copy_fields(QuorumSnapshot, moment.quorum, reason=reason)
     return voters, quorum

@@ -10,9 +10,13 @@ from sqlalchemy import select
 from secretariat.core.i18n import _
 from secretariat.db.model_base import Record
 from secretariat.db.unit_of_work import WriteUnit
-from secretariat.features.meetings import queries as meeting_queries
 from secretariat.features.meetings.models import Meeting
 from secretariat.features.meetings.proxies.models import Proxy
+from secretariat.features.meetings.queries.meetings import (
+    load_agenda_records,
+    load_document_records,
+    load_meeting_statutes,
+)
 from secretariat.features.meetings.voting.models import Candidate, Election, Resolution
 from secretariat.features.meetings.voting.rules.enums import ElectionKind, ResolutionState
 
@@ -42,11 +46,11 @@ def create_second_meeting(
         )
     )
     new_item_ids: dict[int | None, int | None] = {None: None}
-    for item in meeting_queries.load_agenda_records(unit.session, first.id):
+    for item in load_agenda_records(unit.session, first.id):
         new_item_ids[item.id] = _copy_record(unit, item, meeting_id=second.id, is_late=False).id
-    for document in meeting_queries.load_document_records(unit.session, first.id):
+    for document in load_document_records(unit.session, first.id):
         _copy_record(unit, document, meeting_id=second.id)
-    if meeting_queries.load_meeting_statutes(unit.session, first).keeps_proxies:
+    if load_meeting_statutes(unit.session, first).keeps_proxies:
         for proxy in _load_meeting_records(unit, Proxy, first.id):
             if proxy.withdrawn_at is None and not proxy.is_given_in_session:
                 _copy_record(unit, proxy, meeting_id=second.id, overruled_at=None)

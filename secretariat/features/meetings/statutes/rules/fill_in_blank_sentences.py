@@ -6,7 +6,8 @@ from dataclasses import replace
 
 from secretariat.core.i18n import N_
 from secretariat.features.association.rules import MeetingKind
-from secretariat.features.meetings.statutes.rules import UNSPECIFIED, FillInSentence, SentenceBlank, question_blanks
+from secretariat.features.meetings.statutes.rules import question_blanks
+from secretariat.features.meetings.statutes.rules.interview import UNSPECIFIED, FillInSentence, SentenceBlank
 from secretariat.features.meetings.statutes.rules.question_blanks import build_choice_blank
 
 _EXTRA = MeetingKind.EXTRAORDINARY

@@ -11,7 +11,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 
 from secretariat.features.association.rules import MeetingKind
-from secretariat.features.meetings.statutes.rules import (
+from secretariat.features.meetings.statutes.rules.interview import (
     UNSPECIFIED,
     BlankValue,
     FilledBlanks,

@@ -8,9 +8,9 @@ from dataclasses import replace
 from secretariat.core.i18n import N_
 from secretariat.core.member_kind import MemberKind
 from secretariat.features.association.rules import ASSEMBLIES, PARAMETERS, MeetingKind, StatuteParameterSpec, Statutes
-from secretariat.features.meetings.statutes.rules import StatuteQuestion
 from secretariat.features.meetings.statutes.rules import fill_in_blank_sentences as s
 from secretariat.features.meetings.statutes.rules.fill_in_blank_sentences import build_extraordinary_variant
+from secretariat.features.meetings.statutes.rules.interview import StatuteQuestion
 from secretariat.features.meetings.statutes.rules.question_blanks import MORE_FOR_PATTERN, REQUEST_PATTERN
 
 _CONVENING = N_("Convening")

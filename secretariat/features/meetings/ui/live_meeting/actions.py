@@ -21,10 +21,9 @@ from secretariat.features.meetings.live_meeting.commands import (
 from secretariat.features.meetings.live_meeting.rows import MeetingCheckInResult
 from secretariat.features.meetings.live_meeting.rules import ParticipationMode
 from secretariat.features.meetings.routes import MeetingRoute, MeetingStep
-from secretariat.features.meetings.rules import AssemblyPart
-from secretariat.features.meetings.text import format_vote_count, join_clauses
-from secretariat.features.meetings.ui.labels_and_status_pills import format_truncated_names
-from secretariat.features.meetings.ui.live_meeting import attendance_and_results_text as live_meeting_text
+from secretariat.features.meetings.rules.states import AssemblyPart
+from secretariat.features.meetings.text.meeting_phrases import format_vote_count, join_clauses
+from secretariat.features.meetings.ui.live_meeting import captions as live_meeting_text
 from secretariat.features.meetings.ui.live_meeting.election_view import ElectionView, format_vacant_seats
 from secretariat.features.meetings.ui.live_meeting.view import LiveMeetingView
 from secretariat.features.meetings.ui.live_meeting.vote_count_entry_model import VoteCountEntryModel
@@ -34,6 +33,7 @@ from secretariat.features.meetings.ui.live_meeting.vote_prompts import (
     ask_reason_to_go_on,
 )
 from secretariat.features.meetings.ui.live_meeting.vote_view import VoteView
+from secretariat.features.meetings.ui.meeting_labels import format_truncated_names
 from secretariat.features.meetings.ui.shared.hookspecs import MeetingToolRequest
 from secretariat.features.meetings.voting.commands import (
     MarkVoted,

@@ -13,9 +13,9 @@ from secretariat.core.errors import UserError, ValidationError
 from secretariat.core.i18n import N_, _
 from secretariat.features.association.rules import ASSEMBLIES, MAJORITY_BASE_LABELS, MajorityBase
 from secretariat.features.meetings.rows import MeetingDetail
-from secretariat.features.meetings.rules import AssemblyPart
-from secretariat.features.meetings.text import join_clauses
-from secretariat.features.meetings.ui.live_meeting import attendance_and_results_text as live_meeting_text
+from secretariat.features.meetings.rules.states import AssemblyPart
+from secretariat.features.meetings.text.meeting_phrases import join_clauses
+from secretariat.features.meetings.ui.live_meeting import captions as live_meeting_text
 from secretariat.features.meetings.ui.live_meeting.election_view import ElectionView
 from secretariat.features.meetings.ui.live_meeting.meeting_state import AgendaPoint, LiveMeetingData, LiveMeetingState
 from secretariat.features.meetings.ui.live_meeting.opening_discussion_closing_cards import (

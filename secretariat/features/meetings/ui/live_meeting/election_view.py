@@ -10,12 +10,12 @@ from typing import Any
 from PySide6.QtCore import Signal
 from PySide6.QtWidgets import QWidget
 
-from secretariat.core.field_copying_and_validation import copy_fields
+from secretariat.core.field_copying import copy_fields
 from secretariat.core.i18n import _, ngettext, pgettext
 from secretariat.core.locale_formatting import format_date
 from secretariat.features.association.rules import TieBreak
-from secretariat.features.meetings.text import format_vote_count
-from secretariat.features.meetings.ui.live_meeting import attendance_and_results_text as live_meeting_text
+from secretariat.features.meetings.text.meeting_phrases import format_vote_count
+from secretariat.features.meetings.ui.live_meeting import captions as live_meeting_text
 from secretariat.features.meetings.ui.live_meeting.candidate_vote_counts_card import CandidateVoteCountsCard
 from secretariat.features.meetings.ui.live_meeting.meeting_state import ElectionRoundPreview, LiveMeetingState
 from secretariat.features.meetings.ui.live_meeting.pinnable_result_strip import ResultStripSlot
@@ -44,12 +44,12 @@ from secretariat.features.meetings.voting.rules.enums import (
     VotingMethod,
 )
 from secretariat.features.meetings.voting.text import format_round_explanation
-from secretariat.features.members.rules import Gender
+from secretariat.features.members.rules.members import Gender
 from secretariat.ui.debounce import make_debounce_timer
 from secretariat.ui.widgets.azerty_digit_input import VoteCountField
 from secretariat.ui.widgets.basic_controls import KeyCap, Pill, button, column, label, row
 from secretariat.ui.widgets.layout_containers import CardPanel
-from secretariat.ui.widgets.notice_and_footer_bars import ResultStrip
+from secretariat.ui.widgets.notice_bar import ResultStrip
 from secretariat.ui.widgets.tab_key_navigation import set_tab_order
 
 

@@ -15,12 +15,12 @@ from secretariat.features.committees.rows import MandateRow
 from secretariat.features.committees.rules import MandateFunction
 from secretariat.features.meetings.live_meeting.commands import MeetingCheckIn, OpenLiveMeeting
 from secretariat.features.meetings.offices.text import is_office_election_title
-from secretariat.features.meetings.rules import MeetingState
-from secretariat.features.meetings.ui.labels_and_status_pills import format_truncated_names
-from secretariat.features.meetings.ui.live_meeting import attendance_and_results_text as live_meeting_text
+from secretariat.features.meetings.rules.states import MeetingState
+from secretariat.features.meetings.ui.live_meeting import captions as live_meeting_text
 from secretariat.features.meetings.ui.live_meeting.meeting_state import AgendaPoint, LiveMeetingState
 from secretariat.features.meetings.ui.live_meeting.pinnable_result_strip import ResultStripSlot
 from secretariat.features.meetings.ui.live_meeting.resolution_card import strip_markdown_marks
+from secretariat.features.meetings.ui.meeting_labels import format_truncated_names
 from secretariat.features.meetings.ui.shared.vote_text import format_quorum_margin
 from secretariat.features.meetings.ui.shared.voter_picker import VoterPicker, VoterSearchIndex
 from secretariat.ui.barcode_scanner import set_accepts_scans
@@ -37,7 +37,7 @@ from secretariat.ui.widgets.basic_controls import (
 from secretariat.ui.widgets.labelled_search_combo_fields import FieldRow
 from secretariat.ui.widgets.layout_containers import CardPanel
 from secretariat.ui.widgets.name_picker import PersonNameEdit
-from secretariat.ui.widgets.notice_and_footer_bars import ResultStrip
+from secretariat.ui.widgets.notice_bar import ResultStrip
 
 _NAME_SEPARATOR = re.compile(r"(\s*[,;]\s*|\s+(?:et|and)\s+)")
 

@@ -9,8 +9,8 @@ from PySide6.QtGui import QFont, QKeyEvent
 from PySide6.QtWidgets import QFrame, QGridLayout, QLabel, QWidget
 
 from secretariat.core.i18n import _
-from secretariat.features.meetings.ui.live_meeting import attendance_and_results_text as live_meeting_text
-from secretariat.features.meetings.ui.live_meeting.agenda_and_notes_pane import format_point_status
+from secretariat.features.meetings.ui.live_meeting import captions as live_meeting_text
+from secretariat.features.meetings.ui.live_meeting.agenda_column import format_point_status
 from secretariat.features.meetings.ui.live_meeting.election_view import format_elected_names
 from secretariat.features.meetings.ui.live_meeting.meeting_state import AgendaPoint, LiveMeetingState
 from secretariat.features.meetings.ui.live_meeting.resolution_card import shorten_to_first_line, strip_markdown_marks

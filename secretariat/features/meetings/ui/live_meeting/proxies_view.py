@@ -13,9 +13,9 @@ from PySide6.QtGui import QResizeEvent
 from PySide6.QtWidgets import QWidget
 
 from secretariat.application import Application
-from secretariat.core.date_parsing_and_holidays import DateTense
+from secretariat.core.date_parsing import DateTense
 from secretariat.core.errors import UserError
-from secretariat.core.i18n import N_, _, ngettext, pgettext
+from secretariat.core.i18n import N_, Reason, _, ngettext, pgettext
 from secretariat.core.locale_formatting import format_date, format_short_date, format_time
 from secretariat.core.roles import Permission
 from secretariat.core.text_normalization import capitalise_first, search_key
@@ -29,8 +29,7 @@ from secretariat.features.meetings.proxies.rules import (
     ProxyStatus,
 )
 from secretariat.features.meetings.rows import MeetingDetail
-from secretariat.features.meetings.rules import Reason
-from secretariat.features.meetings.text import format_vote_count
+from secretariat.features.meetings.text.meeting_phrases import format_vote_count
 from secretariat.features.meetings.ui.shared.vote_text import translate_reason
 from secretariat.features.meetings.ui.shared.voter_picker import VoterPicker, VoterSearchIndex
 from secretariat.ui.actions import act
@@ -52,7 +51,7 @@ from secretariat.ui.widgets.basic_controls import (
 from secretariat.ui.widgets.date_time_fields import DateEdit
 from secretariat.ui.widgets.filter_chips import ChipBar
 from secretariat.ui.widgets.layout_containers import CardPanel, Panel, ScrollColumn, wrap_in_card
-from secretariat.ui.widgets.notice_and_footer_bars import ResultStrip
+from secretariat.ui.widgets.notice_bar import ResultStrip
 from secretariat.ui.widgets.table_column import TableColumn
 from secretariat.ui.widgets.table_model import RowTableModel
 from secretariat.ui.widgets.table_view import RowTableView

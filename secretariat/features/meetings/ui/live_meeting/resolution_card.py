@@ -8,9 +8,9 @@ from PySide6.QtCore import Qt, Signal
 from PySide6.QtWidgets import QGridLayout, QPushButton, QWidget
 
 from secretariat.core.i18n import _, ngettext
-from secretariat.features.meetings.rules.subjects_and_standard_resolutions import AgendaSubject
-from secretariat.features.meetings.text import format_reasons
-from secretariat.features.meetings.ui.live_meeting import attendance_and_results_text as live_meeting_text
+from secretariat.features.meetings.rules.agenda_subjects import AgendaSubject
+from secretariat.features.meetings.text.meeting_phrases import format_reasons
+from secretariat.features.meetings.ui.live_meeting import captions as live_meeting_text
 from secretariat.features.meetings.ui.live_meeting.meeting_state import AgendaPoint
 from secretariat.features.meetings.voting.rows import AdvanceVoteIssue, ElectionRow, VoteDetail
 from secretariat.features.meetings.voting.rules.enums import METHOD_LABELS, ResolutionState, VoteProcedure, VotingMethod
@@ -28,9 +28,9 @@ from secretariat.ui.widgets.basic_controls import (
     show_added_widgets,
     wrap_layout,
 )
+from secretariat.ui.widgets.flow_layout import FlowLayout
 from secretariat.ui.widgets.layout_containers import CardPanel
-from secretariat.ui.widgets.notice_and_footer_bars import ResultStrip
-from secretariat.ui.widgets.tag_and_town_fields import FlowLayout
+from secretariat.ui.widgets.notice_bar import ResultStrip
 
 MAX_SUMMARY_LENGTH = 220
 _NOT_DONE = (ResolutionState.PENDING, ResolutionState.OPEN)

@@ -11,14 +11,11 @@ from secretariat.db.change_feed import Changes
 from secretariat.features.association.rules import MeetingKind
 from secretariat.features.meetings.live_meeting.rules import QuorumCount
 from secretariat.features.meetings.routes import LiveMeetingRoute, MeetingRoute, MeetingStep
-from secretariat.features.meetings.rules import AssemblyPart
-from secretariat.features.meetings.ui.live_meeting.agenda_and_notes_pane import AgendaColumn
+from secretariat.features.meetings.rules.states import AssemblyPart
+from secretariat.features.meetings.ui.live_meeting.agenda_column import AgendaColumn
 from secretariat.features.meetings.ui.live_meeting.current_item_pane import CurrentItemPane
-from secretariat.features.meetings.ui.live_meeting.header_and_key_hints import (
-    KeyHintsStrip,
-    LiveMeetingHeader,
-    list_key_hints,
-)
+from secretariat.features.meetings.ui.live_meeting.header import LiveMeetingHeader
+from secretariat.features.meetings.ui.live_meeting.key_hints import KeyHintsStrip, list_key_hints
 from secretariat.features.meetings.ui.live_meeting.meeting_state import (
     AgendaPoint,
     LiveMeetingData,
@@ -26,8 +23,8 @@ from secretariat.features.meetings.ui.live_meeting.meeting_state import (
     build_agenda_points,
     load_live_meeting_data,
 )
+from secretariat.features.meetings.ui.live_meeting.presence_column import MeetingCheckInPanel, PresenceColumn
 from secretariat.features.meetings.ui.live_meeting.projector_window import ProjectorWindow
-from secretariat.features.meetings.ui.live_meeting.quorum_and_checkin_pane import MeetingCheckInPanel, PresenceColumn
 from secretariat.features.meetings.ui.shared.hookspecs import MEETING_TOOLS
 from secretariat.features.meetings.ui.shared.voter_picker import VoterSearchIndex
 from secretariat.features.meetings.voting.rules.electorate import get_allowed_advance_channels

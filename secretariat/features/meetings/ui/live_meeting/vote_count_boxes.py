@@ -9,8 +9,8 @@ from PySide6.QtGui import QFocusEvent, QKeyEvent, QMouseEvent, QPainter, QPaintE
 from PySide6.QtWidgets import QFrame, QGridLayout, QLabel, QWidget
 
 from secretariat.core.i18n import _, ngettext
-from secretariat.features.meetings.text import join_clauses
-from secretariat.features.meetings.ui.live_meeting import attendance_and_results_text as live_meeting_text
+from secretariat.features.meetings.text.meeting_phrases import join_clauses
+from secretariat.features.meetings.ui.live_meeting import captions as live_meeting_text
 from secretariat.features.meetings.ui.live_meeting.vote_count_entry_model import (
     UNGROUPED,
     CountGroup,
@@ -25,7 +25,7 @@ from secretariat.features.meetings.voting.rules.enums import (
 )
 from secretariat.features.meetings.voting.rules.for_against_majority import VoteTally
 from secretariat.ui import theme
-from secretariat.ui.badge_and_gauge_painting import BarPart
+from secretariat.ui.indicator_painting import BarPart
 from secretariat.ui.widgets.azerty_digit_input import MAX_VOTE_COUNT, VoteCountField, get_key_digit
 from secretariat.ui.widgets.basic_controls import (
     KeyCap,

@@ -14,9 +14,9 @@ from shiboken6 import isValid
 from secretariat.core.i18n import _, ngettext, pgettext
 from secretariat.features.association.rules import Statutes
 from secretariat.features.meetings.live_meeting.rules import PresenceSnapshot, QuorumCount
-from secretariat.features.meetings.rules import AssemblyPart
-from secretariat.features.meetings.ui.live_meeting import attendance_and_results_text as live_meeting_text
-from secretariat.features.meetings.ui.live_meeting.attendance_and_results_text import format_advance_voters_present
+from secretariat.features.meetings.rules.states import AssemblyPart
+from secretariat.features.meetings.ui.live_meeting import captions as live_meeting_text
+from secretariat.features.meetings.ui.live_meeting.captions import format_advance_voters_present
 from secretariat.features.meetings.ui.live_meeting.election_view import format_mandates_end
 from secretariat.features.meetings.ui.live_meeting.pinnable_result_strip import ResultStripSlot
 from secretariat.features.meetings.ui.live_meeting.resolution_card import (
@@ -53,7 +53,7 @@ from secretariat.features.meetings.voting.text import (
 from secretariat.ui.debounce import make_debounce_timer
 from secretariat.ui.widgets.basic_controls import KeyCap, button, column, label, make_placeholder_edit, row, wrap_layout
 from secretariat.ui.widgets.filter_chips import SegmentedControl
-from secretariat.ui.widgets.notice_and_footer_bars import ResultStrip
+from secretariat.ui.widgets.notice_bar import ResultStrip
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

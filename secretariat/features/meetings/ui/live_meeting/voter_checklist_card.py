@@ -11,7 +11,7 @@ from PySide6.QtWidgets import QWidget
 from secretariat.core.i18n import _
 from secretariat.core.signed_qr_codes import ScannedCodeVerifier
 from secretariat.features.meetings.live_meeting.rules import Elector
-from secretariat.features.meetings.text import format_vote_count
+from secretariat.features.meetings.text.meeting_phrases import format_vote_count
 from secretariat.features.meetings.ui.live_meeting.people_list_widget import PeopleList, PersonLine
 from secretariat.features.meetings.ui.live_meeting.vote_count_boxes import CHOICE_COLORS
 from secretariat.features.meetings.ui.shared.voter_picker import VoterPicker, VoterSearchIndex

@@ -9,7 +9,7 @@ from secretariat.core.errors import UserError
 from secretariat.core.i18n import _
 from secretariat.core.progress import Progress
 from secretariat.features.meetings.offices.text import is_office_election_title
-from secretariat.features.meetings.rules.subjects_and_standard_resolutions import AgendaSubject
+from secretariat.features.meetings.rules.agenda_subjects import AgendaSubject
 from secretariat.features.meetings.ui.election_dialog import open_election_dialog
 from secretariat.features.meetings.ui.live_meeting.meeting_state import AgendaPoint
 from secretariat.features.meetings.ui.live_meeting.view import LiveMeetingView
@@ -19,7 +19,7 @@ from secretariat.features.meetings.voting.rules.enums import ElectionKind, Resol
 from secretariat.features.meetings.voting.service.vote_reset import VotesAlreadyCountedError
 from secretariat.pdf.atomic_file_output import Target
 from secretariat.ui.actions import act
-from secretariat.ui.pdf_preview_and_printing import preview_print
+from secretariat.ui.pdf_output import preview_print
 
 _CANDIDATE_METHODS = (VotingMethod.EACH, VotingMethod.WHOLE_LIST)
 

@@ -18,7 +18,7 @@ from secretariat.features.meetings.live_meeting.rules import ParticipationMode
 from secretariat.features.meetings.minutes.rules.speaker_autocomplete import Speaker, SpeakerIndex
 from secretariat.features.meetings.ui.minutes.background_painting import RIGHT_MARGIN, find_fact_bounds, get_block_rect
 from secretariat.features.meetings.ui.minutes.text_edit import MinutesTextEdit
-from secretariat.ui import badge_and_gauge_painting, theme
+from secretariat.ui import indicator_painting, theme
 from secretariat.ui.icons import icon_pixmap
 from secretariat.ui.widgets.basic_controls import KeyCap, button, row
 from secretariat.ui.widgets.layout_containers import Panel
@@ -64,7 +64,7 @@ class _MinutesSuggestionDelegate(QStyledItemDelegate):
         picture = (
             icon_pixmap(suggestion.icon, "text2", size, ratio)
             if suggestion.icon
-            else badge_and_gauge_painting.avatar_pixmap(suggestion.text, size, ratio)
+            else indicator_painting.avatar_pixmap(suggestion.text, size, ratio)
         )
         painter.drawPixmap(round(box.left()) + 8, round(box.center().y() - size / 2), picture)
         text_rect = box.adjusted(size + 18, 0, -8, 0)

@@ -37,18 +37,15 @@ from secretariat.features.meetings.minutes.rules.paragraphs import (
 )
 from secretariat.features.meetings.routes import LiveMeetingRoute, MeetingRoute, MeetingStep
 from secretariat.features.meetings.rows import MeetingDetail, MinutesRow
-from secretariat.features.meetings.rules import LOCKED_MINUTES, MinutesState
-from secretariat.features.meetings.text import format_of_meeting
+from secretariat.features.meetings.rules.states import LOCKED_MINUTES, MinutesState
+from secretariat.features.meetings.text.meeting_phrases import format_of_meeting
 from secretariat.features.meetings.ui.minutes.autosave import MinutesAutosaver
+from secretariat.features.meetings.ui.minutes.checklist import MissingItemsPanel, format_missing_count
 from secretariat.features.meetings.ui.minutes.fact_actions import MinutesFactActions
 from secretariat.features.meetings.ui.minutes.finishing import MinutesWorkflow
 from secretariat.features.meetings.ui.minutes.follow_up_panel import FinishedMinutesPanel
 from secretariat.features.meetings.ui.minutes.header import MinutesHeader
-from secretariat.features.meetings.ui.minutes.outline_and_checklist import (
-    MinutesOutline,
-    MissingItemsPanel,
-    format_missing_count,
-)
+from secretariat.features.meetings.ui.minutes.outline import MinutesOutline
 from secretariat.features.meetings.ui.minutes.qt_document import CursorPosition
 from secretariat.features.meetings.ui.minutes.text_edit import MinutesTextEdit
 from secretariat.features.meetings.ui.shared.conflict_strip import TextConflictStrip
@@ -71,7 +68,7 @@ from secretariat.ui.widgets.basic_controls import (
     wrap_layout,
 )
 from secretariat.ui.widgets.layout_containers import EmptyState, Panel, make_centred_panel
-from secretariat.ui.widgets.notice_and_footer_bars import ResultStrip
+from secretariat.ui.widgets.notice_bar import ResultStrip
 
 _OUTLINE_WIDTH = 220
 _SIDE_WIDTH = 304

@@ -33,8 +33,8 @@ from secretariat.features.meetings.minutes.rules.meeting_facts import (
     ResolutionFact,
 )
 from secretariat.features.meetings.routes import LiveMeetingRoute, MeetingRoute, MeetingStep
-from secretariat.features.meetings.rules import MeetingState
-from secretariat.features.meetings.rules.subjects_and_standard_resolutions import get_standard_resolution_text
+from secretariat.features.meetings.rules.agenda_subjects import get_standard_resolution_text
+from secretariat.features.meetings.rules.states import MeetingState
 from secretariat.features.meetings.ui.minutes import fact_dialogs as facts
 from secretariat.features.meetings.ui.minutes import typed_up_dialogs as typed_up
 from secretariat.features.meetings.ui.minutes import vote_dialogs as counts

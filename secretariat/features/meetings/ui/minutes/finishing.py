@@ -12,7 +12,7 @@ from PySide6.QtGui import QShowEvent
 from PySide6.QtWidgets import QHBoxLayout, QLineEdit, QWidget
 
 from secretariat.application import Application
-from secretariat.core.date_parsing_and_holidays import DateTense
+from secretariat.core.date_parsing import DateTense
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import _, ngettext
 from secretariat.core.locale_formatting import format_short_date
@@ -21,18 +21,18 @@ from secretariat.features.meetings.minute_book.rows import SignedDocumentRow
 from secretariat.features.meetings.minutes.rules.completeness_checks import MinutesCheck
 from secretariat.features.meetings.routes import SendMinutesRoute
 from secretariat.features.meetings.rows import MeetingDetail, MeetingRow
-from secretariat.features.meetings.rules import LOCKED_MINUTES, MeetingState
+from secretariat.features.meetings.rules.states import LOCKED_MINUTES, MeetingState
 from secretariat.ui.actions import act, submit_form_command
 from secretariat.ui.context import UiContext
 from secretariat.ui.dialogs.base import ModalDialog
-from secretariat.ui.pdf_preview_and_printing import find_parent_window, preview_print, show_pdf
+from secretariat.ui.pdf_output import find_parent_window, preview_print, show_pdf
 from secretariat.ui.permissions import needs
 from secretariat.ui.save_file import save_word_document
 from secretariat.ui.widgets.basic_controls import ThemedIcon, fill_layout, label, row
 from secretariat.ui.widgets.date_time_fields import DateEdit
 from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
 from secretariat.ui.widgets.layout_containers import Panel, ScrollColumn
-from secretariat.ui.widgets.notice_and_footer_bars import ResultStrip
+from secretariat.ui.widgets.notice_bar import ResultStrip
 from secretariat.ui.widgets.validated_form_grid import FormWidget
 
 _SIZE = QSize(520, 340)

@@ -9,9 +9,9 @@ from secretariat.core.roles import Permission
 from secretariat.features.meetings.minute_book.rows import ApprovalRow
 from secretariat.features.meetings.minute_book.rules import SealKind
 from secretariat.features.meetings.rows import MeetingDetail
-from secretariat.features.meetings.rules import LOCKED_MINUTES, MinutesState
-from secretariat.features.meetings.text import format_minutes_state
-from secretariat.features.meetings.ui.labels_and_status_pills import format_short_title
+from secretariat.features.meetings.rules.states import LOCKED_MINUTES, MinutesState
+from secretariat.features.meetings.text.meeting_phrases import format_minutes_state
+from secretariat.features.meetings.ui.meeting_labels import format_short_title
 from secretariat.features.meetings.ui.minutes.finishing import MinutesWorkflow
 from secretariat.ui.context import UiContext
 from secretariat.ui.live_query import LiveQuery

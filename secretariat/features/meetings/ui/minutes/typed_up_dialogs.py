@@ -6,14 +6,14 @@ from collections.abc import Callable
 from functools import partial
 from typing import Any
 
-from secretariat.core.date_parsing_and_holidays import DateTense
+from secretariat.core.date_parsing import DateTense
 from secretariat.core.errors import UserError, ValidationError
 from secretariat.core.i18n import N_, _, pgettext
 from secretariat.core.locale_formatting import format_time
 from secretariat.features.meetings.commands import SaveAgendaItem
 from secretariat.features.meetings.decisions.commands import SaveDecision
 from secretariat.features.meetings.minutes.rules.meeting_facts import AwaitedFact, ElectionFact, ResolutionFact
-from secretariat.features.meetings.rules import AssemblyPart, Ballot
+from secretariat.features.meetings.rules.states import AssemblyPart, Ballot
 from secretariat.features.meetings.ui import election_dialog
 from secretariat.features.meetings.ui.agenda_item_fields import AgendaItemFields
 from secretariat.features.meetings.ui.minutes.fact_dialogs import MinutesLocation

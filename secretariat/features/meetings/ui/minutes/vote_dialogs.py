@@ -12,8 +12,8 @@ from zoneinfo import ZoneInfo
 
 from PySide6.QtCore import QTimer
 
-from secretariat.core.date_parsing_and_holidays import DateTense
-from secretariat.core.field_copying_and_validation import copy_fields
+from secretariat.core.date_parsing import DateTense
+from secretariat.core.field_copying import copy_fields
 from secretariat.core.i18n import _
 from secretariat.core.text_normalization import capitalise_first
 from secretariat.features.meetings.minutes.commands import (
@@ -25,7 +25,7 @@ from secretariat.features.meetings.minutes.rows import MinutesEditorData
 from secretariat.features.meetings.minutes.rules.completeness_checks import is_for_or_against
 from secretariat.features.meetings.minutes.rules.meeting_facts import ElectionFact, ResolutionFact, RoundFact
 from secretariat.features.meetings.rows import AgendaRow
-from secretariat.features.meetings.rules.subjects_and_standard_resolutions import get_standard_resolution_text
+from secretariat.features.meetings.rules.agenda_subjects import get_standard_resolution_text
 from secretariat.features.meetings.ui.agenda_item_fields import format_majority_hint
 from secretariat.features.meetings.ui.election_dialog import open_election_dialog
 from secretariat.features.meetings.ui.minutes.fact_dialogs import MinutesLocation
@@ -37,9 +37,9 @@ from secretariat.features.meetings.voting.rules.result_snapshots import GroupTal
 from secretariat.features.meetings.voting.rules.stated_result import StatedResult
 from secretariat.ui.actions import act
 from secretariat.ui.widgets.basic_controls import label
-from secretariat.ui.widgets.count_and_money_fields import CountEdit
 from secretariat.ui.widgets.date_time_fields import DateEdit
 from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
+from secretariat.ui.widgets.value_edits import CountEdit
 
 
 def format_resolution_label(fact: ResolutionFact) -> str:

@@ -7,13 +7,13 @@ from zoneinfo import ZoneInfo
 
 from secretariat.core.i18n import _, pgettext
 from secretariat.features.association.rules import ASSEMBLIES
-from secretariat.features.events.rules import EventGroup, EventStatus
+from secretariat.features.events.rules.events import EventGroup, EventStatus
 from secretariat.features.events.ui.shared import event_text
 from secretariat.features.events.ui.shared.calendar_entry import EventCalendarEntry
 from secretariat.features.meetings.routes import MeetingRoute
 from secretariat.features.meetings.rows import MeetingRow
-from secretariat.features.meetings.rules import MeetingState
-from secretariat.ui.badge_and_gauge_painting import PillSpec
+from secretariat.features.meetings.rules.states import MeetingState
+from secretariat.ui.indicator_painting import PillSpec
 
 
 def _build_pill(row: MeetingRow) -> PillSpec:

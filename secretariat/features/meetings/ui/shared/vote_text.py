@@ -8,7 +8,7 @@ from secretariat.core.errors import UserError
 from secretariat.core.i18n import _, ngettext
 from secretariat.features.meetings.live_meeting.rules import QuorumCount
 from secretariat.features.meetings.voting.rules.for_against_majority import VoteTally
-from secretariat.ui.badge_and_gauge_painting import BarPart
+from secretariat.ui.indicator_painting import BarPart
 
 
 def build_quorum_segments(quorum: QuorumCount) -> list[BarPart]:

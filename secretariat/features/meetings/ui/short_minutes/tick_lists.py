@@ -12,14 +12,14 @@ from PySide6.QtWidgets import QCheckBox, QWidget
 
 from secretariat.core.i18n import _, pgettext
 from secretariat.features.committees.rows import CommitteePersonChoice
-from secretariat.features.meetings.rules import AttendanceStatus
+from secretariat.features.meetings.rules.states import AttendanceStatus
 from secretariat.features.meetings.short_minutes.documents import format_followed_heading, format_office
 from secretariat.features.meetings.short_minutes.rows import FollowedTask, ListedPerson, ShortMinutes
 from secretariat.ui import theme
 from secretariat.ui.widgets.basic_controls import button, clear_layout, label, row, with_accessible_name
+from secretariat.ui.widgets.flow_layout import FlowLayout
 from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
 from secretariat.ui.widgets.name_picker import NamePicker, Outsiders
-from secretariat.ui.widgets.tag_and_town_fields import FlowLayout
 
 _MAX_BOX_TEXT = 70
 

@@ -12,7 +12,7 @@ from PySide6.QtGui import QHideEvent, QTextCursor
 from PySide6.QtWidgets import QMenu
 
 from secretariat.application import Application
-from secretariat.core.date_parsing_and_holidays import DateTense
+from secretariat.core.date_parsing import DateTense
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import _, pgettext
 from secretariat.core.locale_formatting import format_date, format_short_date, join_details
@@ -36,7 +36,7 @@ from secretariat.ui.actions import act
 from secretariat.ui.context import UiContext
 from secretariat.ui.live_query import LiveQuery
 from secretariat.ui.page_base import Page
-from secretariat.ui.pdf_preview_and_printing import preview_print
+from secretariat.ui.pdf_output import preview_print
 from secretariat.ui.permissions import needs, restrict
 from secretariat.ui.save_file import save_word_document
 from secretariat.ui.theme import set_prop
@@ -56,7 +56,7 @@ from secretariat.ui.widgets.date_time_fields import DateEdit, TimeEdit
 from secretariat.ui.widgets.elided_label import ElidedLabel
 from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
 from secretariat.ui.widgets.layout_containers import Panel
-from secretariat.ui.widgets.notice_and_footer_bars import ResultStrip
+from secretariat.ui.widgets.notice_bar import ResultStrip
 from secretariat.ui.widgets.rich_text_edit import RichTextToolbar
 
 _COMMITTEE_KINDS = {MeetingKind.BUREAU: CommitteeKind.BUREAU, MeetingKind.BOARD: CommitteeKind.BOARD}

@@ -10,7 +10,7 @@ from typing import Any
 
 from PySide6.QtWidgets import QLineEdit
 
-from secretariat.core.date_parsing_and_holidays import DateTense
+from secretariat.core.date_parsing import DateTense
 from secretariat.core.errors import UserError, ValidationError
 from secretariat.core.i18n import N_, _
 from secretariat.core.locale_formatting import format_short_date
@@ -25,7 +25,7 @@ from secretariat.features.association.rules import (
 )
 from secretariat.features.association.rules.statutes_in_force import SINCE_ALWAYS, select_rules_in_force
 from secretariat.features.meetings.statutes.rules.questions import list_other_rules
-from secretariat.features.meetings.ui.labels_and_status_pills import list_meeting_kinds
+from secretariat.features.meetings.ui.meeting_labels import list_meeting_kinds
 from secretariat.features.meetings.ui.statutes.rule_fields import NO_LIMIT, build_statute_control
 from secretariat.ui.context import UiContext
 from secretariat.ui.kit.settings_section import SettingsSection

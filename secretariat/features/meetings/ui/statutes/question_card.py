@@ -11,7 +11,7 @@ from PySide6.QtCore import QSize, Qt, Signal
 from PySide6.QtGui import QKeyEvent
 from PySide6.QtWidgets import QCheckBox, QLineEdit, QPushButton, QWidget
 
-from secretariat.core.date_parsing_and_holidays import DateTense
+from secretariat.core.date_parsing import DateTense
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_, _, ngettext
 from secretariat.core.locale_formatting import format_date
@@ -19,7 +19,7 @@ from secretariat.features.association.rules import ASSEMBLIES, MeetingKind
 from secretariat.features.association.rules.statutes_in_force import SINCE_ALWAYS, format_article
 from secretariat.features.meetings.statutes.commands import AnswerQuestion
 from secretariat.features.meetings.statutes.rows import StatutesInterview
-from secretariat.features.meetings.statutes.rules import (
+from secretariat.features.meetings.statutes.rules.interview import (
     UNSPECIFIED,
     BlankValue,
     FilledBlanks,
@@ -50,9 +50,9 @@ from secretariat.ui.widgets.basic_controls import (
     wrap_layout,
 )
 from secretariat.ui.widgets.date_time_fields import DateEdit
+from secretariat.ui.widgets.flow_layout import FlowLayout
 from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
 from secretariat.ui.widgets.layout_containers import CardPanel, Panel
-from secretariat.ui.widgets.tag_and_town_fields import FlowLayout
 
 _ALT = Qt.KeyboardModifier.AltModifier
 _MAX_CLAUSE_LENGTH = 300  # The clause must fit in a box on every convocation.

@@ -13,7 +13,7 @@ from PySide6.QtCore import QEvent, QPoint, QSize, Qt, QTimer
 from PySide6.QtGui import QKeyEvent, QKeySequence, QResizeEvent, QShortcut, QShowEvent
 from PySide6.QtWidgets import QApplication, QWidget
 
-from secretariat.core.date_parsing_and_holidays import DateTense
+from secretariat.core.date_parsing import DateTense
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_, _, ngettext
 from secretariat.core.locale_formatting import format_date
@@ -23,7 +23,7 @@ from secretariat.core.text_normalization import capitalise_first
 from secretariat.features.association.rules.statutes_in_force import SINCE_ALWAYS, format_article
 from secretariat.features.meetings.routes import StatuteSettingsRoute
 from secretariat.features.meetings.statutes.rows import StatuteEffectsPreview, StatutesInterview, StatutesText
-from secretariat.features.meetings.statutes.rules import StatuteAnswer
+from secretariat.features.meetings.statutes.rules.interview import StatuteAnswer
 from secretariat.features.meetings.statutes.rules.questions import BUREAU_MEETING_QUESTION, list_questions
 from secretariat.features.meetings.statutes.text import format_answer, format_unanswered_count
 from secretariat.features.meetings.ui.statutes.question_card import (
@@ -39,12 +39,12 @@ from secretariat.features.meetings.ui.statutes.side_panels import (
 )
 from secretariat.ui import theme
 from secretariat.ui.actions import act
-from secretariat.ui.badge_and_gauge_painting import BarPart
 from secretariat.ui.context import UiContext
 from secretariat.ui.dialogs.base import ModalDialog
+from secretariat.ui.indicator_painting import BarPart
 from secretariat.ui.list_export import ExportableList, preview_list_print
 from secretariat.ui.live_query import LiveQuery
-from secretariat.ui.notice_and_progress_overlay import focus_into
+from secretariat.ui.notice_overlay import focus_into
 from secretariat.ui.permissions import needs
 from secretariat.ui.widgets.ampersand_safe_controls import as_navigation_button
 from secretariat.ui.widgets.basic_controls import (
@@ -63,7 +63,7 @@ from secretariat.ui.widgets.charts import StackBar
 from secretariat.ui.widgets.date_time_fields import DateEdit
 from secretariat.ui.widgets.labelled_search_combo_fields import SearchField
 from secretariat.ui.widgets.layout_containers import ScrollColumn
-from secretariat.ui.widgets.notice_and_footer_bars import ResultStrip
+from secretariat.ui.widgets.notice_bar import ResultStrip
 from secretariat.ui.widgets.tab_key_navigation import TabKeyWatcher, focus_next_tab_stop
 from secretariat.ui.widgets.table_column import TableColumn
 
@@ -277,7 +277,7 @@ def attach_statutes(context: UiContext, owner: QWidget, since: date, on_refused:
 
 def open_statutes_page(context: UiContext, owner: QWidget, file_name: str, page: int) -> None:
     """Show the attached PDF of the statutes at a given page."""
-    from secretariat.ui.pdf_preview_and_printing import show_pdf
+    from secretariat.ui.pdf_output import show_pdf
 
     app = context.opened
 

@@ -8,8 +8,8 @@ from typing import Any
 from secretariat.core.i18n import _
 from secretariat.core.locale_formatting import format_fraction
 from secretariat.features.association.rules import ParameterType, StatuteParameterSpec
-from secretariat.ui.widgets.count_and_money_fields import WholeNumberEdit
 from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
+from secretariat.ui.widgets.value_edits import WholeNumberEdit
 
 NO_LIMIT = "none"
 """The choice that the statutes rule out a limit or a quorum. In a control, None means that they say nothing."""

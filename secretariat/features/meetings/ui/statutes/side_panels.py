@@ -17,11 +17,11 @@ from secretariat.core.text_normalization import matches_search_key, search_key
 from secretariat.features.association.rules import MeetingKind
 from secretariat.features.association.rules.statutes_in_force import SINCE_ALWAYS
 from secretariat.features.meetings.statutes.rows import StatuteEffect, StatuteEffectsPreview, StatutesInterview
-from secretariat.features.meetings.statutes.rules import StatuteAnswer, StatuteQuestion
+from secretariat.features.meetings.statutes.rules.interview import StatuteAnswer, StatuteQuestion
 from secretariat.features.meetings.statutes.text import iter_answer_pieces
 from secretariat.features.meetings.ui.statutes.highlighted_text import HighlightedStatutesText
 from secretariat.ui import theme
-from secretariat.ui.badge_and_gauge_painting import BarPart
+from secretariat.ui.indicator_painting import BarPart
 from secretariat.ui.widgets.basic_controls import (
     LayoutItem,
     Pill,

@@ -10,22 +10,22 @@ from datetime import date, timedelta
 from sqlalchemy import func, select
 from sqlalchemy.orm import Session
 
-from secretariat.core.date_parsing_and_holidays import add_months
-from secretariat.core.field_copying_and_validation import copy_fields
-from secretariat.core.i18n import N_
+from secretariat.core.date_parsing import add_months
+from secretariat.core.field_copying import copy_fields
+from secretariat.core.i18n import N_, Reason
 from secretariat.core.locale_formatting import format_short_date
 from secretariat.db.statement_cache import load_records_by
 from secretariat.features.association import queries as association_queries
 from secretariat.features.association.rules import ASSEMBLIES, MeetingKind, Statutes, VotingRightsCutoff
 from secretariat.features.association.rules.statutes_in_force import SINCE_ALWAYS
 from secretariat.features.committees.models import Committee, Mandate
-from secretariat.features.committees.queries import load_committee_mandates, load_mandates_in_office
+from secretariat.features.committees.queries.mandates import load_committee_mandates, load_mandates_in_office
 from secretariat.features.committees.rules import do_periods_overlap, get_mandate_end
 from secretariat.features.dues.queries import load_dues_statuses
-from secretariat.features.meetings import queries as meeting_queries
 from secretariat.features.meetings.models import Meeting
+from secretariat.features.meetings.queries.meetings import load_meeting_statutes
 from secretariat.features.meetings.rows import AnnouncedElection
-from secretariat.features.meetings.rules import Reason, compute_roll_reference_date
+from secretariat.features.meetings.rules.electoral_roll import compute_roll_reference_date
 from secretariat.features.meetings.voting.models import (
     BallotMark,
     Candidate,
@@ -46,7 +46,7 @@ from secretariat.features.meetings.voting.rules.election_winners import (
 from secretariat.features.meetings.voting.rules.enums import ElectionKind, RoundState
 from secretariat.features.meetings.voting.rules.imported_ballots import build_round_count
 from secretariat.features.members.models import Membership, Party
-from secretariat.features.members.rules import Gender, State, infer_gender
+from secretariat.features.members.rules.members import Gender, State, infer_gender
 from secretariat.features.members.rules.name_parsing import build_name_sort_key
 
 _MAX_MANDATE_GAP_DAYS = 62
@@ -206,7 +206,7 @@ def compute_candidate_warnings(
 
     The warnings are only shown; the chair decides.
     """
-    statutes = meeting_queries.load_meeting_statutes(session, meeting)
+    statutes = load_meeting_statutes(session, meeting)
     board_statutes = association_queries.load_statutes_on(session, MeetingKind.BOARD, meeting.held_on)
     running = [candidate for candidate in candidates if candidate.withdrawn_at is None]
     members = {candidate.id: candidate.organisation_id or candidate.person_id for candidate in running}

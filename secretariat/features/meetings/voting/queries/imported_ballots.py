@@ -11,13 +11,13 @@ from zoneinfo import ZoneInfo
 from sqlalchemy import func, select
 from sqlalchemy.orm import InstrumentedAttribute, Session
 
-from secretariat.core.field_copying_and_validation import copy_fields
+from secretariat.core.field_copying import copy_fields
 from secretariat.db.statement_cache import load_records_by
 from secretariat.features.meetings.models import Meeting
 from secretariat.features.meetings.proxies.queries import load_proxy_holders, load_received_proxies
-from secretariat.features.meetings.voting import queries
 from secretariat.features.meetings.voting.models import Election, ElectionRound, OnlineBox, OnlineVote, Resolution
 from secretariat.features.meetings.voting.queries.elections import load_rounds
+from secretariat.features.meetings.voting.queries.resolutions import load_named_votes
 from secretariat.features.meetings.voting.rows import AdvanceVoteIssue
 from secretariat.features.meetings.voting.rules.enums import ResolutionState, VoteChannel
 from secretariat.features.meetings.voting.rules.imported_ballots import VoteImportSummary, build_poll_key
@@ -186,7 +186,7 @@ def find_advance_vote_issues(session: Session, meeting_id: int) -> tuple[Advance
         for giver, holder in map_givers_to_holders(boxes).items():
             is_valid = holder_by_giver[giver] == holder if giver in holder_by_giver else giver in blank
             if not is_valid and not any(build_ruling_key(poll, giver) in rulings for rulings in file_rulings):
-                has_named_vote = id_ is not None and giver in queries.load_named_votes(session, id_)
+                has_named_vote = id_ is not None and giver in load_named_votes(session, id_)
                 issues.append(
                     AdvanceVoteIssue(
                         poll=poll,

@@ -10,15 +10,31 @@ from sqlalchemy import select
 from sqlalchemy.orm import Session
 
 from secretariat.core.errors import UserError
-from secretariat.core.i18n import N_
+from secretariat.core.i18n import N_, Reason
 from secretariat.db.change_journal import load_insertion_times, load_last_write_time
-from secretariat.features.meetings import queries as meeting_queries
 from secretariat.features.meetings.live_meeting.models import AttendeeMovement
 from secretariat.features.meetings.live_meeting.rules import MovementKind
 from secretariat.features.meetings.models import Meeting
-from secretariat.features.meetings.rules import AssemblyPart, Reason
-from secretariat.features.meetings.voting import queries
+from secretariat.features.meetings.queries.applicable_statutes import load_statutes_for_part
+from secretariat.features.meetings.queries.meetings import load_meeting_statutes
+from secretariat.features.meetings.rules.states import AssemblyPart
 from secretariat.features.meetings.voting.models import BallotMark, ElectionRound, NamedVote, Resolution, VoteCount
+from secretariat.features.meetings.voting.queries.resolutions import (
+    compute_resolution_decision,
+    find_chair_choice,
+    load_attendance_at,
+    load_ballot_marks,
+    load_count_records,
+    load_counting_rules,
+    load_counts,
+    load_electorate,
+    load_meeting_college_weights,
+    load_named_votes,
+    load_recusal_rows,
+    load_resolution_row,
+    load_rule_at,
+    sum_by_channel,
+)
 from secretariat.features.meetings.voting.rows import VoteDetail, VoterRow
 from secretariat.features.meetings.voting.rules.electorate import ADVANCE_CHANNELS, Electorate, build_electorate
 from secretariat.features.meetings.voting.rules.enums import BallotChoice, ResolutionState, VoteChannel, VoteProcedure
@@ -48,24 +64,24 @@ def load_vote_detail(
 
     ``casting`` is the chair's choice in a tie, used if the chair has no named vote.
     """
-    moment = queries.load_attendance_at(session, meeting, resolution.part, at, today, resolution.agenda_item_id)
-    voters = queries.load_electorate(session, meeting, moment, resolution_id=resolution.id)
+    moment = load_attendance_at(session, meeting, resolution.part, at, today, resolution.agenda_item_id)
+    voters = load_electorate(session, meeting, moment, resolution_id=resolution.id)
     # Advance votes stay sealed until the vote opens (AG-31).
     is_sealed = resolution.state is ResolutionState.PENDING
-    counted = () if is_sealed else queries.load_counts(session, resolution.id)
+    counted = () if is_sealed else load_counts(session, resolution.id)
     tally = sum((count.tally for count in counted), VoteTally())
-    marks = queries.load_ballot_marks(session, resolution_id=resolution.id)
-    named = queries.load_named_votes(session, resolution.id)
-    rule = queries.load_rule_at(session, resolution, voters, at)
-    chair_choice = queries.find_chair_choice(session, meeting.id, resolution.id, at) or casting
+    marks = load_ballot_marks(session, resolution_id=resolution.id)
+    named = load_named_votes(session, resolution.id)
+    rule = load_rule_at(session, resolution, voters, at)
+    chair_choice = find_chair_choice(session, meeting.id, resolution.id, at) or casting
     decision: VoteDecision | None = None
     obstacle: Reason | None = None
     try:
-        decision = queries.compute_resolution_decision(session, meeting, rule, counted, voters, chair_choice)
+        decision = compute_resolution_decision(session, meeting, rule, counted, voters, chair_choice)
     except UserError as error:
         obstacle = (error.message, error.values)
     voted = sum(mark.votes for mark in marks.values())
-    has_colleges = meeting_queries.load_meeting_statutes(session, meeting).votes_by_college
+    has_colleges = load_meeting_statutes(session, meeting).votes_by_college
     excess = find_excess_votes(voters, counted, has_colleges)
     in_box = sum(count.tally.total for count in counted if count.counted_as not in ADVANCE_CHANNELS)
     marked_here = sum(mark.votes for mark in marks.values() if mark.counted_as not in ADVANCE_CHANNELS)
@@ -74,19 +90,19 @@ def load_vote_detail(
         obstacle = excess or missing
         if obstacle is None and decision is not None and decision.awaits_casting:
             obstacle = (TIED_VOTE, {})
-    rules = queries.load_statutes_for_part(session, meeting, resolution.part, resolution.agenda_item_id)
+    rules = load_statutes_for_part(session, meeting, resolution.part, resolution.agenda_item_id)
     colleges: dict[str, int] = {}
     if has_colleges:
-        names = queries.load_meeting_college_weights(session, meeting)
+        names = load_meeting_college_weights(session, meeting)
         colleges = {college: voters.count_college_votes(college) for college in names}
     return VoteDetail(
-        resolution=replace(queries.load_resolution_row(session, resolution), rule=rule),
+        resolution=replace(load_resolution_row(session, resolution), rule=rule),
         at=moment.at,
         quorum=moment.quorum,
         ways=compute_turnout_by_channel(voters),
         votes_present=voters.votes,
         colleges=colleges,
-        scales=queries.load_counting_rules(session, meeting, rule, voters),
+        scales=load_counting_rules(session, meeting, rule, voters),
         voters=build_voter_rows(voters, named, marks, is_sealed=is_sealed),
         cast=voters.cast,
         counts=counted,
@@ -104,13 +120,13 @@ def load_vote_detail(
 
 def find_excess_votes(voters: Electorate, counted: tuple[GroupTally, ...], has_colleges: bool) -> Reason | None:
     """Return a message if more votes were counted than are present, overall, by channel or by college."""
-    for channel, tally in queries.sum_by_channel(counted).items():
+    for channel, tally in sum_by_channel(counted).items():
         if channel in ADVANCE_CHANNELS and tally.total > voters.count_channel_votes(channel):
             return TOO_MANY_IN_FILE, {"counted": tally.total, "present": voters.count_channel_votes(channel)}
     total = sum(count.tally.total for count in counted)
     if total > voters.votes:
         return _TOO_MANY, {"counted": total, "present": voters.votes}
-    for channel, tally in queries.sum_by_channel(counted).items():
+    for channel, tally in sum_by_channel(counted).items():
         if channel is not VoteChannel.ALL and tally.total > voters.count_channel_votes(channel):
             return _TOO_MANY, {"counted": tally.total, "present": voters.count_channel_votes(channel)}
     if has_colleges:
@@ -198,9 +214,7 @@ def compute_vote_end_time(
     even if the count is corrected later, unless a roll call or ballot marks show that they did.
     """
     rows = [
-        record
-        for record in queries.load_count_records(session, resolution.id)
-        if record.counted_as not in ADVANCE_CHANNELS
+        record for record in load_count_records(session, resolution.id) if record.counted_as not in ADVANCE_CHANNELS
     ]
     since = resolution.opened_at
     if since is None or not rows or not _load_departure_times(session, meeting, since, now):
@@ -213,11 +227,9 @@ def compute_vote_end_time(
     if resolution.method is not VoteProcedure.ROLL_CALL and not _has_live_ballot_marks(session, resolution):
         count_times.append(max(creation_times, default=None))
     live_votes = sum(
-        count.tally.total
-        for count in queries.load_counts(session, resolution.id)
-        if count.counted_as not in ADVANCE_CHANNELS
+        count.tally.total for count in load_counts(session, resolution.id) if count.counted_as not in ADVANCE_CHANNELS
     )
-    recused = [recusal.party_id for recusal in queries.load_recusal_rows(session, resolution.id)]
+    recused = [recusal.party_id for recusal in load_recusal_rows(session, resolution.id)]
     return _find_time_with_votes_present(
         session, meeting, resolution.part, (since, now), today, live_votes, count_times, recused
     )
@@ -253,7 +265,7 @@ def _find_time_with_votes_present(
         return now
 
     def count_votes_present(at: datetime) -> int:
-        return build_electorate(queries.load_attendance_at(session, meeting, part, at, today), recused).votes
+        return build_electorate(load_attendance_at(session, meeting, part, at, today), recused).votes
 
     for instant in count_times:
         if instant is not None and since <= instant < departures[0] and count_votes_present(instant) == votes:
@@ -265,7 +277,7 @@ def _find_time_with_votes_present(
 
 
 def _has_live_ballot_marks(session: Session, resolution: Resolution) -> bool:
-    marks = queries.load_ballot_marks(session, resolution_id=resolution.id).values()
+    marks = load_ballot_marks(session, resolution_id=resolution.id).values()
     return any(mark.counted_as not in ADVANCE_CHANNELS for mark in marks)
 
 

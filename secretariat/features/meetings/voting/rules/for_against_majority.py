@@ -8,9 +8,8 @@ from dataclasses import dataclass
 from fractions import Fraction
 from typing import Any
 
-from secretariat.core.i18n import N_, TextChoices
+from secretariat.core.i18n import N_, Reason, TextChoices
 from secretariat.features.association.rules import MajorityBase
-from secretariat.features.meetings.rules import Reason
 from secretariat.features.meetings.voting.rules.enums import BallotChoice
 
 HALF = Fraction(1, 2)

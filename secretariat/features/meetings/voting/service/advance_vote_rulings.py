@@ -3,20 +3,24 @@
 from __future__ import annotations
 
 from secretariat.core.errors import UserError
-from secretariat.core.field_copying_and_validation import copy_fields
+from secretariat.core.field_copying import copy_fields
 from secretariat.core.i18n import N_
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.base_service import query_method
 from secretariat.features.meetings.live_meeting.models import LiveMeetingNote
 from secretariat.features.meetings.models import Meeting
-from secretariat.features.meetings.rules import AssemblyPart
-from secretariat.features.meetings.voting import queries
+from secretariat.features.meetings.rules.states import AssemblyPart
 from secretariat.features.meetings.voting.models import Election, OnlineBox, OnlineVote, Resolution
 from secretariat.features.meetings.voting.queries import imported_ballots as advance_vote_queries
+from secretariat.features.meetings.voting.queries.resolutions import (
+    load_attendance_at,
+    load_count_records,
+    load_named_votes,
+)
 from secretariat.features.meetings.voting.rows import AdvanceVoteIssue
 from secretariat.features.meetings.voting.rules.for_against_majority import VoteTally
-from secretariat.features.meetings.voting.service.base_and_state_checks import VoteStateError, VotingServiceBase
 from secretariat.features.meetings.voting.service.imported_election_ballots import delete_imported_boxes
+from secretariat.features.meetings.voting.service.service_base import VoteStateError, VotingServiceBase
 from secretariat.features.meetings.voting.service.vote_reset import clear_resolution_votes
 from secretariat.features.meetings.voting.text import format_chair_ruling
 
@@ -77,12 +81,12 @@ def _sum_votes(boxes: list[OnlineBox]) -> int:
 
 def _remove_giver_vote(unit: WriteUnit, resolution_id: int, giver_id: int, boxes: list[OnlineBox]) -> None:
     """Remove a proxy giver's non-secret vote from the named votes, the counts and its imported box."""
-    vote = queries.load_named_votes(unit.session, resolution_id)[giver_id]
+    vote = load_named_votes(unit.session, resolution_id)[giver_id]
     meeting = unit.get(Meeting, unit.get(Resolution, resolution_id).meeting_id)
-    moment = queries.load_attendance_at(unit.session, meeting, AssemblyPart.ORDINARY, unit.now, meeting.held_on)
+    moment = load_attendance_at(unit.session, meeting, AssemblyPart.ORDINARY, unit.now, meeting.held_on)
     box = next(box for box in boxes if any(voter[0] == giver_id for voter in box.voters))
     college = moment.electors[giver_id].college if "" not in box.counts else ""
-    for row in queries.load_count_records(unit.session, resolution_id):
+    for row in load_count_records(unit.session, resolution_id):
         if (row.college, row.counted_as) == (college, vote.counted_as):
             row.set_tally(copy_fields(VoteTally, row).with_added_votes(vote.choice, -vote.votes))
     remaining = VoteTally.from_json(box.counts[college]).with_added_votes(vote.choice, -vote.votes)

@@ -10,9 +10,9 @@ from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.committees.models import Committee
 from secretariat.features.meetings.models import Meeting
 from secretariat.features.meetings.offices.mandate_sync import check_seats_allowed, reapply_elections
-from secretariat.features.meetings.voting import queries
 from secretariat.features.meetings.voting.models import Candidate, Election, Resolution
 from secretariat.features.meetings.voting.queries import elections as election_queries
+from secretariat.features.meetings.voting.queries.resolutions import find_slate_resolution
 from secretariat.features.meetings.voting.rules.enums import ElectionKind, ResolutionState, VoteProcedure
 from secretariat.features.meetings.voting.service.resolution_setup import add_resolution, delete_resolution
 from secretariat.features.meetings.voting.service.vote_reset import (
@@ -49,7 +49,7 @@ def sync_slate_resolution(unit: WriteUnit, meeting: Meeting, election: Election)
 
     Raises ``InvalidSlateError`` if a candidate of a list election has no list.
     """
-    resolution = queries.find_slate_resolution(unit.session, election.id)
+    resolution = find_slate_resolution(unit.session, election.id)
     if election.kind is ElectionKind.LIST:
         for candidate in election_queries.list_contenders(election_queries.load_candidates(unit.session, election.id)):
             if not candidate.list_name:

@@ -8,19 +8,23 @@ from datetime import date, datetime
 from random import SystemRandom
 
 from secretariat.core.errors import UserError
-from secretariat.core.field_copying_and_validation import copy_fields
+from secretariat.core.field_copying import copy_fields
 from secretariat.core.i18n import N_
 from secretariat.db.unit_of_work import ReadUnit, WriteUnit
 from secretariat.features.association.rules import TieBreak
-from secretariat.features.meetings import queries as meeting_queries
 from secretariat.features.meetings.live_meeting.rules import PresenceSnapshot
 from secretariat.features.meetings.models import Meeting
-from secretariat.features.meetings.rules import AssemblyPart, MeetingState
-from secretariat.features.meetings.voting import queries
+from secretariat.features.meetings.queries.meetings import load_meeting_statutes
+from secretariat.features.meetings.rules.states import AssemblyPart, MeetingState
 from secretariat.features.meetings.voting.commands import RecordRound
 from secretariat.features.meetings.voting.models import Candidate, CandidateVotes, Election, ElectionRound
 from secretariat.features.meetings.voting.queries import elections as election_queries
 from secretariat.features.meetings.voting.queries.live_vote_detail import build_voter_rows, compute_round_end_time
+from secretariat.features.meetings.voting.queries.resolutions import (
+    load_ballot_marks,
+    load_electorate,
+    load_resolutions,
+)
 from secretariat.features.meetings.voting.rows import VoterRow
 from secretariat.features.meetings.voting.rules.concurrent_count_merge import merge_edited_numbers
 from secretariat.features.meetings.voting.rules.election_winners import (
@@ -37,12 +41,6 @@ from secretariat.features.meetings.voting.rules.enums import ElectionKind, Resol
 from secretariat.features.meetings.voting.rules.imported_ballots import build_poll_key
 from secretariat.features.meetings.voting.rules.result_snapshots import compute_turnout_by_channel
 from secretariat.features.meetings.voting.service.advance_vote_rulings import check_no_pending_ruling
-from secretariat.features.meetings.voting.service.base_and_state_checks import (
-    InvalidVoteTimeError,
-    VoteStateError,
-    VotingServiceBase,
-    record_vote_quorum,
-)
 from secretariat.features.meetings.voting.service.election_results import end_election
 from secretariat.features.meetings.voting.service.imported_election_ballots import (
     add_advance_ballots,
@@ -50,6 +48,12 @@ from secretariat.features.meetings.voting.service.imported_election_ballots impo
 )
 from secretariat.features.meetings.voting.service.resolution_vote_lifecycle import (
     AnotherVoteOpenError,
+)
+from secretariat.features.meetings.voting.service.service_base import (
+    InvalidVoteTimeError,
+    VoteStateError,
+    VotingServiceBase,
+    record_vote_quorum,
 )
 
 
@@ -73,7 +77,7 @@ class RoundActions(VotingServiceBase):
             unit.label(N_("Round {number} of “{title}” opened"), number=len(rounds) + 1, title=election.title)
             when = at or unit.now
             self._load_quorate_attendance(unit, meeting, AssemblyPart.ORDINARY, when)
-            others = queries.load_resolutions(unit.session, meeting.id)
+            others = load_resolutions(unit.session, meeting.id)
             is_busy = election_queries.find_open_round(unit.session, meeting.id) is not None
             if is_busy or any(resolution.state is ResolutionState.OPEN for resolution in others):
                 raise AnotherVoteOpenError(N_("Another vote is open. Close it first."))
@@ -111,8 +115,8 @@ class RoundActions(VotingServiceBase):
             today = self._today(unit)
             at = compute_round_end_time(unit.session, meeting, round_, round_.ballot_count, now, today)
             moment = self._load_attendance(unit, meeting, AssemblyPart.ORDINARY, at)
-            voters = queries.load_electorate(unit.session, meeting, moment, round_id=round_id)
-            marks = queries.load_ballot_marks(unit.session, round_id=round_id)
+            voters = load_electorate(unit.session, meeting, moment, round_id=round_id)
+            marks = load_ballot_marks(unit.session, round_id=round_id)
             return build_voter_rows(voters, {}, marks, is_sealed=True)
 
     def preview_round(self, round_id: int) -> RoundOutcome:
@@ -157,7 +161,7 @@ class RoundActions(VotingServiceBase):
         *,
         leaves_tie: bool = False,
     ) -> RoundFigures:
-        voters = queries.load_electorate(unit.session, meeting, moment, round_id=round_.id)
+        voters = load_electorate(unit.session, meeting, moment, round_id=round_.id)
         self._check_round(unit, meeting, election, round_, _load_round_count(unit, round_), when)
         outcome = self._compute_round_outcome(unit, meeting, election, round_)
         tied_ids = outcome.tie.contender_ids if outcome.tie is not None else ()
@@ -252,7 +256,7 @@ class RoundActions(VotingServiceBase):
         self, unit: ReadUnit, meeting: Meeting, election: Election, round_: ElectionRound
     ) -> RoundOutcome:
         candidates = election_queries.load_candidates(unit.session, election.id)
-        statutes = meeting_queries.load_meeting_statutes(unit.session, meeting)
+        statutes = load_meeting_statutes(unit.session, meeting)
         outcome = compute_round_outcome(
             election_queries.list_contenders(candidates),
             _load_round_count(unit, round_),

@@ -11,23 +11,23 @@ from secretariat.core.i18n import N_, _
 from secretariat.core.text_normalization import collapse_spaces, is_same_name
 from secretariat.db.statement_cache import load_records_by
 from secretariat.db.unit_of_work import WriteUnit
-from secretariat.features.committees import queries as committee_queries
 from secretariat.features.committees.models import Committee
+from secretariat.features.committees.queries.mandates import find_committee_by_name
 from secretariat.features.committees.rules import CommitteeKind
-from secretariat.features.meetings import queries as meeting_queries
 from secretariat.features.meetings.models import Meeting, MeetingAgendaItem
-from secretariat.features.meetings.rules import Ballot
-from secretariat.features.meetings.text import format_reasons
-from secretariat.features.meetings.voting import queries
+from secretariat.features.meetings.queries.meetings import load_meeting_statutes
+from secretariat.features.meetings.rules.states import Ballot
+from secretariat.features.meetings.text.meeting_phrases import format_reasons
 from secretariat.features.meetings.voting.commands import SaveCandidate, SaveElection
 from secretariat.features.meetings.voting.models import Candidate, Election, OnlineBox, Resolution
 from secretariat.features.meetings.voting.queries import elections as election_queries
 from secretariat.features.meetings.voting.queries.imported_ballots import has_imported_ballots, load_round_ballot_boxes
+from secretariat.features.meetings.voting.queries.resolutions import find_slate_resolution
 from secretariat.features.meetings.voting.rows import ElectionRow
 from secretariat.features.meetings.voting.rules.enums import ElectionKind, ResolutionState
-from secretariat.features.meetings.voting.service.base_and_state_checks import VoteStateError, VotingServiceBase
 from secretariat.features.meetings.voting.service.election_results import delete_slate_resolution, sync_slate_resolution
 from secretariat.features.meetings.voting.service.resolution_setup import delete_placeholder_resolutions
+from secretariat.features.meetings.voting.service.service_base import VoteStateError, VotingServiceBase
 from secretariat.features.meetings.voting.service.vote_reset import (
     ALREADY_COUNTED_MESSAGE,
     IMPORTED_OPENLY_MESSAGE,
@@ -79,7 +79,7 @@ class ElectionSetupActions(VotingServiceBase):
                 has_public_ballots = not existing.is_secret and has_imported_ballots(
                     unit.session, OnlineBox.election_id, existing.id
                 )
-            statutes = meeting_queries.load_meeting_statutes(unit.session, meeting)
+            statutes = load_meeting_statutes(unit.session, meeting)
             is_secret = statutes.elections_are_secret
             if command.agenda_item_id is not None:
                 is_secret |= unit.get(MeetingAgendaItem, command.agenda_item_id).ballot is Ballot.SECRET
@@ -178,7 +178,7 @@ class ElectionSetupActions(VotingServiceBase):
 
     def _check_eligibility(self, unit: WriteUnit, meeting: Meeting, election: Election, candidate: Candidate) -> None:
         """Raise ``IneligibleCandidateError`` if the statutes enforce conditions that the candidate fails."""
-        if not meeting_queries.load_meeting_statutes(unit.session, meeting).barred_candidates_refused:
+        if not load_meeting_statutes(unit.session, meeting).barred_candidates_refused:
             return
         warnings = election_queries.compute_candidate_warnings(
             unit.session, meeting, election, [candidate], self._today(unit)
@@ -195,7 +195,7 @@ class ElectionSetupActions(VotingServiceBase):
         """Return the locked meeting and the election. Raises ``VoteStateError`` if voting has begun."""
         election = unit.load(Election, election_id, version)
         meeting = self._lock_meeting(unit, election.meeting_id)
-        vote = queries.find_slate_resolution(unit.session, election_id)
+        vote = find_slate_resolution(unit.session, election_id)
         is_voted = vote is not None and (vote.state is ResolutionState.OPEN or has_cast_votes(unit, vote.id))
         if is_voted or election.is_closed or election_queries.load_rounds(unit.session, election_id):
             raise VoteStateError(
@@ -213,7 +213,7 @@ def get_or_create_committee(unit: WriteUnit, command: SaveElection) -> Committee
             body.term_months = command.term_months or None
         return body
     name = _(command.body_id.label)
-    existing = committee_queries.find_committee_by_name(unit.session, name)
+    existing = find_committee_by_name(unit.session, name)
     return existing or unit.add(Committee(name=name, kind=command.body_id, term_months=command.term_months or None))
 
 

@@ -9,10 +9,10 @@ from sqlalchemy.orm import InstrumentedAttribute
 from secretariat.core.i18n import N_
 from secretariat.db.statement_cache import load_records_by
 from secretariat.db.unit_of_work import WriteUnit
-from secretariat.features.meetings.voting import queries
 from secretariat.features.meetings.voting.models import BallotMark, CandidateVotes, ElectionRound, OnlineBox, OnlineVote
 from secretariat.features.meetings.voting.queries import elections as election_queries
 from secretariat.features.meetings.voting.queries.imported_ballots import load_imported_boxes, load_round_ballot_boxes
+from secretariat.features.meetings.voting.queries.resolutions import load_ballot_marks
 from secretariat.features.meetings.voting.rules.election_winners import InconsistentCountsError, RoundCount
 from secretariat.features.meetings.voting.rules.enums import VoteChannel
 
@@ -35,7 +35,7 @@ def add_box_to_round(unit: WriteUnit, round_: ElectionRound, box: OnlineBox, cha
 
 def remove_box_from_round(unit: WriteUnit, round_: ElectionRound, box: OnlineBox) -> None:
     """Subtract an imported box's voters and counts from an election round."""
-    marks = queries.load_ballot_marks(unit.session, round_id=round_.id)
+    marks = load_ballot_marks(unit.session, round_id=round_.id)
     for party_id, _votes, _by in box.voters:
         if party_id in marks:
             unit.delete(marks[party_id])

@@ -14,23 +14,34 @@ from secretariat.db.statement_cache import load_records_by
 from secretariat.db.unit_of_work import ReadUnit, WriteUnit
 from secretariat.features.association.base_service import query_method
 from secretariat.features.association.rules import MeetingKind
-from secretariat.features.meetings import queries as meeting_queries
 from secretariat.features.meetings.live_meeting import queries as live_meeting_queries
 from secretariat.features.meetings.live_meeting.models import LiveMeetingNote
 from secretariat.features.meetings.models import Meeting, MeetingAgendaItem
 from secretariat.features.meetings.offices.text import is_office_election_title
-from secretariat.features.meetings.queries.applicable_statutes import load_statutes_for_subject
-from secretariat.features.meetings.rules import AssemblyPart, Ballot, MeetingState
-from secretariat.features.meetings.rules.subjects_and_standard_resolutions import SPECIAL_RULE_SUBJECTS, AgendaSubject
-from secretariat.features.meetings.voting import queries
+from secretariat.features.meetings.queries.applicable_statutes import load_statutes_for_part, load_statutes_for_subject
+from secretariat.features.meetings.queries.meetings import load_agenda_records, load_meeting_statutes
+from secretariat.features.meetings.rules.agenda_subjects import SPECIAL_RULE_SUBJECTS, AgendaSubject
+from secretariat.features.meetings.rules.states import AssemblyPart, Ballot, MeetingState
 from secretariat.features.meetings.voting.commands import SaveResolution
 from secretariat.features.meetings.voting.models import Election, NamedVote, OnlineBox, Resolution, VoteCount
 from secretariat.features.meetings.voting.queries import elections as election_queries
 from secretariat.features.meetings.voting.queries.imported_ballots import has_imported_ballots
+from secretariat.features.meetings.voting.queries.resolutions import (
+    build_majority_rule,
+    find_recusal,
+    get_resolution_rule,
+    load_ballot_marks,
+    load_count_records,
+    load_named_votes,
+    load_recusal_rows,
+    load_resolution_rows,
+    load_resolutions,
+    resolve_part,
+)
 from secretariat.features.meetings.voting.rules.electorate import ADVANCE_CHANNELS
 from secretariat.features.meetings.voting.rules.enums import ElectionKind, ResolutionState, VoteProcedure
 from secretariat.features.meetings.voting.rules.for_against_majority import MajorityRule, serialize_fraction
-from secretariat.features.meetings.voting.service.base_and_state_checks import (
+from secretariat.features.meetings.voting.service.service_base import (
     VoteStateError,
     VotingNotAllowedError,
     VotingServiceBase,
@@ -53,19 +64,14 @@ class VoteSkipReasonRequiredError(UserError):
 class ResolutionSetupActions(VotingServiceBase):
     """Prepare resolutions before they are voted on."""
 
-    resolutions = query_method(queries.load_resolution_rows)
+    resolutions = query_method(load_resolution_rows)
 
     def load_default_majority_rules(self, meeting_id: int) -> dict[AssemblyPart, MajorityRule]:
         """Load the statutes' majority rule for new resolutions, for each part of a meeting."""
         with self._store.read() as unit:
             meeting = unit.get(Meeting, meeting_id)
-            parts = (
-                _PARTS if meeting.kind is MeetingKind.MIXED else (queries.resolve_part(meeting, AssemblyPart.ORDINARY),)
-            )
-            return {
-                part: queries.build_majority_rule(queries.load_statutes_for_part(unit.session, meeting, part))
-                for part in parts
-            }
+            parts = _PARTS if meeting.kind is MeetingKind.MIXED else (resolve_part(meeting, AssemblyPart.ORDINARY),)
+            return {part: build_majority_rule(load_statutes_for_part(unit.session, meeting, part)) for part in parts}
 
     def load_item_majorities(
         self, meeting_id: int, part: AssemblyPart, item_id: int | None = None
@@ -74,13 +80,13 @@ class ResolutionSetupActions(VotingServiceBase):
         with self._store.read() as unit:
             meeting = unit.get(Meeting, meeting_id)
             rules = {
-                subject: queries.build_majority_rule(load_statutes_for_subject(unit.session, meeting, part, subject))
+                subject: build_majority_rule(load_statutes_for_subject(unit.session, meeting, part, subject))
                 for subject in (AgendaSubject.OTHER, *SPECIAL_RULE_SUBJECTS)
             }
             rules = dict.fromkeys(AgendaSubject, rules[AgendaSubject.OTHER]) | rules
             resolution = None if item_id is None else find_item_resolution(unit, item_id)
             if resolution is not None and resolution.item is not None:
-                stored = queries.get_resolution_rule(resolution)
+                stored = get_resolution_rule(resolution)
                 if stored != rules[resolution.item.subject] or resolution.is_recorded_live:
                     return dict.fromkeys(AgendaSubject, stored)
             return rules
@@ -94,26 +100,24 @@ class ResolutionSetupActions(VotingServiceBase):
         with self._store.write("") as unit:
             meeting = self._lock_meeting(unit, meeting_id)
             unit.label(N_("Resolutions of “{title}” prepared from the agenda"), title=meeting.title)
-            existing = queries.load_resolutions(unit.session, meeting_id)
+            existing = load_resolutions(unit.session, meeting_id)
             covered = {record.agenda_item_id for record in existing}
             election_items = select(Election.agenda_item_id).where(Election.meeting_id == meeting_id)
             covered |= set(unit.session.scalars(election_items))
             items = [
                 item
-                for item in meeting_queries.load_agenda_records(unit.session, meeting_id)
+                for item in load_agenda_records(unit.session, meeting_id)
                 if item.ballot is not Ballot.NONE
                 and item.id not in covered
                 and not is_office_election_title(item.title)
             ]
             created = []
             for item in items:
-                part = queries.resolve_part(meeting, item.part)
+                part = resolve_part(meeting, item.part)
                 resolution = _build_resolution(unit, meeting, part, item, item.title)
                 resolution.has_item_text = True
                 created.append(resolution)
-            order = {
-                item.id: rank for rank, item in enumerate(meeting_queries.load_agenda_records(unit.session, meeting_id))
-            }
+            order = {item.id: rank for rank, item in enumerate(load_agenda_records(unit.session, meeting_id))}
             if any(record.state not in _RENUMBERABLE_STATES for record in existing):
                 _renumber([*existing, *created])
             else:
@@ -134,18 +138,18 @@ class ResolutionSetupActions(VotingServiceBase):
             if command.resolution_id is not None:
                 meeting, resolution = self._lock_resolution(unit, command.resolution_id, *_EDITABLE_STATES)
                 unit.edit(Resolution, resolution.id, command.version)
-                others = queries.load_resolutions(unit.session, meeting.id)
+                others = load_resolutions(unit.session, meeting.id)
             else:
                 meeting = self._lock_meeting(unit, command.meeting_id)
-                others = queries.load_resolutions(unit.session, meeting.id)
-                resolution = _build_resolution(unit, meeting, queries.resolve_part(meeting, command.part), item, title)
+                others = load_resolutions(unit.session, meeting.id)
+                resolution = _build_resolution(unit, meeting, resolve_part(meeting, command.part), item, title)
                 others.append(resolution)
             resolution.title = title
             resolution.agenda_item_id = command.agenda_item_id
             _write_text(unit, meeting, resolution, command.text.strip())
             resolution.explanation = command.explanation.strip()
-            if command.resolution_id is not None and resolution.part is not queries.resolve_part(meeting, command.part):
-                resolution.part = queries.resolve_part(meeting, command.part)
+            if command.resolution_id is not None and resolution.part is not resolve_part(meeting, command.part):
+                resolution.part = resolve_part(meeting, command.part)
             if command.rule is not None:
                 set_majority_rule(resolution, command.rule)
             if command.method is not None:
@@ -197,7 +201,7 @@ class ResolutionSetupActions(VotingServiceBase):
 def delete_placeholder_resolutions(unit: WriteUnit, meeting_id: int, item_id: int) -> None:
     """Delete an agenda item's unedited and unvoted resolutions, because an election replaces them."""
     item = unit.get(MeetingAgendaItem, item_id)
-    for record in queries.load_resolutions(unit.session, meeting_id):
+    for record in load_resolutions(unit.session, meeting_id):
         is_pending_on_item = (
             record.agenda_item_id == item_id and record.state is ResolutionState.PENDING and not record.election_id
         )
@@ -212,14 +216,14 @@ def _may_renumber(resolution: Resolution) -> bool:
 
 def add_resolution(unit: WriteUnit, meeting: Meeting, item_id: int | None, title: str) -> Resolution:
     """Add a resolution with the statutes' rule, numbered in agenda order unless later ones were voted."""
-    items = meeting_queries.load_agenda_records(unit.session, meeting.id)
+    items = load_agenda_records(unit.session, meeting.id)
     item = next((record for record in items if record.id == item_id), None)
     later = {None, *(record.id for record in items[items.index(item) + 1 :])} if item is not None else set()
-    existing = queries.load_resolutions(unit.session, meeting.id)
+    existing = load_resolutions(unit.session, meeting.id)
     resolution = _build_resolution(
         unit,
         meeting,
-        queries.resolve_part(meeting, item.part if item is not None else AssemblyPart.ORDINARY),
+        resolve_part(meeting, item.part if item is not None else AssemblyPart.ORDINARY),
         item,
         title,
     )
@@ -233,7 +237,7 @@ def add_resolution(unit: WriteUnit, meeting: Meeting, item_id: int | None, title
 
 def delete_resolution(unit: WriteUnit, resolution: Resolution) -> None:
     """Delete a resolution and renumber the later ones, unless one of them was voted on."""
-    existing = queries.load_resolutions(unit.session, resolution.meeting_id)
+    existing = load_resolutions(unit.session, resolution.meeting_id)
     after = [other for other in existing if other.number > resolution.number]
     if all(map(_may_renumber, after)):
         for other in after:
@@ -252,7 +256,7 @@ def delete_votes(unit: WriteUnit, meeting_id: int, item_id: int | None) -> None:
 
     Raises ``VotingStartedError`` if voting has begun.
     """
-    existing = queries.load_resolutions(unit.session, meeting_id)
+    existing = load_resolutions(unit.session, meeting_id)
     to_delete = [record for record in existing if item_id in (None, record.agenda_item_id)]
     meeting_elections = unit.session.scalars(select(Election).where(Election.meeting_id == meeting_id))
     elections = [record for record in meeting_elections if item_id in (None, record.agenda_item_id)]
@@ -271,18 +275,15 @@ def delete_votes(unit: WriteUnit, meeting_id: int, item_id: int | None) -> None:
 
 def _has_votes(unit: WriteUnit, resolution_id: int) -> bool:
     session = unit.session
-    return bool(
-        queries.load_named_votes(session, resolution_id)
-        or queries.load_ballot_marks(session, resolution_id=resolution_id)
-    )
+    return bool(load_named_votes(session, resolution_id) or load_ballot_marks(session, resolution_id=resolution_id))
 
 
 def _delete(unit: WriteUnit, resolution: Resolution) -> None:
-    for recusal in queries.load_recusal_rows(unit.session, resolution.id):
-        stored_recusal = queries.find_recusal(unit.session, resolution.id, recusal.party_id)
+    for recusal in load_recusal_rows(unit.session, resolution.id):
+        stored_recusal = find_recusal(unit.session, resolution.id, recusal.party_id)
         if stored_recusal is not None:
             unit.delete(stored_recusal)
-    for count in queries.load_count_records(unit.session, resolution.id):
+    for count in load_count_records(unit.session, resolution.id):
         unit.delete(count)
     unit.delete(resolution)
 
@@ -310,10 +311,10 @@ def _build_resolution(
         state=ResolutionState.PENDING,
         explanation="",
     )
-    statutes = queries.load_statutes_for_part(unit.session, meeting, part, resolution.agenda_item_id)
+    statutes = load_statutes_for_part(unit.session, meeting, part, resolution.agenda_item_id)
     if statutes.statutes_vote_secret and item is not None and item.subject is AgendaSubject.STATUTES:
         resolution.method = VoteProcedure.SECRET
-    set_majority_rule(resolution, queries.build_majority_rule(statutes))
+    set_majority_rule(resolution, build_majority_rule(statutes))
     return resolution
 
 
@@ -330,8 +331,8 @@ def change_vote_procedure(unit: WriteUnit, meeting: Meeting, resolution: Resolut
     """Change a resolution's voting procedure, discarding all its counts except advance votes."""
     check_vote_procedure(unit, meeting, resolution, method)
     if method is not resolution.method:
-        counts = queries.load_count_records(unit.session, resolution.id)
-        named = queries.load_named_votes(unit.session, resolution.id)
+        counts = load_count_records(unit.session, resolution.id)
+        named = load_named_votes(unit.session, resolution.id)
         cast: list[VoteCount | NamedVote] = [*counts, *named.values()]
         for record in cast:
             if record.counted_as not in ADVANCE_CHANNELS:
@@ -346,13 +347,13 @@ def check_vote_procedure(unit: WriteUnit, meeting: Meeting, resolution: Resoluti
 
     Electronic voting must be allowed by the statutes (AG-29), and a vote with known choices cannot become secret.
     """
-    statutes = meeting_queries.load_meeting_statutes(unit.session, meeting)
+    statutes = load_meeting_statutes(unit.session, meeting)
     allowed = statutes.electronic_vote_allowed and not statutes.advance_for_elections_only
     if method is VoteProcedure.ELECTRONIC and resolution.method is not method and not allowed:
         raise VotingNotAllowedError(N_("The statutes do not allow electronic voting. Choose another procedure."))
     if method is not VoteProcedure.SECRET or resolution.id is None:
         return
-    if queries.load_named_votes(unit.session, resolution.id):
+    if load_named_votes(unit.session, resolution.id):
         raise VoteStateError(N_("Named votes are already recorded. Undo them before switching to a secret ballot."))
     if resolution.method is not method and has_imported_ballots(unit.session, OnlineBox.resolution_id, resolution.id):
         raise VoteStateError(IMPORTED_OPENLY_MESSAGE)
@@ -426,7 +427,7 @@ class SecretBallotRequestActions(VotingServiceBase):
             states = (ResolutionState.PENDING, ResolutionState.OPEN)
             meeting, resolution = self._lock_resolution(unit, resolution_id, *states, version=version)
             unit.label(N_("Secret ballot requested for resolution {number}"), number=resolution.number)
-            rules = queries.load_statutes_for_part(unit.session, meeting, resolution.part, resolution.agenda_item_id)
+            rules = load_statutes_for_part(unit.session, meeting, resolution.part, resolution.agenda_item_id)
             attendees = self._load_attendance(unit, meeting, resolution.part, unit.now).present
             needed = rules.compute_secret_ballot_threshold(len(attendees))
             article = rules.articles.get("secret_if_asked_by", "")

@@ -6,14 +6,13 @@ from dataclasses import replace
 from datetime import datetime
 
 from secretariat.core.errors import UserError
-from secretariat.core.field_copying_and_validation import copy_fields
+from secretariat.core.field_copying import copy_fields
 from secretariat.core.i18n import N_
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.rules import ASSEMBLIES
-from secretariat.features.meetings import queries as meeting_queries
 from secretariat.features.meetings.live_meeting.rules import PresenceSnapshot
 from secretariat.features.meetings.models import Meeting
-from secretariat.features.meetings.voting import queries
+from secretariat.features.meetings.queries.meetings import load_meeting_statutes
 from secretariat.features.meetings.voting.models import Recusal, Resolution
 from secretariat.features.meetings.voting.queries.elections import find_open_round
 from secretariat.features.meetings.voting.queries.live_vote_detail import (
@@ -22,6 +21,20 @@ from secretariat.features.meetings.voting.queries.live_vote_detail import (
     find_excess_votes,
     find_uncounted_votes,
     load_vote_detail,
+)
+from secretariat.features.meetings.voting.queries.resolutions import (
+    compute_resolution_decision,
+    find_chair_choice,
+    find_late_resolution_ids,
+    find_recusal,
+    load_ballot_marks,
+    load_counts,
+    load_electorate,
+    load_named_votes,
+    load_recusal_rows,
+    load_resolutions,
+    load_rule_at,
+    sum_by_channel,
 )
 from secretariat.features.meetings.voting.rows import VoteDetail
 from secretariat.features.meetings.voting.rules.electorate import ADVANCE_CHANNELS, Electorate
@@ -37,14 +50,14 @@ from secretariat.features.meetings.voting.rules.result_snapshots import (
     compute_turnout_by_channel,
 )
 from secretariat.features.meetings.voting.service.advance_vote_rulings import check_no_pending_ruling
-from secretariat.features.meetings.voting.service.base_and_state_checks import (
+from secretariat.features.meetings.voting.service.election_results import apply_slate_result, check_slate
+from secretariat.features.meetings.voting.service.service_base import (
     InvalidVoteTimeError,
     VotingServiceBase,
     build_already_voted_error,
     build_not_a_voter_error,
     record_vote_quorum,
 )
-from secretariat.features.meetings.voting.service.election_results import apply_slate_result, check_slate
 from secretariat.features.members.models import Party
 
 _OPEN = (ResolutionState.OPEN,)
@@ -104,7 +117,7 @@ class ResolutionVotingActions(VotingServiceBase):
             unit.label(N_("Vote on resolution {number} opened"), number=resolution.number)
             when = at or unit.now
             self._load_quorate_attendance(unit, meeting, resolution.part, when, resolution.agenda_item_id)
-            for other in queries.load_resolutions(unit.session, meeting.id):
+            for other in load_resolutions(unit.session, meeting.id):
                 if other.state is ResolutionState.OPEN:
                     raise AnotherVoteOpenError(
                         N_("The vote on resolution {number} is open. Declare its result first."), number=other.number
@@ -124,10 +137,10 @@ class ResolutionVotingActions(VotingServiceBase):
             unit.label(N_("{name} takes no part in resolution {number}"), name=party.name, number=resolution.number)
             if party_id not in self._load_attendance(unit, meeting, resolution.part, unit.now).electors:
                 raise build_not_a_voter_error(unit, party_id)
-            if queries.find_recusal(unit.session, resolution_id, party_id) is not None:
+            if find_recusal(unit.session, resolution_id, party_id) is not None:
                 raise AlreadyRecusedError(N_("{name} is already excluded from this vote."), name=party.name)
-            marked = queries.load_ballot_marks(unit.session, resolution_id=resolution_id)
-            if party_id in queries.load_named_votes(unit.session, resolution_id) or party_id in marked:
+            marked = load_ballot_marks(unit.session, resolution_id=resolution_id)
+            if party_id in load_named_votes(unit.session, resolution_id) or party_id in marked:
                 raise build_already_voted_error(unit, party_id)
             unit.add(Recusal(resolution_id=resolution_id, party_id=party_id, reason=reason.strip()))
             unit.touch(resolution)
@@ -138,7 +151,7 @@ class ResolutionVotingActions(VotingServiceBase):
             _meeting, resolution = self._lock_resolution(unit, resolution_id, *_UNDECIDED_STATES)
             party = unit.get(Party, party_id)
             unit.label(N_("{name} takes part in resolution {number}"), name=party.name, number=resolution.number)
-            recusal = queries.find_recusal(unit.session, resolution_id, party_id)
+            recusal = find_recusal(unit.session, resolution_id, party_id)
             if recusal is None:
                 raise build_not_a_voter_error(unit, party_id)
             unit.delete(recusal)
@@ -180,10 +193,10 @@ class ResolutionVotingActions(VotingServiceBase):
         explanation: str = "",
     ) -> VoteFigures:
         resolution_id = resolution.id
-        voters = queries.load_electorate(unit.session, meeting, moment, resolution_id=resolution_id)
-        counted = queries.load_counts(unit.session, resolution_id)
+        voters = load_electorate(unit.session, meeting, moment, resolution_id=resolution_id)
+        counted = load_counts(unit.session, resolution_id)
         self._check_counts(unit, meeting, resolution, voters, counted, explanation)
-        rule = queries.load_rule_at(unit.session, resolution, voters, when)
+        rule = load_rule_at(unit.session, resolution, voters, when)
         if casting is not None and not resolution.has_casting_vote:
             raise NoCastingVoteError(
                 N_("The statutes give the chair no casting vote. In a tie, the resolution is rejected.")
@@ -213,7 +226,7 @@ class ResolutionVotingActions(VotingServiceBase):
         explanation: str,
     ) -> None:
         check_no_excess_votes(unit, meeting, voters, counted)
-        marks = queries.load_ballot_marks(unit.session, resolution_id=resolution.id).values()
+        marks = load_ballot_marks(unit.session, resolution_id=resolution.id).values()
         missing = find_uncounted_votes(
             voters.votes, sum(count.tally.total for count in counted)
         ) or find_ballot_box_excess(
@@ -228,7 +241,7 @@ def check_no_excess_votes(
     unit: WriteUnit, meeting: Meeting, voters: Electorate, counted: tuple[GroupTally, ...]
 ) -> None:
     """Raise ``TooManyVotesError`` if more votes are counted than can be cast, overall, by channel or by college."""
-    has_colleges = meeting_queries.load_meeting_statutes(unit.session, meeting).votes_by_college
+    has_colleges = load_meeting_statutes(unit.session, meeting).votes_by_college
     excess = find_excess_votes(voters, counted, has_colleges)
     if excess is not None:
         raise TooManyVotesError(excess[0], **excess[1])
@@ -245,10 +258,10 @@ def compute_vote_figures(
 ) -> VoteFigures:
     """Decide a resolution from its counts, entered live or afterwards. Raises ``UnsettledTieError``."""
     session = unit.session
-    counted = queries.load_counts(session, resolution.id)
-    rule = queries.load_rule_at(session, resolution, voters, at)
-    casting = queries.find_chair_choice(session, meeting.id, resolution.id, at) or casting
-    decision = queries.compute_resolution_decision(session, meeting, rule, counted, voters, casting)
+    counted = load_counts(session, resolution.id)
+    rule = load_rule_at(session, resolution, voters, at)
+    casting = find_chair_choice(session, meeting.id, resolution.id, at) or casting
+    decision = compute_resolution_decision(session, meeting, rule, counted, voters, casting)
     if decision.awaits_casting:
         raise UnsettledTieError(TIED_VOTE)
     return copy_fields(
@@ -260,12 +273,12 @@ def compute_vote_figures(
         votes_present=voters.votes,
         quorum=quorum,
         tally=sum((count.tally for count in counted), VoteTally()),
-        by_way=queries.sum_by_channel(counted),
+        by_way=sum_by_channel(counted),
         rule=rule,
         score=serialize_fraction(decision.score),
         explanation="",
         casting=casting if decision.is_tie and rule.has_casting_vote else None,
-        recused=tuple(copy_fields(RecusalSnapshot, row) for row in queries.load_recusal_rows(session, resolution.id)),
+        recused=tuple(copy_fields(RecusalSnapshot, row) for row in load_recusal_rows(session, resolution.id)),
     )
 
 
@@ -283,7 +296,7 @@ def label_with_vote_result(unit: WriteUnit, resolution: Resolution, figures: Vot
 
 def check_resolution_votable(unit: WriteUnit, meeting: Meeting, resolution: Resolution) -> None:
     """Raise ``NotOnAgendaError`` for an unexplained late resolution, ``InvalidSlateError`` for a bad slate."""
-    is_late = resolution.id in queries.find_late_resolution_ids(unit.session, (resolution,))
+    is_late = resolution.id in find_late_resolution_ids(unit.session, (resolution,))
     if is_late and meeting.kind in ASSEMBLIES and not resolution.explanation:
         raise NotOnAgendaError(
             N_(

@@ -9,17 +9,23 @@ from sqlalchemy import select
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_
 from secretariat.db.unit_of_work import WriteUnit
-from secretariat.features.meetings import queries as meeting_queries
 from secretariat.features.meetings.models import Meeting
-from secretariat.features.meetings.voting import queries
+from secretariat.features.meetings.queries.meetings import load_meeting_statutes
 from secretariat.features.meetings.voting.commands import MarkVoted, RecordCounts, RecordNamedVotes
 from secretariat.features.meetings.voting.models import BallotMark, NamedVote, Resolution, VoteCount
+from secretariat.features.meetings.voting.queries.resolutions import (
+    load_ballot_marks,
+    load_count_records,
+    load_counts,
+    load_meeting_college_weights,
+    load_named_votes,
+)
 from secretariat.features.meetings.voting.rules.concurrent_count_merge import merge_edited_counts
 from secretariat.features.meetings.voting.rules.electorate import ADVANCE_CHANNELS, Electorate
 from secretariat.features.meetings.voting.rules.enums import BallotChoice, ResolutionState, VoteChannel, VoteProcedure
 from secretariat.features.meetings.voting.rules.for_against_majority import VoteTally
 from secretariat.features.meetings.voting.rules.result_snapshots import GroupTally
-from secretariat.features.meetings.voting.service.base_and_state_checks import (
+from secretariat.features.meetings.voting.service.service_base import (
     VoteStateError,
     VotingServiceBase,
     build_already_voted_error,
@@ -48,8 +54,8 @@ class CountActions(VotingServiceBase):
                 )
             if any(count.counted_as in ADVANCE_CHANNELS for count in command.counts):
                 raise VoteStateError(N_("Votes cast in advance cannot be entered here. Import their result file."))
-            if meeting_queries.load_meeting_statutes(unit.session, meeting).votes_by_college:
-                weights = queries.load_meeting_college_weights(unit.session, meeting)
+            if load_meeting_statutes(unit.session, meeting).votes_by_college:
+                weights = load_meeting_college_weights(unit.session, meeting)
                 for count in command.counts:
                     if count.tally.total and count.college not in weights:
                         raise VoteStateError(N_("This vote is counted by college. Enter the votes of each college."))
@@ -57,7 +63,7 @@ class CountActions(VotingServiceBase):
             if command.before is not None:
                 current = [
                     count
-                    for count in queries.load_counts(unit.session, resolution.id)
+                    for count in load_counts(unit.session, resolution.id)
                     if count.counted_as not in ADVANCE_CHANNELS
                 ]
                 counts = merge_edited_counts(command.before, counts, current)
@@ -96,7 +102,7 @@ class CountActions(VotingServiceBase):
         with self._store.write("") as unit:
             voters = self._begin_marking(unit, command)
             marked = set(
-                queries.load_ballot_marks(unit.session, resolution_id=command.resolution_id, round_id=command.round_id)
+                load_ballot_marks(unit.session, resolution_id=command.resolution_id, round_id=command.round_id)
             )
             for party_id in command.party_ids:
                 voter_ids = (party_id, *voters.get_proxy_givers(party_id))
@@ -125,9 +131,7 @@ class CountActions(VotingServiceBase):
         """Remove the « has voted » marks of voters and their proxy givers, except for advance votes."""
         with self._store.write("") as unit:
             voters = self._begin_marking(unit, command)
-            marked = queries.load_ballot_marks(
-                unit.session, resolution_id=command.resolution_id, round_id=command.round_id
-            )
+            marked = load_ballot_marks(unit.session, resolution_id=command.resolution_id, round_id=command.round_id)
             for party_id in command.party_ids:
                 for voter_id in (party_id, *voters.get_proxy_givers(party_id)):
                     mark = marked.pop(voter_id, None)
@@ -150,7 +154,7 @@ def replace_counts(
     unit: WriteUnit, resolution_id: int, counts: Iterable[GroupTally], keep: tuple[VoteChannel, ...]
 ) -> None:
     """Replace a resolution's stored counts, without deleting those of the channels in ``keep``."""
-    former = {(row.college, row.counted_as): row for row in queries.load_count_records(unit.session, resolution_id)}
+    former = {(row.college, row.counted_as): row for row in load_count_records(unit.session, resolution_id)}
     for count in counts:
         row = former.pop((count.college, count.counted_as), None)
         row = row or VoteCount(resolution_id=resolution_id, college=count.college, counted_as=count.counted_as)
@@ -165,7 +169,7 @@ def _save_named_votes(
     unit: WriteUnit, resolution_id: int, voters: Electorate, choices: dict[int, BallotChoice]
 ) -> None:
     """Save named votes and recompute the resolution's counts."""
-    existing = queries.load_named_votes(unit.session, resolution_id)
+    existing = load_named_votes(unit.session, resolution_id)
     for party_id, choice in choices.items():
         vote = existing.get(party_id) or NamedVote(resolution_id=resolution_id, party_id=party_id, choice=choice)
         vote.choice = choice
@@ -179,13 +183,13 @@ def recount_named_votes(unit: WriteUnit, resolution_id: int, voters: Electorate)
     """Recompute a resolution's counts from its named votes, keeping anonymous advance totals."""
     resolution = unit.get(Resolution, resolution_id)
     meeting = unit.get(Meeting, resolution.meeting_id)
-    has_colleges = meeting_queries.load_meeting_statutes(unit.session, meeting).votes_by_college
+    has_colleges = load_meeting_statutes(unit.session, meeting).votes_by_college
     tallies: dict[tuple[str, VoteChannel], VoteTally] = {}
     for vote in unit.session.scalars(select(NamedVote).where(NamedVote.resolution_id == resolution_id)):
         elector = voters.electors.get(vote.party_id)
         key = (elector.college if has_colleges and elector else "", vote.counted_as)
         tallies[key] = tallies.get(key, VoteTally()).with_added_votes(vote.choice, vote.votes)
-    marked = {mark.counted_as for mark in queries.load_ballot_marks(unit.session, resolution_id=resolution_id).values()}
+    marked = {mark.counted_as for mark in load_ballot_marks(unit.session, resolution_id=resolution_id).values()}
     named = {way for _college, way in tallies}
     # Not derivable from named votes.
     keep = tuple(way for way in ADVANCE_CHANNELS if way in marked or way not in named)

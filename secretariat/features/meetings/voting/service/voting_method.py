@@ -6,14 +6,14 @@ from sqlalchemy import select
 
 from secretariat.core.i18n import N_
 from secretariat.db.unit_of_work import WriteUnit
-from secretariat.features.meetings.voting import queries
 from secretariat.features.meetings.voting.models import BallotMark, Election, OnlineBox
 from secretariat.features.meetings.voting.queries import elections as election_queries
 from secretariat.features.meetings.voting.queries.imported_ballots import load_round_ballot_boxes
+from secretariat.features.meetings.voting.queries.resolutions import find_slate_resolution
 from secretariat.features.meetings.voting.rules.enums import ElectionKind, RoundState
-from secretariat.features.meetings.voting.service.base_and_state_checks import VoteStateError, VotingServiceBase
 from secretariat.features.meetings.voting.service.election_results import sync_slate_resolution
 from secretariat.features.meetings.voting.service.imported_election_ballots import delete_poll_boxes
+from secretariat.features.meetings.voting.service.service_base import VoteStateError, VotingServiceBase
 from secretariat.features.meetings.voting.service.vote_reset import (
     ALREADY_COUNTED_MESSAGE,
     VotesAlreadyCountedError,
@@ -46,7 +46,7 @@ class VotingMethodActions(VotingServiceBase):
 
 def _discard_election_votes(unit: WriteUnit, election: Election, *, starts_again: bool) -> None:
     """Delete an election's open round, imported ballots and slate votes."""
-    resolution = queries.find_slate_resolution(unit.session, election.id)
+    resolution = find_slate_resolution(unit.session, election.id)
     if resolution is not None:
         if has_cast_votes(unit, resolution.id) and not starts_again:
             raise VotesAlreadyCountedError(ALREADY_COUNTED_MESSAGE)

@@ -11,12 +11,12 @@ from secretariat.core.i18n import _
 from secretariat.core.locale_formatting import format_number
 from secretariat.core.money import Currency, parse_amount
 from secretariat.core.text_normalization import collapse_spaces
-from secretariat.features.association.rules.quorum_and_statutory_dates import MembershipPeriod
+from secretariat.features.association.rules.statutory_dates import MembershipPeriod
 from secretariat.features.members.rules.discounts import Discount
 from secretariat.features.members.text import format_discount, format_only_season
 from secretariat.ui.widgets.basic_controls import row, with_accessible_name
+from secretariat.ui.widgets.flow_layout import FlowLayout
 from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
-from secretariat.ui.widgets.tag_and_town_fields import FlowLayout
 
 _PERCENT = "percent"
 _AMOUNT = "amount"

@@ -21,14 +21,14 @@ from secretariat.ui.actions import act
 from secretariat.ui.context import UiContext
 from secretariat.ui.debounce import make_debounce_timer
 from secretariat.ui.dialogs.base import ModalDialog
-from secretariat.ui.pdf_preview_and_printing import send_to_printer
+from secretariat.ui.pdf_output import send_to_printer
 from secretariat.ui.save_file import get_pdf_file_types, notify_file_saved
 from secretariat.ui.widgets.basic_controls import button, fill_layout, label, row
-from secretariat.ui.widgets.count_and_money_fields import CountEdit
 from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
 from secretariat.ui.widgets.layout_containers import Panel, ScrollColumn
 from secretariat.ui.widgets.pdf_preview import PdfPreview
 from secretariat.ui.widgets.validated_form_grid import FormWidget
+from secretariat.ui.widgets.value_edits import CountEdit
 
 _DEBOUNCE_MS = 200
 # This many cells render in a third of a second; the preview omits the rest.

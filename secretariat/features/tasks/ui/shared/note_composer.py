@@ -18,17 +18,17 @@ from secretariat.core.routes import LogCallRoute
 from secretariat.core.text_normalization import name_key, split_words
 from secretariat.features.members.rows import ContactRow
 from secretariat.features.tasks.commands import AddNote, SaveTask
-from secretariat.features.tasks.rules import (
+from secretariat.features.tasks.rules.task_extraction_from_notes import (
+    MAX_TASKS_PER_NOTE,
+    TASK_SCAN_LENGTH,
+    extract_tasks,
+)
+from secretariat.features.tasks.rules.tasks import (
     EDITABLE_NOTE_KINDS,
     NOTE_KIND_STYLES,
     NoteKind,
     ParsedTask,
     format_task_preview,
-)
-from secretariat.features.tasks.rules.task_extraction_from_notes import (
-    MAX_TASKS_PER_NOTE,
-    TASK_SCAN_LENGTH,
-    extract_tasks,
 )
 from secretariat.ui import theme
 from secretariat.ui.actions import submit_form_command

@@ -16,7 +16,7 @@ from secretariat.core.i18n import _, ngettext
 from secretariat.core.roles import Permission
 from secretariat.core.routes import MemberRoute, TaskMeetingRoute
 from secretariat.features.tasks.rows import ObjectiveRow, TaskRow
-from secretariat.features.tasks.rules import TaskState, TaskTerm, format_task_due_date
+from secretariat.features.tasks.rules.tasks import TaskState, TaskTerm, format_task_due_date
 from secretariat.ui.actions import act
 from secretariat.ui.double_click_guard import call_unless_busy
 from secretariat.ui.live_query import LiveQuery
@@ -53,7 +53,7 @@ def open_task_editor(
 
     Loads the possible assignees and objectives first. Does nothing if the file is read-only.
     """
-    from secretariat.features.tasks.ui.shared.task_and_note_dialogs import open_task_dialog
+    from secretariat.features.tasks.ui.shared.task_dialogs import open_task_dialog
 
     app = page.context.opened
     act(
@@ -290,7 +290,7 @@ class TaskGroupView(QWidget):
 
     @needs(Permission.COMMON)
     def _edit_objective(self) -> None:
-        from secretariat.features.tasks.ui.shared.task_and_note_dialogs import open_objective_dialog
+        from secretariat.features.tasks.ui.shared.task_dialogs import open_objective_dialog
 
         assert self._objective is not None
         open_objective_dialog(self._page, self._objective)

@@ -1,0 +1,97 @@
+"""Stage the officers, the statutes, short minutes and the weeks around a general assembly."""
+
+from __future__ import annotations
+
+from guide_builder.scene import Scene, Subject, picture
+from secretariat.core.routes import CommitteesRoute, StatutesRoute
+from secretariat.features.association.rules import ASSEMBLIES
+from secretariat.features.meetings.proxies.commands import RecordProxy
+from secretariat.features.meetings.routes import MeetingRoute, MeetingStep, SendConvocationRoute
+from secretariat.features.meetings.rules.states import MinutesState
+from secretariat.features.meetings.ui.documents_checks_deadlines_cards import MeetingDeadlinesCard
+from secretariat.features.meetings.ui.live_meeting.proxies_view import ProxiesView
+from secretariat.features.meetings.ui.meeting_overview import MeetingView
+from secretariat.features.meetings.ui.print_dialogs import open_prefecture_pack_dialog
+from secretariat.features.meetings.ui.short_minutes.view import ShortMinutesView
+from tests.helpers.families import add_person
+
+_WIDE = (1366, 720)  # the side panels fold in a narrower window
+
+
+def _find_next_assembly(scene: Scene) -> int:
+    return scene.app.meetings.find(scene.app.meetings.next_assembly_reference())
+
+
+@picture("bureau", on="empty")
+def officers(scene: Scene) -> Subject:
+    names = {"president": "Hélène Barreau", "treasurer": "Marc Texier", "secretary": "Camille Morel"}
+    for name in names.values():
+        add_person(scene.app, name)
+    scene.go_to(CommitteesRoute(asks_officers=True))
+    for label, name in zip(("Prési", "Trésori", "Secrétaire"), names.values(), strict=True):
+        scene.fill(label, name)
+    return scene.dialog
+
+
+@picture("compte-rendu")
+def short_minutes(scene: Scene) -> Subject:
+    meeting = next(row for row in scene.app.meetings.meetings() if row.minutes_state is MinutesState.DRAFT)
+    scene.go_to(MeetingRoute(meeting.id, MeetingStep.MINUTES))
+    return scene.crop(scene.find(ShortMinutesView))
+
+
+@picture("statuts", on="empty", size=_WIDE)
+def statutes(scene: Scene) -> Subject:
+    return scene.go_to(StatutesRoute())
+
+
+@picture("ag-calendrier", size=(1366, 1000))
+def deadlines(scene: Scene) -> Subject:
+    scene.go_to(MeetingRoute(_find_next_assembly(scene)))
+    scene.find(MeetingView).unfold_button.click()
+    scene.wait()
+    return scene.crop(scene.find(MeetingDeadlinesCard), margin=8)
+
+
+@picture("ag-preparer", size=_WIDE)
+def agenda(scene: Scene) -> Subject:
+    scene.go_to(MeetingRoute(_find_next_assembly(scene)))
+    return scene.crop(scene.find(MeetingView), height=530)
+
+
+@picture("ag-convoquer", size=_WIDE)
+def convocations(scene: Scene) -> Subject:
+    scene.go_to(SendConvocationRoute(_find_next_assembly(scene)))
+    scene.wait(1000)
+    return scene.window
+
+
+@picture("ag-convocation", size=_WIDE)
+def printed_convocation(scene: Scene) -> Subject:
+    scene.go_to(SendConvocationRoute(_find_next_assembly(scene)))
+    scene.click("Tout imprimer sur papier")
+    scene.click("Aperçu")
+    return scene.get_previewed_pdf()
+
+
+@picture("ag-pouvoirs", size=(1280, 600))
+def proxies(scene: Scene) -> Subject:
+    app = scene.app
+    meeting_id = _find_next_assembly(scene)
+    voters = [entry.party_id for entry in app.meetings.roll(meeting_id).entries if entry.may_vote and not entry.reasons]
+    for giver_id, holder_id in zip(voters[2:12:4], voters[20::4], strict=False):
+        app.proxies.record(
+            RecordProxy(meeting_id=meeting_id, giver_id=giver_id, holder_id=holder_id, dated_on=app.today)
+        )
+    scene.go_to(MeetingRoute(meeting_id, MeetingStep.PROXIES))
+    return scene.crop(scene.find(ProxiesView))
+
+
+@picture("ag-declarer")
+def prefecture_folder(scene: Scene) -> Subject:
+    meetings = scene.app.meetings
+    meeting = next(row for row in meetings.meetings() if row.kind in ASSEMBLIES and row.is_past)
+    scene.go_to(MeetingRoute(meeting.id, MeetingStep.MINUTES))
+    open_prefecture_pack_dialog(scene.context, scene.page, meetings.detail(meeting.id))
+    scene.wait()
+    return scene.dialog

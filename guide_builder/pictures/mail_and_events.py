@@ -1,0 +1,193 @@
+"""Stage the mail screens, the events and the check-in on phones."""
+
+from __future__ import annotations
+
+from datetime import time, timedelta
+from decimal import Decimal
+from unittest.mock import patch
+
+from PySide6.QtCore import Qt
+
+from guide_builder.scene import Scene, Subject, picture
+from secretariat.core.routes import EventRoute, NewEventRoute
+from secretariat.features.events.commands.events import CreateEvent, RegisterParticipant
+from secretariat.features.events.rules.events import EventKind
+from secretariat.features.mail.mail_merge import queue_mailing
+from secretariat.features.mail.routes import (
+    EditTemplateRoute,
+    FailedDeliveriesRoute,
+    MailAccountRoute,
+    WriteToMembersRoute,
+)
+from secretariat.features.mail.rules.message_states import MessageState
+from secretariat.features.mail.templates import load_correspondence
+from secretariat.features.mail.ui import account_dialog
+from secretariat.features.members.rules.members import Channel
+from secretariat.features.members_tab.routes import PrintLabelsRoute
+from secretariat.features.mobile_checkin.ui import qr_code_window
+from secretariat.features.newsletter.routes import NewsletterRoute
+
+_WIDE = (1366, 720)  # in a narrower window, the composer hides its options
+_TEXT = "{{ greeting }}\n\nNotre prochain rendez-vous aura lieu à la salle des fêtes.\n\nÀ bientôt\u202f!"
+
+
+def _open_account(scene: Scene, address: str, method: str = "") -> account_dialog.MailAccountDialog:
+    with patch.object(account_dialog, "get_keyring_label", lambda: "Windows"):
+        scene.go_to(MailAccountRoute())
+    dialog = scene.dialog
+    assert isinstance(dialog, account_dialog.MailAccountDialog)
+    scene.fill("Adresse e-mail", address)
+    scene.press(Qt.Key.Key_Tab)
+    if method:
+        dialog.choose_method(method)
+    return dialog
+
+
+@picture("messagerie-gmail", on="empty")
+def gmail(scene: Scene) -> Subject:
+    return _open_account(scene, "mon.association@gmail.com")
+
+
+@picture("messagerie-microsoft", on="empty")
+def microsoft(scene: Scene) -> Subject:
+    return _open_account(scene, "mon.association@hotmail.fr")
+
+
+@picture("messagerie-orange", on="empty")
+def orange(scene: Scene) -> Subject:
+    return _open_account(scene, "mon.association@orange.fr")
+
+
+@picture("messagerie-brevo", on="empty")
+def brevo(scene: Scene) -> Subject:
+    return _open_account(scene, "mon.association@laposte.net", "brevo")
+
+
+@picture("messagerie-infomaniak", on="empty")
+def infomaniak(scene: Scene) -> Subject:
+    return _open_account(scene, "mon.association@laposte.net", "infomaniak")
+
+
+@picture("messagerie-autre", on="empty")
+def server_settings(scene: Scene) -> Subject:
+    _open_account(scene, "mon.association@free.fr")
+    return scene.click("Réglages du serveur")
+
+
+def _route_to_members(scene: Scene) -> WriteToMembersRoute:
+    return WriteToMembersRoute(tuple(row.id for row in scene.app.overview.rows()[:12]))
+
+
+@picture("ecrire", size=_WIDE)
+def composer(scene: Scene) -> Subject:
+    scene.go_to(_route_to_members(scene))
+    editing = scene.page.editing
+    if not editing.is_open:
+        scene.click("Modifier le texte")
+    editing.editor.replace_texts("Changement de salle", _TEXT)
+    scene.click("Valider le texte")
+    scene.wait(800)
+    return scene.window
+
+
+@picture("modeles", size=_WIDE)
+def template(scene: Scene) -> Subject:
+    scene.go_to(EditTemplateRoute("welcome"))
+    scene.wait(800)
+    return scene.window
+
+
+@picture("non-distribues", size=_WIDE)
+def undelivered(scene: Scene) -> Subject:
+    app = scene.app
+    sender = "contact@association.example"
+    text = load_correspondence(app, _route_to_members(scene), {})
+    channels = {addressee.party_id: (Channel.EMAIL,) for addressee in text.addressees if addressee.email}
+    queue_mailing(app, text, channels, enclosures=(), sender=sender, held_s=0)
+    for rank, email in enumerate(iter(lambda: app.outbox.claim_next_email(sender), None)):
+        if rank != 1:
+            app.outbox.record_outcome(email.number, MessageState.ACCEPTED, "250 OK")
+        else:
+            app.outbox.record_outcome(email.number, MessageState.REFUSED, "550 5.1.1 User unknown")
+    return scene.go_to(FailedDeliveriesRoute())
+
+
+@picture("enveloppes")
+def letter(scene: Scene) -> Subject:
+    text = load_correspondence(scene.app, WriteToMembersRoute(_route_to_members(scene).party_ids, "welcome"), {})
+    text.write_pages(file := scene.folder / "lettre.pdf", text.addressees[:1], (), None)
+    return file
+
+
+@picture("impression-decalee")
+def label_offsets(scene: Scene) -> Subject:
+    scene.go_to(PrintLabelsRoute())
+    scene.click("Corriger un décalage d’impression")
+    scene.fill("Décaler vers le bas", "1,5")
+    scene.click("Imprimer les contours")
+    scene.wait(1000)
+    return scene.dialog
+
+
+@picture("lettre-information", on="cluster", size=_WIDE)
+def newsletter(scene: Scene) -> Subject:
+    scene.go_to(NewsletterRoute())
+    scene.wait(800)
+    return scene.window
+
+
+def _show_meal(scene: Scene, days_ahead: int) -> int:
+    """Create a meal with a few registered members, show it and return its id."""
+    events = scene.app.events
+    day = scene.context.today() + timedelta(days=days_ahead)
+    event_id = events.create_event(
+        CreateEvent(
+            title="Repas de l’association",
+            kind=EventKind.PARTY,
+            starts_on=day,
+            starts=time(19),
+            ends_on=day,
+            ends=time(23, 30),
+            place="Salle des fêtes",
+            capacity=60,
+            member_price=Decimal(15),
+            guest_price=Decimal(20),
+        )
+    )
+    for party_id in _route_to_members(scene).party_ids[:6]:
+        events.register(RegisterParticipant(event_id=event_id, person_id=party_id))
+    scene.go_to(EventRoute(event_id))
+    return event_id
+
+
+@picture("creer-evenement", size=(1100, 900))
+def new_event(scene: Scene) -> Subject:
+    scene.go_to(NewEventRoute())
+    scene.fill("Titre", "Repas de l’association")
+    return scene.front
+
+
+@picture("inscriptions", size=_WIDE)
+def registrations(scene: Scene) -> Subject:
+    _show_meal(scene, 10)
+    return scene.window
+
+
+@picture("presences")
+def attendance(scene: Scene) -> Subject:
+    _show_meal(scene, 0)
+    scene.click("Cocher les présents")
+    return scene.click("Tout cocher")
+
+
+@picture("pointage-telephone")
+def phones(scene: Scene) -> Subject:
+    event = scene.app.events.detail(_show_meal(scene, 0)).row
+    with patch.object(qr_code_window, "list_local_networks", lambda: [("127.0.0.1", "Wi-Fi")]):
+        window = qr_code_window.MobileCheckInWindow(scene.context, event, scene.window)
+        window.show()
+        scene.wait(500)
+        window.code.set_link("http://192.168.1.20/exemple")  # the real link changes at each run
+        image = window.grab()
+        window.close()
+    return image

@@ -1,0 +1,126 @@
+"""Stage dues, the accounts, the bank, gifts and invoices."""
+
+from __future__ import annotations
+
+from PySide6.QtGui import QAction
+
+from guide_builder.scene import Scene, Subject, picture
+from secretariat.core.routes import BankLinesRoute, DuesRoute
+from secretariat.features.accounts_tab.ui.transaction_forms import TransactionForm
+from secretariat.features.closing.routes import AccountingRoute
+from secretariat.features.dues.commands import RecordPayment
+from secretariat.features.dues.routes import (
+    DuesScalesRoute,
+    LateDuesRoute,
+    NewCampaignRoute,
+    NewDepositSlipRoute,
+    SendDuesCallRoute,
+)
+from secretariat.features.dues.ui.season_view import SeasonView
+from secretariat.features.gifts.routes import NewGiftRoute
+from secretariat.features.ledger.routes import FinancialReportRoute, NewTransactionRoute
+from secretariat.features.ledger.rules.kinds import PaymentMethod
+
+_WIDE = (1280, 680)  # a narrower window hides the side panels
+
+
+@picture("tarifs")
+def rates(scene: Scene) -> Subject:
+    scene.go_to(DuesScalesRoute())
+    return scene.crop(scene.window, height=460)
+
+
+@picture("demander-cotisations")
+def dues_request(scene: Scene) -> Subject:
+    scene.go_to(SendDuesCallRoute(scene.app.dues.season_list(None).year))
+    scene.wait(600)
+    return scene.window
+
+
+@picture("paiement")
+def payment(scene: Scene) -> Subject:
+    scene.go_to(LateDuesRoute())
+    scene.select_row(0)
+    return scene.click("A payé")
+
+
+@picture("relancer")
+def unpaid_members(scene: Scene) -> Subject:
+    return scene.go_to(LateDuesRoute())
+
+
+@picture("remise-cheques", size=_WIDE)
+def deposit_slip(scene: Scene) -> Subject:
+    dues = scene.app.dues
+    unpaid = [member for member in dues.season_list(None).rows if member.balance > 0]
+    for number, member in enumerate(unpaid[:4], start=4402171):
+        dues.record_payment(
+            RecordPayment(
+                party_id=member.id,
+                amount=member.balance,
+                paid_on=scene.context.today(),
+                method=PaymentMethod.CHEQUE,
+                cheque_number=str(number),
+            )
+        )
+    return scene.go_to(NewDepositSlipRoute())
+
+
+@picture("depense", size=_WIDE)
+def expense(scene: Scene) -> Subject:
+    scene.go_to(NewTransactionRoute())
+    scene.fill("Montant", "45,90")
+    scene.fill("Libellé", "Trousse de secours")
+    scene.fill("Catégorie", "Petit matériel", scene.find(TransactionForm))
+    return scene.window
+
+
+@picture("releve-bancaire", on="cluster", size=_WIDE)
+def bank(scene: Scene) -> Subject:
+    scene.go_to(BankLinesRoute())
+    scene.click("Essayer avec un relevé d’exemple")
+    scene.wait(1000)
+    return scene.window
+
+
+@picture("dons", on="cluster", size=_WIDE)
+def gift(scene: Scene) -> Subject:
+    scene.go_to(NewGiftRoute())
+    return scene.dialog
+
+
+@picture("rapport-financier", size=_WIDE)
+def financial_report(scene: Scene) -> Subject:
+    return scene.go_to(FinancialReportRoute())
+
+
+@picture("nouvelle-saison")
+def new_season(scene: Scene) -> Subject:
+    return scene.go_to(NewCampaignRoute())
+
+
+@picture("factures", on="cluster", size=_WIDE)
+def invoice(scene: Scene) -> Subject:
+    scene.go_to(DuesRoute())
+    campaign = scene.find(SeasonView)
+    due = next(row for row in campaign.list.model.rows if row.balance > 0)
+    menu = campaign.build_row_menu([due])
+    next(action for action in menu.findChildren(QAction) if action.text().startswith("Émettre")).trigger()
+    scene.wait()
+    return scene.window
+
+
+@picture("export-comptable", size=_WIDE)
+def accountant(scene: Scene) -> Subject:
+    scene.go_to(AccountingRoute())
+    return scene.crop(scene.window, height=520)
+
+
+@picture("grille-tarifs", on="cluster", size=_WIDE)
+def scale(scene: Scene) -> Subject:
+    return scene.go_to(DuesScalesRoute())
+
+
+@picture("a-encaisser", on="cluster", size=_WIDE)
+def debts(scene: Scene) -> Subject:
+    return scene.go_to(LateDuesRoute())

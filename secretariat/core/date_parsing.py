@@ -1,0 +1,291 @@
+"""Parse the dates and times that users enter."""
+
+from __future__ import annotations
+
+import calendar
+import enum
+import re
+from collections.abc import Sequence
+from datetime import MAXYEAR, MINYEAR, date, datetime, time, timedelta
+from functools import lru_cache
+
+from secretariat.core.errors import UserError
+from secretariat.core.i18n import N_
+from secretariat.core.text_normalization import normalize
+
+# A year outside this range is a typo, and date arithmetic on it could overflow.
+FIRST_DAY = date(1800, 1, 1)
+LAST_DAY = date(2200, 12, 31)
+_YEARS_AHEAD = 20
+
+
+class DateTense(enum.Enum):
+    """State whether an entered date is past or future, to infer a missing year and reject implausible dates.
+
+    Each value is ``(days ahead without a year, days ahead with a two-digit year, maximum years back)``. There is a
+    two-week margin, so that « 20/12 » entered on the 18th for a payment is questioned rather than read as last year.
+    """
+
+    PAST = (14, 14, 90)
+    """For payments and signatures: future dates are rejected."""
+    ORIGIN = (14, 14, 400)
+    """For births, company foundations and admissions: like ``PAST``, but centuries back are allowed."""
+    COMING = (365 - 14, 20 * 365, 90)
+    """For events, deadlines and meetings; a past date is accepted if complete."""
+    MEETING = (365 - 92, 20 * 365, 90)
+    """For a meeting that is planned or typed up afterwards: like ``COMING``, but three months back need no year."""
+    EITHER = (182, 5 * 365, 90)
+    """For effective dates: the nearest matching date is used."""
+    ENTRY = (182, 5 * 365, 400)
+    """For joining dates and rule adoptions: like ``EITHER``, but centuries back are allowed."""
+
+    @property
+    def is_past(self) -> bool:
+        """Return whether future dates are rejected."""
+        return self in (DateTense.PAST, DateTense.ORIGIN)
+
+
+class InvalidDateError(UserError):
+    """Raised when a text is not a valid or plausible date."""
+
+
+class InvalidTimeError(UserError):
+    """Raised when a text is not a valid time of day."""
+
+
+_NAMED_DAYS = {
+    "hier": -1,
+    "yesterday": -1,
+    "aujourd'hui": 0,
+    "aujourdhui": 0,
+    "today": 0,
+    "demain": 1,
+    "tomorrow": 1,
+}
+
+_MONTH_NAMES = (
+    ("janvier", "january"),
+    ("fevrier", "february"),
+    ("mars", "march"),
+    ("avril", "april"),
+    ("mai", "may"),
+    ("juin", "june"),
+    ("juillet", "july"),
+    ("aout", "august"),
+    ("septembre", "september"),
+    ("octobre", "october"),
+    ("novembre", "november"),
+    ("decembre", "december"),
+)
+
+_WEEKDAY_NAMES = (
+    ("lundi", "monday"),
+    ("mardi", "tuesday"),
+    ("mercredi", "wednesday"),
+    ("jeudi", "thursday"),
+    ("vendredi", "friday"),
+    ("samedi", "saturday"),
+    ("dimanche", "sunday"),
+)
+
+_USUAL = re.compile(r"(\d\d)/(\d\d)/(\d{4})", re.ASCII)
+_ISO = re.compile(r"(\d{4})[-/.](\d{1,2})[-/.](\d{1,2})", re.ASCII)
+# Read day first, these eight digits would give a year before 1300.
+_COMPACT_ISO = re.compile(r"((?:19|20)\d\d)(0[1-9]|1[0-2])(\d\d)", re.ASCII)
+_NUMERIC = re.compile(r"(\d{1,2})[-/. ](\d{1,2})(?:[-/. ](\d{4}|\d{2}))?", re.ASCII)
+_COMPACT = re.compile(r"(\d{2})(\d{2})(\d{4}|\d{2})?", re.ASCII)
+_WEEKDAY_BEFORE = re.compile(r"(?:le )?([a-z]{2,})\.?[ ,]+(?=\d)", re.ASCII)
+_WEEKDAY_ALONE = re.compile(r"(?:ce )?([a-z]{5,})(?: (prochain|dernier))?", re.ASCII)
+_WORDED = re.compile(
+    r"(?:[a-z]+\.?[ ,]+)?(\d{1,2})(?: ?er|st|nd|rd|th)?[ /-]*([a-z]{3,})\.?,?(?:[ /-]*(\d{4}|\d{2}))?", re.ASCII
+)
+_TRAILING_TIME = re.compile(r"(?:[ t]+| a )\d{1,2}[:h]\d{2}(?::\d{2}(?:\.\d+)?)?(?:z|[+-]\d\d:?\d\d)?$", re.ASCII)
+
+
+def parse_date(text: str, tense: DateTense, today: date, *, require_year: bool = False) -> date:
+    """Parse a date such as ``5/11/26``, ``05112026``, ``0511``, ``2026-11-05``, ``5 nov 26`` or ``hier``.
+
+    The day precedes the month. ``tense`` supplies a missing year or century and rejects implausible dates (1926, 2062).
+    A leading weekday must agree with the date; a trailing time is ignored. ``require_year`` rejects dates relative to
+    today, such as ``0511`` or ``lundi``. Raises ``InvalidDateError``.
+    """
+    day = _parse_date_text(text, tense, today, require_year=require_year)
+    if tense.is_past and day > today:
+        raise InvalidDateError(N_("{day} is in the future. Enter a past date."), day=_format_date(day))
+    if day < add_months(today, -12 * tense.value[2]):
+        raise InvalidDateError(N_("{day} is more than 90 years ago: check the year."), day=_format_date(day))
+    if tense is not DateTense.COMING:
+        check_not_far_future(day, today)
+    elif day > add_months(today, 12 * _YEARS_AHEAD):
+        raise InvalidDateError(N_("{day} is more than 20 years away: check the year."), day=_format_date(day))
+    return day
+
+
+def _parse_date_text(text: str, tense: DateTense, today: date, *, require_year: bool) -> date:
+    if _USUAL.fullmatch(text):
+        return _parse_dd_mm_yyyy(text)
+    typed = normalize(text)
+    if not typed:
+        raise InvalidDateError(N_("Type a date, for example 05/11/2026."))
+    if typed in _NAMED_DAYS and not require_year:
+        return today + timedelta(days=_NAMED_DAYS[typed])
+    alone = _WEEKDAY_ALONE.fullmatch(typed) if not require_year else None
+    if alone and (named := _find_name_index(alone[1], _WEEKDAY_NAMES)) is not None:
+        return _resolve_weekday(named, alone[2], tense, today)
+    typed = _TRAILING_TIME.sub("", typed)
+    before = _WEEKDAY_BEFORE.match(typed)
+    weekday = _find_name_index(before[1], _WEEKDAY_NAMES) if before else None
+    if before and weekday is not None:
+        day = _parse_date_text(typed[before.end() :], tense, today, require_year=require_year)
+        if day.weekday() != weekday:
+            raise _build_weekday_error(day, weekday)
+        return day
+    match = _ISO.fullmatch(typed) or _COMPACT_ISO.fullmatch(typed)
+    if match:
+        return _build_date(int(match[1]), int(match[2]), int(match[3]), text)
+    match = _NUMERIC.fullmatch(typed) or _COMPACT.fullmatch(typed)
+    if match:
+        _check_year(match[3], require_year, text)
+        return _build_date(
+            _infer_year(match[3], int(match[2]), int(match[1]), tense, today), int(match[2]), int(match[1]), text
+        )
+    match = _WORDED.fullmatch(typed)
+    month = _find_name_index(match[2], _MONTH_NAMES) if match else None
+    if match is None or month is None:
+        raise InvalidDateError(N_("“{text}” is not a date: type for example 05/11/2026."), text=text)
+    _check_year(match[3], require_year, text)
+    return _build_date(_infer_year(match[3], month + 1, int(match[1]), tense, today), month + 1, int(match[1]), text)
+
+
+def _resolve_weekday(weekday: int, qualifier: str | None, tense: DateTense, today: date) -> date:
+    """Return the nearest date with this weekday in the tense's direction.
+
+    Today counts, unless the qualifier is « prochain » or « dernier ».
+    """
+    ahead = (weekday - today.weekday()) % 7
+    back = (today.weekday() - weekday) % 7
+    if qualifier:
+        return today + timedelta(days=(ahead or 7) if qualifier == "prochain" else -(back or 7))
+    is_ahead = tense is DateTense.COMING or (not tense.is_past and ahead < back)
+    return today + timedelta(days=ahead if is_ahead else -back)
+
+
+def clamp_date(day: date) -> date:
+    """Clamp a date to the supported range, 1800 to 2200."""
+    return min(max(day, FIRST_DAY), LAST_DAY)
+
+
+def find_year_errors(**days: date | None) -> dict[str, UserError]:
+    """Return an error, by field name, for each date outside the supported years."""
+    return {name: _build_year_error(day) for name, day in days.items() if day is not None and day != clamp_date(day)}
+
+
+def parse_time(text: str) -> time:
+    """Parse a time such as ``18h30``, ``18:30``, ``18 h``, ``1830`` or ``9``. Raises ``InvalidTimeError``."""
+    typed = normalize(text).replace(" ", "")
+    if typed in {"midi", "noon"}:
+        return time(12)
+    if typed in {"minuit", "midnight"}:
+        return time(0)
+    match = re.fullmatch(r"(\d{1,2})(?:(?:h|:|\.|heures?)(\d{2})?(?:min|mn|:00)?)?", typed, re.ASCII) or re.fullmatch(
+        r"(\d{1,2})(\d{2})", typed, re.ASCII
+    )
+    if not match or int(match[1]) > 23 or int(match[2] or 0) > 59:
+        raise InvalidTimeError(N_("“{text}” is not a time: type for example 18:30."), text=text)
+    return time(int(match[1]), int(match[2] or 0))
+
+
+def check_not_far_future(day: date, today: date) -> None:
+    """Raise ``InvalidDateError`` for a date more than two years ahead, which is probably a typo."""
+    if day > add_months(today, 24):
+        raise InvalidDateError(N_("{date} is more than two years away: check the year."), date=_format_date(day))
+
+
+def compute_end_datetime(day: date, starts: time, ends: time) -> datetime:
+    """Combine a date with an end time, using the next day if ``ends`` is not after ``starts``."""
+    return datetime.combine(day if ends > starts else day + timedelta(days=1), ends)
+
+
+def find_nearest_datetime(hour: time, near: datetime) -> datetime:
+    """Return the datetime with this time of day that is closest to ``near``; ``near`` if in the same minute."""
+    if (hour.hour, hour.minute) == (near.hour, near.minute):
+        return near
+    days = (near.date() + timedelta(days=step) for step in (0, 1, -1))
+    return min((datetime.combine(day, hour, near.tzinfo) for day in days), key=lambda candidate: abs(candidate - near))
+
+
+@lru_cache(maxsize=256)
+def add_months(date: date, n: int) -> date:
+    """Add ``n`` months (possibly negative) to a date, clamping the day to the end of the month.
+
+    The year is clamped to the range of ``datetime.date``.
+    """
+    years, month = divmod(date.month - 1 + n, 12)
+    year = min(max(date.year + years, MINYEAR), MAXYEAR)
+    return date.replace(year=year, month=month + 1, day=min(date.day, calendar.monthrange(year, month + 1)[1]))
+
+
+def _check_year(digits: str | None, require_year: bool, typed: str) -> None:
+    if require_year and digits is None:
+        raise InvalidDateError(N_("“{text}” has no year: type for example 05/11/2026."), text=typed)
+
+
+def _infer_year(digits: str | None, month: int, day: int, tense: DateTense, today: date) -> int:
+    """Return the latest year that ends with ``digits`` and is not too far ahead for the tense."""
+    if digits is not None and len(digits) == 4:
+        return int(digits)
+    without_year, two_digits, _years_back = tense.value
+    last = today + timedelta(days=without_year if digits is None else two_digits)
+    year = last.year if (month, day) <= (last.month, last.day) else last.year - 1
+    return year if digits is None else year - (year - int(digits)) % 100
+
+
+def _find_name_index(name: str, all_names: Sequence[tuple[str, str]]) -> int | None:
+    """Return the index of the month or weekday starting with ``name``; None if unknown or ambiguous."""
+    indexes = [index for index, names in enumerate(all_names) if any(candidate.startswith(name) for candidate in names)]
+    return indexes[0] if len(indexes) == 1 else None
+
+
+def _build_weekday_error(day: date, typed: int) -> InvalidDateError:
+    from secretariat.core.locale_formatting import format_date, format_weekday
+
+    return InvalidDateError(
+        N_("{date} is a {weekday}, not a {typed}: check the date."),
+        date=format_date(day),
+        weekday=format_weekday(day),
+        typed=format_weekday(date(2024, 1, 1 + typed)),  # 1 January 2024 is a Monday
+    )
+
+
+def _parse_dd_mm_yyyy(typed: str) -> date:
+    try:
+        day = date.fromisoformat(f"{typed[6:]}-{typed[3:5]}-{typed[:2]}")
+    except ValueError:
+        return _build_date(int(typed[6:]), int(typed[3:5]), int(typed[:2]), typed)
+    return _check_range(day)
+
+
+def _build_date(year: int, month: int, day: int, typed: str) -> date:
+    try:
+        result = date(year, month, day)
+    except ValueError:
+        raise InvalidDateError(
+            N_("“{text}” does not exist in the calendar: check the day and the month."), text=typed
+        ) from None
+    return _check_range(result)
+
+
+def _check_range(day: date) -> date:
+    if FIRST_DAY <= day <= LAST_DAY:
+        return day
+    raise _build_year_error(day)
+
+
+def _format_date(day: date) -> str:
+    return f"{day.day:02}/{day.month:02}/{day.year}"
+
+
+def _build_year_error(day: date) -> InvalidDateError:
+    return InvalidDateError(
+        N_("The year {year} is not valid. Enter a year between 1800 and 2200."), year=f"{day.year:04}"
+    )

@@ -1,0 +1,288 @@
+"""Load each committee's members, the seats to fill and the warnings about its mandates."""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from datetime import date
+
+from sqlalchemy import select
+from sqlalchemy.orm import Session
+
+from secretariat.core.date_parsing import add_months
+from secretariat.core.i18n import N_
+from secretariat.core.locale_formatting import format_list, format_short_date
+from secretariat.db.statement_cache import alias
+from secretariat.features.association.queries import load_statute_rows
+from secretariat.features.association.rules import MeetingKind, Statutes, resolve_statutes
+from secretariat.features.association.rules.statutes_in_force import SINCE_ALWAYS
+from secretariat.features.committees.queries.mandates import load_committee_rows, load_mandate_rows, select_seats
+from secretariat.features.committees.rows import (
+    CommitteeDetail,
+    CommitteeRow,
+    CommitteeWarning,
+    CommitteeWarningKind,
+    MandateRow,
+)
+from secretariat.features.committees.rules import (
+    GOVERNING_KINDS,
+    CommitteeKind,
+    MandateOrigin,
+    MandateTerm,
+    SignaturePower,
+    count_successive_terms,
+    select_in_office,
+)
+from secretariat.features.dues.queries import load_dues_statuses
+from secretariat.features.members.models import Party
+
+# Mandates that expired longer ago than this no longer get a warning.
+_RECENT_DAYS = 730
+
+
+def build_committee_warnings(
+    body: CommitteeRow,
+    mandates: Sequence[MandateRow],
+    statutes: Statutes,
+    *,
+    on: date,
+    assembly_on: date | None,
+    unpaid: frozenset[int] = frozenset(),
+    groups: Mapping[int, tuple[int, str]] | None = None,
+) -> tuple[CommitteeWarning, ...]:
+    """Build the warnings for a committee on a date, those about the whole committee first.
+
+    Args:
+        mandates: All mandates of the committee, past ones included.
+        unpaid: Ids of the parties whose dues are late.
+        groups: ``(group id, group name)`` by organisation id.
+    """
+    seats = select_in_office(mandates, on)
+    return (
+        *_check_size(body, body.sitting_count),
+        *_check_signing_powers(seats),
+        *_check_seat_limits(seats, statutes, groups or {}),
+        *_check_end_dates(body, mandates, seats, on=on, assembly_on=assembly_on),
+        *_check_holders(mandates, seats, statutes, on, unpaid),
+    )
+
+
+def _check_size(body: CommitteeRow, count: int) -> Iterator[CommitteeWarning]:
+    if body.min_seats is not None and count < body.min_seats:
+        yield CommitteeWarning(
+            kind=CommitteeWarningKind.BELOW_MINIMUM,
+            message=N_("{count} in office, but the statutes require at least {least}."),
+            values={"count": count, "least": body.min_seats},
+        )
+    if body.seats is not None and count > body.seats:
+        yield CommitteeWarning(
+            kind=CommitteeWarningKind.ABOVE_SEATS,
+            message=N_("{count} in office for {seats} seats."),
+            values={"count": count, "seats": body.seats},
+        )
+
+
+def _check_signing_powers(seats: Iterable[MandateRow]) -> Iterator[CommitteeWarning]:
+    signing = [mandate for mandate in seats if mandate.signature is not None]
+    if len(signing) == 1 and signing[0].signature is SignaturePower.JOINT:
+        yield CommitteeWarning(
+            kind=CommitteeWarningKind.SIGNATURE,
+            message=N_(
+                "{name} must sign jointly, but nobody else is allowed to sign. Give signing authority to another "
+                "person."
+            ),
+            values={"name": signing[0].person},
+            mandate_id=signing[0].id,
+        )
+
+
+def _check_seat_limits(
+    seats: Iterable[MandateRow], statutes: Statutes, groups: Mapping[int, tuple[int, str]]
+) -> Iterator[CommitteeWarning]:
+    represented = [mandate for mandate in seats if mandate.organisation_id is not None]
+    names = {mandate.organisation_id: mandate.organisation for mandate in represented}
+    limit = statutes.seats_per_organisation
+    for organisation_id, count in Counter(mandate.organisation_id for mandate in represented).items():
+        if limit is not None and count > limit:
+            yield CommitteeWarning(
+                kind=CommitteeWarningKind.ORGANISATION,
+                message=N_("{name} holds {count} seats: the statutes allow {limit}."),
+                values={"name": names[organisation_id], "count": count, "limit": limit},
+            )
+    limit = statutes.seats_per_group
+    members = (mandate.organisation_id for mandate in represented if mandate.organisation_id is not None)
+    held = Counter(groups[organisation_id] for organisation_id in members if organisation_id in groups)
+    for (_group_id, name), count in held.items():
+        if limit is not None and count > limit:
+            yield CommitteeWarning(
+                kind=CommitteeWarningKind.GROUP,
+                message=N_("The group {name} holds {count} seats: the statutes allow {limit}."),
+                values={"name": name, "count": count, "limit": limit},
+            )
+
+
+def _check_end_dates(
+    body: CommitteeRow,
+    mandates: Sequence[MandateRow],
+    seats: Iterable[MandateRow],
+    *,
+    on: date,
+    assembly_on: date | None,
+) -> Iterator[CommitteeWarning]:
+    replaced = {mandate.replaces_id for mandate in mandates}
+    latest: dict[int, date] = {}
+    for mandate in mandates:
+        latest[mandate.person_id] = max(latest.get(mandate.person_id, date.min), mandate.starts_on)
+    for mandate in mandates:
+        end = mandate.planned_end_on
+        is_last = mandate.id not in replaced and latest[mandate.person_id] == mandate.starts_on
+        if mandate.ended_on is None and end is not None and end < on and is_last and (on - end).days <= _RECENT_DAYS:
+            yield CommitteeWarning(
+                kind=CommitteeWarningKind.OVER,
+                message=N_("The mandate of {name} was due to end on {date}. Renew it or enter its end date."),
+                values={"name": mandate.person, "date": format_short_date(end)},
+                mandate_id=mandate.id,
+            )
+    endless = []
+    for mandate in seats:
+        if mandate.last_on is None and body.term_months is not None:
+            if mandate.origin is not MandateOrigin.BY_RIGHT and mandate.starts_on != SINCE_ALWAYS:
+                endless.append(mandate)
+        elif mandate.last_on is not None and assembly_on is not None and mandate.last_on < assembly_on:
+            yield CommitteeWarning(
+                kind=CommitteeWarningKind.BEFORE_ASSEMBLY,
+                message=N_("{name}: the mandate ends on {date}, before the assembly of {assembly}."),
+                values={
+                    "name": mandate.person,
+                    "date": format_short_date(mandate.last_on),
+                    "assembly": format_short_date(assembly_on),
+                },
+                mandate_id=mandate.id,
+            )
+    if endless:
+        yield CommitteeWarning(
+            kind=CommitteeWarningKind.NO_END,
+            message=N_("No end of mandate is planned for {names}."),
+            values={"names": format_list([mandate.person for mandate in endless])},
+            mandate_id=endless[0].id,
+        )
+
+
+def _check_holders(
+    mandates: Sequence[MandateRow], seats: Iterable[MandateRow], statutes: Statutes, on: date, unpaid: frozenset[int]
+) -> Iterator[CommitteeWarning]:
+    for mandate in seats:
+        limit = statutes.max_successive_mandates
+        if limit is not None and (count := count_successive_mandates(mandates, mandate.person_id, on)) > limit:
+            yield CommitteeWarning(
+                kind=CommitteeWarningKind.SUCCESSIVE,
+                message=N_("{name}: {count} successive mandates, the statutes allow {limit}."),
+                values={"name": mandate.person, "count": count, "limit": limit},
+                mandate_id=mandate.id,
+            )
+        if mandate.origin is MandateOrigin.CO_OPTED and mandate.ratified_on is None:
+            yield CommitteeWarning(
+                kind=CommitteeWarningKind.TO_RATIFY,
+                message=N_("{name} was co-opted on {date}: to be ratified by the next assembly."),
+                values={"name": mandate.person, "date": format_short_date(mandate.starts_on)},
+                mandate_id=mandate.id,
+            )
+        payer = mandate.organisation_id or mandate.person_id
+        if statutes.candidates_up_to_date and payer in unpaid:
+            yield CommitteeWarning(
+                kind=CommitteeWarningKind.UNPAID,
+                message=N_("{name}: the dues of {payer} are not paid."),
+                values={"name": mandate.person, "payer": mandate.organisation or mandate.person},
+                mandate_id=mandate.id,
+            )
+
+
+def count_successive_mandates(mandates: Iterable[MandateRow], person_id: int, on: date) -> int:
+    """Count a person's successive mandates in a committee, excluding co-options."""
+    return count_successive_terms(
+        (
+            MandateTerm(
+                starts_on=mandate.starts_on,
+                ends_on=mandate.last_on,
+                # A seat that goes on under another office is not a further term.
+                counts=mandate.origin is not MandateOrigin.CO_OPTED and not mandate.is_continuation,
+            )
+            for mandate in mandates
+            if mandate.person_id == person_id
+        ),
+        on,
+    )
+
+
+MEETING_KIND_BY_COMMITTEE = {CommitteeKind.BOARD: MeetingKind.BOARD, CommitteeKind.BUREAU: MeetingKind.BUREAU}
+
+
+def load_committee_statutes(session: Session, kind: CommitteeKind, on: date) -> Statutes:
+    """Load the statute rules that apply to a kind of committee on a date."""
+    return resolve_statutes(load_statute_rows(session), MEETING_KIND_BY_COMMITTEE.get(kind, MeetingKind.COMMISSION), on)
+
+
+def load_committee_details(session: Session, on: date, assembly_on: date | None) -> tuple[CommitteeDetail, ...]:
+    """Load the details of every committee except the assembly, in a constant number of SQL statements.
+
+    ``assembly_on`` is the date of the next general assembly, if known.
+    """
+    rules = load_statute_rows(session)
+    mandates_by_committee: dict[int, list[MandateRow]] = {}
+    all_mandates = load_mandate_rows(session, on)
+    for mandate in all_mandates:
+        mandates_by_committee.setdefault(mandate.body_id, []).append(mandate)
+    committees = [
+        committee for committee in load_committee_rows(session, on) if committee.kind is not CommitteeKind.ASSEMBLY
+    ]
+    payers = {
+        row.organisation_id or row.person_id
+        for rows in mandates_by_committee.values()
+        for row in rows
+        if row.is_sitting
+    }
+    statuses = load_dues_statuses(session, on, payers) if payers else {}
+    unpaid = frozenset(party_id for party_id, status in statuses.items() if not status.is_up_to_date)
+    groups = _load_company_groups(session)
+    until = assembly_on or add_months(on, 12)
+    details = []
+    for body in committees:
+        mandates = mandates_by_committee.get(body.id, [])
+        seats = tuple(select_seats(body, all_mandates, on))
+        # The assembly elects the board; other committees renew themselves.
+        ending = tuple(row for row in seats if row.last_on is not None and row.last_on <= until)
+        details.append(
+            CommitteeDetail(
+                body=body,
+                seats=seats,
+                warnings=build_committee_warnings(
+                    body,
+                    mandates,
+                    resolve_statutes(rules, MEETING_KIND_BY_COMMITTEE.get(body.kind, MeetingKind.COMMISSION), on),
+                    on=on,
+                    assembly_on=assembly_on if body.kind in GOVERNING_KINDS else None,
+                    unpaid=unpaid if body.kind in GOVERNING_KINDS else frozenset(),
+                    groups=groups,
+                ),
+                ending=ending,
+                vacancy_count=max(0, (body.seats or 0) - len(seats)),
+                assembly_on=until,
+                has_assembly=assembly_on is not None,
+            )
+        )
+    return tuple(details)
+
+
+def _load_company_groups(session: Session) -> dict[int, tuple[int, str]]:
+    """Return ``(group id, group name)`` by organisation id; a parent company belongs to its own group."""
+    parent = alias(Party, "parent")
+    query = select(Party.id, parent.id, parent.name).join(parent, parent.id == Party.parent_id)
+    groups: dict[int, tuple[int, str]] = {}
+    for party_id, group_id, name in session.execute(query):
+        groups[party_id] = groups[group_id] = (group_id, name)
+    return groups
+
+
+def find_company_group(session: Session, organisation_id: int) -> tuple[int, str] | None:
+    """Return the ``(id, name)`` of an organisation's group of companies, or None."""
+    return _load_company_groups(session).get(organisation_id)

@@ -1,0 +1,210 @@
+"""Query committees, mandates and the people who may hold one."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Sequence
+from datetime import date
+
+from sqlalchemy import select
+from sqlalchemy.orm import Session
+
+from secretariat.core.field_copying import copy_fields
+from secretariat.core.text_normalization import normalize, search_key
+from secretariat.db.statement_cache import Query, alias, cache_statement, find_record_by
+from secretariat.features.committees.models import Committee, Mandate
+from secretariat.features.committees.rows import CommitteePersonChoice, CommitteeRow, MandateRow
+from secretariat.features.committees.rules import (
+    PROTOCOL_ORDER,
+    CommitteeKind,
+    MandateFunction,
+    compute_precedence,
+    do_periods_overlap,
+    format_mandate_title,
+    get_mandate_end,
+    guess_office,
+    is_mandate_active,
+    select_in_office,
+)
+from secretariat.features.members.models import Contact, Erasure, Membership, Party, PartyMerge
+from secretariat.features.members.queries.search_details import load_search_details
+from secretariat.features.members.rules.members import PartyKind, State
+
+# Other fields are not read: « Secrétaire » may be a member's profession.
+_OFFICE_FIELD = re.compile(r"bureau|fonction|role|poste|responsab|mandat|statut|qualite|titre|conseil|\bca\b|office")
+_PLAIN_MEMBER_VALUES = ("membre", "oui", "x", "true")
+
+
+def load_committee_rows(session: Session, on: date) -> tuple[CommitteeRow, ...]:
+    """Load all committees in display order, with the number of people in office on a date."""
+    mandates = load_mandate_rows(session, on)
+    return tuple(
+        copy_fields(CommitteeRow, body, sitting_count=len(select_seats(body, mandates, on)))
+        for body in session.scalars(select(Committee).order_by(Committee.position, Committee.id))
+    )
+
+
+def load_mandate_rows(session: Session, on: date, body_id: int | None = None) -> tuple[MandateRow, ...]:
+    """Load the mandates of one committee or of all: active on the date first, then by rank and name."""
+    query = _build_mandates_query(body_id)
+    rows = [
+        copy_fields(
+            MandateRow,
+            mandate,
+            body=body,
+            person=name,
+            sort_key=sort_key,
+            organisation=organisation_name or "",
+            title=format_mandate_title(mandate.function, mandate.title, civility, kind),
+            given_title=mandate.title,
+            is_sitting=is_mandate_active(on, mandate.starts_on, mandate.planned_end_on, mandate.ended_on),
+            body_kind=kind,
+            replaces="" if former_id == mandate.person_id else former_name or "",
+            is_continuation=former_id == mandate.person_id,
+        )
+        for mandate, body, kind, name, sort_key, civility, organisation_name, former_id, former_name in session.execute(
+            query
+        )
+    ]
+    rows.sort(key=lambda row: (not row.is_sitting, compute_precedence(row.function, row.title), row.sort_key, row.id))
+    return tuple(rows)
+
+
+def load_mandates_in_office(session: Session, body_id: int, on: date) -> tuple[MandateRow, ...]:
+    """Load the mandates in office in a committee on a date, in order of rank."""
+    return tuple(select_seats(session.get_one(Committee, body_id), load_mandate_rows(session, on), on))
+
+
+def select_seats(
+    body: Committee | CommitteeRow, mandates: Sequence[MandateRow], on: date, *, before_renewal: bool = False
+) -> list[MandateRow]:
+    """Select who sits on a committee on a date, from the mandates of all committees and in their order.
+
+    The bureau sits on the board unless the board's settings say otherwise. An office entered on the board belongs to
+    the bureau, unless somebody holds it there. Nobody gets a second seat in this way.
+    """
+    own = [row for row in mandates if row.body_id == body.id]
+    seats = select_in_office(own, on, before_renewal=before_renewal)
+    if body.kind is CommitteeKind.BOARD and body.includes_officers:
+        others = [row for row in mandates if row.body_kind is CommitteeKind.BUREAU]
+    elif body.kind is CommitteeKind.BUREAU:
+        taken = {MandateFunction.MEMBER, *(seat.function for seat in seats)}
+        others = [row for row in mandates if row.body_kind is CommitteeKind.BOARD and row.function not in taken]
+    else:
+        return seats
+    seated_ids = {seat.person_id for seat in seats}
+    in_office = select_in_office([*own, *others], on, before_renewal=before_renewal)
+    added = {row.person_id: row for row in in_office if row.person_id not in seated_ids}
+    seat_ids = {seat.id for seat in (*seats, *added.values())}
+    return [row for row in mandates if row.id in seat_ids]
+
+
+def find_overlapping_mandate(
+    session: Session, *, body_id: int, person_id: int, starts_on: date, end_on: date | None, excluded_id: int | None
+) -> Mandate | None:
+    """Find a person's mandate in a committee that overlaps the given period, or None (CA-1)."""
+    query = select(Mandate).where(Mandate.body_id == body_id, Mandate.person_id == person_id)
+    for mandate in session.scalars(query.order_by(Mandate.starts_on)):
+        period = (mandate.starts_on, get_mandate_end(mandate.planned_end_on, mandate.ended_on))
+        if mandate.id != excluded_id and do_periods_overlap(period, (starts_on, end_on)):
+            return mandate
+    return None
+
+
+def load_committee_mandates(session: Session, body_id: int) -> tuple[Mandate, ...]:
+    """Load all mandate records of a committee, past ones included."""
+    return tuple(session.scalars(select(Mandate).where(Mandate.body_id == body_id)))
+
+
+def is_mandate_replaced(session: Session, mandate_id: int) -> bool:
+    """Return whether another mandate took over this mandate's seat."""
+    return session.scalar(select(Mandate.id).where(Mandate.replaces_id == mandate_id).limit(1)) is not None
+
+
+def find_committee_by_name(session: Session, name: str) -> Committee | None:
+    return find_record_by(session, Committee.name, name)
+
+
+def has_mandates(session: Session, body_id: int) -> bool:
+    return session.scalar(select(Mandate.id).where(Mandate.body_id == body_id).limit(1)) is not None
+
+
+def load_person_choices(session: Session, kept_ids: Sequence[int] = ()) -> tuple[CommitteePersonChoice, ...]:
+    """Load every person for selection: once per organisation represented, or once if there is none.
+
+    Merged and erased people are left out, except ``kept_ids``, whom the records being edited already name.
+    """
+    gone_ids = select(PartyMerge.absorbed_id).union(select(Erasure.party_id).where(Erasure.party_id.is_not(None)))
+    person = alias(Party, "person")
+    organisation = alias(Party, "organisation")
+    query = (
+        select(person.id, person.name, organisation.id, organisation.name)
+        .outerjoin(Contact, (Contact.person_id == person.id) & Contact.until.is_(None))
+        .outerjoin(organisation, organisation.id == Contact.organisation_id)
+        .where(person.kind == PartyKind.PERSON, person.id.not_in(gone_ids) | person.id.in_(kept_ids))
+        .order_by(person.sort_key, person.id, organisation.sort_key)
+    )
+    details = load_search_details(session)
+    return tuple(
+        CommitteePersonChoice(
+            person_id=person_id,
+            name=name,
+            organisation_id=organisation_id,
+            organisation=organisation_name or "",
+            search_key=search_key(name, organisation_name or ""),
+            details=details.get(person_id, ""),
+        )
+        for person_id, name, organisation_id, organisation_name in session.execute(query)
+    )
+
+
+def propose_officers(session: Session) -> tuple[tuple[MandateFunction, int], ...]:
+    """Find the members whose custom field, such as « Bureau », names an office: ``(office, person id)`` pairs by rank.
+
+    Only the field that names the most different offices is read. A field on the bureau also gives its plain members.
+    """
+    query = (
+        select(Party.id, Party.extra)
+        .join(Membership, Membership.party_id == Party.id)
+        .where(Party.kind == PartyKind.PERSON, Membership.state == State.ACTIVE)
+        .order_by(Party.sort_key, Party.id)
+    )
+    by_field: dict[str, list[tuple[MandateFunction, int]]] = {}
+    for person_id, extra in session.execute(query):
+        for name, value in extra.items():
+            if not _OFFICE_FIELD.search(normalize(name)):
+                continue
+            office = guess_office(str(value))
+            if office is None and "bureau" in normalize(name) and normalize(str(value)) in _PLAIN_MEMBER_VALUES:
+                office = MandateFunction.MEMBER
+            if office is not None:
+                by_field.setdefault(name, []).append((office, person_id))
+    officers = max(by_field.values(), key=lambda pairs: len({office for office, _id in pairs}), default=[])
+    return tuple(sorted(officers, key=lambda pair: PROTOCOL_ORDER[pair[0]]))
+
+
+@cache_statement
+def _build_mandates_query(body_id: int | None) -> Query:
+    person = alias(Party, "person")
+    organisation = alias(Party, "organisation")
+    before = alias(Mandate, "before")
+    former = alias(Party, "former")
+    query = (
+        select(
+            Mandate,
+            Committee.name,
+            Committee.kind,
+            person.name,
+            person.sort_key,
+            person.civility,
+            organisation.name,
+            former.id,
+            former.name,
+        )
+        .join(Committee, Committee.id == Mandate.body_id)
+        .join(person, person.id == Mandate.person_id)
+        .outerjoin(organisation, organisation.id == Mandate.organisation_id)
+        .outerjoin(before, before.id == Mandate.replaces_id)
+        .outerjoin(former, former.id == before.person_id)
+    )
+    return query if body_id is None else query.where(Mandate.body_id == body_id)

@@ -1,0 +1,150 @@
+"""Build the blocks of dues letters: tables of dues and payments, payment instructions, headcount coupon."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Sequence
+from datetime import date
+from decimal import Decimal
+
+from secretariat.core.i18n import _, pgettext
+from secretariat.core.locale_formatting import NOTHING, format_date, format_iban, format_money, format_short_date
+from secretariat.features.association.letterhead_data import format_registered_address
+from secretariat.features.association.rows import AssociationDetail
+from secretariat.features.association.rules.sepa_qr_code import build_sepa_qr_payload
+from secretariat.features.dues.rows.debts import Debtor
+from secretariat.features.dues.rows.dues import DueRow, PaymentRow
+from secretariat.features.dues.rules.headcount_corrections import get_headcount_date
+from secretariat.features.dues.text.dues_phrases import format_payment_method
+from secretariat.features.ledger.rules.kinds import ZERO
+from secretariat.pdf.letter_content import LetterTable, PaymentInstructions, ReplyCoupon
+
+_MAX_REFERENCE_LENGTH = 140
+
+
+def build_dues_table(dues: Sequence[DueRow], currency: str, on: date) -> LetterTable:
+    """Build a letter table with one row per due, and a total if there are several."""
+
+    def format_sum(amounts: Iterable[Decimal]) -> str:
+        total = sum(amounts, ZERO)
+        return format_money(total, currency) if total else NOTHING
+
+    date_title = _("Requested on")
+    if all(due.is_automatic or not due.is_due for due in dues):
+        date_title = _("Owed since") if all(due.called_on <= on for due in dues) else _("Owed from")
+    return LetterTable(
+        titles=(
+            pgettext("one year", "Dues") if dues[0].is_due else _("For"),
+            _("Reference"),
+            date_title,
+            _("Amount"),
+            _("Received"),
+            _("Left to pay"),
+        ),
+        rows=tuple(
+            (
+                due.label,
+                due.reference,
+                format_short_date(due.called_on),
+                *(format_sum([amount]) for amount in (due.called, due.paid, due.balance)),
+            )
+            for due in dues
+        ),
+        total=(
+            _("Total"),
+            "",
+            "",
+            format_sum(due.called for due in dues),
+            format_sum(due.paid for due in dues),
+            format_sum(due.balance for due in dues),
+        )
+        if len(dues) > 1
+        else (),
+        figures=frozenset({3, 4, 5}),
+    )
+
+
+def build_payments_table(payments: Sequence[PaymentRow], currency: str) -> LetterTable:
+    """Build a letter table with one row per payment and per refund, or per part if a payment is not only for dues.
+
+    The payment number serves as the receipt number.
+    """
+    total = sum((payment.received for payment in payments), ZERO)
+    rows: list[tuple[str, ...]] = []
+    for payment in payments:
+        parts = [(payment.allocated_to or NOTHING, payment.amount)]
+        if not all(part.is_due for part in payment.parts):
+            parts = [(part.reference if part.is_due else part.label, part.amount) for part in payment.parts]
+            if rest := payment.amount - sum(amount for _text, amount in parts):
+                parts.append((pgettext("payment", "Credit"), rest))
+        day = format_short_date(payment.paid_on)
+        method = format_payment_method(payment.method, payment.cheque_number, payment.means_name)
+        rows += [(payment.number, day, method, text, format_money(amount, currency)) for text, amount in parts]
+        rows += [
+            (
+                payment.number,
+                format_short_date(refund.refunded_on),
+                format_payment_method(refund.method, ""),
+                _("Refunded"),
+                format_money(-refund.amount, currency),
+            )
+            for refund in payment.refunds
+        ]
+    return LetterTable(
+        titles=(_("Receipt no."), _("Date"), _("Means"), _("For"), _("Amount")),
+        rows=tuple(rows),
+        total=(_("Total"), "", "", "", format_money(total, currency)) if len(rows) > 1 else (),
+        figures=frozenset({4}),
+    )
+
+
+def build_payment_instructions(association: AssociationDetail, owed: Decimal, reference: str) -> PaymentInstructions:
+    """Build the « How to pay » block for transfer or cheque, with a transfer QR code for euros."""
+    amount = format_money(owed, association.currency)
+    holder = association.account_holder or association.name
+    transfer = (
+        ((_("Transfer to"), holder), (_("IBAN"), format_iban(association.iban)), (_("BIC"), association.bic))
+        if association.iban
+        else ()
+    )
+    lines = (
+        *transfer,
+        (_("Reference to quote"), reference),
+        (_("Amount"), amount),
+        (_("Cheque payable to"), holder),
+    )
+    is_euro = association.currency == "EUR"
+    return PaymentInstructions(
+        title=_("How to pay"),
+        lines=tuple(line for line in lines if line[1]),
+        code=build_sepa_qr_payload(holder=holder, iban=association.iban, amount=owed, text=reference)
+        if is_euro
+        else "",
+    )
+
+
+def join_due_references(dues: Sequence[DueRow]) -> str:
+    """Join as many due references as fit in the 140 characters of a bank transfer label."""
+    text = ""
+    for due in dues:
+        longer = f"{text} {due.reference}".strip()
+        if len(longer) > _MAX_REFERENCE_LENGTH:
+            break
+        text = longer
+    return text
+
+
+def build_headcount_coupon(association: AssociationDetail, debtor: Debtor, due: DueRow) -> ReplyCoupon:
+    """Build the reply coupon on which a member declares its number of employees."""
+    reader = debtor.reader
+    return ReplyCoupon(
+        title=_("Headcount of {name} (member no. {number})", name=reader.name, number=reader.number),
+        labels=(
+            _("Number of employees on {date}", date=format_date(get_headcount_date(due.starts_on, due.called_on))),
+            _("Name, date and signature"),
+        ),
+        return_text=_(
+            "To be returned, even if the headcount is the same: {address}. It is used to compute your dues; you may "
+            "see it and have it corrected at any time.",
+            address=association.email or f"{association.name}, {format_registered_address(association)}",
+        ),
+    )

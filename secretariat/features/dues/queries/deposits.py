@@ -1,0 +1,205 @@
+"""Load deposit slips, payment batches and undeposited cheques."""
+
+from __future__ import annotations
+
+from collections.abc import Collection
+from dataclasses import replace
+from datetime import date
+from decimal import Decimal
+
+from sqlalchemy import ColumnElement, func, select
+from sqlalchemy.orm import Session
+
+from secretariat.core.field_copying import copy_fields
+from secretariat.features.association.queries import load_currency
+from secretariat.features.dues.queries.other_debts import is_other_debt
+from secretariat.features.dues.queries.payments import build_payment_part, join_part_names
+from secretariat.features.dues.rows.deposits import (
+    DepositSlipRow,
+    HeldCheque,
+    PaymentBatchDetail,
+    PaymentBatchLine,
+    PaymentShare,
+    UndepositedCheques,
+)
+from secretariat.features.ledger.models import (
+    DepositSlip,
+    Payment,
+    Receivable,
+    Split,
+)
+from secretariat.features.ledger.queries.allocations import (
+    is_of_payments,
+    load_allocations,
+    select_splits,
+)
+from secretariat.features.ledger.queries.payers import PayingAdults
+from secretariat.features.ledger.queries.receivable_balances import BalanceSql
+from secretariat.features.ledger.rules.kinds import LATEST, ZERO, PaymentMethod, ReceivableKind
+from secretariat.features.members.models import Party
+
+_LATEST_DEPOSIT_SLIPS = 3
+
+
+def format_deposit_slip_prefix(on: date) -> str:
+    """Return the yearly prefix of deposit slip numbers, such as « REM-2027 »."""
+    return f"REM-{on.year}"
+
+
+def format_deposit_slip_number(on: date, rank: int) -> str:
+    """Format the number of a deposit slip, such as « REM-2027-012 »."""
+    return f"{format_deposit_slip_prefix(on)}-{rank:03d}"
+
+
+def is_undeposited() -> ColumnElement[bool]:
+    """Build the SQL condition that a payment is not cancelled, on a deposit slip or seen on a statement."""
+    return Payment.cancelled_on.is_(None) & Payment.slip_id.is_(None) & ~Payment.is_cleared
+
+
+def is_awaiting_deposit(on: date) -> ColumnElement[bool]:
+    """Build the SQL condition that a payment is a cheque that can be deposited on a date."""
+    return (Payment.deposit_from <= on) & is_undeposited()
+
+
+def load_deposit_slip_rows(
+    session: Session, *conditions: ColumnElement[bool], limit: int | None = None
+) -> tuple[DepositSlipRow, ...]:
+    """Load the deposit slips matching SQL conditions, latest first."""
+    query = select(DepositSlip).where(*conditions).order_by(DepositSlip.id.desc())
+    return tuple(
+        copy_fields(
+            DepositSlipRow,
+            slip,
+            deposited_on=slip.paid_on,
+            account=slip.reference,
+            total=slip.amount,
+            is_matched=slip.is_cleared,
+        )
+        for slip in session.scalars(query.limit(limit))
+    )
+
+
+def load_undeposited_cheques(session: Session, on: date, excluded_ids: Collection[int] = ()) -> UndepositedCheques:
+    """Load the cheques that can be deposited on a date, and the held cheques."""
+    query = select(Payment.id, Payment.amount, Payment.deposit_from).order_by(Payment.id)
+    cheques = session.execute(query.where(is_awaiting_deposit(on), Payment.id.not_in(excluded_ids))).all()
+    return UndepositedCheques(
+        ids=tuple(cheque.id for cheque in cheques),
+        total=sum((cheque.amount for cheque in cheques), ZERO),
+        since=min((cheque.deposit_from for cheque in cheques), default=None),
+        currency=load_currency(session).code,
+        kept=tuple(cheque for cheque in load_held_cheques(session) if cheque.id not in excluded_ids),
+    )
+
+
+def is_collected() -> ColumnElement[bool]:
+    """Build the SQL condition that a receivable is a due, a place or a sale."""
+    return (Receivable.kind == ReceivableKind.DUE) | is_other_debt()
+
+
+def load_open_balances(session: Session, receivable_ids: Collection[int]) -> dict[int, Decimal]:
+    """Load by id what is left to pay on the given receivables; zero for one that is cancelled."""
+    ledger = BalanceSql(Receivable, LATEST, Receivable.id.in_(receivable_ids))
+    return {id_: max(balance, ZERO) for id_, balance in session.execute(ledger.select(Receivable.id, ledger.balance))}
+
+
+def load_held_cheques(session: Session) -> tuple[HeldCheque, ...]:
+    """Load the cheques held for a later deposit, earliest deposit date first.
+
+    Runs two SQL statements, or one if there is no such cheque.
+    """
+    query = (
+        select(Payment, func.coalesce(Party.name, Payment.payer), Receivable.id, Split.amount, Receivable.party_id)
+        .join(Split, Split.transaction_id == Payment.id)
+        .outerjoin(Party, Party.id == Payment.party_id)
+        .outerjoin(Receivable, (Receivable.id == Split.receivable_id) & is_collected())
+        .where(Payment.booked_on.is_(None), Payment.cancelled_on.is_(None))
+        .order_by(Payment.deposit_from, Payment.id)
+    )
+    if not (parts := session.execute(query).all()):
+        return ()
+    balances = load_open_balances(session, {part[2] for part in parts if part[2]})
+    cheques: dict[int, HeldCheque] = {}
+    for payment, name, due_id, amount, party_id in parts:
+        previous = cheques.get(payment.id)
+        balance = balances.get(due_id, ZERO)
+        balances[due_id] = max(balance - amount, ZERO)
+        cheques[payment.id] = copy_fields(
+            HeldCheque,
+            payment,
+            name=name,
+            until=payment.deposit_from,
+            party_ids=frozenset(filter(None, (payment.party_id, party_id, *(previous.party_ids if previous else ())))),
+            spare=(previous.spare if previous else ZERO) + (max(amount - balance, ZERO) if due_id else ZERO),
+        )
+    return tuple(cheques.values())
+
+
+def load_batch_lines(session: Session, on: date, *conditions: ColumnElement[bool]) -> tuple[PaymentBatchLine, ...]:
+    """Load the payments matching SQL conditions with their allocations, in order of entry."""
+    of_payments = is_of_payments(select(Payment.id).where(*conditions).correlate(None))
+    debtor = func.coalesce(Party.name, Receivable.counterparty, "")
+    splits = select_splits(Split.receivable_id, Split.category_id, Receivable.party_id, debtor).where(of_payments)
+    splits = join_part_names(splits).outerjoin(Party, Party.id == Receivable.party_id)
+    targets = {row[:2]: row[2:] for row in session.execute(splits)}
+    balances = load_open_balances(session, {receivable_id for receivable_id, _category_id in targets if receivable_id})
+    shares: dict[int, list[PaymentShare]] = {}
+    for allocation in load_allocations(session, of_payments):
+        if not allocation.is_credit:
+            party_id, name, *names = targets[allocation.receivable_id, allocation.category_id]
+            balance = balances.get(allocation.receivable_id or 0, ZERO)
+            shares.setdefault(allocation.payment_id, []).append(
+                copy_fields(
+                    PaymentShare,
+                    allocation,
+                    part=build_payment_part(allocation.amount, names),
+                    party_id=party_id,
+                    name=name,
+                    # for a held cheque, the balance after its deposit
+                    left=max(balance - allocation.amount, ZERO) if allocation.is_held else balance,
+                )
+            )
+    query = select(Payment, Party.name).outerjoin(Party, Party.id == Payment.party_id).where(*conditions)
+    return tuple(
+        copy_fields(
+            PaymentBatchLine,
+            payment,
+            name=name or payment.payer,
+            shares=tuple(shares.get(payment.id, ())),
+            kept_until=payment.deposit_from if (payment.deposit_from or on) > on else None,
+        )
+        for payment, name in session.execute(query.order_by(Payment.id))
+    )
+
+
+def load_slip_lines(session: Session, on: date, slip_id: int) -> tuple[PaymentBatchLine, ...]:
+    """Load the cheques of a deposit slip under the names that they bear: for a child, the guardian's."""
+    lines = load_batch_lines(session, on, Payment.slip_id == slip_id)
+    adults = PayingAdults(session, [line.party_id for line in lines if line.party_id])
+    named = []
+    for line in lines:
+        adult = adults.find(line.party_id, line.paid_on)
+        named.append(line if adult is None else replace(line, party_id=adult.party_id, name=adult.name))
+    return tuple(named)
+
+
+def load_payment_batch_detail(session: Session, on: date, ids: Collection[int]) -> PaymentBatchDetail:
+    """Load the batch entry screen: the given payments not yet deposited, other cheques, recent slips."""
+    # A cheque without ``deposit_from`` was deposited without a slip.
+    is_in_batch = Payment.deposit_from.is_not(None) | (Payment.method != PaymentMethod.CHEQUE)
+    year_count = (
+        session.scalar(
+            select(func.count(DepositSlip.id)).where(
+                DepositSlip.number.startswith(f"{format_deposit_slip_prefix(on)}-")
+            )
+        )
+        or 0
+    )
+    return PaymentBatchDetail(
+        lines=load_batch_lines(session, on, Payment.id.in_(ids), is_undeposited(), is_in_batch),
+        waiting=load_undeposited_cheques(session, on, ids),
+        deposit_slips=load_deposit_slip_rows(session, DepositSlip.cancelled_on.is_(None), limit=_LATEST_DEPOSIT_SLIPS),
+        number=format_deposit_slip_number(on, year_count + 1),
+        currency=load_currency(session).code,
+        on=on,
+    )

@@ -1,0 +1,347 @@
+"""Load the debtors and payers who receive dues letters."""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from collections.abc import Collection, Iterable, Mapping
+from dataclasses import replace
+from datetime import date, timedelta
+from typing import Any
+from zoneinfo import ZoneInfo
+
+from sqlalchemy import case, exists, func, select
+from sqlalchemy.orm import Session
+
+from secretariat.db.statement_cache import alias
+from secretariat.features.association.queries import (
+    load_association,
+    load_enabled_features,
+    load_time_zone,
+)
+from secretariat.features.dues.hookspecs import DEBTOR_EMAILS, PROBABLE_PAYMENTS
+from secretariat.features.dues.models import Campaign, Due
+from secretariat.features.dues.queries.due_balances import load_dues_paid_by, load_unpaid_dues
+from secretariat.features.dues.queries.other_debts import load_other_debts
+from secretariat.features.dues.queries.payments import load_payment_rows
+from secretariat.features.dues.rows.debts import BouncedPayment, Debtor
+from secretariat.features.dues.rows.deposits import PayerKey, get_payer_key
+from secretariat.features.dues.rows.dues import DueRow, Payer
+from secretariat.features.dues.rules.reminder_schedule import (
+    CALL,
+    NOTICE,
+    OTHER_REMINDER,
+    REMINDER,
+    PastReminder,
+    ReminderSchedule,
+)
+from secretariat.features.dues.rules.settlement import DuesOrigin
+from secretariat.features.ledger.models import (
+    Invoice,
+    InvoiceItem,
+    Payment,
+    Receivable,
+    Split,
+    Transaction,
+)
+from secretariat.features.ledger.queries.allocations import (
+    is_booked,
+    is_of_payments,
+    load_allocations,
+    select_splits,
+)
+from secretariat.features.ledger.queries.invoices import select_invoiced
+from secretariat.features.ledger.rules.kinds import PaymentReversal, TransactionKind
+from secretariat.features.mail.models import Mailing, Message
+from secretariat.features.mail.queries import has_changed_since_mailing
+from secretariat.features.mail.rows import build_guest_recipient
+from secretariat.features.mail.rules.message_states import (
+    MANUAL_SEND_STATES,
+    SENT_STATES,
+    UNDELIVERED_STATES,
+    MessageState,
+)
+from secretariat.features.members.models import Membership
+from secretariat.features.members.queries.addressees import DUES_RECIPIENT_ROLES, load_addressees
+from secretariat.features.members.queries.members import select_current_memberships
+from secretariat.features.members.rows import MemberAddressee
+from secretariat.features.members.rules.members import ENDED, Channel
+
+
+def load_debtors(
+    session: Session, on: date, dues: Iterable[DueRow], *, checks_bank: bool = False
+) -> tuple[Debtor, ...]:
+    """Load the members who owe the given dues, with their reminder history, sorted by name.
+
+    Runs nine SQL statements, and more with ``checks_bank``, which looks for payments not recorded yet.
+    """
+    bank_dates = _load_bank_dates(session) if checks_bank else {}
+    owed: dict[int, list[DueRow]] = {}
+    for due in dues:
+        owed.setdefault(due.party_id, []).append(due)
+    letters = _load_reminder_history(session, (REMINDER, NOTICE))
+    departures = _load_departure_dates(session)
+    cycle = load_reminder_schedule(session)
+    bounces = _load_bounced_payments(session, on)
+    debtors = (
+        Debtor(
+            reader=reader,
+            dues=tuple(owed[party_id]),
+            cycle=replace(cycle, after=timedelta()) if all(due.is_automatic for due in owed[party_id]) else cycle,
+            bounces=tuple(bounces.get(party_id, ())),
+            left_on=departures.get(party_id),
+            at_bank_on=bank_dates.get(party_id),
+            reminder_history=_list_reminders(letters, party_id, owed[party_id]),
+        )
+        for party_id, reader in load_addressees(session, on, DUES_RECIPIENT_ROLES, owed).items()
+    )
+    return tuple(sorted(debtors, key=lambda debtor: (debtor.reader.sort_key, debtor.reader.party_id)))
+
+
+def load_newcomers_to_call(session: Session, on: date) -> tuple[DueRow, ...]:
+    """Load the unpaid dues made outside a call that has left, whose members were sent neither a call nor an invoice."""
+    calls = exists().where(Mailing.kind == CALL, Mailing.about_id == Campaign.id).correlate(Campaign, Due)
+    has_own_call = calls.where(
+        Message.mailing_id == Mailing.id, Message.party_id == Due.party_id, Message.state != MessageState.WITHDRAWN
+    )
+    query = (
+        select(Due.id)
+        .join(Campaign, Campaign.id == Due.campaign_id)
+        .where(Campaign.origin == DuesOrigin.CALL, Campaign.closed_on.is_(None), Campaign.ends_on >= on)
+        .where(Campaign.sent_on.is_not(None) | (Campaign.due_on < on) | calls)
+        .where(Due.origin == DuesOrigin.UNCALLED, ~has_own_call)
+    )
+    dues = load_unpaid_dues(session, on, Due.id.in_(query.correlate(None)))
+    return tuple(due for due in dues if due.awaits_call and not (due.invoice or due.has_left))
+
+
+def load_other_debtors(session: Session, on: date, debts: Iterable[DueRow]) -> tuple[Debtor, ...]:
+    """Load those who owe the given places and sales, members or not, sorted by name.
+
+    Only the latest reminder is in their history, so that no number of them leads to a formal notice.
+    """
+    owed: dict[int, list[DueRow]] = {}
+    for debt in debts:
+        owed.setdefault(debt.party_id, []).append(debt)
+    if not owed:
+        return ()
+    letters = _load_reminder_history(session, (OTHER_REMINDER,))
+    bank_dates = _load_bank_dates(session)
+    cycle = replace(load_reminder_schedule(session), after=timedelta(), count=2)
+    bounces = _load_bounced_payments(session, on)
+    readers = _load_readers(session, on, {key: (rows[0].name, rows) for key, rows in owed.items()})
+    debtors = (
+        Debtor(
+            reader=reader,
+            dues=tuple(owed[key]),
+            cycle=cycle,
+            bounces=tuple(bounces.get(max(key, 0), ())),
+            at_bank_on=bank_dates.get(key),
+            reminder_history=tuple(letters.get(key if key > 0 else reader.email, ())[-1:]),
+        )
+        for key, reader in readers.items()
+    )
+    return tuple(sorted(debtors, key=lambda debtor: (debtor.reader.sort_key, debtor.reader.party_id)))
+
+
+def _load_bank_dates(session: Session) -> dict[int, date]:
+    sources = PROBABLE_PAYMENTS.enabled(load_enabled_features(session))
+    return {party_id: day for load_dates in sources for party_id, day in load_dates(session).items()}
+
+
+def load_debtor_emails(session: Session) -> dict[int, str]:
+    return {id_: email for load in DEBTOR_EMAILS.all() for id_, email in load(session).items() if email}
+
+
+def _load_readers(
+    session: Session, on: date, people: Mapping[int, tuple[str, Iterable[DueRow]]]
+) -> dict[int, MemberAddressee]:
+    """Load the addressees of ``people``, who are (name, debts) by party id or by negative stand-in id."""
+    party_ids = [key for key in people if key > 0]
+    readers = load_addressees(session, on, DUES_RECIPIENT_ROLES, party_ids, with_non_members=True)
+    emails = load_debtor_emails(session) if len(party_ids) < len(people) else {}
+    for key, (name, debts) in people.items():
+        if key < 0:
+            own = (debt for debt in debts if get_payer_key(debt.party_id, debt.name) == get_payer_key(None, name))
+            email = next((emails[debt.id] for debt in own if debt.id in emails), "")
+            readers[key] = build_guest_recipient(key, name, email, is_person=bool(email))
+    return readers
+
+
+def _list_reminders(
+    letters: Mapping[int | str, list[PastReminder]], party_id: int, dues: Iterable[DueRow]
+) -> tuple[PastReminder, ...]:
+    """List a debtor's reminders, with those sent to a member who held one of the household's dues before."""
+    own = letters.get(party_id, [])
+    shared = (letter for due in dues for member in due.covered for letter in letters.get(member.party_id, ()))
+    return *own, *dict.fromkeys(letter for letter in shared if letter not in own)
+
+
+def _load_bounced_payments(session: Session, on: date) -> dict[int, list[BouncedPayment]]:
+    """Load the payments that bounced up to a date, by the debtor's party id; 0 if there is none."""
+    payment = alias(Payment, "original")
+    query = (
+        select_splits(
+            Receivable.party_id,
+            Receivable.id,
+            Transaction.booked_on,
+            payment.amount,
+            payment.method,
+            payment.cheque_number,
+        )
+        .join(payment, payment.id == Transaction.payment_id)
+        .join(Receivable, Receivable.id == Split.receivable_id)
+        .where(Transaction.kind == TransactionKind.REVERSAL, payment.ending == PaymentReversal.BOUNCED, is_booked(on))
+    )
+    bounces: defaultdict[int, list[BouncedPayment]] = defaultdict(list)
+    for party_id, due_id, ended_on, amount, method, number in session.execute(query):
+        bounces[party_id or 0].append(BouncedPayment(due_id, ended_on, amount, method, number))
+    return bounces
+
+
+def load_reminder_schedule(session: Session) -> ReminderSchedule:
+    """Load the association's delays and number of dues reminders (COT-8)."""
+    row = load_association(session)
+    return ReminderSchedule(timedelta(row.reminder_after_days), timedelta(row.reminder_every_days), row.reminder_count)
+
+
+def load_payers(
+    session: Session, on: date, payment_ids: Collection[int], *, are_debtors: bool = False
+) -> tuple[Payer, ...]:
+    """Load those who made the payments, sorted by name; one who is not in the directory has a negative id.
+
+    With ``are_debtors``, load the members whose dues were paid instead. Cancelled payments and held cheques are
+    ignored.
+    """
+    payments = {row.id: row for row in reversed(load_payment_rows(session, ids=payment_ids)) if row.is_received}
+    dues = {row.id: row for row in load_dues_paid_by(session, payment_ids, on)}
+    allocations = load_allocations(session, is_of_payments(list(payments)))
+    other_ids = {part.receivable_id for part in allocations if part.receivable_id and not part.is_credit} - dues.keys()
+    if other_ids and not are_debtors:
+        dues |= {row.id: row for row in load_other_debts(session, on, Receivable.id.in_(other_ids), settled=other_ids)}
+    ids_by_party: dict[int, tuple[set[int], set[int]]] = {}
+    stand_in_ids: dict[PayerKey, int] = {}
+    for allocation in allocations:
+        payment = payments[allocation.payment_id]
+        due = dues.get(allocation.receivable_id or 0)
+        party_ids = [payment.party_id]
+        if payment.party_id is None and payment.name and payment.parts:
+            party_ids = [stand_in_ids.setdefault(get_payer_key(None, payment.name), -payment.id)]
+        if are_debtors:
+            party_ids = [due.party_id, *(other.party_id for other in due.covered if not other.has_left)] if due else []
+        for party_id in filter(None, party_ids):
+            of_payments, of_dues = ids_by_party.setdefault(party_id, (set(), set()))
+            of_payments.add(payment.id)
+            of_dues.update([due.id] if due is not None else [])
+    people = {
+        key: (payments[min(of_payments)].name, [dues[id_] for id_ in of_dues])
+        for key, (of_payments, of_dues) in ids_by_party.items()
+    }
+    payers = (
+        Payer(
+            # Without any address, the receipt of somebody who is no member is printed to be handed over.
+            reader=reader
+            if reader.number or reader.email or reader.address_lines
+            else replace(reader, channel=Channel.PAPER, address_lines=(reader.name,), address_problem=None),
+            payments=tuple(payment for id_, payment in payments.items() if id_ in ids_by_party[party_id][0]),
+            dues=tuple(due for id_, due in dues.items() if id_ in ids_by_party[party_id][1]),
+        )
+        for party_id, reader in _load_readers(session, on, people).items()
+    )
+    return tuple(sorted(payers, key=lambda payer: (payer.reader.sort_key, payer.reader.party_id)))
+
+
+def load_payment_request_ids(session: Session, people: Iterable[Debtor]) -> dict[int, list[int]]:
+    """Return by party id the ids of the messages that requested the debtors' unpaid dues.
+
+    For each due, this is its invoice, or else its call. Undelivered messages and cancelled invoices are ignored.
+    """
+    reached = (Message.state.in_(SENT_STATES), Message.digest != "")
+    calls = (
+        select(Due.id, Message.id)
+        .join(Mailing, (Mailing.kind == CALL) & (Mailing.about_id == Due.campaign_id))
+        .join(Message, (Message.mailing_id == Mailing.id) & (Message.party_id == Due.party_id))
+    )
+    invoices = select_invoiced(InvoiceItem.receivable_id, Message.id).join(Message, Message.paper == Invoice.number)
+    sent = (session.execute(query.where(*reached).order_by(Message.id)) for query in (calls, invoices))
+    latest: dict[int, int] = {due_id: message_id for rows in sent for due_id, message_id in rows}
+    by_party = {
+        debtor.reader.party_id: [latest[due.id] for due in debtor.dues if due.id in latest] for debtor in people
+    }
+    return {party_id: messages for party_id, messages in by_party.items() if messages}
+
+
+def load_reminders_stamp(session: Session, excluded_id: int = 0) -> str:
+    """Return a token that changes whenever a new reminder or formal notice mailing is created.
+
+    Withdrawn messages and the mailing ``excluded_id`` are ignored.
+    """
+    query = select(func.max(Message.mailing_id)).join(Mailing, Mailing.id == Message.mailing_id)
+    conditions = (Mailing.kind.in_((REMINDER, NOTICE)), Message.state != MessageState.WITHDRAWN)
+    return str(session.scalar(query.where(*conditions, Mailing.id != excluded_id)) or "")
+
+
+def find_acknowledged_payers(
+    session: Session, kind: str, people: Iterable[Payer], campaign_id: int | None = None
+) -> dict[int, date | None]:
+    """Find the payers who already have an up-to-date receipt or certificate for all their payments.
+
+    Returns the sending date (None if unsent) by party id. A receipt about one payment covers only that payment; a
+    certificate covers its ``campaign_id``.
+    """
+    replaced = select(Message.replaces_id).where(Message.replaces_id.is_not(None))
+    is_valid = Message.state.not_in(UNDELIVERED_STATES | {MessageState.WITHDRAWN}) & Message.id.not_in(replaced)
+    query = select(Message.party_id, Mailing.id, Mailing.about_id, Message.sent_on).join(Mailing)
+    by_party: dict[int | None, list[Any]] = defaultdict(list)
+    for row in session.execute(query.where(Mailing.kind == kind, is_valid).order_by(Message.id.desc())):
+        by_party[row.party_id].append(row)
+
+    def find_letter(party_id: int, payment_id: int) -> Any:
+        about = (campaign_id,) if campaign_id is not None else (None, payment_id)
+        last = next((letter for letter in by_party[party_id] if letter.about_id in about), None)
+        return (
+            None
+            if last is None or has_changed_since_mailing(session, last.id, Payment, Payment.id == payment_id)
+            else last
+        )
+
+    sent_dates = {}
+    for payer in people:
+        letters = [find_letter(payer.reader.party_id, payment.id) for payment in payer.payments]
+        if letters and None not in letters:
+            sent_dates[payer.reader.party_id] = max(letters, key=lambda letter: letter.id).sent_on
+    return sent_dates
+
+
+def _load_departure_dates(session: Session) -> dict[int, date]:
+    query = select_current_memberships(Membership.party_id, Membership.left_on, Membership.state_since)
+    ended = session.execute(query.where(Membership.state.in_(ENDED)))
+    return {party_id: left_on or since or date.min for party_id, left_on, since in ended}
+
+
+def _load_reminder_history(session: Session, kinds: Collection[str]) -> dict[int | str, list[PastReminder]]:
+    """Load the delivered or queued letters of some kinds, oldest first, by party id or else by address."""
+    zone = ZoneInfo(load_time_zone(session))
+    replaced = select(Message.replaces_id).where(Message.replaces_id.is_not(None))
+    guest = case((Message.party_id.is_(None), Message.address))
+    all_by_hand = func.min(case((Message.state.in_(MANUAL_SEND_STATES), 1), else_=0))
+    query = (
+        select(Message.party_id, guest, Mailing.kind, Mailing.created_at, func.min(Message.sent_on), all_by_hand)
+        .join(Mailing, Mailing.id == Message.mailing_id)
+        # e-mail and paper copies count once
+        .group_by(Message.party_id, guest, Mailing.id, Mailing.kind, Mailing.created_at)
+        .order_by(Mailing.id)
+        .where(
+            Mailing.kind.in_(kinds),
+            Message.state.not_in(UNDELIVERED_STATES | {MessageState.WITHDRAWN}),
+            Message.id.not_in(replaced),
+        )
+    )
+    history: dict[int | str, list[PastReminder]] = {}
+    for party_id, address, kind, created_at, sent_on, by_hand in session.execute(query):
+        created_on = created_at.astimezone(zone).date()
+        history.setdefault(party_id or address or 0, []).append(
+            PastReminder(
+                created_on=created_on, sent_on=sent_on, is_notice=kind == NOTICE, is_sent_by_hand=bool(by_hand)
+            )
+        )
+    return history

@@ -1,0 +1,96 @@
+"""Detect the queued dues letters that have become stale."""
+
+from __future__ import annotations
+
+from sqlalchemy import select
+
+from secretariat.features.association.queries import (
+    has_automatic_dues,
+)
+from secretariat.features.dues.models import ActivityPrice, Due, Enrolment, ScaleLine
+from secretariat.features.dues.queries.balance_sql import select_payments_of_dues
+from secretariat.features.dues.queries.enrolment_plan import load_renewals
+from secretariat.features.dues.queries.household_dues import is_due_of
+from secretariat.features.dues.queries.letter_recipients import load_debtor_emails
+from secretariat.features.dues.queries.payments import load_open_charges
+from secretariat.features.dues.queries.season_prices import load_season_terms
+from secretariat.features.ledger.models import (
+    Invoice,
+    Payment,
+    Receivable,
+    Refund,
+)
+from secretariat.features.ledger.queries.invoices import is_credited
+from secretariat.features.mail.models import Message
+from secretariat.features.mail.queries import PendingMessage
+from secretariat.features.members.models import Headcount, MemberActivity, MemberDiscount, Membership
+
+
+def has_cancelled_invoice(outgoing: PendingMessage) -> bool:
+    """Return whether an outgoing message carries an invoice cancelled by a credit note."""
+    numbers = select(Message.paper).where(
+        Message.mailing_id == outgoing.mailing.id, Message.party_id.in_(outgoing.party_ids)
+    )
+    return (
+        outgoing.session.scalar(select(Invoice.id).where(Invoice.number.in_(numbers), is_credited()).limit(1))
+        is not None
+    )
+
+
+def has_due_or_payment_changed(outgoing: PendingMessage) -> bool:
+    """Return whether the recipients' dues or payments changed after the message was written."""
+    return any(outgoing.has_changed(kind, kind.party_id.in_(outgoing.party_ids)) for kind in (Due, Payment))
+
+
+def has_debt_changed(outgoing: PendingMessage) -> bool:
+    """Return whether the dues that a message asks for may no longer be owed as it says."""
+    if has_due_or_payment_changed(outgoing):
+        return True
+    # An automatic due that is not owed after all is deleted, or handed to another member of the household.
+    return has_automatic_dues(outgoing.session) and not load_open_charges(outgoing.session, outgoing.party_ids)
+
+
+def has_renewed(outgoing: PendingMessage) -> bool:
+    """Return whether a recipient of a renewal letter was enrolled for its season after it was written."""
+    of_season = Enrolment.year == outgoing.mailing.about_id
+    return outgoing.has_changed(Enrolment, of_season & Enrolment.party_id.in_(outgoing.party_ids))
+
+
+def has_renewal_price_changed(outgoing: PendingMessage) -> bool:
+    """Return whether the amount in a renewal letter is no longer expected, or what it comes from has changed."""
+    terms = load_season_terms(outgoing.session, outgoing.at.date(), outgoing.mailing.about_id)
+    renewals = load_renewals(outgoing.session, terms, outgoing.party_ids)
+    if not renewals.keys() >= set(outgoing.party_ids):
+        return True
+    members = [member for due in renewals.values() for member in due.enrollees]
+    rate_ids = {member.category_id for member in members}
+    activity_ids = {activity_id for member in members for activity_id in member.activities}
+    sources = (
+        (Membership, Membership.party_id.in_(renewals)),
+        (MemberActivity, MemberActivity.party_id.in_(renewals)),
+        (MemberDiscount, MemberDiscount.party_id.in_(renewals)),
+        (ScaleLine, (ScaleLine.scale_id == terms.scale_id) & ScaleLine.category_id.in_(rate_ids)),
+        (ActivityPrice, ActivityPrice.activity_id.in_(activity_ids)),
+        (Enrolment, Enrolment.due_id.in_({due.due_id for due in renewals.values() if due.due_id})),
+    )
+    return any(outgoing.has_changed(model, condition) for model, condition in sources)
+
+
+def has_other_debt_changed(outgoing: PendingMessage) -> bool:
+    """Return whether the recipients' places or sales were paid or changed after the message was written."""
+    emails = {} if all(outgoing.party_ids) else load_debtor_emails(outgoing.session)
+    guest_ids = [id_ for id_, email in emails.items() if email == outgoing.address]
+    return outgoing.has_changed(Receivable, Receivable.party_id.in_(outgoing.party_ids) | Receivable.id.in_(guest_ids))
+
+
+def has_new_headcounts(outgoing: PendingMessage) -> bool:
+    """Return whether all recipients declared a headcount after the message was written."""
+    return all(outgoing.has_changed(Headcount, Headcount.party_id == party_id) for party_id in outgoing.party_ids)
+
+
+def has_reversed_payment(outgoing: PendingMessage) -> bool:
+    """Return whether a payment by or for the recipients was cancelled or refunded since queuing."""
+    allocated_ids = select_payments_of_dues(is_due_of(outgoing.party_ids))
+    of_recipients = Payment.party_id.in_(outgoing.party_ids) | Payment.id.in_(allocated_ids)
+    is_reversed = Payment.cancelled_on.is_not(None) | Payment.id.in_(select(Refund.payment_id).correlate(None))
+    return outgoing.has_changed(Payment, of_recipients & is_reversed)

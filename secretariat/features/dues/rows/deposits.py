@@ -1,0 +1,193 @@
+"""Define the rows for batch entry of payments and for cheque deposit slips."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from dataclasses import dataclass, field
+from datetime import date
+from decimal import Decimal
+
+from secretariat.core.text_normalization import name_key
+from secretariat.features.dues.rows.dues import PaymentPart
+from secretariat.features.dues.rules.settlement import Charge
+from secretariat.features.ledger.rows.book import FinanceCategoryRow
+from secretariat.features.ledger.rules.kinds import ZERO, AccountKind, CategoryKey, PaymentMethod
+
+PayerKey = int | str
+"""A party id, or the ``name_key`` of somebody who is not in the directory."""
+
+
+def get_payer_key(party_id: int | None, name: str) -> PayerKey:
+    return party_id if party_id is not None and party_id > 0 else name_key(name)
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class PayerAccount:
+    """Hold a payer's open debts and payment habits, used to prefill a payment.
+
+    ``dues`` includes places and sales and treats held cheques as paid; ``owed`` does neither. ``expected`` gives
+    amounts and ``labels`` years or names, by receivable id. ``paid_by`` maps the names of third-party payers to the
+    last year in which they paid. ``name`` is set for a payer who is not among the members.
+    """
+
+    name: str = ""
+    dues: tuple[Charge, ...] = ()
+    owed: Decimal = ZERO
+    expected: Mapping[int, Decimal] = field(default_factory=dict)
+    labels: Mapping[int, str] = field(default_factory=dict)
+    bank: str = ""
+    bank_year: int = 0
+    paid_by: Mapping[str, int] = field(default_factory=dict)
+    search_key: str = ""
+    invoice_numbers: Mapping[int, str] = field(default_factory=dict)  # by receivable id
+    housemate_ids: tuple[int, ...] = ()
+    guardian: str = ""  # the name of the adult who pays for a child
+
+    @property
+    def remaining(self) -> Decimal:
+        """Return the balance not covered by any recorded payment or held cheque."""
+        return sum((due.balance for due in self.dues), ZERO)
+
+    @property
+    def expected_amount(self) -> Decimal:
+        """Return the amount that the member is expected to pay."""
+        return sum(self.expected.values(), ZERO)
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class PaymentShare:
+    """Hold the part of a payment that goes to one receivable, with the balance ``left``, or to a category."""
+
+    part: PaymentPart
+    party_id: int | None = None
+    name: str = ""
+    left: Decimal = ZERO
+    receivable_id: int | None = None
+    category_id: int | None = None
+    event_id: int | None = None
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class PaymentBatchLine:
+    """Hold one payment of a batch or deposit slip; a cheque must not be deposited before ``kept_until``."""
+
+    id: int
+    version: int
+    party_id: int | None
+    name: str
+    paid_on: date
+    amount: Decimal
+    method: PaymentMethod
+    cheque_number: str
+    bank: str
+    reference: str
+    kept_until: date | None
+    shares: tuple[PaymentShare, ...]
+    account_id: int | None = None
+    deposit_from: date | None = None
+    description: str = ""
+
+    @property
+    def parts(self) -> tuple[PaymentPart, ...]:
+        return tuple(share.part for share in self.shares)
+
+    @property
+    def credit(self) -> Decimal:
+        """Return the part of the payment that is kept for its payer."""
+        return self.amount - sum((part.amount for part in self.parts), ZERO)
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class DepositSlipRow:
+    """Hold a deposit slip; ``is_matched`` is true once it is matched with a bank line."""
+
+    id: int
+    number: str
+    deposited_on: date
+    account: str
+    cheque_count: int
+    total: Decimal
+    cancelled_on: date | None
+    is_matched: bool
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class HeldCheque:
+    """Hold a cheque kept for deposit from the date ``until`` (possibly past), not yet counted as received.
+
+    ``party_ids`` are the payer and the members whose dues it covers; ``spare`` is the part that is no longer owed.
+    """
+
+    id: int
+    number: str  # of the payment
+    name: str
+    amount: Decimal
+    paid_on: date
+    until: date
+    party_ids: frozenset[int]
+    spare: Decimal
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class UndepositedCheques:
+    """Summarise the cheques ready for deposit and on no slip; the oldest has waited ``since`` a date.
+
+    ``kept`` lists the held cheques; those whose date has come are also in ``ids``.
+    """
+
+    ids: tuple[int, ...] = ()
+    total: Decimal = ZERO
+    since: date | None = None
+    currency: str = "EUR"
+    kept: tuple[HeldCheque, ...] = ()
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class PaymentBatchDetail:
+    """Hold a payment batch in order of entry, other undeposited cheques, recent slips and the next slip ``number``."""
+
+    lines: tuple[PaymentBatchLine, ...]
+    waiting: UndepositedCheques
+    deposit_slips: tuple[DepositSlipRow, ...]
+    number: str
+    currency: str
+    on: date
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class PaymentDestinations:
+    """Hold the open accounts as (id, name, kind), oldest first, the categories other than dues, and known banks."""
+
+    accounts: tuple[tuple[int, str, AccountKind], ...] = ()
+    categories: tuple[FinanceCategoryRow, ...] = ()
+    banks: tuple[str, ...] = ()
+    currency: str = "EUR"
+
+    def find_category_id(self, key: CategoryKey) -> int | None:
+        return next((category.id for category in self.categories if category.key is key), None)
+
+    def find_method(self, account_id: int | None) -> PaymentMethod | None:
+        """Return the usual means of payment into an account, or None without one."""
+        methods = {
+            AccountKind.CASH: PaymentMethod.CASH,
+            AccountKind.CHEQUES: PaymentMethod.CHEQUE,
+            AccountKind.ONLINE: PaymentMethod.CARD,
+            AccountKind.VOUCHERS: PaymentMethod.VOUCHER,
+        }
+        kinds = (kind for id_, _name, kind in self.accounts if id_ == account_id)
+        return next((methods.get(kind, PaymentMethod.TRANSFER) for kind in kinds), None)
+
+    def list_accounts(self, method: PaymentMethod) -> list[tuple[int, str]]:
+        """List the accounts that a means of payment can reach as (id, name), the default one first."""
+        kinds = {
+            PaymentMethod.TRANSFER: [AccountKind.BANK, AccountKind.SAVINGS],
+            PaymentMethod.CASH: [AccountKind.CASH],
+            PaymentMethod.CARD: [AccountKind.BANK, AccountKind.ONLINE],
+            PaymentMethod.VOUCHER: [],  # its account is chosen with the means
+        }
+        return [
+            (id_, name)
+            for wanted in kinds.get(method, [AccountKind.BANK])
+            for id_, name, kind in self.accounts
+            if kind is wanted
+        ]

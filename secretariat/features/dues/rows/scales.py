@@ -1,0 +1,34 @@
+"""Define the rows of dues scales."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+from datetime import date
+
+from secretariat.features.association.rules import MembershipPeriod, MembershipYearKind, compute_membership_period
+from secretariat.features.dues.rows.dues import ScaleRow
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class CategoryChoice:
+    """Hold a member category with its number of active members."""
+
+    id: int
+    name: str
+    is_honorary: bool
+    member_count: int
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class ScaleDetail:
+    """Hold the data of the dues scale screen."""
+
+    scales: tuple[ScaleRow, ...]
+    categories: tuple[CategoryChoice, ...]
+    currency: str
+    year_kind: MembershipYearKind
+    year_start_month: int
+
+    def get_membership_year(self, on: date) -> MembershipPeriod:
+        """Return the membership year that contains a date."""
+        return compute_membership_period(self.year_kind, self.year_start_month, on)

@@ -1,0 +1,247 @@
+"""Compute prorated dues, payment allocations and the dues status of a member."""
+
+from __future__ import annotations
+
+import enum
+from collections.abc import Collection, Iterable, Mapping, Sequence
+from dataclasses import dataclass, replace
+from datetime import date, timedelta
+from decimal import Decimal
+
+from secretariat.core.errors import UserError
+from secretariat.core.i18n import N_
+from secretariat.core.money import Currency, round_half_up
+from secretariat.features.ledger.rules.kinds import ZERO
+
+MIN_PAYMENT_TERM = timedelta(days=30)
+"""Minimum time allowed to pay a call for dues."""
+Reason = tuple[str, Mapping[str, object]]
+
+
+class Prorata(enum.StrEnum):
+    """How dues of a member who joins during the year are reduced (domain 3.2)."""
+
+    NONE = "none"
+    MONTH = "month"
+    QUARTER = "quarter"
+    DAY = "day"
+    FROM_DATE = "from_date"  # a fixed percentage off from a date of the season
+
+
+class DuesOrigin(enum.StrEnum):
+    """List the ways in which a due, or the campaign that holds it, comes to exist (decision 067)."""
+
+    CALL = "call"
+    AUTOMATIC = "automatic"  # owed without a call, in an association of persons
+    UNCALLED = "payment"  # enrolled outside a call, where dues are called; such a campaign is not listed
+
+
+class DuesStatus(enum.StrEnum):
+    """Payment status of a member's dues on a date; computed, never stored."""
+
+    UP_TO_DATE = "up_to_date"
+    CHEQUES_HELD = "cheques_held"  # cheques kept for later cover all that is left
+    PARTLY = "partly"  # paid in part, the rest not yet past its due date
+    DUE = "due"  # called, not yet past its due date
+    LATE = "late"
+    NOT_CALLED = "not_called"
+    TO_RENEW = "to_renew"  # a current member who is not enrolled, which is no debt
+    NEXT_SEASON = "next_season"  # joined for a season that has not started
+    EXEMPT = "exempt"  # honorary, or nothing to pay
+
+    @property
+    def is_up_to_date(self) -> bool:
+        """Return whether nothing is overdue; dues called but not yet payable do not count (AG-12)."""
+        return self is not DuesStatus.LATE
+
+
+class OverAllocationError(UserError):
+    """Raised when an allocation exceeds the balance of a due or the amount received."""
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Charge:
+    """Hold an uncancelled due, or another debt such as a place or a sale, with the amount paid so far."""
+
+    id: int
+    year: int
+    amount: Decimal
+    called_on: date
+    due_on: date
+    starts_on: date
+    ends_on: date
+    paid: Decimal = ZERO
+    label: str = ""  # of the year, « 2026-2027 », or what another debt is for
+    held: Decimal = ZERO  # what cheques kept for later will pay; loaded for statuses only
+    is_due: bool = True
+
+    @property
+    def year_label(self) -> str:
+        return self.label or str(self.year)
+
+    @property
+    def balance(self) -> Decimal:
+        return self.amount - self.paid
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class DuesStatusResult:
+    """Hold a member's dues status on a date, with the reason.
+
+    ``year`` is the year of the deciding due. ``called`` and ``paid`` concern the current year; ``balance`` covers all
+    years that have begun. ``reason`` is an ``N_`` message and its raw values. ``renewal`` is the amount expected
+    from a current member who is not enrolled, or from her household; she may also be late for an earlier season.
+    """
+
+    standing: DuesStatus
+    year: int | None
+    called: Decimal
+    paid: Decimal
+    balance: Decimal
+    reason: Reason
+    renewal: Decimal | None = None
+    has_missed_renewal: bool = False  # an amount is expected and the last day to pay has passed
+    coming_year: str = ""  # the label of a year called in advance, if no other due decides the status
+    held: Decimal = ZERO  # the part of ``balance`` that cheques kept for later cover
+
+    @property
+    def unpaid(self) -> Decimal:
+        return self.balance - self.held
+
+    @property
+    def is_up_to_date(self) -> bool:
+        """Return whether the member meets statutes that require paid dues."""
+        return self.standing.is_up_to_date and not self.has_missed_renewal
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class PaymentSplit:
+    """Hold the split of a payment: ``parts`` by due id, and the ``rest`` kept as credit."""
+
+    parts: Mapping[int, Decimal]
+    rest: Decimal
+
+    @property
+    def shares(self) -> tuple[tuple[int | None, Decimal], ...]:
+        """Return the non-zero (due id, amount) pairs of the payment; the id is None for credit."""
+        return tuple((due_id, part) for due_id, part in (*self.parts.items(), (None, self.rest)) if part)
+
+
+def compute_vat(net: Decimal, rate: Decimal, currency: Currency) -> Decimal:
+    """Compute the rounded tax on a net amount; ``rate`` is a percentage (TV-COT-03)."""
+    return round_half_up(net * rate / 100, currency)
+
+
+def split_payment(
+    amount: Decimal,
+    dues: Iterable[Charge],
+    chosen: Mapping[int, Decimal] | None = None,
+    first_ids: Collection[int] = (),
+) -> PaymentSplit:
+    """Split an amount among open dues: as ``chosen`` (amounts by due id), or else ``first_ids``, then the oldest.
+
+    Other debts come after the dues, but any debt whose balance equals the amount has priority. Raises
+    ``OverAllocationError`` if a chosen part exceeds its balance, or their sum exceeds the amount.
+    """
+    ordered = sorted(dues, key=lambda due: (not due.is_due, due.due_on, due.id))
+    open_dues = {due.id: due for due in ordered if due.balance > 0}
+    parts: dict[int, Decimal] = {}
+    if chosen is None:
+        remaining = amount
+        for due in sorted(open_dues.values(), key=lambda due: (due.id not in first_ids, due.balance != amount)):
+            if remaining <= 0:
+                break
+            parts[due.id] = min(remaining, due.balance)
+            remaining -= parts[due.id]
+        return PaymentSplit(parts=parts, rest=remaining)
+    for due_id, part in chosen.items():
+        if part <= 0:
+            continue
+        if due_id not in open_dues or part > open_dues[due_id].balance:
+            raise OverAllocationError(N_("One of the chosen dues has just been paid or changed. Check the amounts."))
+        parts[due_id] = part
+    rest = amount - sum(parts.values(), ZERO)
+    if rest < 0:
+        raise OverAllocationError(N_("The allocated total exceeds the payment. Lower one of the amounts."))
+    return PaymentSplit(parts=parts, rest=rest)
+
+
+def apply_allocations(dues: Iterable[Charge], parts: Mapping[int, Decimal]) -> tuple[Charge, ...]:
+    """Return copies of the dues with ``parts`` (amounts by due id) added to their paid totals."""
+    return tuple(replace(due, paid=due.paid + parts[due.id]) if due.id in parts else due for due in dues)
+
+
+def compute_dues_status(
+    dues: Iterable[Charge], on: date, *, is_exempt: bool = False, settled_year: int | str | None = None
+) -> DuesStatusResult:
+    """Compute a member's dues status on a date, from dues whose ``paid`` runs through that date.
+
+    Settled dues of earlier years may be omitted; ``settled_year`` then names the last of those years.
+    """
+    all_called = sorted((due for due in dues if due.called_on <= on), key=lambda due: (due.due_on, due.id))
+    # A call for a future year decides the status only if it is the member's first.
+    called = [due for due in all_called if due.starts_on <= on or due.due_on < on] or all_called
+    held = {due.id: min(due.held, due.balance) for due in called if due.held and due.balance > 0}
+    held_total = sum(held.values(), ZERO)
+    unpaid = [due for due in apply_allocations(called, held) if due.balance > 0]
+    owed = sum((due.balance for due in unpaid), ZERO)
+    running = [due for due in called if due.starts_on <= on <= due.ends_on]
+
+    def build_result(status: DuesStatus, reason: Reason, year: int | None = None) -> DuesStatusResult:
+        return DuesStatusResult(
+            standing=status,
+            year=year,
+            called=sum((due.amount for due in running), ZERO),
+            paid=sum((due.paid for due in running), ZERO),
+            balance=owed + held_total,
+            held=held_total,
+            reason=reason,
+        )
+
+    late = [due for due in unpaid if due.due_on < on]
+    if late:
+        return build_result(DuesStatus.LATE, _build_late_reason(late), late[0].year)
+    if unpaid:
+        first = next((due for due in unpaid if due.paid > 0), unpaid[0])
+        if first.paid > 0:
+            return build_result(DuesStatus.PARTLY, (N_("partly paid: {balance} left"), {"balance": owed}), first.year)
+        return build_result(DuesStatus.DUE, (N_("due on {due_on}"), {"due_on": first.due_on}), first.year)
+    if held:
+        year = max(due.year for due in called if due.id in held)
+        return build_result(DuesStatus.CHEQUES_HELD, (N_("cheques handed in"), {}), year)
+    if running:
+        due = running[-1]
+        if due.amount == 0:
+            return build_result(DuesStatus.EXEMPT, (N_("exempt from dues"), {}), due.year)
+        return build_result(DuesStatus.UP_TO_DATE, (N_("{year} dues paid"), {"year": due.year_label}), due.year)
+    if is_exempt:
+        return build_result(DuesStatus.EXEMPT, (N_("exempt from dues"), {}))
+    last = called[-1].year_label if called else settled_year
+    if last is not None:
+        return build_result(
+            DuesStatus.NOT_CALLED, (N_("dues paid for {year}, none requested since"), {"year": str(last)})
+        )
+    return build_result(DuesStatus.NOT_CALLED, (N_("no dues requested"), {}))
+
+
+def compute_single_due_status(
+    amount: Decimal, paid: Decimal, due_on: date, on: date, held: Decimal = ZERO
+) -> DuesStatus:
+    """Compute the payment status of one due on a date."""
+    if paid >= amount:
+        return DuesStatus.UP_TO_DATE if amount > 0 else DuesStatus.EXEMPT
+    if paid + held >= amount:
+        return DuesStatus.CHEQUES_HELD
+    if due_on < on:
+        return DuesStatus.LATE
+    return DuesStatus.PARTLY if paid + held > 0 else DuesStatus.DUE
+
+
+def _build_late_reason(late: Sequence[Charge]) -> Reason:
+    first = late[0]
+    if len({due.year for due in late}) > 1:
+        return N_("dues unpaid since {year}"), {"year": first.year_label}
+    balance = sum((due.balance for due in late), ZERO)
+    if first.paid > 0:
+        return N_("{year} dues partly paid: {balance} left"), {"year": first.year_label, "balance": balance}
+    return N_("{year} dues unpaid"), {"year": first.year_label}

@@ -1,0 +1,323 @@
+"""Adjust, cancel and follow up individual dues, and read members' debts."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from datetime import date
+from decimal import Decimal
+
+from sqlalchemy import select
+
+from secretariat.core.errors import UserError, ValidationError
+from secretariat.core.i18n import N_, _
+from secretariat.core.locale_formatting import format_money
+from secretariat.core.money import Currency, check_amount
+from secretariat.db.unit_of_work import WriteUnit
+from secretariat.features.association.base_service import BaseService
+from secretariat.features.association.queries import load_currency, load_today
+from secretariat.features.dues import queries
+from secretariat.features.dues.commands import (
+    AddDueLines,
+    AdjustDue,
+    AgreeInstalments,
+    CancelDue,
+    RecordDebtorNote,
+    SetDueFollowUp,
+)
+from secretariat.features.dues.models import Due, Instalment
+from secretariat.features.dues.queries.debts_by_member import (
+    load_debtor_summary,
+    load_debts_detail,
+    load_member_payments,
+)
+from secretariat.features.dues.queries.household_dues import is_due_of
+from secretariat.features.dues.queries.other_debts import load_other_debts
+from secretariat.features.dues.rows.debts import DebtsDetail
+from secretariat.features.dues.rows.dues import DueRow, PaymentRow
+from secretariat.features.dues.rules.settlement import DuesStatusResult, compute_vat
+from secretariat.features.dues.service.allocations import cover_increase_with_credit, keep_as_credit
+from secretariat.features.ledger.invoicing import check_not_invoiced, credit_active_invoice, issue_credit_note
+from secretariat.features.ledger.models import (
+    Invoice,
+    Receivable,
+    ReceivableAdjustment,
+    Split,
+)
+from secretariat.features.ledger.mutations import (
+    reallocate,
+)
+from secretariat.features.ledger.queries import receivable_balances
+from secretariat.features.ledger.queries.allocations import (
+    load_allocations,
+)
+from secretariat.features.ledger.rules.kinds import ZERO, AdjustmentKind
+from secretariat.features.members.models import Party
+from secretariat.features.tasks.models import Note
+
+
+class DuePaidError(UserError):
+    """Money was received for the due."""
+
+
+class DueActions(BaseService):
+    """Read and change the dues of individual members."""
+
+    def member_dues(self, party_id: int, on: date | None = None) -> tuple[DueRow, ...]:
+        """Load the dues of one member as of a date (default: today), latest first."""
+        with self._store.read() as unit:
+            return queries.load_member_dues(unit.session, party_id, on or self._today(unit))
+
+    def find_due(self, reference: str) -> DueRow | None:
+        """Return the due with the given reference, or None."""
+        with self._store.read() as unit:
+            return next(iter(queries.load_due_rows(unit.session, self._today(unit), Due.reference == reference)), None)
+
+    def debts(self, on: date | None = None) -> tuple[DueRow, ...]:
+        """Load the unpaid dues of all years as of a date (default: today), oldest first."""
+        with self._store.read() as unit:
+            return queries.load_unpaid_dues(unit.session, on or self._today(unit))
+
+    def other_debts(self, on: date | None = None) -> tuple[DueRow, ...]:
+        """Load the unpaid places and sales as of a date (default: today), oldest first."""
+        with self._store.read() as unit:
+            return load_other_debts(unit.session, on or self._today(unit))
+
+    def debtor_summary(self) -> tuple[int, str]:
+        """Return today's number of debtors and the label of the latest campaign."""
+        with self._store.read() as unit:
+            return load_debtor_summary(unit.session, self._today(unit))
+
+    def debts_detail(self, on: date | None = None) -> DebtsDetail:
+        """Load the debts by member, with each one's next reminder or the reason for withholding it."""
+        with self._store.read() as unit:
+            return load_debts_detail(unit.session, on or self._today(unit))
+
+    def payments_for(self, party_id: int) -> tuple[PaymentRow, ...]:
+        """Load the payments made by a member or by others for its dues, latest first."""
+        with self._store.read() as unit:
+            return load_member_payments(unit.session, party_id)
+
+    def dues_status(self, party_id: int, on: date | None = None) -> DuesStatusResult:
+        """Return a member's dues status, with the reason, as of a date (default: today)."""
+        with self._store.read() as unit:
+            day = on or self._today(unit)
+            return queries.load_dues_statuses(unit.session, day, [party_id])[party_id]
+
+    def adjust_due(self, command: AdjustDue) -> None:
+        """Change the amount of a due from today on, with a reason.
+
+        Raises ``ValidationError``, or ``DuePaidError`` if the amount is below the total paid and ``keep_credit`` is not
+        set.
+        """
+        with self._store.write(N_("Due adjusted")) as unit:
+            due = unit.load(Due, command.id, command.version)
+            currency = load_currency(unit.session)
+            try:
+                amount = check_amount(command.amount, currency)
+            except UserError as error:
+                raise ValidationError({"amount": error}) from error
+            called, paid = load_amount_and_paid(unit, due)
+            if amount == called:
+                last = (
+                    select(ReceivableAdjustment)
+                    .where(ReceivableAdjustment.receivable_id == due.id)
+                    .order_by(ReceivableAdjustment.id.desc())
+                    .limit(1)
+                )
+                last_change = unit.session.scalar(last) or due
+                if not last_change.reason:
+                    raise ValidationError(
+                        {"amount": UserError(N_("This is already the amount owed. Enter another amount."))}
+                    )
+                last_change.reason = command.reason
+                return
+            if command.keep_credit:
+                keep_as_credit(unit, due, paid - amount, self._today(unit))
+            else:
+                _check_not_below_paid(due, amount, paid, currency)
+            unit.label(
+                N_("Due of {name} changed to {amount}"),
+                name=_get_debtor_name(unit, due),
+                amount=format_money(amount, currency),
+            )
+            kind = AdjustmentKind.COMPLEMENT if amount > called else AdjustmentKind.REDUCTION
+            _add_line(unit, due, kind, amount - called, command.reason, self._today(unit))
+            cover_increase_with_credit(unit, due, amount - called, self._today(unit))
+
+    def add_due_lines(self, command: AddDueLines) -> None:
+        """Add an entry fee, supplement, reduction or tax to a due from today on.
+
+        Raises ``ValidationError`` for fractions of a franc, or ``DuePaidError`` if the total falls below the amount
+        paid.
+        """
+        with self._store.write(N_("Due adjusted")) as unit:
+            due = unit.load(Due, command.id, command.version)
+            currency = load_currency(unit.session)
+            today = self._today(unit)
+            try:
+                amounts = {kind: check_amount(amount, currency) for kind, amount in command.amounts.items()}
+            except UserError as error:
+                raise ValidationError({"amounts": error}) from error
+            before, _paid = load_amount_and_paid(unit, due)
+            for kind, amount in amounts.items():
+                _add_line(
+                    unit, due, kind, -amount if kind is AdjustmentKind.REDUCTION else amount, command.reason, today
+                )
+            called, paid = load_amount_and_paid(unit, due)
+            if command.vat_rate is not None:
+                tax = compute_vat(called, command.vat_rate, currency)
+                _add_line(unit, due, AdjustmentKind.VAT, tax, command.reason, today)
+                called += tax
+            _check_not_below_paid(due, called, paid, currency)
+            cover_increase_with_credit(unit, due, called - before, today)
+            unit.label(
+                N_("Due of {name} changed to {amount}"),
+                name=_get_debtor_name(unit, due),
+                amount=format_money(called, currency),
+            )
+
+    def agree_instalments(self, command: AgreeInstalments) -> None:
+        """Replace the instalment plan of a due from today on.
+
+        Raises ``ValidationError`` if the instalments do not add up to the balance.
+        """
+        with self._store.write(N_("Instalments agreed")) as unit:
+            due = unit.load(Due, command.id, command.version)
+            unit.label(N_("Instalments of {name} agreed"), name=_get_debtor_name(unit, due))
+            currency = load_currency(unit.session)
+            today = self._today(unit)
+            called, paid = load_amount_and_paid(unit, due)
+            if command.parts and sum(part.amount for part in command.parts) != called - paid:
+                error = UserError(
+                    N_("The instalments must add up to the balance of {amount}."),
+                    amount=format_money(called - paid, currency),
+                )
+                raise ValidationError({"parts": error})
+            agreed = select(Instalment).where(Instalment.due_id == due.id, Instalment.ended_on.is_(None))
+            for instalment in unit.session.scalars(agreed).all():
+                instalment.ended_on = today
+            for part in command.parts:
+                unit.add(Instalment(due_id=due.id, due_on=part.due_on, amount=part.amount, agreed_on=today))
+            unit.touch(due)
+
+    def cancel_due(self, command: CancelDue) -> None:
+        """Cancel a due; it keeps its reference. Raises ``DuePaidError`` if any of it was paid."""
+        self.cancel_dues((command,))
+
+    def cancel_dues(self, commands: Sequence[CancelDue]) -> None:
+        """Cancel several dues, all or none. Raises like :meth:`cancel_due`."""
+        with self._store.write(N_("{count} dues cancelled"), count=len(commands)) as unit:
+            for command in commands:
+                due = unit.load(Due, command.id, command.version)
+                if load_amount_and_paid(unit, due)[1] > 0:
+                    raise DuePaidError(
+                        N_("A payment was received for {name}. To write off the rest, choose “Change the amount due”."),
+                        name=_get_debtor_name(unit, due),
+                    )
+                if len(commands) == 1:
+                    unit.label(N_("Due of {name} cancelled"), name=_get_debtor_name(unit, due))
+                _cancel(unit, due, self._today(unit), command.reason)
+
+    def set_due_follow_up(self, command: SetDueFollowUp) -> None:
+        """Record a dispute, a promised payment date or a planned direct debit on a due, a place or a sale."""
+        with self._store.write(N_("Follow-up saved")) as unit:
+            due = unit.load(Receivable, command.id, command.version)
+            unit.label(N_("Follow-up of {name} saved"), name=_get_debtor_name(unit, due))
+            due.is_disputed = command.is_disputed
+            due.promised_on = command.promised_on
+            due.debited_on = command.debited_on
+
+    def record_debtor_note(self, command: RecordDebtorNote) -> None:
+        """Add a conversation note to a debtor's record, with an optional promised payment date.
+
+        Raises ``DuePaidError`` if nothing is owed, or ``ValidationError`` for a past date.
+        """
+        with self._store.write(N_("Exchange noted")) as unit:
+            today = self._today(unit)
+            promised_on = command.promised_on
+            if promised_on is not None and promised_on < today:
+                raise ValidationError(
+                    {"promised_on": UserError(N_("This date has passed. Enter the promised payment date."))}
+                )
+            if command.is_about_dues:
+                owed = queries.load_unpaid_dues(unit.session, today, is_due_of([command.party_id]))
+            else:
+                owed = load_other_debts(unit.session, today, Receivable.party_id == command.party_id)
+            if not owed:
+                raise DuePaidError(N_("This member owes nothing any more."))
+            unit.label(N_("Exchange with {name} noted"), name=owed[0].name)
+            unit.save(Note, None, command, at=unit.now, author=unit.actor)
+            for due in ([unpaid for unpaid in owed if unpaid.overdue] or owed) if promised_on else ():
+                unit.load(Receivable, due.id).promised_on = promised_on
+
+
+def write_off_dues(unit: WriteUnit, party_id: int, on: date, reason: str) -> None:
+    """Write off all of a member's unpaid balances; amounts received stay paid."""
+    for due in unit.session.query(Due).filter_by(party_id=party_id, cancelled_on=None).all():
+        called, paid = load_amount_and_paid(unit, due)
+        if 0 < paid < called:
+            _add_line(unit, due, AdjustmentKind.REDUCTION, paid - called, reason, on)
+        elif paid < called:
+            _cancel(unit, due, on, reason)
+
+
+def waive_due(unit: WriteUnit, due: Due, reason: str, on: date) -> None:
+    """Reduce a due to what was paid, so that it is not called again. Raises ``UserError`` if it is invoiced."""
+    called, paid = load_amount_and_paid(unit, due)
+    if paid < called:
+        _add_line(unit, due, AdjustmentKind.REDUCTION, paid - called, reason, on)
+
+
+def _cancel(unit: WriteUnit, due: Due, on: date, reason: str) -> None:
+    credit_active_invoice(unit, due, reason, load_today(unit))
+    due.cancelled_on = on
+    due.reason = reason
+
+
+def load_amount_and_paid(unit: WriteUnit, due: Due) -> tuple[Decimal, Decimal]:
+    """Return a due's current amount and the total paid on it."""
+    return receivable_balances.load_amount_and_paid(unit.session, due.id)
+
+
+def _get_debtor_name(unit: WriteUnit, due: Receivable) -> str:
+    return due.counterparty if due.party_id is None else unit.get(Party, due.party_id).name
+
+
+def _check_not_below_paid(due: Due, amount: Decimal, paid: Decimal, currency: Currency) -> None:
+    if amount < paid:
+        raise DuePaidError(
+            N_("{paid} was already paid for {reference}. Enter at least that amount, or keep the excess as credit."),
+            paid=format_money(paid, currency),
+            reference=due.reference,
+        )
+
+
+def _add_line(unit: WriteUnit, due: Due, kind: AdjustmentKind, amount: Decimal, reason: str, on: date) -> None:
+    """Increase or decrease a due from a date on, leaving earlier balances unchanged."""
+    if due.cancelled_on is not None:
+        raise UserError(N_("The due {reference} is cancelled. Ask for it again first."), reference=due.reference)
+    check_not_invoiced(unit, due)
+    unit.add(ReceivableAdjustment(receivable_id=due.id, kind=kind, amount=amount, reason=reason, noted_on=on))
+    unit.touch(due)
+
+
+def merge_dues(unit: WriteUnit, survivor: Due, other: Due, on: date) -> None:
+    """Cancel the duplicate due ``other`` from a date on and move its payments to ``survivor``.
+
+    Its invoice gets a credit note. Any excess becomes the payer's credit.
+    """
+    reason = _("Called twice: {reference} stays", reference=survivor.reference)
+    for row in queries.load_invoice_rows(unit.session, receivable_ids=(other.id,)):
+        if row.is_active:
+            issue_credit_note(unit, unit.get(Invoice, row.id), reason, on)
+
+    paid = load_allocations(unit.session, Split.receivable_id == survivor.id)
+    balance = load_amount_and_paid(unit, survivor)[0] - sum((allocation.amount for allocation in paid), ZERO)
+    for allocation in load_allocations(unit.session, Split.receivable_id == other.id):
+        part = max(ZERO, min(balance, allocation.amount))
+        reallocate(unit, allocation, {survivor.id: part} if part else {}, on)
+        balance -= part
+    unit.session.flush()
+    other.cancelled_on = on
+    other.reason = reason
+    other.is_withdrawn = True

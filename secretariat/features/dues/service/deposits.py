@@ -1,0 +1,335 @@
+"""Manage payment batches and cheque deposit slips, which are numbered without gaps and never deleted (COT-13)."""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Mapping
+from dataclasses import replace
+from datetime import date
+from typing import Any
+
+from sqlalchemy import select
+
+from secretariat.core.errors import UserError, ValidationError
+from secretariat.core.i18n import N_, _
+from secretariat.core.identifier_validation import are_ibans
+from secretariat.core.locale_formatting import format_money, format_short_date
+from secretariat.db.unit_of_work import WriteUnit
+from secretariat.features.association.queries import (
+    load_association_detail,
+    load_currency,
+    load_first_unlocked_date,
+    load_today,
+)
+from secretariat.features.dues import queries
+from secretariat.features.dues.commands import CorrectPayment, RecordChequeDeposit
+from secretariat.features.dues.queries import deposits
+from secretariat.features.dues.queries.payments import load_payer_accounts, load_payer_and_debtor_keys
+from secretariat.features.dues.rows.deposits import (
+    DepositSlipRow,
+    PayerAccount,
+    PayerKey,
+    PaymentBatchDetail,
+    UndepositedCheques,
+)
+from secretariat.features.dues.rows.dues import PaymentRow
+from secretariat.features.dues.service.payments import (
+    NoFundsAvailableError,
+    PaymentActions,
+    check_payment_editable,
+)
+from secretariat.features.ledger.commands import SplitDraft
+from secretariat.features.ledger.duplicates import get_payer_name
+from secretariat.features.ledger.models import (
+    Account,
+    DepositSlip,
+    Payment,
+    Receivable,
+    Reversal,
+    Transaction,
+)
+from secretariat.features.ledger.mutations import (
+    add_transaction,
+    allocate_anew,
+    delete_reallocations,
+    reallocate,
+    reverse_payment,
+    set_booking_date,
+)
+from secretariat.features.ledger.queries.accounts import load_default_account_id
+from secretariat.features.ledger.queries.allocations import (
+    check_not_refunded,
+    is_held,
+    is_of_payments,
+    load_allocations,
+)
+from secretariat.features.ledger.rules.kinds import ZERO, AccountKind, PaymentMethod, PaymentReversal
+from secretariat.features.ledger.rules.periods import DAY
+from secretariat.pdf.atomic_file_output import Target
+
+DEPOSIT_SLIP_COUNTER = "dues.undo_slip"
+
+
+class DepositSlipFinalError(UserError):
+    """Raised when a deposit slip is already cancelled or has been processed by the bank."""
+
+
+class DepositSlipActions(PaymentActions):
+    """Manage payment batches and deposit slips."""
+
+    def payments(self, since: date | None = None, ids: Collection[int] | None = None) -> tuple[PaymentRow, ...]:
+        """Load payments, including cancelled ones, latest first, optionally filtered by date or id."""
+        with self._store.read() as unit:
+            waiting = unit.session.scalars(select(Payment.id).where(deposits.is_awaiting_deposit(self._today(unit))))
+            return queries.load_payment_rows(unit.session, since, ids, set(waiting))
+
+    def payer_accounts(self, without: int | None = None) -> dict[PayerKey, PayerAccount]:
+        """Load the payers' open debts and payment habits, ignoring the payment id ``without``."""
+        with self._store.read() as unit:
+            return load_payer_accounts(unit.session, self._today(unit), without=without)
+
+    def reload_payer_accounts(
+        self, payment_ids: Collection[int], due_ids: Collection[int]
+    ) -> dict[PayerKey, PayerAccount]:
+        """Load the open dues and payment habits of the parties affected by changed payments and dues."""
+        with self._store.read() as unit:
+            return load_payer_accounts(
+                unit.session, self._today(unit), load_payer_and_debtor_keys(unit.session, payment_ids, due_ids)
+            )
+
+    def payment_batch(self, payment_ids: Collection[int] = ()) -> PaymentBatchDetail:
+        """Load the batch entry data for those given payments that are neither cancelled nor deposited."""
+        with self._store.read() as unit:
+            return deposits.load_payment_batch_detail(unit.session, self._today(unit), payment_ids)
+
+    def undeposited_cheques(self, on: date | None = None) -> UndepositedCheques:
+        """Load the cheques that can be deposited on a date (default: today)."""
+        with self._store.read() as unit:
+            return deposits.load_undeposited_cheques(unit.session, on or self._today(unit))
+
+    def deposit_slips(self) -> tuple[DepositSlipRow, ...]:
+        """Load all deposit slips, including cancelled ones, latest first."""
+        with self._store.read() as unit:
+            return deposits.load_deposit_slip_rows(
+                unit.session,
+            )
+
+    def write_deposit_slip(self, slip_id: int, target: Target, logo: bytes | None = None) -> int:
+        """Write both copies of a deposit slip as a PDF and return the page count.
+
+        Raises ``DepositSlipFinalError`` for a cancelled slip, or ``PdfWriteError``.
+        """
+        from secretariat.features.dues.documents.deposit_slips import build_deposit_slip_document, write_deposit_slip
+
+        with self._store.read() as unit:
+            _check_not_cancelled(unit.get(DepositSlip, slip_id))
+            (deposit_slip,) = deposits.load_deposit_slip_rows(unit.session, DepositSlip.id == slip_id)
+            lines = deposits.load_slip_lines(unit.session, self._today(unit), slip_id)
+            association = load_association_detail(unit.session)
+            account = unit.get(Account, unit.get(DepositSlip, slip_id).account_id)
+            if account.id != load_default_account_id(unit.session):
+                association = replace(association, iban="")  # that of the main account
+            document = build_deposit_slip_document(association, logo, deposit_slip, lines, account.name)
+        return write_deposit_slip(target, document)
+
+    def correct_payment(self, command: CorrectPayment) -> int:
+        """Overwrite a mistyped payment, keeping its number and position, and return its id.
+
+        Raises like :meth:`record_payment`, and ``PaymentNotEditableError`` once it is deposited.
+        """
+        with self._store.write(N_("Payment corrected")) as unit:
+            payment = self._lock_editable_payment(unit, command.id, command.version)
+            check_not_refunded(unit.session, [payment.id])
+            delete_reallocations(unit, payment)
+            set_booking_date(unit, payment, None)  # its dues are open again
+            self._save_payment(unit, command.payment, payment)
+            unit.touch(payment)
+            unit.label(N_("Payment of {name} corrected"), name=get_payer_name(unit, payment))
+            return payment.id
+
+    def withdraw_payment(self, payment_id: int) -> None:
+        """Cancel a payment entered by mistake; it keeps its number but counts on no date.
+
+        Raises ``PaymentNotEditableError``.
+        """
+        with self._store.write(N_("Payment cancelled")) as unit:
+            payment = self._lock_editable_payment(unit, payment_id)
+            unit.label(N_("Payment of {name} removed"), name=get_payer_name(unit, payment))
+            reverse_payment(unit, payment, _("Entered by mistake"), self._today(unit))
+
+    def create_deposit_slip(
+        self, payment_ids: Collection[int], account_id: int | None = None, on: date | None = None
+    ) -> DepositSlipRow:
+        """Put cheques on a new deposit slip, all or none, by default today and for the main bank account.
+
+        Held cheques count as received from then. Raises ``NoFundsAvailableError`` if there is no cheque or one cannot
+        be deposited on that date, ``ValidationError`` for a future date, or ``PaymentNotEditableError``.
+        """
+        with self._store.write(N_("Deposit slip created")) as unit:
+            if not payment_ids:
+                raise NoFundsAvailableError(N_("There is no cheque to deposit."))
+            on = on or self._today(unit)
+            if on > self._today(unit):
+                raise ValidationError({"deposited_on": UserError(N_("A slip cannot be dated later than today."))})
+            cheques = self._deposit_cheques(unit, payment_ids, on)
+            main_id = load_default_account_id(unit.session)
+            account = unit.get(Account, account_id or main_id)
+            if account.is_closed or account.kind not in (AccountKind.BANK, AccountKind.SAVINGS):
+                raise ValidationError({"account_id": UserError(N_("Choose the bank that takes the cheques."))})
+            iban = load_association_detail(unit.session).iban if account.id == main_id else ""
+            rank = unit.take_number(deposits.format_deposit_slip_prefix(on))
+            deposit_slip = DepositSlip(
+                number=deposits.format_deposit_slip_number(on, rank),
+                account_id=account.id,
+                paid_on=on,
+                reference=iban or (account.number if account.number and are_ibans([account.number]) else ""),
+                cheque_count=len(cheques),
+                amount=sum((cheque.amount for cheque in cheques), ZERO),
+                method=PaymentMethod.CHEQUE,
+            )
+            splits = [SplitDraft(cheque.amount, account_id=cheque.account_id) for cheque in cheques]
+            add_transaction(unit, deposit_slip, splits)
+            for cheque in cheques:
+                cheque.slip_id = deposit_slip.id
+            total = format_money(deposit_slip.amount, load_currency(unit.session))
+            unit.label(N_("Slip {number} of {total} created"), number=deposit_slip.number, total=total)
+            unit.set_undo_handler(DEPOSIT_SLIP_COUNTER, id=deposit_slip.id)
+            return deposits.load_deposit_slip_rows(unit.session, DepositSlip.id == deposit_slip.id)[0]
+
+    def undo_deposit_slip(self, slip_id: int) -> None:
+        """Cancel a deposit slip, keeping its number, so that its cheques await deposit again.
+
+        Raises ``DepositSlipFinalError``.
+        """
+        with self._store.write(N_("Deposit slip cancelled")) as unit:
+            unit.label(N_("Slip {number} cancelled"), number=unit.get(DepositSlip, slip_id).number)
+            cancel_deposit_slip(unit, {"id": slip_id})
+
+    def mark_cheque_deposited(self, command: RecordChequeDeposit) -> None:
+        """Record that a cheque was deposited without a slip; a held cheque counts as received from then on.
+
+        Raises ``ValidationError`` for an impossible date, and otherwise like :meth:`create_deposit_slip`.
+        """
+        with self._store.write(N_("Cheque deposited")) as unit:
+            payment = unit.load(Payment, command.id, command.version)
+            unit.label(N_("Cheque of {name} deposited"), name=get_payer_name(unit, payment))
+            first = payment.deposit_from
+            if first is not None and not first <= command.banked_on <= self._today(unit):
+                error = UserError(
+                    N_("This cheque cannot be deposited before {date}. Enter a date between then and today."),
+                    date=format_short_date(first),
+                )
+                raise ValidationError({"banked_on": error})
+            if command.banked_on < (open_on := load_first_unlocked_date(unit.session)):
+                error = UserError(
+                    N_("The accounts are locked until {until}. Enter {first} or a later date."),
+                    until=format_short_date(open_on - DAY),
+                    first=format_short_date(open_on),
+                )
+                raise ValidationError({"banked_on": error})
+            _move_to_bank(unit, self._deposit_cheques(unit, (payment.id,), command.banked_on)[0], command.banked_on)
+
+    def mark_cheques_deposited(self, payment_ids: Collection[int]) -> None:
+        """Record that cheques were deposited today without a slip. Raises like :meth:`create_deposit_slip`."""
+        with self._store.write(N_("Cheques marked as already deposited")) as unit:
+            for cheque in self._deposit_cheques(unit, payment_ids, self._today(unit)):
+                _move_to_bank(unit, cheque, self._today(unit))
+
+    def _lock_editable_payment(self, unit: WriteUnit, payment_id: int, version: int | None = None) -> Payment:
+        """Lock and load a payment, checking that it is neither cancelled nor deposited."""
+        query = select(Payment).where(Payment.id == payment_id).with_for_update()
+        unit.session.execute(query.execution_options(populate_existing=True)).all()
+        payment = unit.load(Payment, payment_id, version)
+        is_matched = unit.session.scalar(select(~deposits.is_undeposited()).where(Payment.id == payment_id))
+        check_payment_editable(unit, payment, is_matched=bool(is_matched))
+        return payment
+
+    def _deposit_cheques(self, unit: WriteUnit, payment_ids: Collection[int], on: date) -> list[Payment]:
+        """Check and return the cheques deposited on a date, activating the allocations of held ones.
+
+        Any part that their dues no longer need becomes credit.
+        """
+        cheques = [self._lock_editable_payment(unit, payment_id) for payment_id in sorted(set(payment_ids))]
+        for cheque in cheques:
+            if cheque.deposit_from is None:
+                raise NoFundsAvailableError(
+                    N_("Payment {number} is not a cheque awaiting deposit."), number=cheque.number
+                )
+            if cheque.deposit_from > on:
+                raise NoFundsAvailableError(
+                    N_("The cheque from {name} must not be deposited before {date}.")
+                    if cheque.booked_on is None
+                    else N_("The cheque of {name} was received on {date}: the slip cannot be earlier."),
+                    name=get_payer_name(unit, cheque),
+                    date=format_short_date(cheque.deposit_from),
+                )
+        held = load_allocations(unit.session, Transaction.id.in_(payment_ids), is_held())
+        debts = select(Receivable.id).where(
+            Receivable.id.in_([allocation.receivable_id for allocation in held]),
+            deposits.is_collected(),
+        )
+        due_ids = set(unit.session.scalars(debts.with_for_update()))
+        balances = deposits.load_open_balances(unit.session, due_ids)
+        for allocation in held:
+            if (due_id := allocation.receivable_id or 0) in due_ids:
+                balance = balances.get(due_id, ZERO)
+                balances[due_id] = max(balance - allocation.amount, ZERO)
+                if balance < allocation.amount:
+                    reallocate(unit, allocation, {due_id: balance}, on)
+        for cheque in cheques:
+            if cheque.booked_on is None:
+                set_booking_date(unit, cheque, on)
+        return cheques
+
+
+def _move_to_bank(unit: WriteUnit, cheque: Payment, on: date) -> None:
+    """Count a cheque at the bank since it was received or, if that date is locked, by a transfer on a date."""
+    cheque.deposit_from = None
+    bank_id = load_default_account_id(unit.session)
+    if (cheque.booked_on or on) >= load_first_unlocked_date(unit.session):
+        cheque.account_id = bank_id
+        return
+    transfer = Transaction(account_id=bank_id, paid_on=on, amount=cheque.amount, description=cheque.number)
+    add_transaction(unit, transfer, [SplitDraft(cheque.amount, account_id=cheque.account_id)])
+
+
+def cancel_deposit_slip(unit: WriteUnit, values: Mapping[str, Any]) -> None:
+    """Undo a deposit slip by cancelling it, so that it keeps its number."""
+    unit.session.execute(select(DepositSlip.id).where(DepositSlip.id == values["id"]).with_for_update())
+    deposit_slip = unit.get(DepositSlip, values["id"])
+    unit.session.refresh(deposit_slip)
+    _check_not_cancelled(deposit_slip)
+    if deposits.load_deposit_slip_rows(unit.session, DepositSlip.id == deposit_slip.id)[0].is_matched:
+        raise DepositSlipFinalError(
+            N_("The bank has already credited slip {number}. It can no longer be cancelled."),
+            number=deposit_slip.number,
+        )
+    bounced = select(Payment).where(Payment.slip_id == deposit_slip.id, Payment.ending == PaymentReversal.BOUNCED)
+    if (unpaid := unit.session.scalar(bounced.limit(1))) is not None:
+        raise DepositSlipFinalError(
+            N_("Slip {number} can no longer be cancelled, because the cheque from {name} bounced."),
+            name=get_payer_name(unit, unpaid),
+            number=deposit_slip.number,
+        )
+    deposit_slip.cancelled_on = load_today(unit)
+    deposit_slip.booked_on = None
+    for cheque in unit.session.scalars(select(Payment).where(Payment.slip_id == deposit_slip.id)).all():
+        cheque.slip_id = None
+        if cheque.cancelled_on is None and cheque.deposit_from != cheque.paid_on:
+            _hold_cheque_again(unit, cheque)
+        for reversal in unit.session.scalars(select(Reversal).where(Reversal.payment_id == cheque.id)).all():
+            if cheque.ending is None:  # a mistake, taken back from a bank account that it now never reached
+                reversal.account_id = cheque.account_id
+
+
+def _hold_cheque_again(unit: WriteUnit, cheque: Payment) -> None:
+    """Return a cheque to the held state, as if it had never been deposited."""
+    check_not_refunded(unit.session, [cheque.id])
+    allocations = load_allocations(unit.session, is_of_payments([cheque.id]))
+    splits = [SplitDraft.from_allocation(allocation, allocation.amount) for allocation in allocations]
+    allocate_anew(unit, cheque, splits, date.min)
+    set_booking_date(unit, cheque, None)
+
+
+def _check_not_cancelled(deposit_slip: DepositSlip) -> None:
+    if deposit_slip.cancelled_on is not None:
+        raise DepositSlipFinalError(N_("Slip {number} was cancelled."), number=deposit_slip.number)

@@ -1,0 +1,23 @@
+"""Assemble the dues service from the actions on scales, campaigns and payments."""
+
+from secretariat.features.dues.service.campaigns import CampaignActions
+from secretariat.features.dues.service.collection import DueActions
+from secretariat.features.dues.service.declared_headcounts import HeadcountActions
+from secretariat.features.dues.service.enrolments import EnrolmentActions
+from secretariat.features.dues.service.payments import PaymentAssignmentActions
+from secretariat.features.dues.service.rates import RateActions
+from secretariat.features.dues.service.refunds import RefundActions
+from secretariat.features.dues.service.scales import ScaleActions
+
+
+class DuesService(
+    CampaignActions,
+    DueActions,
+    EnrolmentActions,
+    HeadcountActions,
+    RefundActions,
+    PaymentAssignmentActions,
+    RateActions,
+    ScaleActions,
+):
+    """Call dues, record payments and manage scales; each public method is one action or one query."""

@@ -1,0 +1,193 @@
+"""Define the table columns and status texts of payments, and what the list of dues shares with them."""
+
+from __future__ import annotations
+
+from datetime import date
+from decimal import Decimal
+
+from secretariat.core.i18n import _, pgettext
+from secretariat.core.locale_formatting import (
+    format_money,
+    format_short_date,
+    format_short_money,
+)
+from secretariat.features.dues.rows.dues import PaymentRow
+from secretariat.features.dues.text.dues_phrases import (
+    describe_payment_cancellation,
+    describe_payment_parts,
+    format_debt_names,
+    format_means,
+    format_payment_reversal,
+)
+from secretariat.features.ledger.rules.kinds import PaymentReversal
+from secretariat.ui.widgets.table_column import TableColumn
+
+
+def format_nonzero_amount(amount: Decimal, currency: str) -> str:
+    """Format an amount; zero gives an empty string, which tables show as a dash."""
+    return format_short_money(amount, currency) if amount else ""
+
+
+class DuesColumnContext:
+    """Hold the currency and current date that columns use; set when the rows are loaded."""
+
+    def __init__(self) -> None:
+        self.currency = "EUR"
+        self.today = date.min
+
+
+def get_displayed_amount(row: PaymentRow) -> Decimal:
+    """Return a payment's amount net of refunds, or its face value if nothing counts as received."""
+    return row.received or row.amount
+
+
+def build_payment_columns(context: DuesColumnContext) -> tuple[TableColumn, ...]:
+    """Build the columns of the payments table.
+
+    In exports, amounts not received are zero so that the column adds up (DUES-14).
+    """
+
+    def tone(row: PaymentRow) -> str:
+        return "text3" if row.cancelled_on else "text"
+
+    def format_method(row: PaymentRow) -> str:
+        # The next column already names the due.
+        is_due_reference = any(part.reference == row.reference for part in row.parts)
+        payer_reference = "" if is_due_reference else row.reference
+        return " · ".join(filter(None, (method.text(row), row.cheque_number or payer_reference)))
+
+    def format_parts(row: PaymentRow) -> str:
+        return ", ".join(describe_payment_parts(row, context.currency, with_references=True))
+
+    allocated = TableColumn(key="allocated", title=lambda: _("Allocated to"), text=format_parts)
+    method = TableColumn(
+        key="method",
+        title=lambda: pgettext("payment", "Means"),
+        text=lambda row: format_means(row.method, row.means_name),
+    )
+    number = TableColumn(key="member_number", title=lambda: _("No."))
+    name = TableColumn(key="name", title=lambda: _("Member"))
+    cheque = TableColumn(key="cheque_number", title=lambda: _("Cheque n°"))
+    reference = TableColumn(key="reference", title=lambda: _("Reference"))
+    received = TableColumn(key="amount", title=lambda: pgettext("payment", "Amount"), value=lambda row: row.received)
+    return (
+        TableColumn(
+            key="paid_on",
+            title=lambda: pgettext("payment", "Date"),
+            text=lambda row: format_short_date(row.paid_on),
+            value=lambda row: row.paid_on,
+            width=104,
+            tone=tone,
+            is_brief=True,
+        ),
+        TableColumn(key="number", title=lambda: _("Receipt n°"), width=122, kind="muted"),
+        TableColumn(
+            key="name",
+            title=lambda: _("Paid by"),
+            text=lambda row: row.paid_by,
+            tip=lambda row: row.paid_by,
+            sort=lambda row: row.sort_key,
+            kind="strong",
+            width=180,
+            min_width=156,
+            stretch=1,
+            tone=tone,
+            written=(number, name),
+        ),
+        TableColumn(
+            key="method",
+            title=lambda: _("Method and reference"),
+            text=format_method,
+            tip=format_method,
+            width=170,
+            min_width=128,
+            stretch=1,
+            is_brief=True,
+            written=(method, cheque, reference),
+        ),
+        TableColumn(key="bank", title=lambda: _("Bank"), width=120, kind="muted", is_hidden=True),
+        TableColumn(
+            key="slip",
+            text=lambda row: row.deposit_slip,
+            title=lambda: _("Slip"),
+            width=120,
+            kind="muted",
+            is_hidden=True,
+        ),
+        TableColumn(
+            key="allocated",
+            title=lambda: _("Allocated to"),
+            text=lambda row: format_debt_names((part.label, part.is_due) for part in row.parts),
+            width=200,
+            min_width=124,
+            stretch=2,
+            kind="muted",
+            tip=allocated.text,
+            written=(allocated,),
+            is_brief=True,
+        ),
+        TableColumn(
+            key="amount",
+            title=lambda: pgettext("payment", "Amount"),
+            text=lambda row: format_short_money(get_displayed_amount(row), context.currency),
+            value=get_displayed_amount,
+            width=94,
+            kind="amount",
+            tone=tone,
+            is_brief=True,
+            written=(received,),
+        ),
+        TableColumn(
+            key="state",
+            title=lambda: pgettext("payment", "State"),
+            text=format_payment_status,
+            width=124,
+            kind="pill",
+            tone=lambda row: get_payment_status_style(row)[0],
+            sign=lambda row: get_payment_status_style(row)[1],
+        ),
+    )
+
+
+def _get_status_pill(row: PaymentRow) -> tuple[str, str, str]:
+    if row.cancelled_on:
+        return (
+            format_payment_reversal(row.ending),
+            "bad" if row.ending is PaymentReversal.BOUNCED else "neutral",
+            "none",
+        )
+    if row.kept_until:
+        return pgettext("payment", "Deferred"), "info", "wait"
+    if row.is_waiting:
+        return pgettext("payment", "To be banked"), "info", "wait"
+    if not row.is_received:
+        return format_payment_reversal(PaymentReversal.REFUNDED), "neutral", "none"
+    if row.credit:
+        return pgettext("payment", "Credit"), "warn", "part"
+    return pgettext("payment", "Partly refunded") if row.refunds else pgettext("payment", "Received"), "ok", "done"
+
+
+def format_payment_status(row: PaymentRow) -> str:
+    """Return the status label of a payment, such as « Encaissé », « À remettre » or « Impayé »."""
+    return _get_status_pill(row)[0]
+
+
+def get_payment_status_style(row: PaymentRow) -> tuple[str, str]:
+    """Return the (tone, symbol) of a payment's status badge."""
+    return _get_status_pill(row)[1:]
+
+
+def describe_payment_reversals(row: PaymentRow, currency_code: str) -> list[str]:
+    """Return one sentence for each refund of a payment and for its cancellation."""
+    sentences = [
+        _(
+            "{amount} of {whole} refunded on {day}",
+            amount=format_money(refund.amount, currency_code),
+            whole=format_money(row.amount, currency_code),
+            day=format_short_date(refund.refunded_on),
+        )
+        for refund in row.refunds
+    ]
+    if row.cancelled_on:
+        sentences.append(describe_payment_cancellation(row))
+    return sentences

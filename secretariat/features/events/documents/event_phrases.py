@@ -1,0 +1,38 @@
+"""Format the dates and the venue of an event for its documents."""
+
+from __future__ import annotations
+
+from secretariat.core.i18n import _
+from secretariat.core.locale_formatting import (
+    format_long_date,
+    format_time,
+)
+from secretariat.features.events.rows.events import EventDetail, EventRow
+
+
+def format_event_dates(event: EventRow) -> str:
+    """Format an event's date or date range, such as « le jeudi 14 janvier 2027 »."""
+    if event.starts_on == event.ends_on:
+        return _("on {day}", day=format_long_date(event.starts_on))
+    return _("from {first} to {last}", first=format_long_date(event.starts_on), last=format_long_date(event.ends_on))
+
+
+def format_event_schedule(event: EventRow) -> str:
+    """Format an event's dates and times, such as « le jeudi 14 janvier 2027, de 8 h 30 à 10 h »."""
+    starts = format_time(event.starts_at.time())
+    ends = format_time(event.ends_at.time())
+    if event.starts_on == event.ends_on:
+        return _("on {day}, from {start} to {end}", day=format_long_date(event.starts_on), start=starts, end=ends)
+    return _(
+        "from {first} at {start} to {last} at {end}",
+        first=format_long_date(event.starts_on),
+        last=format_long_date(event.ends_on),
+        start=starts,
+        end=ends,
+    )
+
+
+def format_event_venue(detail: EventDetail) -> str:
+    """Format an event's venue and address on one line."""
+    town = f"{detail.postcode} {detail.row.city}".strip()
+    return ", ".join(part for part in (detail.row.place, detail.address, town) if part)

@@ -1,0 +1,473 @@
+"""Load events, their kinds and venues, registrations and their counts as rows."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable
+from dataclasses import replace
+from datetime import date, datetime, time, timedelta
+from typing import Any
+from zoneinfo import ZoneInfo
+
+from sqlalchemy import ColumnElement, Select, and_, func, or_, select
+from sqlalchemy.orm import Session, aliased
+
+from secretariat.core.errors import NotFoundError
+from secretariat.core.field_copying import copy_fields
+from secretariat.core.fuzzy import find_similar_names
+from secretariat.core.i18n import N_, _
+from secretariat.core.text_normalization import (
+    group_key,
+    name_key,
+    normalize,
+    parse_search_terms,
+    search_key,
+    starts_name_words,
+)
+from secretariat.db.statement_cache import Query, cache_statement
+from secretariat.features.association.models import Association
+from secretariat.features.association.queries import load_enabled_features, load_member_kind, load_year_starting_in
+from secretariat.features.events.models import CustomEventKind, Event, Registration
+from secretariat.features.events.queries.tickets import (
+    AmountLeft,
+    load_amounts_left,
+    load_event_money,
+    load_event_prices,
+    load_registration_payments,
+)
+from secretariat.features.events.rows.events import (
+    AttendeeCount,
+    EventDetail,
+    EventKindRow,
+    EventRow,
+    ParticipantSuggestion,
+    RegistrationCounts,
+    RegistrationRow,
+    VenueRow,
+    YearCounts,
+)
+from secretariat.features.events.rules.events import (
+    DEFAULT_KIND_BY_GROUP,
+    EXPECTED,
+    NOT_COUNTED,
+    EventKind,
+    EventMode,
+    EventState,
+    RegistrationState,
+    build_kind_key,
+    compute_event_status,
+    get_event_group,
+    is_kind_suited,
+    local_time_to_utc,
+)
+from secretariat.features.events.rules.tickets import ZERO
+from secretariat.features.members.models import Activity, Contact, Membership, Party, PartyName
+from secretariat.features.members.queries.search_details import load_search_details
+from secretariat.features.members.rules.members import Gender, PartyKind, State, infer_gender
+
+_ORGANISATION = aliased(Party)
+_MAX_RANKED = 500
+_NAME_COLUMNS = (Party.id, Party.name, Party.email)
+
+
+def load_zone_and_currency(session: Session) -> tuple[str, str]:
+    """Load the association's time zone and currency; those of mainland France by default."""
+    row = session.execute(select(Association.time_zone, Association.currency).limit(1)).first()
+    return ("Europe/Paris", "EUR") if row is None else (row.time_zone, row.currency)
+
+
+def load_event_rows(session: Session, starts: date, ends: date, *, now: datetime) -> tuple[EventRow, ...]:
+    """Load the events that overlap the dates ``starts`` to ``ends`` inclusive, sorted by start."""
+    zone, _currency = load_zone_and_currency(session)
+    first = local_time_to_utc(starts, time(), zone)
+    last = local_time_to_utc(ends + timedelta(days=1), time(), zone)
+    query = _select_events().where(Event.starts_at < last, Event.ends_at > first).order_by(Event.starts_at, Event.id)
+    return tuple(_build_event_row(record, now) for record in session.execute(query))
+
+
+def load_committee_events(session: Session, body_id: int, *, now: datetime) -> tuple[EventRow, ...]:
+    """Load all events of a club or committee, sorted by start."""
+    query = _select_events().where(Event.body_id == body_id).order_by(Event.starts_at, Event.id)
+    return tuple(_build_event_row(record, now) for record in session.execute(query))
+
+
+def load_attendee_counts(session: Session, event_ids: Iterable[int]) -> tuple[AttendeeCount, ...]:
+    """Count how many of the given events each person attended, most frequent first.
+
+    Guests are identified by name.
+    """
+    query = select(Registration).where(
+        Registration.event_id.in_(list(event_ids)), Registration.state == RegistrationState.PRESENT
+    )
+    attendees: dict[object, AttendeeCount] = {}
+    for row in session.scalars(query.order_by(Registration.id)):
+        key = row.person_id or row.folded_name
+        attendees[key] = copy_fields(AttendeeCount, row, count=attendees[key].count + 1 if key in attendees else 1)
+    return tuple(sorted(attendees.values(), key=lambda attendee: (-attendee.count, attendee.name)))
+
+
+def load_event_row(session: Session, event_id: int, *, now: datetime) -> EventRow:
+    """Load one event with its registration counts; fail if it no longer exists."""
+    record = session.execute(_select_events().where(Event.id == event_id)).first()
+    if record is None:
+        raise NotFoundError(N_("This event has been deleted in the meantime."))
+    return _build_event_row(record, now)
+
+
+def load_event_detail(session: Session, event_id: int, *, now: datetime) -> EventDetail:
+    """Load an event with its prices and registrations; fail if it no longer exists."""
+    row = load_event_row(session, event_id, now=now)
+    event = session.get_one(Event, event_id)
+    return copy_fields(
+        EventDetail,
+        event,
+        row=row,
+        currency=load_zone_and_currency(session)[1],
+        registrations=load_registration_rows(session, event_id),
+        ticket_types=load_event_prices(session, event).ticket_types,
+        money=load_event_money(session, event_id),
+        activity=session.get_one(Activity, event.activity_id).name if event.activity_id else "",
+    )
+
+
+def load_registration_rows(session: Session, event_id: int) -> tuple[RegistrationRow, ...]:
+    """Load an event's registrations, including cancelled ones, sorted by name."""
+    query = (
+        select(Registration, Party.civility, Party.sort_key, Event.time_zone, Event.starts_at)
+        .join(Event, Event.id == Registration.event_id)
+        .outerjoin(Party, Party.id == Registration.person_id)
+        .where(Registration.event_id == event_id)
+        .order_by(Registration.folded_name, Registration.id)
+    )
+    records = session.execute(query).all()
+    if not records:
+        return ()
+    _row, _civility, _key, zone, starts_at = records[0]
+    local = ZoneInfo(zone)
+    numbers = _load_member_numbers(session, event_id, starts_at.astimezone(local).date())
+    has_money = any(record[0].receivable_id for record in records)
+    of_event = Registration.event_id == event_id
+    payments = load_registration_payments(session, of_event) if has_money else {}
+    rows = []
+    left = load_amounts_left(session, of_event) if has_money else {}
+    for row, civility, sort_key, *_event in records:
+        rows.append(
+            copy_fields(
+                RegistrationRow,
+                row,
+                registered_at=row.registered_at.astimezone(local),
+                arrived_at=row.arrived_at.astimezone(local) if row.arrived_at else None,
+                is_feminine=infer_gender(civility or "") is Gender.WOMAN,
+                member_number=numbers.get(row.organisation_id, numbers.get(row.person_id, "")),
+                search_key=search_key(row.name, row.organisation_name),
+                sort_key=sort_key or "",
+                options=tuple((row.options or {}).items()),
+                payments=tuple(payments.get(row.id, ())),
+                paid=sum((payment.amount for payment in payments.get(row.id, ())), ZERO),
+                left=left.get(row.id, AmountLeft()).balance,
+                held=left.get(row.id, AmountLeft()).held,
+            )
+        )
+    return tuple(rows)
+
+
+def count_year_events(session: Session, year: int, *, now: datetime) -> YearCounts:
+    """Count an association year's events, except drafts, cancelled and undated ones (domain 10.3)."""
+    period = load_year_starting_in(session, year)
+    zone = load_zone_and_currency(session)[0]
+    first, last = (local_time_to_utc(day, time(), zone) for day in (period.starts_on, period.ends_on + timedelta(1)))
+    is_held = or_(Event.ends_at <= now, Event.state == EventState.HELD)
+    query = select(func.count(), func.count().filter(is_held)).where(
+        Event.starts_at >= first, Event.starts_at < last, Event.state.not_in(NOT_COUNTED)
+    )
+    total, held = session.execute(query).one()
+    return YearCounts(year=year, label=period.label, total=total, held=held)
+
+
+def load_registration_states(session: Session, event_id: int) -> list[RegistrationState]:
+    """Load the states of all registrations of an event, in order of registration."""
+    query = select(Registration.state).where(Registration.event_id == event_id)
+    return list(session.scalars(query.order_by(Registration.registered_at, Registration.id)))
+
+
+def load_waiting_list_ids(session: Session, event_id: int) -> list[int]:
+    """Load the registration ids on an event's waiting list, oldest first."""
+    query = (
+        select(Registration.id)
+        .where(Registration.event_id == event_id, Registration.state == RegistrationState.WAITING)
+        .order_by(Registration.registered_at, Registration.id)
+    )
+    return list(session.scalars(query))
+
+
+def is_member(session: Session, *party_ids: int | None) -> bool:
+    """Return whether any of the parties is an active member."""
+    query = select(Membership.id).where(
+        Membership.party_id.in_([party_id for party_id in party_ids if party_id is not None]),
+        Membership.state == State.ACTIVE,
+    )
+    return session.scalar(query.limit(1)) is not None
+
+
+def find_participant_phone(session: Session, row: Registration) -> str:
+    """Return a participant's phone number, or else the organisation's; empty if none is known."""
+    numbers: list[str] = []
+    if row.person_id is not None:
+        person = session.get_one(Party, row.person_id)
+        query = select(Contact.phone).where(
+            Contact.person_id == row.person_id, Contact.organisation_id == row.organisation_id, Contact.until.is_(None)
+        )
+        numbers += [person.mobile, *session.scalars(query), person.phone]
+    if row.organisation_id is not None:
+        numbers.append(session.get_one(Party, row.organisation_id).phone)
+    return next(filter(None, numbers), "")
+
+
+def find_member_organisation_id(session: Session, name: str) -> int | None:
+    """Find the active member organisation with this normalised name, or else this former name.
+
+    Returns None unless exactly one matches.
+    """
+    party_ids = {*session.scalars(_select_member_organisations(Party.id).where(Party.folded_name == name).limit(2))}
+    if not party_ids:
+        former = _select_member_organisations(Party.id, PartyName.name).join(PartyName, PartyName.party_id == Party.id)
+        party_ids = {id_ for id_, former_name in session.execute(former) if name_key(former_name) == name_key(name)}
+    return party_ids.pop() if len(party_ids) == 1 else None
+
+
+def search_participants(session: Session, text: str, limit: int) -> tuple[ParticipantSuggestion, ...]:
+    """Search the directory for persons whose name or organisation contains every word of the text.
+
+    Persons are sorted by name and followed by matching member organisations that have no contact. Matches at the start
+    of a word come before all others.
+    """
+    choices = (*_search_persons(session, text, _MAX_RANKED), *_search_contactless_organisations(session, text, limit))
+    return tuple(
+        sorted(choices, key=lambda choice: not starts_name_words(text, choice.name, choice.organisation_name))[:limit]
+    )
+
+
+def search_participants_by_details(session: Session, text: str, limit: int) -> tuple[ParticipantSuggestion, ...]:
+    """Search the members who are persons by name and by the rest of their record, such as an activity."""
+    details = load_search_details(session)
+    terms = parse_search_terms(text)
+    persons = session.execute(_select_persons().with_only_columns(Party.id, Party.folded_name))
+    ids = [id_ for id_, name in persons if all(term in name or term in details.get(id_, "") for term in terms)]
+    return _load_person_choices(session, _select_persons().where(Party.id.in_(ids[:limit])))
+
+
+def fuzzy_search_participants(session: Session, text: str, limit: int) -> tuple[ParticipantSuggestion, ...]:
+    """Search the directory for the persons and organisations whose names are closest to a mistyped one."""
+    names = find_similar_names(
+        text, session.scalars(select(Party.name).where(Party.is_archived.is_(False)).order_by(Party.id))
+    )
+    candidates = (choice for name in names for choice in search_participants(session, name, limit))
+    near = (choice for choice in dict.fromkeys(candidates) if choice.name in names or choice.organisation_name in names)
+    return tuple(replace(choice, is_near=True) for choice in near)[:limit]
+
+
+def _select_member_organisations(*columns: Any) -> Select[Any]:
+    return (
+        select(*columns)
+        .join(Membership, Membership.party_id == Party.id)
+        .where(Party.kind == PartyKind.ORGANISATION, Party.is_archived.is_(False), Membership.state == State.ACTIVE)
+    )
+
+
+def _search_contactless_organisations(session: Session, text: str, limit: int) -> tuple[ParticipantSuggestion, ...]:
+    has_people = select(Contact.id).where(Contact.organisation_id == Party.id, Contact.until.is_(None)).exists()
+    query = _select_member_organisations(*_NAME_COLUMNS).where(~has_people)
+    for word in parse_search_terms(text):
+        query = query.where(Party.folded_name.contains(word, autoescape=True))
+    return _load_organisation_choices(session, query.order_by(Party.folded_name, Party.id).limit(limit))
+
+
+def _load_organisation_choices(session: Session, query: Select[Any]) -> tuple[ParticipantSuggestion, ...]:
+    return tuple(
+        ParticipantSuggestion(
+            person_id=None, name=row.name, organisation_id=row.id, organisation_name="", email=row.email
+        )
+        for row in session.execute(query)
+    )
+
+
+def _search_persons(session: Session, text: str, limit: int) -> tuple[ParticipantSuggestion, ...]:
+    query = _select_persons().limit(limit)
+    for word in parse_search_terms(text):
+        query = query.where(
+            or_(
+                Party.folded_name.contains(word, autoescape=True),
+                _ORGANISATION.folded_name.contains(word, autoescape=True),
+            )
+        )
+    return _load_person_choices(session, query)
+
+
+def _select_persons() -> Select[Any]:
+    columns: list[Any] = [
+        Party.id,
+        Party.name,
+        Contact.organisation_id,
+        _ORGANISATION.name.label("organisation_name"),
+        Contact.email,
+        Party.email.label("own_email"),
+    ]
+    return (
+        select(*columns)
+        .outerjoin(Contact, and_(Contact.person_id == Party.id, Contact.until.is_(None)))
+        .outerjoin(_ORGANISATION, _ORGANISATION.id == Contact.organisation_id)
+        .where(Party.kind == PartyKind.PERSON, Party.is_archived.is_(False))
+        .order_by(Party.folded_name, Party.id, Contact.id)
+    )
+
+
+def _load_person_choices(session: Session, query: Select[Any]) -> tuple[ParticipantSuggestion, ...]:
+    return tuple(
+        ParticipantSuggestion(
+            person_id=row.id,
+            name=row.name,
+            organisation_id=row.organisation_id,
+            organisation_name=row.organisation_name or "",
+            email=row.email or row.own_email,
+        )
+        for row in session.execute(query)
+    )
+
+
+@cache_statement
+def _select_events() -> Query:
+    is_its_kind = or_(
+        CustomEventKind.id == Event.kind_id, and_(Event.kind_id.is_(None), CustomEventKind.delivered == Event.kind)
+    )
+    body = Event.metadata.tables["body"]  # by table name, since events may not import committees
+    columns: list[Any] = [
+        Event,
+        select(CustomEventKind.name).where(is_its_kind).scalar_subquery().label("kind_name"),
+        select(body.c.name).where(body.c.id == Event.body_id).scalar_subquery().label("body"),
+        *(_count_in_states(states).label(name) for name, states in _COUNTED_STATES.items()),
+    ]
+    return select(*columns).outerjoin(Registration, Registration.event_id == Event.id).group_by(Event.id)
+
+
+_COUNTED_STATES: dict[str, Iterable[RegistrationState]] = {
+    "present": {RegistrationState.PRESENT},
+    "expected": EXPECTED,
+    "excused": {RegistrationState.EXCUSED},
+    "absent": {RegistrationState.ABSENT},
+    "waiting": {RegistrationState.WAITING},
+}
+
+
+def _count_in_states(states: Iterable[RegistrationState]) -> ColumnElement[int]:
+    return func.count(Registration.id).filter(Registration.state.in_(sorted(states)))
+
+
+def _build_event_row(record: Any, now: datetime) -> EventRow:
+    event: Event = record.Event
+    counts = RegistrationCounts(**{name: getattr(record, name) for name in _COUNTED_STATES})
+    zone = ZoneInfo(event.time_zone)
+    return copy_fields(
+        EventRow,
+        event,
+        status=compute_event_status(
+            now,
+            state=event.state,
+            starts_at=event.starts_at,
+            ends_at=event.ends_at,
+            capacity=event.capacity,
+            taken_count=counts.taken,
+        ),
+        starts_at=event.starts_at.astimezone(zone),
+        ends_at=event.ends_at.astimezone(zone),
+        counts=counts,
+        kind_name=record.kind_name or _(event.kind.label),
+        body=record.body or "",
+    )
+
+
+def _load_member_numbers(session: Session, event_id: int, on: date) -> dict[int | None, str]:
+    """Load by party id the latest member number of the registered parties that had not left before a date."""
+    query = (
+        select(Membership.party_id, Membership.number)
+        .join(
+            Registration,
+            or_(Registration.organisation_id == Membership.party_id, Registration.person_id == Membership.party_id),
+        )
+        .where(Registration.event_id == event_id, or_(Membership.left_on.is_(None), Membership.left_on >= on))
+        .order_by(Membership.id)
+    )
+    return {row.party_id: row.number for row in session.execute(query)}
+
+
+_VENUE_HISTORY = timedelta(days=3 * 365)
+
+
+def load_event_kinds(session: Session) -> tuple[EventKindRow, ...]:
+    """Load all event kinds, offered or not: custom ones by name, then the built-in ones.
+
+    A built-in kind that no event has is left out if it does not suit the members, and so is « Commission » while that
+    feature is off.
+    """
+    used = select(Event.kind, Event.kind_id, func.count()).group_by(Event.kind, Event.kind_id)
+    counts = {build_kind_key(kind, kind_id): count for kind, kind_id, count in session.execute(used)}
+    records = session.scalars(select(CustomEventKind)).all()
+    renamed = {record.delivered: record for record in records}
+    custom = sorted(
+        (record for record in records if record.delivered is None), key=lambda record: normalize(record.name)
+    )
+    member_kind = load_member_kind(session)
+    has_commissions = "volunteering" in load_enabled_features(session)
+    own_names = {group_key(record.name) for record in records}  # an older file may have its own « Stage »
+    built_in = [
+        kind
+        for kind in EventKind
+        if build_kind_key(kind, None) in counts
+        or (
+            (has_commissions if kind is EventKind.COMMISSION else is_kind_suited(kind, member_kind))
+            and (kind in renamed or group_key(_(kind.label)) not in own_names)
+        )
+    ]
+    entries: list[tuple[EventKind, int | None, CustomEventKind | None]] = [
+        *((DEFAULT_KIND_BY_GROUP[record.family], record.id, record) for record in custom),
+        *((kind, None, renamed.get(kind)) for kind in built_in),
+    ]
+    return tuple(
+        EventKindRow(
+            id=build_kind_key(kind, kind_id),
+            version=row.version if row else None,
+            position=0,
+            name=(row.name if row else "") or _(kind.label),
+            kind=kind,
+            kind_id=kind_id,
+            family=get_event_group(kind),
+            is_offered=row is None or row.is_offered,
+            used_count=counts.get(build_kind_key(kind, kind_id), 0),
+        )
+        for kind, kind_id, row in entries
+    )
+
+
+def load_venues(session: Session, *, now: datetime) -> tuple[VenueRow, ...]:
+    """Load the venues of future events and those of the last three years, most used first.
+
+    Spelling variants are merged.
+    """
+    query = select(Event.place, Event.address, Event.postcode, Event.city, Event.capacity, Event.mode).where(
+        Event.place != "",
+        Event.mode != EventMode.REMOTE,
+        Event.state != EventState.CANCELLED,
+        Event.starts_at >= now - _VENUE_HISTORY,
+    )
+    venues: dict[tuple[str, str], VenueRow] = {}
+    for name, address, postcode, city, capacity, mode in session.execute(query.order_by(Event.changed_at, Event.id)):
+        key = name_key(name), name_key(city)
+        venue = venues.get(key) or VenueRow(name=name, address="", postcode="", city=city, capacity=None, used_count=0)
+        seated = capacity if mode is EventMode.ON_SITE else None  # remote participants need no seat
+        venues[key] = replace(
+            venue,
+            name=name,
+            address=address or venue.address,
+            postcode=postcode or venue.postcode,
+            capacity=max(filter(None, (seated, venue.capacity)), default=None),
+            used_count=venue.used_count + 1,
+        )
+    return tuple(sorted(venues.values(), key=lambda venue: (-venue.used_count, normalize(venue.name))))

@@ -1,0 +1,408 @@
+"""Define the frozen rows of events used by screens, documents and commands."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from dataclasses import dataclass
+from datetime import date, datetime
+from decimal import Decimal
+
+from secretariat.core.i18n import _
+from secretariat.core.locale_formatting import format_money
+from secretariat.core.text_normalization import normalize, search_key
+from secretariat.features.association.rules import Territory
+from secretariat.features.events.rules.events import (
+    EventGroup,
+    EventKind,
+    EventMode,
+    EventState,
+    EventStatus,
+    RegistrationState,
+    get_event_group,
+)
+from secretariat.features.events.rules.half_days import HalfDayHours
+from secretariat.features.events.rules.tickets import (
+    ZERO,
+    EventPrices,
+    RegistrationChannel,
+    TicketPaymentEntry,
+    TicketType,
+)
+from secretariat.features.members.rules.name_parsing import split_full_name
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class RegistrationCounts:
+    """Count an event's registrations by state."""
+
+    present: int = 0
+    expected: int = 0
+    excused: int = 0
+    absent: int = 0
+    waiting: int = 0
+
+    @property
+    def registered(self) -> int:
+        """Return the number of participants who are present, expected, excused or absent."""
+        return self.present + self.expected + self.excused + self.absent
+
+    @property
+    def taken(self) -> int:
+        """Return the number of places occupied by present or expected participants."""
+        return self.present + self.expected
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class EventRow:
+    """Hold an event for lists and the calendar; datetimes are aware and in the event's time zone.
+
+    ``kind_name`` is the association's name for the kind, ``body`` the name of the club or committee.
+    """
+
+    id: int
+    version: int
+    title: str
+    kind: EventKind
+    kind_id: int | None
+    kind_name: str
+    body_id: int | None
+    body: str
+    mode: EventMode
+    state: EventState
+    status: EventStatus
+    starts_at: datetime
+    ends_at: datetime
+    place: str
+    city: str
+    host: str
+    capacity: int | None
+    counts: RegistrationCounts
+
+    @property
+    def group(self) -> EventGroup:
+        return get_event_group(self.kind)
+
+    @property
+    def starts_on(self) -> date:
+        return self.starts_at.date()
+
+    @property
+    def ends_on(self) -> date:
+        return self.ends_at.date()
+
+    @property
+    def free_count(self) -> int | None:
+        """Return the number of places left, or None if unlimited."""
+        return None if self.capacity is None else max(0, self.capacity - self.counts.taken)
+
+    @property
+    def search_key(self) -> str:
+        return search_key(self.title, self.place, self.city, self.host, self.kind_name, self.body)
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class RegistrationRow:
+    """Hold one participant of an event; datetimes are aware and in the event's time zone.
+
+    ``options`` are (question, answer) pairs. ``left`` is the amount to pay, or to refund if negative.
+    """
+
+    id: int
+    version: int
+    event_id: int
+    person_id: int | None
+    organisation_id: int | None
+    name: str
+    organisation_name: str
+    email: str
+    state: RegistrationState
+    registered_at: datetime
+    arrived_at: datetime | None
+    price: Decimal
+    note: str
+    is_walk_in: bool
+    is_feminine: bool
+    member_number: str
+    search_key: str
+    sort_key: str = ""  # family name first, for somebody of the directory
+    channel: RegistrationChannel = RegistrationChannel.TYPED
+    ticket: str = ""
+    tariff: str = ""
+    options: tuple[tuple[str, str], ...] = ()
+    receivable_id: int | None = None
+    payments: tuple[TicketPaymentEntry, ...] = ()
+    paid: Decimal = ZERO
+    left: Decimal = ZERO
+    held: Decimal = ZERO  # in cheques kept for later
+
+    @property
+    def uncovered(self) -> Decimal:
+        """Return ``left`` without what the held cheques will pay."""
+        return max(self.left - self.held, ZERO) if self.left > 0 else self.left
+
+
+@dataclass(frozen=True, slots=True)
+class EventMoney:
+    """Hold what an event has received, is still owed and has spent, places and everything else together."""
+
+    received: Decimal = ZERO
+    owed: Decimal = ZERO
+    spent: Decimal = ZERO
+    payable: Decimal = ZERO  # bills and refunds that are still to be paid
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class EventDetail:
+    """Hold an event with its texts, prices in ``currency`` and registrations."""
+
+    row: EventRow
+    uid: str
+    sequence: int
+    time_zone: str
+    address: str
+    postcode: str
+    link: str
+    member_price: Decimal
+    guest_price: Decimal
+    currency: str
+    description: str
+    registrations: tuple[RegistrationRow, ...]
+    ticket_types: tuple[TicketType, ...] = ()
+    money: EventMoney = EventMoney()
+    activity_id: int | None = None
+    activity: str = ""
+
+    @property
+    def prices(self) -> EventPrices:
+        return EventPrices(self.member_price, self.guest_price, self.ticket_types)
+
+    @property
+    def check_in_since(self) -> datetime | None:
+        """Return the arrival time of the first participant, or None."""
+        return min((row.arrived_at for row in self.registrations if row.arrived_at is not None), default=None)
+
+
+@dataclass(frozen=True, slots=True)
+class EventSlot:
+    """Hold what two copies of an event never share: title, place and local start, which is naive."""
+
+    title: str
+    place: str
+    starts_at: datetime
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class EventDefaults:
+    """Hold the defaults for a new event: time zone, currency, today's date and the association's location."""
+
+    time_zone: str
+    currency: str
+    today: date
+    territory: Territory = Territory.METROPOLE
+    postcode: str = ""
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class ParticipantSuggestion:
+    """Hold a person of the directory who can be registered, and the organisation represented.
+
+    A member organisation without contacts appears under its own name, without ``person_id``. ``is_near`` marks a fuzzy
+    match.
+    """
+
+    person_id: int | None
+    name: str
+    organisation_id: int | None
+    organisation_name: str
+    email: str
+    is_near: bool = False
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class AttendanceListRow:
+    """Hold a line of an event's tick list: a registration, or else a member or a guest who has none.
+
+    ``groups`` names a member's rate and activities. ``is_expected`` is false for an unregistered member who does not
+    take the event's activity.
+    """
+
+    name: str
+    sort_key: str = ""
+    registration_id: int | None = None
+    person_id: int | None = None
+    organisation_id: int | None = None
+    organisation_name: str = ""
+    email: str = ""
+    is_member: bool = False
+    is_present: bool = False
+    is_expected: bool = True
+    groups: str = ""
+    member_search_key: str = ""
+
+    @property
+    def id(self) -> tuple[object, ...]:
+        return self.registration_id, self.person_id, self.organisation_id, self.name
+
+    @property
+    def search_key(self) -> str:
+        return search_key(self.name, self.organisation_name, self.groups, self.member_search_key)
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class EventCardHolder:
+    """Identify the holder of a card or member number, with its possible attendees and existing registrations."""
+
+    name: str
+    organisation_name: str
+    registration_ids: tuple[int, ...]
+    people: tuple[ParticipantSuggestion, ...]
+    note: str = ""  # what to say about the card
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class PromotedParticipant:
+    """Hold the contact details of a person moved from the waiting list to a place."""
+
+    registration_id: int
+    name: str
+    phone: str
+    email: str
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class RegistrationResult:
+    """Hold the result of a registration change: new state, waiting list rank and promoted people.
+
+    A member who ``is_late`` with dues pays the guest price.
+    """
+
+    name: str
+    state: RegistrationState
+    rank: int = 0
+    promoted: tuple[PromotedParticipant, ...] = ()
+    is_member: bool = False
+    is_late: bool = False
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class AttendeeCount:
+    """Hold a person and the number of events attended."""
+
+    person_id: int | None
+    name: str
+    organisation_name: str
+    count: int
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class YearCounts:
+    """Count an association year's events: ``total`` held or planned, of which ``held`` are over."""
+
+    year: int
+    label: str
+    total: int
+    held: int
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class EventCheckInResult:
+    """Hold the result of a check-in; ``arrived_at`` is local time, or None if recorded after the event.
+
+    ``had_waited`` means that the person was on the waiting list. ``version`` is the registration's new version and
+    ``left`` the amount still to pay.
+    """
+
+    registration_id: int
+    name: str
+    organisation_name: str
+    arrived_at: datetime | None
+    is_member: bool
+    is_walk_in: bool = False
+    had_waited: bool = False
+    version: int = 0
+    left: Decimal = ZERO
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class HalfDaysDetail:
+    """Hold the half-days of an event, in order, and the attendance at each.
+
+    The half-days are only a guess until ``is_recorded``. ``people`` are the registrations that have or had a place;
+    ``attended`` maps their ids to the half-days attended, in order.
+    """
+
+    event: EventRow
+    half_days: tuple[HalfDayHours, ...]
+    begun: tuple[HalfDayHours, ...]
+    is_recorded: bool
+    people: tuple[RegistrationRow, ...]
+    attended: Mapping[int, tuple[HalfDayHours, ...]]
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class EventKindRow:
+    """Hold an event kind, under the name that the association gave it.
+
+    ``id`` is the key from ``build_kind_key``; ``used_count`` is the number of events of this kind. ``kind_id`` is None
+    for a built-in kind, and ``version`` is None for a kind that was never edited.
+    """
+
+    id: str
+    version: int | None
+    position: int
+    name: str
+    kind: EventKind
+    kind_id: int | None
+    family: EventGroup
+    is_offered: bool
+    used_count: int
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class VenueRow:
+    """Hold a venue, with the address from the latest event held there.
+
+    ``capacity`` is the largest capacity of its events, or None if none was limited; ``used_count`` is their number.
+    """
+
+    name: str
+    address: str
+    postcode: str
+    city: str
+    capacity: int | None
+    used_count: int
+
+
+def last_name_sort_key(row: RegistrationRow) -> tuple[str, str]:
+    """Return the key that sorts registrations by last name."""
+    is_organisation = row.person_id is None and row.organisation_id is not None and not row.organisation_name
+    if row.sort_key or is_organisation:
+        return row.sort_key or normalize(row.name), row.search_key
+    name = split_full_name(row.name)
+    return normalize(f"{name.last_name} {name.first_name}"), row.search_key
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class RegistrationBalanceRow:
+    """Hold a registration with its event; ``left`` is the amount still to pay, or to refund if negative."""
+
+    id: int
+    name: str
+    party_ids: tuple[int, ...]
+    event_id: int
+    title: str
+    held_on: date
+    left: Decimal
+    currency: str
+
+
+def format_ticket_balance(registration: RegistrationBalanceRow) -> str:
+    """Format the amount owed or to refund on a registration, naming the person and the event."""
+    values = {
+        "amount": format_money(abs(registration.left), registration.currency),
+        "name": registration.name,
+        "title": registration.title,
+    }
+    if registration.left > 0:
+        return _("{name} owes {amount} for “{title}”", **values)
+    return _("{amount} to refund to {name} for “{title}”", **values)

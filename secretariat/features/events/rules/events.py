@@ -1,0 +1,231 @@
+"""Define the event enums and the rules on capacity, waiting list and status (domain 10.3)."""
+
+from __future__ import annotations
+
+import enum
+from collections.abc import Iterable
+from datetime import UTC, date, datetime, time
+from zoneinfo import ZoneInfo
+
+from secretariat.core.errors import UserError
+from secretariat.core.i18n import N_, TextChoices, _
+from secretariat.core.member_kind import MemberKind
+
+
+class EventKind(TextChoices):
+    REHEARSAL = "rehearsal", N_("Rehearsal or practice")
+    PERFORMANCE = "performance", N_("Concert or show")
+    COMPETITION = "competition", N_("Competition")
+    COURSE = "course", N_("Short course")
+    OUTING = "outing", N_("Outing")
+    PARTY = "party", N_("Meal or party")
+    BREAKFAST = "breakfast", N_("Breakfast")
+    AFTERWORK = "afterwork", N_("After-work")
+    CONFERENCE = "conference", N_("Conference")
+    TRAINING = "training", N_("Training")
+    WORKSHOP = "workshop", N_("Workshop")
+    CLUB = "club", N_("Club")
+    COMMISSION = "commission", N_("Commission")
+    FAIR = "fair", N_("Fair")
+    VISIT = "visit", N_("Visit")
+    WEBINAR = "webinar", N_("Webinar")
+    OTHER = "other", N_("Gathering")
+
+
+class EventGroup(enum.StrEnum):
+    """The families of kinds that share a colour and a filter."""
+
+    GATHERING = "gathering"
+    TRAINING = "training"
+    CLUB = "club"
+    BODY = "body"
+
+
+class EventMode(enum.StrEnum):
+    ON_SITE = "on_site"
+    REMOTE = "remote"
+    HYBRID = "hybrid"
+
+
+class EventState(enum.StrEnum):
+    """List the states that a user sets on an event; see ``EventStatus`` for the computed ones."""
+
+    DRAFT = "draft"
+    OPEN = "open"
+    CLOSED = "closed"
+    HELD = "held"
+    POSTPONED = "postponed"
+    CANCELLED = "cancelled"
+
+
+class EventStatus(enum.StrEnum):
+    """List the statuses of an event at a given time, computed from its state, hours and capacity."""
+
+    DRAFT = "draft"
+    OPEN = "open"
+    FULL = "full"
+    CLOSED = "closed"
+    RUNNING = "running"
+    HELD = "held"
+    POSTPONED = "postponed"
+    CANCELLED = "cancelled"
+
+
+class RegistrationState(TextChoices):
+    REGISTERED = "registered", N_("Registered")
+    WAITING = "waiting", N_("On the waiting list")
+    CONFIRMED = "confirmed", N_("Confirmed")
+    CANCELLED = "cancelled", N_("Registration cancelled")
+    PRESENT = "present", N_("Present")
+    ABSENT = "absent", N_("Absent")
+    EXCUSED = "excused", N_("Excused")
+
+
+class NonexistentTimeError(UserError):
+    """Raised for a local time that is skipped when the clocks go forward."""
+
+
+# States that count against the capacity (domain 10.3).
+OCCUPYING_STATES = frozenset({RegistrationState.REGISTERED, RegistrationState.CONFIRMED, RegistrationState.PRESENT})
+# A participant who did not cancel in time still owes the price.
+CHARGED_STATES = OCCUPYING_STATES | {RegistrationState.ABSENT}
+EXPECTED = frozenset({RegistrationState.REGISTERED, RegistrationState.CONFIRMED})
+# Never counted among the events of a year: not certain, given up, or waiting for a new date.
+NOT_COUNTED = frozenset({EventState.DRAFT, EventState.CANCELLED, EventState.POSTPONED})
+TAKES_REGISTRATIONS = frozenset({EventState.DRAFT, EventState.OPEN, EventState.POSTPONED})
+
+CLUB_KINDS = frozenset(
+    {
+        EventKind.REHEARSAL,
+        EventKind.PERFORMANCE,
+        EventKind.COMPETITION,
+        EventKind.COURSE,
+        EventKind.OUTING,
+        EventKind.PARTY,
+    }
+)
+_GROUPS = {
+    EventKind.REHEARSAL: EventGroup.CLUB,
+    EventKind.COURSE: EventGroup.TRAINING,
+    EventKind.TRAINING: EventGroup.TRAINING,
+    EventKind.WORKSHOP: EventGroup.TRAINING,
+    EventKind.CLUB: EventGroup.CLUB,
+    EventKind.VISIT: EventGroup.CLUB,
+    EventKind.FAIR: EventGroup.CLUB,
+    EventKind.COMMISSION: EventGroup.BODY,
+}
+_STATUS_BY_STATE = {
+    EventState.DRAFT: EventStatus.DRAFT,
+    EventState.HELD: EventStatus.HELD,
+    EventState.POSTPONED: EventStatus.POSTPONED,
+    EventState.CANCELLED: EventStatus.CANCELLED,
+}
+
+
+def get_event_group(kind: EventKind) -> EventGroup:
+    """Return the family of an event kind, ``GATHERING`` by default."""
+    return _GROUPS.get(kind, EventGroup.GATHERING)
+
+
+def is_kind_suited(kind: EventKind, member_kind: MemberKind) -> bool:
+    """Return whether a built-in event kind is proposed to an association with such members."""
+    if kind is EventKind.OTHER:
+        return True
+    return member_kind.has_persons if kind in CLUB_KINDS else member_kind.has_organisations
+
+
+def local_time_to_utc(on: date, local_time: time, zone: str) -> datetime:
+    """Convert a local date and time in an IANA zone to a UTC datetime.
+
+    A time that occurs twice when the clocks go back is read as the first. Raises ``NonexistentTimeError`` for a time
+    that the clocks skip.
+    """
+    local = datetime.combine(on, local_time, tzinfo=ZoneInfo(zone))
+    utc_time = local.astimezone(UTC)
+    if utc_time.astimezone(local.tzinfo).replace(tzinfo=None) != local.replace(tzinfo=None):
+        raise NonexistentTimeError(
+            N_("This time does not exist on that day, because the clocks go forward. Choose another time."),
+        )
+    return utc_time
+
+
+def count_free_places(capacity: int | None, states: Iterable[RegistrationState]) -> int | None:
+    """Count the places left at an event, never below zero; None if the capacity is unlimited."""
+    if capacity is None:
+        return None
+    return max(0, capacity - sum(state in OCCUPYING_STATES for state in states))
+
+
+def can_promote_waiting(state: EventState, starts_at: datetime, now: datetime) -> bool:
+    """Return whether a freed place goes to the waiting list.
+
+    It does not once the event has started, because nobody could be notified in time.
+    """
+    return state is EventState.POSTPONED or (state is not EventState.CANCELLED and now < starts_at)
+
+
+def compute_event_status(
+    now: datetime,
+    *,
+    state: EventState,
+    starts_at: datetime,
+    ends_at: datetime,
+    capacity: int | None,
+    taken_count: int,
+) -> EventStatus:
+    """Compute an event's status at ``now`` from its state, then its hours, then its capacity."""
+    if state in _STATUS_BY_STATE:
+        return _STATUS_BY_STATE[state]
+    if now >= ends_at:
+        return EventStatus.HELD
+    if now >= starts_at:
+        return EventStatus.RUNNING
+    if state is EventState.CLOSED:
+        return EventStatus.CLOSED
+    return EventStatus.FULL if capacity is not None and taken_count >= capacity else EventStatus.OPEN
+
+
+# The built-in kind that is stored on an event of a custom kind, by family.
+DEFAULT_KIND_BY_GROUP = {
+    EventGroup.GATHERING: EventKind.OTHER,
+    EventGroup.TRAINING: EventKind.TRAINING,
+    EventGroup.CLUB: EventKind.CLUB,
+    EventGroup.BODY: EventKind.COMMISSION,
+}
+_CUSTOM_PREFIX = "own-"
+PLURALS = {
+    EventKind.REHEARSAL: N_("Rehearsals and practices"),
+    EventKind.PERFORMANCE: N_("Concerts and shows"),
+    EventKind.COMPETITION: N_("Competitions"),
+    EventKind.COURSE: N_("Short courses"),
+    EventKind.OUTING: N_("Outings"),
+    EventKind.PARTY: N_("Meals and parties"),
+    EventKind.BREAKFAST: N_("Breakfasts"),
+    EventKind.AFTERWORK: N_("After-works"),
+    EventKind.CONFERENCE: N_("Conferences"),
+    EventKind.TRAINING: N_("Trainings"),
+    EventKind.WORKSHOP: N_("Workshops"),
+    EventKind.CLUB: N_("Clubs"),
+    EventKind.COMMISSION: N_("Commissions"),
+    EventKind.FAIR: N_("Fairs"),
+    EventKind.VISIT: N_("Visits"),
+    EventKind.WEBINAR: N_("Webinars"),
+    EventKind.OTHER: N_("Other gatherings"),
+}
+_BUILT_IN_KINDS = {kind.value: kind for kind in EventKind}
+
+
+def format_kind_plural(key: str, name: str) -> str:
+    """Return the plural label of a built-in event kind; empty for a renamed or custom kind."""
+    kind = _BUILT_IN_KINDS.get(key)
+    return _(PLURALS[kind]) if kind is not None and name == _(kind.label) else ""
+
+
+def build_kind_key(kind: EventKind, kind_id: int | None) -> str:
+    """Build the unique key of an event kind: ``breakfast`` if built in, ``own-3`` if custom."""
+    return kind.value if kind_id is None else f"{_CUSTOM_PREFIX}{kind_id}"
+
+
+def parse_custom_kind_id(key: str) -> int | None:
+    """Return the row id in the key of a custom event kind, or None for a built-in kind."""
+    return int(key.removeprefix(_CUSTOM_PREFIX)) if key.startswith(_CUSTOM_PREFIX) else None

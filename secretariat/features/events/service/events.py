@@ -1,0 +1,547 @@
+"""Create, edit, cancel and export events; each change is one undoable action."""
+
+from __future__ import annotations
+
+import uuid
+from collections import defaultdict
+from collections.abc import Sequence
+from datetime import date, datetime
+from decimal import Decimal
+from pathlib import Path
+from typing import Any
+from zoneinfo import ZoneInfo
+
+from sqlalchemy import select
+
+from secretariat.core.errors import NotFoundError, UserError, ValidationError
+from secretariat.core.i18n import N_, _
+from secretariat.core.money import check_amount, get_currency
+from secretariat.core.progress import Progress
+from secretariat.core.text_normalization import group_key, name_key
+from secretariat.db.unit_of_work import WriteUnit
+from secretariat.features.association import queries as association_queries
+from secretariat.features.association.base_service import BaseService, query_method
+from secretariat.features.association.models import Association
+from secretariat.features.dues.queries.rates import load_activities
+from secretariat.features.events import calendar_export
+from secretariat.features.events.commands.events import (
+    BulkEvent,
+    CreateEvent,
+    DuplicateEvents,
+    EditEvent,
+    EventFields,
+    PostponeEvent,
+    SaveEventKind,
+)
+from secretariat.features.events.documents.attendance_sheet import build_event_attendance_sheet
+from secretariat.features.events.models import (
+    CustomEventKind,
+    Event,
+    EventOption,
+    HalfDay,
+    Registration,
+)
+from secretariat.features.events.queries.attendance_list import load_attendance_list
+from secretariat.features.events.queries.check_in_card_lookup import find_card_holder
+from secretariat.features.events.queries.events import (
+    count_year_events,
+    fuzzy_search_participants,
+    load_attendee_counts,
+    load_committee_events,
+    load_event_detail,
+    load_event_kinds,
+    load_event_row,
+    load_event_rows,
+    load_registration_rows,
+    load_registration_states,
+    load_venues,
+    load_zone_and_currency,
+    search_participants,
+    search_participants_by_details,
+)
+from secretariat.features.events.queries.half_days import load_half_days_to_sign
+from secretariat.features.events.rows.events import (
+    EventCardHolder,
+    EventDefaults,
+    EventDetail,
+    EventRow,
+    EventSlot,
+    ParticipantSuggestion,
+    PromotedParticipant,
+    VenueRow,
+    YearCounts,
+)
+from secretariat.features.events.rules.events import (
+    DEFAULT_KIND_BY_GROUP,
+    EventKind,
+    EventState,
+    NonexistentTimeError,
+    build_kind_key,
+    get_event_group,
+    local_time_to_utc,
+    parse_custom_kind_id,
+)
+from secretariat.features.events.service.registrations import RegistrationActions, promote_waiting
+from secretariat.features.events.service.series import choose_following_events, extend_edit_to_series
+from secretariat.features.events.ticket_ledger import TicketLedger, TicketMoney
+from secretariat.features.ledger.models import Receivable, Split
+from secretariat.features.ledger.rules.kinds import PaymentMethod
+from secretariat.features.members.models import Activity
+from secretariat.pdf.attendance_sheet import write_attendance_sheet
+
+
+def build_registration_values(event_id: int, bulk: BulkEvent, event: dict[str, Any]) -> list[dict[str, Any]]:
+    """Build the column values of imported registrations; directory parties pay the member price."""
+    return [
+        {
+            **Registration.column_values(row),
+            "event_id": event_id,
+            "folded_name": name_key(row.name),
+            "price": event["member_price"] if row.organisation_id or row.person_id else event["guest_price"],
+        }
+        for row in bulk.registrations
+    ]
+
+
+class EventKindInUseError(UserError):
+    """Raised when removing an event kind that is built in or in use; it can only be hidden."""
+
+
+class EventKindActions(BaseService):
+    """Provide the methods of the events service for event kinds and venues."""
+
+    kinds = query_method(load_event_kinds)
+
+    def venues(self) -> tuple[VenueRow, ...]:
+        """Return the venues of events, most used first."""
+        with self._store.read() as unit:
+            return load_venues(unit.session, now=self._store.clock.now())
+
+    def save_kind(self, command: SaveEventKind) -> str:
+        """Add, rename or hide an event kind, update its events and return its key.
+
+        Raises ``ValidationError`` if the name is in use.
+        """
+        with self._store.write(N_("Event type “{name}” saved"), name=command.name) as unit:
+            kinds = load_event_kinds(unit.session)
+            if command.key not in (None, *(kind.id for kind in kinds)):
+                raise NotFoundError(N_("This record no longer exists: it was deleted elsewhere."))
+            if any(kind.id != command.key and group_key(kind.name) == group_key(command.name) for kind in kinds):
+                message = N_("An event type named “{name}” already exists. Choose another name.")
+                raise ValidationError({"name": UserError(message, name=command.name)})
+            kind_id = None if command.key is None else parse_custom_kind_id(command.key)
+            if command.key is not None and kind_id is None:
+                _save_built_in_kind(unit, EventKind(command.key), command)
+                return command.key
+            row = unit.save(CustomEventKind, kind_id, command)
+            for event in unit.session.scalars(select(Event).where(Event.kind_id == row.id)):
+                event.kind = DEFAULT_KIND_BY_GROUP[row.family]
+            return build_kind_key(DEFAULT_KIND_BY_GROUP[row.family], row.id)
+
+    def remove_kind(self, key: str) -> None:
+        """Remove an unused custom event kind. Raises ``EventKindInUseError`` for any other kind."""
+        with self._store.write("") as unit:
+            kind_id = parse_custom_kind_id(key)
+            if kind_id is None:
+                raise EventKindInUseError(
+                    N_("This built-in event type cannot be deleted. Untick “offered” to hide it.")
+                )
+            row = unit.get(CustomEventKind, kind_id)
+            unit.label(N_("Event type “{name}” deleted"), name=row.name)
+            message = N_("Some events use the type “{name}”. Untick “offered” to hide it.")
+            unit.delete(row, while_used=EventKindInUseError(message, name=row.name))
+
+
+def _save_built_in_kind(unit: WriteUnit, kind: EventKind, command: SaveEventKind) -> None:
+    row_id = unit.session.scalar(select(CustomEventKind.id).where(CustomEventKind.delivered == kind))
+    # an empty name keeps the translated default
+    name = "" if command.name == _(kind.label) else command.name
+    unit.save(CustomEventKind, row_id, command, name=name, delivered=kind, family=get_event_group(kind))
+
+
+def resolve_built_in_kind(unit: WriteUnit, kind: EventKind, kind_id: int | None) -> EventKind:
+    """Return ``kind``, or the built-in kind for the family of a custom one. Raises ``NotFoundError``."""
+    return kind if kind_id is None else DEFAULT_KIND_BY_GROUP[unit.get(CustomEventKind, kind_id).family]
+
+
+class EventHasRegistrationsError(UserError):
+    """Raised when deleting an event that has registrations; it must be cancelled instead."""
+
+
+class EventInUseError(UserError):
+    """Raised when deleting an event that other records refer to."""
+
+
+class InvalidEventTransitionError(UserError):
+    """Raised when the event's current state does not allow the requested change."""
+
+
+class EventsService(EventKindActions, RegistrationActions):
+    """Manage events and their registrations."""
+
+    registrations = query_method(load_registration_rows)
+    activities = query_method(load_activities)
+    comers = query_method(load_attendee_counts)
+
+    def rows(self, starts: date, ends: date) -> tuple[EventRow, ...]:
+        """Return the events that overlap the inclusive date range, ordered by start."""
+        with self._store.read() as unit:
+            return load_event_rows(unit.session, starts, ends, now=self._store.clock.now())
+
+    def load_committee_events(self, body_id: int) -> tuple[EventRow, ...]:
+        """Return all events of a club or commission, ordered by start."""
+        with self._store.read() as unit:
+            return load_committee_events(unit.session, body_id, now=self._store.clock.now())
+
+    def year_rows(self, year: int) -> tuple[EventRow, ...]:
+        """Return the events of the association year that begins in ``year``, whatever their state."""
+        with self._store.read() as unit:
+            period = association_queries.load_year_starting_in(unit.session, year)
+        return self.rows(period.starts_on, period.ends_on)
+
+    def detail(self, event_id: int) -> EventDetail:
+        """Return an event with its prices and registrations. Raises ``NotFoundError``."""
+        with self._store.read() as unit:
+            return load_event_detail(unit.session, event_id, now=self._store.clock.now())
+
+    def counts(self, year: int) -> YearCounts:
+        """Count the events held or planned in the association year that begins in ``year`` (domain 10.3)."""
+        with self._store.read() as unit:
+            return count_year_events(unit.session, year, now=self._store.clock.now())
+
+    def identify_card_holder(self, event_id: int, text: str) -> EventCardHolder | None:
+        """Identify the holder of a scanned card or typed member number at an event.
+
+        Returns None if ``text`` is a name. Raises a ``UserError`` for an invalid card or an unknown number.
+        """
+        with self._store.read() as unit:
+            event = load_event_row(unit.session, event_id, now=self._store.clock.now())
+            zone, _currency = load_zone_and_currency(unit.session)
+            return find_card_holder(unit.session, event, text, self._store.clock.today(zone))
+
+    def search_people(self, text: str, limit: int = 20) -> tuple[ParticipantSuggestion, ...]:
+        """Find the people whose name, organisation or record contains every word, or else has a similar name."""
+        with self._store.read() as unit:
+            return (
+                search_participants(unit.session, text, limit)
+                or search_participants_by_details(unit.session, text, limit)
+                or fuzzy_search_participants(unit.session, text, limit)
+            )
+
+    def defaults(self) -> EventDefaults:
+        """Return the time zone, currency, territory and current date to use for a new event."""
+        with self._store.read() as unit:
+            zone, code = load_zone_and_currency(unit.session)
+            territory = association_queries.load_territory(unit.session)
+            postcode = unit.session.scalar(select(Association.postcode)) or ""
+        today = self._store.clock.today(zone)
+        return EventDefaults(time_zone=zone, currency=code, today=today, territory=territory, postcode=postcode)
+
+    def load_slots(self) -> dict[int, EventSlot]:
+        """Return the slot of every event by id, to foresee which copies would be skipped."""
+        with self._store.read() as unit:
+            rows = unit.session.execute(select(Event.id, Event.title, Event.place, Event.starts_at, Event.time_zone))
+            return {
+                event_id: EventSlot(title, place, starts_at.astimezone(ZoneInfo(zone)).replace(tzinfo=None))
+                for event_id, title, place, starts_at, zone in rows
+            }
+
+    def create_event(self, command: CreateEvent) -> int:
+        """Create an event, with hours in the association's time zone, and its repetitions; return the first id."""
+        with self._store.write(N_("Event “{title}” created"), title=command.title.strip()) as unit:
+            zone, code = load_zone_and_currency(unit.session)
+            event = Event(
+                uid=f"{uuid.uuid4()}@secretariat",
+                time_zone=zone,
+                state=EventState.DRAFT if command.is_draft else EventState.OPEN,
+                changed_at=unit.now,
+            )
+            _apply_details(unit, event, command, zone, code)
+            if repeat_count := _repeat_event(unit, unit.add(event), command):
+                unit.label(N_("{count} events created"), count=repeat_count + 1)
+            return event.id
+
+    def duplicate_events(self, command: DuplicateEvents) -> list[int]:
+        """Copy events without their registrations or video link, and return the new ids. Nobody is notified.
+
+        A copy is skipped if an event has the same title, place and start. Raises ``UserError`` if all of them are.
+        """
+        with self._store.write("") as unit:
+            copies = [
+                copy
+                for event_id, day in command.copies
+                if (copy := _copy_event(unit, unit.get(Event, event_id), day, title=command.title.strip()))
+            ]
+            if not copies:
+                raise UserError(N_("The calendar already has these events on these dates. Nothing was created."))
+            new_series: defaultdict[str, str] = defaultdict(lambda: str(uuid.uuid4()))
+            for copy in copies:
+                copy.series_uid = copy.series_uid and new_series[copy.series_uid]
+            _set_journal_label(unit, copies, N_("Event “{title}” created"), N_("{count} events created"))
+            return [copy.id for copy in copies]
+
+    def edit_event(self, command: EditEvent) -> tuple[PromotedParticipant, ...]:
+        """Update an event and return the people promoted from the waiting list to any added places.
+
+        In a series, asks whether the following dates change too.
+        """
+        with self._store.write(N_("Event “{title}” changed"), title=command.title.strip()) as unit:
+            event = unit.edit(Event, command.event_id, command.version)
+            before = Event.column_values(event)
+            _apply_details(unit, event, command, event.time_zone, load_zone_and_currency(unit.session)[1])
+            if event.state is EventState.POSTPONED and event.starts_at != before["starts_at"]:
+                event.state = EventState.OPEN  # the event now has a new date
+            _bump_sequence(unit, event)
+            unit.session.flush()  # settles which fields the form really changed; see ``WriteUnit.edit``
+            following = extend_edit_to_series(unit.session, event, before)
+            for later in following:
+                _bump_sequence(unit, later)
+            if following:
+                unit.label(N_("{count} events changed"), count=len(following) + 1)
+            if repeat_count := _repeat_event(unit, event, command):
+                unit.label(
+                    N_("Event “{title}” repeated: {count} dates in all"), title=event.title, count=repeat_count + 1
+                )
+            return tuple(person for changed in (event, *following) for person in promote_waiting(unit, changed))
+
+    def postpone(self, command: PostponeEvent) -> None:
+        """Move an event to a new date and time, or mark it as postponed without a date."""
+        with self._store.write(N_("Event “{title}” postponed")) as unit:
+            event = unit.load(Event, command.event_id, command.version)
+            unit.label(N_("Event “{title}” postponed"), title=event.title)
+            if event.state is EventState.CANCELLED:
+                raise InvalidEventTransitionError(N_("“{title}” is cancelled: restore it first."), title=event.title)
+            if command.starts_on and command.starts and command.ends_on and command.ends:
+                event.starts_at = local_time_to_utc(command.starts_on, command.starts, event.time_zone)
+                event.ends_at = local_time_to_utc(command.ends_on, command.ends, event.time_zone)
+                event.state = EventState.OPEN
+            else:
+                event.state = EventState.POSTPONED
+            _bump_sequence(unit, event)
+
+    def cancel_event(self, event_id: int, version: int | None = None) -> None:
+        """Cancel an event and, on request, the rest of its series. Registrations are kept but no longer counted."""
+        with self._store.write("") as unit:
+            event = unit.load(Event, event_id, version)
+            title = _("Cancel the following sessions too?")
+            events = [event, *choose_following_events(unit.session, event, title, after=event.starts_at)]
+            _set_journal_label(unit, events, N_("Event “{title}” cancelled"), N_("{count} events cancelled"))
+            for cancelled in events:
+                _change_state(unit, cancelled, EventState.CANCELLED)
+
+    def open_event(self, event_id: int, version: int | None = None) -> None:
+        """Open an event for registration, whether it was a draft, closed, cancelled or postponed."""
+        self._set_state(event_id, version, EventState.OPEN, N_("Event “{title}” opened"))
+
+    def close_registrations(self, event_id: int, version: int | None = None) -> None:
+        """Stop taking registrations; walk-ins can still be added at check-in."""
+        self._set_state(event_id, version, EventState.CLOSED, N_("Registrations for “{title}” closed"))
+
+    def delete_event(self, event_id: int, version: int | None = None) -> None:
+        """Delete an event and, on request, the rest of its series.
+
+        Raises ``EventHasRegistrationsError`` if anyone ever registered.
+        """
+        with self._store.write("") as unit:
+            event = unit.load(Event, event_id, version)
+            title = _("Delete the following sessions too?")
+            events = [event, *choose_following_events(unit.session, event, title, after=event.starts_at)]
+            _set_journal_label(unit, events, N_("Event “{title}” deleted"), N_("{count} events deleted"))
+            for deleted in events:
+                _delete_event(unit, deleted)
+
+    def delete_events(self, event_ids: Sequence[int]) -> None:
+        """Delete several events; none is deleted if one of them has registrations."""
+        with self._store.write("") as unit:
+            events = [unit.get(Event, event_id) for event_id in event_ids]
+            _set_journal_label(unit, events, N_("Event “{title}” deleted"), N_("{count} events deleted"))
+            for event in events:
+                _delete_event(unit, event)
+
+    def cancel_events(self, event_ids: Sequence[int]) -> None:
+        """Cancel several events, skipping those already cancelled."""
+        labels = N_("Event “{title}” cancelled"), N_("{count} events cancelled")
+        self._set_field_on_events(event_ids, Event.state.key, EventState.CANCELLED, labels)
+
+    def open_events(self, event_ids: Sequence[int]) -> None:
+        """Open or restore several events, skipping those already open."""
+        labels = N_("Event “{title}” opened"), N_("{count} events opened")
+        self._set_field_on_events(event_ids, Event.state.key, EventState.OPEN, labels)
+
+    def assign_events_to_committee(self, event_ids: Sequence[int], body_id: int | None) -> None:
+        """Assign events to a club or commission, or to none if ``body_id`` is None."""
+        labels = N_("Event “{title}” changed"), N_("{count} events changed")
+        self._set_field_on_events(event_ids, Event.body_id.key, body_id, labels)
+
+    def add_events_in_bulk(self, events: Sequence[BulkEvent]) -> list[int]:
+        """Insert many events with their registrations in one undoable step; return their ids in order."""
+        with self._store.write(N_("{count} events added"), count=len(events)) as unit:
+            zone, code = load_zone_and_currency(unit.session)
+            ids = unit.allocate_ids(Event, len(events))
+            rows = []
+            people = []
+            for event_id, bulk in zip(ids, events, strict=True):
+                values = {"time_zone": zone, **_build_column_values(unit, bulk.details, zone, code)}
+                name = f"{bulk.details.title}|{values['starts_at'].isoformat()}|{event_id}"
+                uid = bulk.uid or f"{uuid.uuid5(uuid.NAMESPACE_URL, name)}@secretariat"
+                rows.append({"id": event_id, "uid": uid, "state": bulk.state, "changed_at": unit.now, **values})
+                people.extend(build_registration_values(event_id, bulk, values))
+            unit.insert_rows(Event, rows)
+            ledger = TicketLedger(unit)
+            imported = (row for bulk in events for row in bulk.registrations)
+            paid = [
+                TicketMoney(id_, values["price"], row.paid_on, PaymentMethod.CARD, is_online=True)
+                for row, values, id_ in zip(imported, people, ledger.insert_registrations(people), strict=True)
+                if row.paid_on is not None and values["price"]
+            ]
+            ledger.insert_money(paid, is_numbered=False)
+            return ids
+
+    def export_calendar(self, target: Path, starts: date, ends: date) -> int:
+        """Write the events of a date range, except drafts, to an iCalendar file; return their number."""
+        with self._store.read() as unit:
+            events = calendar_export.load_calendar_events(unit.session, starts, ends)
+        calendar_export.write_events_calendar(target, events)
+        return len(events)
+
+    def write_attendance_sheet(self, event_id: int, target: Path, progress: Progress | None = None) -> int:
+        """Write the PDF attendance sheet that participants sign, and return its page count."""
+        with self._store.read() as unit:
+            association = association_queries.load_association_detail(unit.session)
+            logo = association_queries.load_logo(unit.session)
+            detail = load_event_detail(unit.session, event_id, now=self._store.clock.now())
+            half_days = load_half_days_to_sign(unit.session, detail.row)
+            is_club = not association.member_kind.has_organisations
+            people = load_attendance_list(unit.session, unit.get(Event, event_id)) if is_club else ()
+        members = [person.name for person in people if person.registration_id is None and person.is_expected]
+        document = build_event_attendance_sheet(association, logo, detail, half_days, members)
+        return write_attendance_sheet(target, document, progress=progress)
+
+    def _set_field_on_events(self, event_ids: Sequence[int], name: str, value: object, labels: tuple[str, str]) -> None:
+        with self._store.write("") as unit:
+            events = [unit.get(Event, event_id) for event_id in event_ids]
+            events = [event for event in events if getattr(event, name) != value]
+            if not events:
+                raise InvalidEventTransitionError(N_("These events already have this status. Nothing was changed."))
+            _set_journal_label(unit, events, *labels)
+            for event in events:
+                setattr(event, name, value)
+                _bump_sequence(unit, event)
+
+    def _set_state(self, event_id: int, version: int | None, state: EventState, label: str) -> None:
+        with self._store.write(label) as unit:
+            event = unit.load(Event, event_id, version)
+            unit.label(label, title=event.title)
+            _change_state(unit, event, state)
+
+
+def _change_state(unit: WriteUnit, event: Event, state: EventState) -> None:
+    if event.state is state:
+        raise InvalidEventTransitionError(N_("“{title}” already has this status."), title=event.title)
+    event.state = state
+    _bump_sequence(unit, event)
+
+
+def _set_journal_label(unit: WriteUnit, events: Sequence[Event], singular: str, plural: str) -> None:
+    if len(events) == 1:
+        unit.label(singular, title=events[0].title)
+    else:
+        unit.label(plural, count=len(events))
+
+
+def _repeat_event(unit: WriteUnit, event: Event, details: EventFields) -> int:
+    """Create the rest of an event's series and return the number of copies; those of a draft are drafts."""
+    if details.frequency and event.series_uid is None:
+        event.series_uid = event.uid
+    copies = [copy for day in details.list_repeat_dates() if (copy := _copy_event(unit, event, day))]
+    for copy in copies:
+        copy.link = event.link
+        if event.state is EventState.DRAFT:
+            copy.state = EventState.DRAFT
+    return len(copies)
+
+
+def _copy_event(unit: WriteUnit, source: Event, day: date, *, title: str = "") -> Event | None:
+    """Copy an event, its options and its half-days to a date, at the same local hours; None if it is already there."""
+    starts, ends = (moment.astimezone(ZoneInfo(source.time_zone)) for moment in (source.starts_at, source.ends_at))
+    copy = Event(**Event.column_values(source))
+    copy.title = title or source.title
+    copy.link = ""
+    copy.state = EventState.OPEN
+    copy.copied_from_id = None
+    copy.uid = f"{uuid.uuid4()}@secretariat"
+    copy.sequence = 0
+    copy.changed_at = unit.now
+    copy.starts_at = local_time_to_utc(day, starts.time(), source.time_zone)
+    copy.ends_at = local_time_to_utc(day + (ends.date() - starts.date()), ends.time(), source.time_zone)
+    namesakes = select(Event.id).filter_by(title=copy.title, starts_at=copy.starts_at, place=copy.place)
+    if unit.session.scalar(namesakes.where(Event.state != EventState.CANCELLED).limit(1)) is not None:
+        return None
+    unit.add(copy)
+    for part in _load_event_parts(unit, source.id):
+        unit.add(type(part)(**part.column_values(part) | {"event_id": copy.id}))
+    return copy
+
+
+def _load_event_parts(unit: WriteUnit, event_id: int) -> list[EventOption | HalfDay]:
+    """Load the rows that are copied and deleted with an event."""
+    options = unit.session.scalars(select(EventOption).filter_by(event_id=event_id).order_by(EventOption.id)).all()
+    return [*options, *unit.session.scalars(select(HalfDay).filter_by(event_id=event_id).order_by(HalfDay.id))]
+
+
+def _delete_event(unit: WriteUnit, event: Event) -> None:
+    """Delete an event with its dependent rows; its copies are kept and unlinked."""
+    if load_registration_states(unit.session, event.id):
+        raise EventHasRegistrationsError(
+            N_("“{title}” has registrations and cannot be deleted. Cancel it instead."), title=event.title
+        )
+    if any(unit.session.scalar(select(kind.id).filter_by(event_id=event.id).limit(1)) for kind in (Split, Receivable)):
+        message = N_("“{title}” has income or expenses and cannot be deleted. Cancel it instead.")
+        raise EventInUseError(message, title=event.title)
+    for copy in unit.session.scalars(select(Event).where(Event.copied_from_id == event.id)):
+        copy.copied_from_id = None
+    for part in _load_event_parts(unit, event.id):
+        unit.delete(part)
+    message = N_("“{title}” has volunteer hours and cannot be deleted. Cancel it instead.")
+    unit.delete(event, while_used=EventInUseError(message, title=event.title))
+
+
+def _bump_sequence(unit: WriteUnit, event: Event) -> None:
+    """Increment the sequence number so that calendars accept the update (RFC 5545)."""
+    event.sequence += 1
+    event.changed_at = unit.now
+
+
+def _apply_details(unit: WriteUnit, event: Event, details: EventFields, zone: str, code: str) -> None:
+    for name, value in _build_column_values(unit, details, zone, code).items():
+        setattr(event, name, value)
+
+
+def _build_column_values(unit: WriteUnit, details: EventFields, zone: str, code: str) -> dict[str, Any]:
+    """Convert entered details to column values. Raises ``ValidationError`` for a bad time or amount."""
+    errors: dict[str, UserError] = {}
+    moments: dict[str, datetime] = {}
+    for field, on, local_time in (
+        ("starts", details.starts_on, details.starts),
+        ("ends", details.ends_on, details.ends),
+    ):
+        try:
+            moments[f"{field}_at"] = local_time_to_utc(on, local_time, zone)
+        except NonexistentTimeError as error:
+            errors[field] = error
+    prices: dict[str, Decimal] = {}
+    for field, amount in (("member_price", details.member_price), ("guest_price", details.guest_price)):
+        try:
+            prices[field] = check_amount(amount, get_currency(code))
+        except UserError as error:
+            errors[field] = error
+    if errors:
+        raise ValidationError(errors)
+    if details.activity_id is not None:
+        unit.get(Activity, details.activity_id)  # a colleague may have deleted it
+    return (
+        Event.column_values(details)
+        | moments
+        | prices
+        | {"kind": resolve_built_in_kind(unit, details.kind, details.kind_id)}
+    )

@@ -1,0 +1,510 @@
+"""Register participants, manage the waiting list and check people in."""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Iterator, Sequence
+from dataclasses import replace
+from datetime import datetime
+from zoneinfo import ZoneInfo
+
+from secretariat.core.errors import NotFoundError, UserError
+from secretariat.core.field_copying import copy_fields
+from secretariat.core.i18n import N_
+from secretariat.core.locale_formatting import format_time
+from secretariat.core.text_normalization import capitalize_name, collapse_spaces, is_same_name, name_key
+from secretariat.db.unit_of_work import WriteUnit
+from secretariat.features.association.base_service import BaseService
+from secretariat.features.events.commands.events import RegisterParticipant
+from secretariat.features.events.models import Event, HalfDay, HalfDayAttendance, Registration
+from secretariat.features.events.queries.attendance_list import load_attendance_list
+from secretariat.features.events.queries.events import (
+    find_member_organisation_id,
+    find_participant_phone,
+    is_member,
+    load_registration_rows,
+    load_registration_states,
+    load_waiting_list_ids,
+)
+from secretariat.features.events.queries.half_days import (
+    find_checkin_half_day,
+    load_half_day_attendances,
+    load_half_days,
+    load_half_days_detail,
+)
+from secretariat.features.events.queries.tickets import (
+    AmountLeft,
+    load_amounts_left,
+    load_event_prices,
+    load_registration_price_category,
+)
+from secretariat.features.events.rows.events import (
+    AttendanceListRow,
+    EventCheckInResult,
+    HalfDaysDetail,
+    PromotedParticipant,
+    RegistrationResult,
+    RegistrationRow,
+)
+from secretariat.features.events.rules.events import (
+    CHARGED_STATES,
+    TAKES_REGISTRATIONS,
+    EventState,
+    RegistrationState,
+    can_promote_waiting,
+    count_free_places,
+)
+from secretariat.features.events.rules.half_days import HalfDayHours
+from secretariat.features.events.rules.tickets import ZERO, ParticipantPriceCategory
+from secretariat.features.events.ticket_ledger import TicketLedger
+from secretariat.features.members.models import Party
+
+
+class HalfDayCheckIn:
+    """Mark attendance at the current half-day. Create it before changing any registration."""
+
+    def __init__(self, unit: WriteUnit, detail: HalfDaysDetail, hours: HalfDayHours, row: HalfDay) -> None:
+        self._unit = unit
+        self._attended = detail.attended
+        self._hours = hours
+        self._id = row.id
+
+    def has_attended(self, person: Registration) -> bool:
+        return self._hours in self._attended.get(person.id, ())
+
+    def has_attended_another(self, person: Registration) -> bool:
+        return any(hours != self._hours for hours in self._attended.get(person.id, ()))
+
+    def mark_present(self, person: Registration) -> None:
+        self._unit.add(HalfDayAttendance(registration_id=person.id, half_day_id=self._id))
+
+    def unmark_present(self, person: Registration) -> None:
+        """Delete the participant's attendance record for this half-day."""
+        for presence in (
+            self._unit.session.query(HalfDayAttendance).filter_by(registration_id=person.id, half_day_id=self._id).all()
+        ):
+            self._unit.delete(presence)
+
+
+def start_half_day_check_in(unit: WriteUnit, event: Event, at: datetime | None = None) -> HalfDayCheckIn | None:
+    """Return the attendance recorder for the half-day current at ``at`` (default: now).
+
+    Returns None if the event has fewer than two half-days to sign for, or those of the day are over.
+    """
+    if (hours := find_checkin_half_day(unit.session, event, at or unit.now)) is None:
+        return None
+    detail, rows = persist_half_days(unit, event.id)
+    return HalfDayCheckIn(unit, detail, hours, rows[hours])
+
+
+def persist_half_days(unit: WriteUnit, event_id: int) -> tuple[HalfDaysDetail, dict[HalfDayHours, HalfDay]]:
+    """Lock an event and store its guessed half-days and implied attendance.
+
+    Attendance rows that no longer count are deleted. Returns the detail and the half-day records by hours.
+    """
+    unit.session.get(Event, event_id, with_for_update=True)
+    detail = load_half_days_detail(unit.session, event_id, now=unit.now)
+    rows = load_half_days(unit.session, event_id) or {
+        hours: unit.add(HalfDay(event_id=event_id, days_after=hours.day, starts=hours.starts, ends=hours.ends))
+        for hours in detail.half_days
+    }
+    missing = {(person, rows[hours].id) for person, attended in detail.attended.items() for hours in attended}
+    for presence in load_half_day_attendances(unit.session, event_id):
+        if (key := (presence.registration_id, presence.half_day_id)) in missing:
+            missing.remove(key)
+        else:
+            unit.delete(presence)
+    for registration_id, half_day_id in sorted(missing):
+        unit.add(HalfDayAttendance(registration_id=registration_id, half_day_id=half_day_id))
+    return detail, rows
+
+
+_SETTABLE_STATES = frozenset(
+    {
+        RegistrationState.REGISTERED,
+        RegistrationState.CONFIRMED,
+        RegistrationState.EXCUSED,
+        RegistrationState.ABSENT,
+    }
+)
+
+
+class AlreadyRegisteredError(UserError):
+    """Raised when the person is already registered for the event."""
+
+
+class ParticipantAlreadyPresentError(UserError):
+    """Raised when the participant is already checked in."""
+
+
+class ParticipantNotPresentError(UserError):
+    """Raised when undoing the check-in of a participant who was not checked in."""
+
+
+class RegistrationsClosedError(UserError):
+    """The event takes no registrations."""
+
+
+class InvalidRegistrationStateError(UserError):
+    """Raised when a registration cannot be put in the requested state."""
+
+
+class RegistrationActions(BaseService):
+    """Provide the registration and check-in methods of the events service."""
+
+    def register(self, command: RegisterParticipant) -> RegistrationResult:
+        """Register a person for an event, on the waiting list if it is full."""
+        with self._store.write(N_("{name} registered")) as unit:
+            event = lock_event(unit, command.event_id)
+            _check_registrations_open(event)
+            row = _build_or_reuse_registration(unit, event, command)
+            if _put_on_list(unit, event, row) is RegistrationState.WAITING:
+                unit.label(N_("{name} put on the waiting list of “{title}”"), name=row.name, title=event.title)
+            else:
+                unit.label(N_("{name} registered for “{title}”"), name=row.name, title=event.title)
+            return replace(
+                _build_registration_result(unit, row, ()),
+                is_late=_get_pricing_status(unit, event, row) is ParticipantPriceCategory.LATE,
+            )
+
+    def add_walk_in(self, command: RegisterParticipant, at: datetime | None = None) -> EventCheckInResult:
+        """Register and check in a person who came unannounced, even if the event is full."""
+        with self._store.write(N_("{name} added at the door")) as unit:
+            event = lock_event(unit, command.event_id)
+            _check_not_cancelled(event)
+            row = _build_or_reuse_registration(unit, event, command)
+            half_day = start_half_day_check_in(unit, event, at)
+            row.is_walk_in = True
+            row.state = RegistrationState.PRESENT
+            row.arrived_at = _get_arrival_time(unit, event, at)
+            unit.label(N_("{name} added at the door of “{title}”"), name=row.name, title=event.title)
+            unit.add(row)
+            if half_day:
+                half_day.mark_present(row)
+            return _build_check_in(unit, row, event)
+
+    def check_in(self, registration_id: int, at: datetime | None = None) -> EventCheckInResult:
+        """Record a participant's arrival; a person on the waiting list gets a place.
+
+        If the event has several half-days, only the current one is marked as attended and each needs its own check-in.
+        """
+        with self._store.write(N_("{name} checked in")) as unit:
+            row, event = _load_registration_and_event(unit, registration_id)
+            unit.label(N_("{name} checked in"), name=row.name)
+            _check_not_cancelled(event)
+            half_day = start_half_day_check_in(unit, event, at)
+            is_here = half_day.has_attended(row) if half_day else row.state is RegistrationState.PRESENT
+            if is_here and row.arrived_at is None:
+                raise ParticipantAlreadyPresentError(N_("{name} is already marked as present."), name=row.name)
+            if is_here and row.arrived_at is not None:
+                raise ParticipantAlreadyPresentError(
+                    N_("{name} is already here, checked in at {time}."),
+                    name=row.name,
+                    time=format_time(row.arrived_at.astimezone(ZoneInfo(event.time_zone)).time()),
+                )
+            had_waited = row.state is RegistrationState.WAITING
+            row.state = RegistrationState.PRESENT
+            row.arrived_at = _get_arrival_time(unit, event, at)
+            if half_day:
+                half_day.mark_present(row)
+            return replace(_build_check_in(unit, row, event), had_waited=had_waited)
+
+    def undo_check_in(self, registration_id: int, version: int | None = None) -> RegistrationResult:
+        """Cancel a participant's check-in; a walk-in's registration is cancelled too."""
+        with self._store.write(N_("Check-in of {name} cancelled")) as unit:
+            row, event = _load_registration_and_event(unit, registration_id, version)
+            unit.label(N_("Check-in of {name} cancelled"), name=row.name)
+            half_day = start_half_day_check_in(unit, event)
+            attended_other = half_day is not None and half_day.has_attended_another(row)
+            if row.state is not RegistrationState.PRESENT or (
+                half_day and attended_other and not half_day.has_attended(row)
+            ):
+                raise ParticipantNotPresentError(N_("{name} was not checked in."), name=row.name)
+            row.arrived_at = None
+            if half_day:
+                half_day.unmark_present(row)
+            if attended_other:
+                return _build_registration_result(unit, row, ())
+            row.state = RegistrationState.CANCELLED if row.is_walk_in else RegistrationState.WAITING
+            unit.session.flush()
+            if (
+                not row.is_walk_in
+                and count_free_places(event.capacity, load_registration_states(unit.session, event.id)) != 0
+            ):
+                row.state = RegistrationState.REGISTERED
+            return _build_registration_result(unit, row, promote_waiting(unit, event))
+
+    def attendance_list(self, event_id: int) -> tuple[AttendanceListRow, ...]:
+        """Return the members and the registered people to tick at an event. Raises ``NotFoundError``."""
+        with self._store.read() as unit:
+            return load_attendance_list(unit.session, unit.get(Event, event_id))
+
+    def save_attendance(
+        self, event_id: int, changes: Sequence[AttendanceListRow], *, charges_price: bool = False
+    ) -> None:
+        """Record as one action who came to an event, from the lines of its tick list whose ``is_present`` changed.
+
+        Nobody needs a registration. People who had no place owe nothing, unless ``charges_price``. Raises ``UserError``
+        for an event that is cancelled or still to come.
+        """
+        with self._store.write("") as unit:
+            event = lock_event(unit, event_id)
+            unit.label(N_("Attendance at “{title}” recorded"), title=event.title)
+            _check_not_cancelled(event)
+            zone = ZoneInfo(event.time_zone)
+            if event.starts_at.astimezone(zone).date() > unit.now.astimezone(zone).date():
+                raise UserError(N_("Attendance can be ticked from the day of the event."))
+            # Read again, and cancelled ones first: a colleague may have registered somebody since the list was opened.
+            registrations = sorted(
+                load_registration_rows(unit.session, event_id),
+                key=lambda row: row.state is not RegistrationState.CANCELLED,
+            )
+            by_id = {row.id: row for row in registrations}
+            by_person = {row.person_id or (row.organisation_id, name_key(row.name)): row for row in registrations}
+            half_day = start_half_day_check_in(unit, event)
+            for line in changes:
+                known = by_id.get(line.registration_id or 0) or by_person.get(
+                    line.person_id or (line.organisation_id, name_key(line.name))
+                )
+                if line.is_present != (known is not None and known.state is RegistrationState.PRESENT):
+                    row = _apply_tick(unit, event, line, known, charges_price=charges_price)
+                    if half_day and line.is_present:
+                        half_day.mark_present(row)
+
+    def cancel_registration(self, registration_id: int, version: int | None = None) -> RegistrationResult:
+        """Withdraw a registration; the first person waiting takes the place."""
+        with self._store.write(N_("Registration of {name} cancelled")) as unit:
+            row, event = _load_registration_and_event(unit, registration_id, version)
+            unit.label(N_("Registration of {name} cancelled"), name=row.name)
+            if row.state is RegistrationState.CANCELLED:
+                raise InvalidRegistrationStateError(
+                    N_("The registration of {name} is already cancelled."), name=row.name
+                )
+            row.state = RegistrationState.CANCELLED
+            row.arrived_at = None
+            return _build_registration_result(unit, row, promote_waiting(unit, event))
+
+    def mark_registration(
+        self, registration_id: int, state: RegistrationState, version: int | None = None
+    ) -> RegistrationResult:
+        """Mark a registration as registered, confirmed, excused or absent.
+
+        A freed place goes to the first person waiting.
+        """
+        with self._store.write(N_("Registration of {name} changed")) as unit:
+            row, event = _load_registration_and_event(unit, registration_id, version)
+            unit.label(N_("Registration of {name} changed"), name=row.name)
+            if state not in _SETTABLE_STATES:
+                raise InvalidRegistrationStateError(
+                    N_("Choose one of these statuses: registered, confirmed, excused or absent.")
+                )
+            if state is row.state:
+                raise InvalidRegistrationStateError(N_("{name} already has this status."), name=row.name)
+            had_a_place = row.state is not RegistrationState.WAITING and unit.now >= event.starts_at
+            if state is RegistrationState.ABSENT and not had_a_place:
+                raise InvalidRegistrationStateError(
+                    N_(
+                        "Only a registered person can be marked absent, once the event has begun. Choose “Mark as"
+                        " excused”."
+                    )
+                )
+            needs_place = state in {RegistrationState.REGISTERED, RegistrationState.CONFIRMED}
+            row.state = RegistrationState.WAITING if needs_place else state
+            row.arrived_at = None
+            unit.session.flush()
+            if needs_place and count_free_places(event.capacity, load_registration_states(unit.session, event.id)) != 0:
+                row.state = state
+            return _build_registration_result(unit, row, promote_waiting(unit, event))
+
+
+def _apply_tick(
+    unit: WriteUnit, event: Event, line: AttendanceListRow, known: RegistrationRow | None, *, charges_price: bool
+) -> Registration:
+    """Mark a person as present or no longer so; ``known`` is the person's registration, if any."""
+    if known is None:
+        row = _build_registration(unit, event, copy_fields(RegisterParticipant, line, event_id=event.id, note=""))
+    else:
+        row = unit.get(Registration, known.id)
+    if not line.is_present:
+        row.state = RegistrationState.CANCELLED if row.is_walk_in else RegistrationState.REGISTERED
+        row.arrived_at = None
+        return row
+    if known is None or known.state is RegistrationState.CANCELLED:
+        row.is_walk_in = True
+    if known is None or known.state not in CHARGED_STATES:
+        if not charges_price:
+            row.price = min(row.price, known.paid) if known else ZERO
+        elif known and not row.price:
+            row.price = load_event_prices(unit.session, event).get_base_price(_get_pricing_status(unit, event, row))
+    row.state = RegistrationState.PRESENT
+    return unit.add(row)
+
+
+def promote_waiting(
+    unit: WriteUnit, event: Event, skipped_ids: Collection[int] = ()
+) -> tuple[PromotedParticipant, ...]:
+    """Give an event's free places to the waiting list, in order, and return the people promoted.
+
+    Does nothing once the event has started, because they could not be notified.
+    """
+    unit.session.flush()
+    if not can_promote_waiting(event.state, event.starts_at, unit.now):
+        return ()
+    free = count_free_places(event.capacity, load_registration_states(unit.session, event.id))
+    waiting_ids = [id_ for id_ in load_waiting_list_ids(unit.session, event.id) if id_ not in skipped_ids]
+    registrations = [unit.get(Registration, registration_id) for registration_id in waiting_ids[:free]]
+    for row in registrations:
+        row.state = RegistrationState.REGISTERED
+    unit.session.flush()
+    return tuple(
+        copy_fields(PromotedParticipant, row, registration_id=row.id, phone=find_participant_phone(unit.session, row))
+        for row in registrations
+    )
+
+
+def lock_event(unit: WriteUnit, event_id: int) -> Event:
+    """Load and lock an event until the unit ends, so that the last place is never given twice."""
+    event = unit.session.get(Event, event_id, with_for_update=True)
+    if event is None:
+        raise NotFoundError(N_("This event has been deleted in the meantime."))
+    return event
+
+
+def _load_registration_and_event(
+    unit: WriteUnit, registration_id: int, version: int | None = None
+) -> tuple[Registration, Event]:
+    event = lock_event(unit, unit.get(Registration, registration_id).event_id)
+    return unit.load(Registration, registration_id, version), event
+
+
+def _check_registrations_open(event: Event) -> None:
+    if event.state not in TAKES_REGISTRATIONS:
+        raise RegistrationsClosedError(
+            N_("Registrations for “{title}” are closed. Reopen them, or add the person at check-in."), title=event.title
+        )
+
+
+def _check_not_cancelled(event: Event) -> None:
+    if event.state is EventState.CANCELLED:
+        raise RegistrationsClosedError(N_("“{title}” is cancelled, so nobody can be checked in."), title=event.title)
+
+
+def _build_registration(unit: WriteUnit, event: Event, command: RegisterParticipant) -> Registration:
+    row = Registration(
+        event_id=event.id,
+        person_id=command.person_id,
+        organisation_id=command.organisation_id,
+        name=capitalize_name(collapse_spaces(command.name)),
+        organisation_name=collapse_spaces(command.organisation_name),
+        email=collapse_spaces(command.email),
+        note=collapse_spaces(command.note),
+        registered_at=unit.now,
+        state=RegistrationState.REGISTERED,
+    )
+    if command.person_id is not None:
+        person = unit.get(Party, command.person_id)
+        row.name = row.name or person.name
+        row.email = row.email or person.email
+    row.folded_name = name_key(row.name)
+    if command.organisation_id is not None and not row.organisation_name:
+        organisation = unit.get(Party, command.organisation_id)
+        # An organisation without a contact registers under its own name: do not repeat that name.
+        row.organisation_name = "" if organisation.folded_name == row.folded_name else organisation.name
+    elif command.organisation_id is None and command.person_id is None:
+        # A stand is often taken under the member's own name.
+        row.organisation_id = find_member_organisation_id(unit.session, row.organisation_name or row.name)
+    row.price = load_event_prices(unit.session, event).get_base_price(_get_pricing_status(unit, event, row))
+    return row
+
+
+def _get_pricing_status(unit: WriteUnit, event: Event, row: Registration) -> ParticipantPriceCategory:
+    return load_registration_price_category(unit.session, row, event, load_event_prices(unit.session, event))
+
+
+def _put_on_list(unit: WriteUnit, event: Event, row: Registration) -> RegistrationState:
+    is_full = count_free_places(event.capacity, load_registration_states(unit.session, event.id)) == 0
+    row.state = RegistrationState.WAITING if is_full else RegistrationState.REGISTERED
+    return unit.add(row).state
+
+
+def _build_or_reuse_registration(unit: WriteUnit, event: Event, command: RegisterParticipant) -> Registration:
+    """Return a new registration, or the person's cancelled one if it still holds a payment.
+
+    Raises ``AlreadyRegisteredError`` if the person has an active registration.
+    """
+    row = _build_registration(unit, event, command)
+    duplicates = list(_iter_same_person(unit, event, row))
+    if any(duplicate.state is not RegistrationState.CANCELLED for duplicate in duplicates):
+        raise AlreadyRegisteredError(
+            N_("{name} is already on the list of “{title}”."), name=row.name, title=event.title
+        )
+    former = next((unit.get(Registration, duplicate.id) for duplicate in duplicates if duplicate.paid), None)
+    if former is None:
+        return row
+    former.registered_at = unit.now
+    former.is_walk_in = False
+    for name in Registration.column_values(command).keys() - {"name"}:
+        setattr(former, name, getattr(row, name) or getattr(former, name))
+    return former
+
+
+def find_duplicate_registration(unit: WriteUnit, event: Event, row: Registration) -> RegistrationRow | None:
+    """Return another active registration of the same person for the event, or None."""
+    return next(
+        (
+            duplicate
+            for duplicate in _iter_same_person(unit, event, row)
+            if duplicate.state is not RegistrationState.CANCELLED
+        ),
+        None,
+    )
+
+
+def _iter_same_person(unit: WriteUnit, event: Event, row: Registration) -> Iterator[RegistrationRow]:
+    """Yield the other registrations of the same person, or of the same name and organisation."""
+    for other in load_registration_rows(unit.session, event.id):
+        if other.id == row.id:
+            continue
+        if row.person_id is not None and other.person_id is not None:
+            is_same = other.person_id == row.person_id
+        else:
+            organisations = {name_key(row.organisation_name), name_key(other.organisation_name)}
+            is_same = is_same_name(other.name, row.name) and (len(organisations) == 1 or "" in organisations)
+        if is_same:
+            yield other
+
+
+def _build_registration_result(
+    unit: WriteUnit, row: Registration, promoted: tuple[PromotedParticipant, ...]
+) -> RegistrationResult:
+    unit.session.flush()
+    rank = 0
+    if row.state is RegistrationState.WAITING:
+        rank = load_waiting_list_ids(unit.session, row.event_id).index(row.id) + 1
+    return RegistrationResult(
+        name=row.name,
+        state=row.state,
+        rank=rank,
+        promoted=promoted,
+        is_member=is_member(unit.session, row.organisation_id, row.person_id),
+    )
+
+
+def _get_arrival_time(unit: WriteUnit, event: Event, at: datetime | None) -> datetime | None:
+    """Return ``at`` or the current time; None after the event, when the real time is unknown."""
+    return at or (unit.now if unit.now < event.ends_at else None)
+
+
+def _build_check_in(unit: WriteUnit, row: Registration, event: Event) -> EventCheckInResult:
+    unit.session.flush()
+    left = AmountLeft()
+    if row.price:
+        TicketLedger(unit).sync(Registration.id == row.id)
+        left = load_amounts_left(unit.session, Registration.id == row.id).get(row.id, left)
+    return copy_fields(
+        EventCheckInResult,
+        row,
+        registration_id=row.id,
+        left=max(ZERO, left.balance - left.held),
+        arrived_at=row.arrived_at.astimezone(ZoneInfo(event.time_zone)) if row.arrived_at else None,
+        is_member=is_member(unit.session, row.organisation_id, row.person_id),
+    )

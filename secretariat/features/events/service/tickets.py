@@ -1,0 +1,279 @@
+"""Manage the holder, price and payments of event registrations (decision 055)."""
+
+from __future__ import annotations
+
+from decimal import Decimal
+
+from sqlalchemy import select
+
+from secretariat.core.errors import DuplicatePaymentError, UserError, ValidationError
+from secretariat.core.i18n import N_, _
+from secretariat.core.locale_formatting import format_money, format_short_date
+from secretariat.core.money import check_amount, get_currency
+from secretariat.core.text_normalization import capitalize_name, collapse_spaces, name_key
+from secretariat.db.unit_of_work import WriteUnit
+from secretariat.db.version_conflicts import check_value_unchanged
+from secretariat.features.association.base_service import query_method
+from secretariat.features.association.models import Association
+from secretariat.features.dues.service.payments import check_payment_editable
+from secretariat.features.events.commands.tickets import (
+    EditRegistration,
+    RefundTicket,
+    RenameReason,
+    SetTicketTypes,
+)
+from secretariat.features.events.models import Event, EventOption, Registration
+from secretariat.features.events.queries import tickets as ticket_queries
+from secretariat.features.events.queries.events import load_registration_rows, load_zone_and_currency
+from secretariat.features.events.queries.participant_import import load_directory_index
+from secretariat.features.events.queries.tickets import (
+    late_pay_as_guests,
+    load_event_prices,
+    load_registration_price_category,
+)
+from secretariat.features.events.rows.events import RegistrationRow
+from secretariat.features.events.rules.participant_import.participant_line import ParticipantLine
+from secretariat.features.events.rules.participant_import.person_matching import (
+    ParticipantCandidateKind,
+    match_participants,
+)
+from secretariat.features.events.service.participant_import import ParticipantImportActions
+from secretariat.features.events.service.registrations import (
+    AlreadyRegisteredError,
+    find_duplicate_registration,
+    lock_event,
+)
+from secretariat.features.events.ticket_ledger import TicketLedger
+from secretariat.features.ledger.commands import SplitDraft
+from secretariat.features.ledger.duplicates import get_payer_name
+from secretariat.features.ledger.models import Payment, TicketReceivable, Transaction
+from secretariat.features.ledger.mutations import (
+    add_transaction,
+    delete_transaction,
+    reverse_payment,
+)
+from secretariat.features.ledger.queries.accounts import load_account_id_for
+from secretariat.features.ledger.receiving import get_online_account_id
+from secretariat.features.ledger.rules.kinds import PaymentMethod
+from secretariat.features.members.models import Party
+from secretariat.features.members.mutations.edit_member import record_rename, update_party_names
+from secretariat.features.members.rules.name_parsing import split_full_name
+
+
+class NoOverpaymentError(UserError):
+    """Raised when keeping an overpayment although no refund is due."""
+
+
+class TicketsService(ParticipantImportActions):
+    """Import participants, correct registrations, and manage tariffs, options and ticket payments."""
+
+    late_pay_as_guests = query_method(late_pay_as_guests)
+    refunds_due = query_method(ticket_queries.load_registrations_to_refund)
+
+    def edit_registration(self, command: EditRegistration) -> None:
+        """Correct the holder and price of a registration; a changed name is matched again.
+
+        For a person of the directory, the command must state whether the name was misspelt, which also corrects their
+        record, or another person attends. Raises ``ValidationError``.
+        """
+        with self._store.write(N_("Registration of {name} changed"), name=capitalize_name(command.name)) as unit:
+            event = lock_event(unit, unit.get(Registration, command.registration_id).event_id)
+            row = unit.edit(Registration, command.registration_id, command.version)
+            email = command.email
+            if (name_key(command.name), command.organisation_name) != (row.folded_name, row.organisation_name):
+                email = _relink_registration(unit, row, command)
+            elif command.name != row.name and row.person_id and command.renaming is RenameReason.MISSPELT:
+                _rename_person(unit, row, command.name)
+            row.name = capitalize_name(command.name)
+            row.folded_name = name_key(command.name)
+            row.email = email
+            row.tariff = command.tariff
+            row.options = dict(command.options) or None
+            row.note = command.note
+            if command.price is None:
+                prices = load_event_prices(unit.session, event)
+                base_price = prices.get_base_price(
+                    load_registration_price_category(unit.session, row, event, prices), command.tariff
+                )
+                row.price = base_price + prices.compute_options_price(command.options)
+            else:
+                row.price = _validate_amount(unit, "price", command.price)
+
+    def refund(self, command: RefundTicket) -> None:
+        """Record a refund for a registration.
+
+        Raises ``ValidationError`` for a future date or more than was paid, and a ``UserError`` for a likely duplicate.
+        """
+        with self._store.write("") as unit:
+            row = _lock_registration(unit, command.registration_id)
+            amount = _validate_amount(unit, "amount", command.amount)
+            code = load_zone_and_currency(unit.session)[1]
+            if command.paid_on > self._today(unit):
+                raise ValidationError(
+                    {"paid_on": UserError(N_("This date is in the future. Record the payment once it has been made."))}
+                )
+            if amount > row.paid:
+                message = N_("The refund cannot exceed the amount paid ({amount}).")
+                raise ValidationError({"amount": UserError(message, amount=format_money(row.paid, code))})
+            if not command.is_another:
+                _check_not_refunded_yet(row, command, code)
+            unit.label(N_("Refund of {amount} to {name} recorded"), amount=format_money(amount, code), name=row.name)
+            debt = unit.get(TicketReceivable, row.receivable_id or 0)
+            account_id = load_account_id_for(unit.session, command.method)
+            if command.method is PaymentMethod.CARD and any(payment.is_online for payment in row.payments):
+                account_id = get_online_account_id(unit, "")
+            refund = Transaction(
+                account_id=account_id,
+                paid_on=command.paid_on,
+                amount=-amount,
+                method=command.method,
+                description=debt.description,
+                party_id=debt.party_id,
+                payer=debt.counterparty,
+            )
+            add_transaction(unit, refund, [SplitDraft(-amount, debt.id)])
+
+    def delete_payment(self, payment_id: int) -> None:
+        """Cancel a ticket payment recorded by mistake, which keeps its number, or delete a refund.
+
+        Raises ``NotFoundError``, or ``PaymentNotEditableError`` if it is on a deposit slip or a statement.
+        """
+        with self._store.write("") as unit:
+            payment = unit.get(Transaction, payment_id)
+            unit.label(N_("Payment of {name} removed"), name=get_payer_name(unit, payment))
+            check_payment_editable(unit, payment, is_matched=payment.is_cleared)  # type: ignore[arg-type]
+            if isinstance(payment, Payment):
+                reverse_payment(unit, payment, _("Entered by mistake"), self._today(unit))
+            else:
+                delete_transaction(unit, payment)
+
+    def keep_overpaid(self, registration_id: int) -> None:
+        """Record that the association keeps a registration's overpayment instead of refunding it.
+
+        Raises ``NoOverpaymentError`` if there is none.
+        """
+        with self._store.write("") as unit:
+            row = _lock_registration(unit, registration_id)
+            if row.left >= 0:
+                raise NoOverpaymentError(N_("There is nothing to refund to {name}."), name=row.name)
+            amount_text = format_money(-row.left, load_zone_and_currency(unit.session)[1])
+            unit.label(N_("{amount} of {name} kept by the association"), amount=amount_text, name=row.name)
+            debt = unit.get(TicketReceivable, row.receivable_id or 0)
+            TicketLedger(unit).adjust(debt, -row.left, _("Kept by the association"))
+
+    def set_ticket_types(self, command: SetTicketTypes) -> None:
+        """Replace an event's tariffs and options; existing registrations keep their price.
+
+        Raises ``ValidationError`` for an invalid price.
+        """
+        with self._store.write("") as unit:
+            event = lock_event(unit, command.event_id)
+            check_value_unchanged(
+                command.previous,
+                (load_event_prices(unit.session, event).ticket_types, late_pay_as_guests(unit.session)),
+            )
+            unit.label(N_("Ticket types and options of “{title}” changed"), title=event.title)
+            ticket_types = [
+                ticket_type._replace(
+                    name=collapse_spaces(ticket_type.name),
+                    price=_validate_amount(unit, f"price_{index}", ticket_type.price),
+                )
+                for index, ticket_type in enumerate(command.ticket_types)
+                if ticket_type.name.strip()
+            ]
+            query = select(EventOption).filter_by(event_id=event.id).order_by(EventOption.id)
+            rows = list(unit.session.scalars(query))
+            for row in rows[len(ticket_types) :]:
+                unit.delete(row)
+            for index, ticket_type in enumerate(ticket_types):
+                row = rows[index] if index < len(rows) else EventOption(event_id=event.id)
+                row.name, row.price, row.is_tariff = ticket_type
+                unit.add(row)
+            for association in unit.session.scalars(select(Association)):
+                association.late_pay_as_guests = command.late_pay_as_guests
+
+
+def _lock_registration(unit: WriteUnit, registration_id: int) -> RegistrationRow:
+    event = lock_event(unit, unit.get(Registration, registration_id).event_id)
+    return next(row for row in load_registration_rows(unit.session, event.id) if row.id == registration_id)
+
+
+def _check_not_refunded_yet(row: RegistrationRow, command: RefundTicket, code: str) -> None:
+    """Reject a repeated refund that has the same date or exceeds the balance.
+
+    Also reject any amount if the total paid is no longer the one displayed.
+    """
+    is_beyond = command.amount > -row.left
+    for payment in row.payments:
+        if payment.amount == -command.amount and (payment.on == command.paid_on or is_beyond):
+            raise DuplicatePaymentError(
+                N_("A refund of {amount} to {name} is already recorded on {date}."),
+                amount=format_money(command.amount, code),
+                name=row.name,
+                date=format_short_date(payment.on),
+            )
+    if command.paid not in (None, row.paid):
+        raise DuplicatePaymentError(
+            N_("The amount paid by {name} has changed in the meantime. It is now {amount}."),
+            name=row.name,
+            amount=format_money(row.paid, code),
+        )
+
+
+def _validate_amount(unit: WriteUnit, field: str, amount: Decimal) -> Decimal:
+    try:
+        return check_amount(amount, get_currency(load_zone_and_currency(unit.session)[1]))
+    except UserError as error:
+        raise ValidationError({field: error}) from error
+
+
+def _relink_registration(unit: WriteUnit, row: Registration, command: EditRegistration) -> str:
+    """Link a registration to the person with its new name and organisation, if the match is certain.
+
+    Returns the e-mail address to use, which is never that of the replaced person.
+    """
+    is_renamed = name_key(command.name) != row.folded_name
+    email = command.email
+    if row.person_id is not None and is_renamed and command.renaming is None:
+        raise ValidationError(
+            {"renaming": UserError(N_("Choose whether the name was misspelt or somebody else is coming instead."))}
+        )
+    index = load_directory_index(unit.session)
+    person_id = row.person_id
+    firm = index.find_firm(command.organisation_name)
+    firm_id = row.organisation_id if command.organisation_name == row.organisation_name else firm and firm.id
+    if person_id is None or (is_renamed and command.renaming is RenameReason.REPLACED):
+        email = email if person_id is None or email != row.email else ""
+        line = ParticipantLine(id="", name=command.name, organisation=command.organisation_name, email=email)
+        (match,) = match_participants([line], index)
+        candidate = (
+            match.choices[0] if match.is_sure and match.choices[0].sort is ParticipantCandidateKind.KNOWN else None
+        )
+        person_id, firm_id = (candidate.person_id, candidate.organisation_id) if candidate else (None, firm_id)
+        email = email or next(iter(candidate.emails if candidate else ()), "")
+        organisation_name = (candidate and candidate.organisation_name) or command.organisation_name
+    else:
+        organisation_name = command.organisation_name
+        if is_renamed:
+            _rename_person(unit, row, command.name)
+    after = Registration(id=row.id, person_id=person_id, name=command.name, organisation_name=organisation_name)
+    event = unit.get(Event, row.event_id)
+    if find_duplicate_registration(unit, event, after) is not None:
+        message = N_("{name} is already on the list of “{title}”.")
+        raise ValidationError(
+            {"name": AlreadyRegisteredError(message, name=capitalize_name(command.name), title=event.title)}
+        )
+    row.person_id = person_id
+    row.organisation_id = firm_id
+    row.organisation_name = organisation_name
+    return email
+
+
+def _rename_person(unit: WriteUnit, row: Registration, name: str) -> None:
+    person = unit.get(Party, row.person_id or 0)
+    parts = split_full_name(capitalize_name(name))
+    before = person.name
+    person.first_name = parts.first_name
+    person.last_name = parts.last_name
+    update_party_names(person)
+    record_rename(unit, person, before)

@@ -1,0 +1,119 @@
+"""Define the columns of the participant table."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+from typing import Any
+
+from secretariat.core.i18n import _
+from secretariat.features.events.rows.events import RegistrationRow, last_name_sort_key
+from secretariat.features.events.rules.events import RegistrationState
+from secretariat.features.events.ui.shared import event_text
+from secretariat.ui.widgets.table_column import TableColumn
+
+_STATE_ICONS = {
+    RegistrationState.PRESENT: ("checkcircle", "ok"),
+    RegistrationState.EXCUSED: ("minus", "text2"),
+    RegistrationState.ABSENT: ("minus", "text2"),
+    RegistrationState.CANCELLED: ("euro", "warn"),
+    RegistrationState.WAITING: ("pause", "warn"),
+}
+
+
+def build_participant_columns(is_over: Any, second_line: Any) -> tuple[TableColumn, ...]:
+    """Build the columns of the participant table: icon, name, and arrival time or state.
+
+    Args:
+        is_over: Callable that returns whether the event has ended.
+        second_line: Callable that returns the text below the name of a row.
+    """
+    return (
+        TableColumn(
+            key="sign",
+            title=lambda: "",
+            text=lambda row: "",
+            kind="icon_text",
+            sign=lambda row: _STATE_ICONS.get(row.state, ("clock", "text2"))[0],
+            tone=lambda row: _STATE_ICONS.get(row.state, ("clock", "text2"))[1],
+            width=40,
+            is_sortable=False,
+        ),
+        TableColumn(
+            key="name",
+            title=lambda: _("Name"),
+            second=second_line,
+            tip=lambda row: "\n".join(
+                (row.name, second_line(row), *map(event_text.format_answer, row.options), row.note)
+            ).strip(),
+            kind="two_lines",
+            width=200,
+            min_width=100,
+            stretch=1,
+        ),
+        TableColumn(
+            key="state",
+            title=lambda: _("State"),
+            text=lambda row: event_text.format_registration_state(row, is_over()),
+            kind="muted",
+            align="right",
+            width=84,
+        ),
+    )
+
+
+def build_wide_participant_columns(is_over: Any, second_line: Any) -> tuple[TableColumn, ...]:
+    """Build the columns of the participant table when it has the whole page, with one line for each person."""
+    sign, name, state = build_participant_columns(is_over, second_line)
+    return (
+        sign,
+        replace(name, kind="text", second=None, sort=last_name_sort_key, min_width=160),
+        TableColumn(
+            key="details", title=lambda: _("Registration"), text=second_line, width=280, min_width=160, stretch=2
+        ),
+        TableColumn(
+            key="answers",
+            title=lambda: _("Options and notes"),
+            text=_format_answers,
+            tip=_format_answers,
+            kind="muted",
+            min_width=120,
+            stretch=2,
+        ),
+        replace(state, align="left"),
+    )
+
+
+def _format_answers(row: RegistrationRow) -> str:
+    return " · ".join(filter(None, (row.tariff, *map(event_text.format_answer, row.options), row.note)))
+
+
+_NON_SIGNING_STATES = (RegistrationState.WAITING, RegistrationState.EXCUSED, RegistrationState.CANCELLED)
+_ORDER = {
+    RegistrationState.PRESENT: 0,
+    RegistrationState.REGISTERED: 1,
+    RegistrationState.CONFIRMED: 1,
+    RegistrationState.WAITING: 2,
+    RegistrationState.EXCUSED: 3,
+    RegistrationState.ABSENT: 4,
+    RegistrationState.CANCELLED: 5,
+}
+
+
+def sort_participants(rows: tuple[RegistrationRow, ...], *, is_over: bool = False) -> list[RegistrationRow]:
+    """Sort registrations: present (latest first), expected, waiting, excused, absent.
+
+    Cancelled ones are omitted unless a refund is due. If ``is_over``, the order is that of the attendance sheet, so
+    that ticking a person does not move the row.
+    """
+
+    def sort_key(row: RegistrationRow) -> tuple[int, float, str]:
+        order = _ORDER[row.state]
+        if is_over:
+            return order * (row.state in _NON_SIGNING_STATES), 0.0, "\0".join(last_name_sort_key(row))
+        if row.arrived_at is not None:
+            return order, -row.arrived_at.timestamp(), row.search_key
+        if row.state is RegistrationState.WAITING:
+            return order, row.registered_at.timestamp(), row.search_key
+        return order, 0.0, row.search_key
+
+    return sorted((row for row in rows if row.state is not RegistrationState.CANCELLED or row.left), key=sort_key)

@@ -1,0 +1,217 @@
+"""Show the forms that edit or refund a registration."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from decimal import Decimal
+from typing import Any
+
+from PySide6.QtCore import QSize
+from PySide6.QtWidgets import QCheckBox, QLineEdit
+
+from secretariat.core import locale_formatting
+from secretariat.core.date_parsing import DateTense
+from secretariat.core.i18n import _, pgettext
+from secretariat.core.money import get_currency
+from secretariat.core.text_normalization import name_key
+from secretariat.features.dues.text.dues_phrases import PAYMENT_METHOD_LABELS
+from secretariat.features.events.commands.tickets import (
+    EditRegistration,
+    RefundTicket,
+    RenameReason,
+)
+from secretariat.features.events.rows.events import EventDetail, RegistrationRow
+from secretariat.features.events.rules.tickets import (
+    YES,
+    ZERO,
+    TicketType,
+    find_form_answer,
+    is_affirmative_answer,
+    list_form_questions,
+)
+from secretariat.features.ledger.rules.kinds import PaymentMethod
+from secretariat.ui.dialogs.form import FormDialog
+from secretariat.ui.page_base import Page
+from secretariat.ui.widgets.date_time_fields import DateEdit
+from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
+from secretariat.ui.widgets.validated_form_grid import FormWidget, set_control_value
+from secretariat.ui.widgets.value_edits import MoneyEdit
+
+_PAYMENT_METHODS = (PaymentMethod.CASH, PaymentMethod.CHEQUE, PaymentMethod.CARD, PaymentMethod.TRANSFER)
+_LONGEST_LABEL = 40
+_FRAME_HEIGHT = 190
+_LINE_HEIGHT = 66
+
+
+class _RegistrationForm:
+    """Edit a registration; the price follows the tariff and options until the user types one."""
+
+    def __init__(self, detail: EventDetail, row: RegistrationRow, *, has_organisations: bool) -> None:
+        self._row = row
+        self._prices = detail.prices
+        self._answers = dict(row.options)
+        self._is_price_typed = False
+        self._questions = list_form_questions(
+            detail.ticket_types, (dict(registration.options) for registration in detail.registrations)
+        )
+        self.values = {key: getattr(row, key) for key in EditRegistration.__dataclass_fields__ if hasattr(row, key)}
+        form = self.form = FormWidget()
+        form.add_text("name", _("Name"), span=6, required=True)
+        if has_organisations:
+            form.add_text("organisation_name", _("Organisation"), span=6)
+        else:
+            del self.values["organisation_name"]
+        if row.person_id is not None:
+            reasons = (
+                (None, _("To choose")),
+                (RenameReason.MISSPELT, _("It was misspelt: correct their record too")),
+                (RenameReason.REPLACED, _("Somebody else comes in their place")),
+            )
+            form.add("renaming", _("Why does the name change?"), ComboField(reasons)).hide()
+        form.add_text("email", _("E-mail"), span=6)
+        form.add_text("note", _("Notes"), span=6)
+        self._add_options(detail)
+        tariffs = {tariff.name: _format_with_price(tariff, detail) for tariff in self._prices.tariffs}
+        if tariffs := ({row.tariff: row.tariff} if row.tariff else {}) | tariffs:
+            form.add("tariff", _("Ticket type"), ComboField([("", _("Member or guest")), *tariffs.items()]), 6)
+        price = MoneyEdit(currency=get_currency(detail.currency))
+        price.setPlaceholderText(_("Member or guest price, as applicable"))
+        paid = _("paid {amount}", amount=locale_formatting.format_money(row.paid, detail.currency)) if row.paid else ""
+        form.add("price", _("Price"), price, 6, help=paid)
+        form.changed.connect(self._on_field_changed)
+
+    def _add_options(self, detail: EventDetail) -> None:
+        priced = {option.name: option for option in self._prices.options if option.price}
+        for index, question in enumerate(self._questions):
+            answer = find_form_answer(question, self._answers)
+            key = f"option_{index}"
+            if question in priced:
+                text = _format_with_price(priced[question], detail).replace("&", "&&")
+                self.form.add(key, _("Option"), QCheckBox(text), 6).control.setAccessibleName(question)
+            else:
+                title = question if len(question) < _LONGEST_LABEL else f"{question[:_LONGEST_LABEL]}…"
+                self.form.add(key, title, QLineEdit(), 6).setToolTip(question)
+            self.values[key] = is_affirmative_answer(answer) if question in priced else answer
+
+    def _collect_answers(self, values: Mapping[str, Any]) -> dict[str, str]:
+        answers = {}
+        for index, question in enumerate(self._questions):
+            typed = values[f"option_{index}"]
+            before = find_form_answer(question, self._answers)
+            if isinstance(typed, bool):
+                typed = before if typed == is_affirmative_answer(before) else _(YES) if typed else ""
+            answers[
+                next(
+                    (
+                        stored_question
+                        for stored_question in self._answers
+                        if name_key(stored_question) == name_key(question)
+                    ),
+                    question,
+                )
+            ] = typed
+        return answers
+
+    def _on_field_changed(self, key: str) -> None:
+        values = self.form.values()
+        row = self._row
+        prices = self._prices
+        if "renaming" in values:
+            self.form.fields["renaming"].setVisible(values["name"] != row.name)
+        self._is_price_typed |= key == "price"
+        if self._is_price_typed:
+            return
+        base_price: Decimal | None = row.price - prices.compute_options_price(self._answers)
+        is_other = name_key(values["name"]) != name_key(row.name) and values.get("renaming") != RenameReason.MISSPELT
+        is_other |= values.get("organisation_name", row.organisation_name) != row.organisation_name
+        if values.get("tariff", "") != row.tariff:
+            tariff = prices.find_tariff(values["tariff"])
+            base_price = tariff.price if tariff else None
+        elif (
+            is_other
+            and not row.tariff
+            and prices.member != prices.guest
+            and base_price in (prices.member, prices.guest)
+        ):
+            base_price = None
+        price = (
+            None
+            if base_price is None
+            else max(ZERO, base_price + prices.compute_options_price(self._collect_answers(values)))
+        )
+        set_control_value(self.form.fields["price"].control, price)
+
+    def build_command(self, values: dict[str, Any]) -> EditRegistration:
+        """Build the command that edits the registration from the form's values."""
+        arguments = {key: value for key, value in values.items() if not key.startswith("option_")}
+        arguments.setdefault("organisation_name", self._row.organisation_name)
+        arguments["renaming"] = RenameReason(arguments["renaming"]) if arguments.get("renaming") else None
+        return EditRegistration(
+            registration_id=self._row.id, version=self._row.version, options=self._collect_answers(values), **arguments
+        )
+
+    def begin(self, dialog: FormDialog) -> None:
+        """Open the dialog with the focus on the name, which is corrected most often."""
+        dialog.begin(self.values)
+        self._is_price_typed = self.form.value("price") != self._row.price
+        self._on_field_changed("")
+        self.form.focus("name")
+
+
+def open_registration_form(page: Page, detail: EventDetail, row: RegistrationRow) -> None:
+    """Open the form that edits a registration's name, tariff, options and price."""
+    editor = _RegistrationForm(detail, row, has_organisations=page.context.member_kind.has_organisations)
+    dialog = FormDialog(
+        page,
+        editor.form,
+        title=_("Registration of {name}", name=row.name),
+        subtitle=detail.row.title,
+        verb=_("Save"),
+        make=editor.build_command,
+        send=page.context.opened.tickets.edit_registration,
+        size=compute_dialog_size(editor.form, 2),
+        draft_name=f"registration:{row.id}",
+    )
+    editor.begin(dialog)
+
+
+def open_ticket_refund_form(page: Page, detail: EventDetail, row: RegistrationRow) -> None:
+    """Open the form that records the refund of a place, prefilled with what was overpaid."""
+    context = page.context
+    form = FormWidget()
+    form.add(
+        "amount",
+        _("Amount"),
+        MoneyEdit(currency=get_currency(detail.currency)),
+        4,
+        value=max(ZERO, -row.left) or None,
+        required=True,
+    )
+    means = [(None, _("To choose")), *((method, _(PAYMENT_METHOD_LABELS[method])) for method in _PAYMENT_METHODS)]
+    method = ComboField(means)
+    form.add("method", _("Means of payment"), method, 4, missing=_("Choose the payment method."))
+    form.add(
+        "paid_on", _("Date"), DateEdit(DateTense.PAST, today=context.today), 4, value=context.today(), required=True
+    )
+    price, paid = (locale_formatting.format_money(amount, detail.currency) for amount in (row.price, row.paid))
+    balance_text = _("price {price}, paid {paid}", price=price, paid=paid)
+    FormDialog(
+        page,
+        form,
+        title=_("Refund to {name}", name=row.name),
+        subtitle=f"{detail.row.title} · {balance_text}",
+        verb=pgettext("place", "Note the refund"),
+        make=lambda values: RefundTicket(registration_id=row.id, paid=row.paid, **values),
+        send=context.opened.tickets.refund,
+        size=QSize(640, 300),
+        draft_name=f"place-refund:{row.id}",
+    ).begin()
+
+
+def compute_dialog_size(form: FormWidget, fields_per_row: int) -> QSize:
+    """Return a size that fits all the rows of a form, plus one."""
+    return QSize(680, _FRAME_HEIGHT + _LINE_HEIGHT * (len(form.fields) // fields_per_row + 1))
+
+
+def _format_with_price(ticket_type: TicketType, detail: EventDetail) -> str:
+    return f"{ticket_type.name} · {locale_formatting.format_money(ticket_type.price, detail.currency)}"

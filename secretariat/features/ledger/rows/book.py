@@ -1,0 +1,209 @@
+"""Define the frozen rows that queries of the book return, and the filters that select them."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+from datetime import date
+from decimal import Decimal
+
+from secretariat.core.i18n import pgettext
+from secretariat.features.ledger.rules.kinds import (
+    ZERO,
+    AccountingBasis,
+    AccountKind,
+    BookFigure,
+    CategoryKey,
+    CategoryKind,
+    PaymentMethod,
+    ReceivableKind,
+    TransactionKind,
+)
+
+_REFUNDABLE_KINDS = (TransactionKind.OTHER, TransactionKind.PAYMENT, TransactionKind.REALLOCATION)
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class AccountRow:
+    """Hold an account with its latest balance; ``is_named`` is false while it only has the label of its kind."""
+
+    id: int
+    version: int
+    name: str
+    is_named: bool
+    kind: AccountKind
+    ledger_number: str
+    opening_balance: Decimal
+    opened_on: date | None
+    is_closed: bool
+    balance: Decimal
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class FinanceCategoryRow:
+    id: int
+    version: int
+    name: str
+    key: CategoryKey | None
+    kind: CategoryKind
+    ledger_number: str
+    is_hidden: bool
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class TransactionFilter:
+    """Select transactions; every field that is set narrows the list. Dates are inclusive.
+
+    A category, event or grant is matched by a split, or by the receivable that the split settles. A filter on dates and
+    categories alone, or on a ``figure``, lists that figure of the financial report on the ``basis``.
+    """
+
+    first_on: date | None = None
+    last_on: date | None = None
+    account_id: int | None = None
+    category_id: int | None = None
+    category_kind: CategoryKind | None = None
+    event_id: int | None = None
+    grant_id: int | None = None
+    party_id: int | None = None
+    receivable_id: int | None = None
+    ids: tuple[int, ...] | None = None
+    basis: AccountingBasis = AccountingBasis.CASH
+    figure: BookFigure | None = None
+
+    @property
+    def is_report_figure(self) -> bool:
+        others = (self.account_id, self.event_id, self.grant_id, self.party_id, self.receivable_id, self.ids)
+        is_by_category = bool(self.category_id or self.category_kind) and all(other is None for other in others)
+        return is_by_category or self.figure is not None
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class SplitRow:
+    """Hold a split. For one that settles a receivable, the category, event and grant are the receivable's."""
+
+    amount: Decimal
+    receivable_id: int | None
+    receivable_kind: ReceivableKind | None
+    reference: str
+    category_id: int | None
+    account_id: int | None
+    event_id: int | None
+    grant_id: int | None
+    destination: str  # name of the category or other account, or the word for credit or VAT
+    is_refundable: bool = False  # dues, places, grants and invoices go back through their own features
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class TransactionRow:
+    """Hold a transaction as it was entered, and its signed ``share`` in the filter that selected it.
+
+    The share is the part in the chosen category, event or grant, or the movement of the chosen account; otherwise it is
+    the amount less any transfer. ``is_cleared`` is the tick of the chosen account, or else of the bank's side; a
+    cheque has the tick of its deposit slip. ``is_on_statement`` means that a statement shows it as a line of its own.
+    In a figure of the financial report, a row with a negative ``id`` is an amount owed or an opening balance.
+    """
+
+    id: int
+    version: int
+    kind: TransactionKind
+    number: str
+    booked_on: date
+    description: str
+    party_id: int | None
+    name: str  # of the payer or payee
+    account_id: int | None
+    account: str
+    amount: Decimal
+    share: Decimal
+    splits: tuple[SplitRow, ...]
+    method: PaymentMethod
+    cheque_number: str
+    bank: str
+    note: str
+    payment_id: int | None
+    is_cancelled: bool
+    is_cleared: bool
+    receipt_name: str
+    search_key: str
+    slip_number: str = ""
+    is_bounced: bool = False
+    is_on_statement: bool = False
+
+    @property
+    def is_transaction(self) -> bool:
+        return self.id > 0
+
+    @property
+    def is_transfer(self) -> bool:
+        return bool(self.splits) and all(split.account_id for split in self.splits)
+
+    @property
+    def refundable_splits(self) -> list[SplitRow]:
+        """List the expenses and incomes of this transaction against which a refund can be entered."""
+        if self.is_cancelled or self.kind not in _REFUNDABLE_KINDS:
+            return []
+        return [split for split in self.splits if split.is_refundable]
+
+    @property
+    def is_income_refund(self) -> bool:
+        return self.kind is TransactionKind.REFUND and all(split.receivable_id is None for split in self.splits)
+
+    @property
+    def destinations(self) -> str:
+        """Return the names of the categories and other accounts, each once."""
+        return ", ".join(dict.fromkeys(split.destination for split in self.splits))
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class ReceivableFilter:
+    """Select receivables, credits and VAT apart, with their balances on a date (by default the latest).
+
+    ``side`` keeps only what is still to receive (income) or to pay (expense), without overpayments.
+    """
+
+    on: date | None = None
+    is_open: bool = True
+    side: CategoryKind | None = None
+    kinds: tuple[ReceivableKind, ...] | None = None
+    party_id: int | None = None
+    event_id: int | None = None
+    grant_id: int | None = None
+    ids: tuple[int, ...] | None = None
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class ReceivableRow:
+    """Hold a receivable with its adjusted amount; the amounts of a bill or an expense claim are negative."""
+
+    id: int
+    version: int
+    kind: ReceivableKind
+    reference: str
+    description: str
+    party_id: int | None
+    name: str
+    category_id: int | None
+    category: str
+    event_id: int | None
+    grant_id: int | None
+    called_on: date
+    due_on: date
+    is_cancelled: bool
+    amount: Decimal
+    paid: Decimal
+    year: str = ""  # of a due
+    receipt_name: str = ""
+    held: Decimal = ZERO  # what cheques kept for later will pay
+
+    @property
+    def is_covered_by_cheques(self) -> bool:
+        return 0 < self.balance <= self.held
+
+    @property
+    def label(self) -> str:
+        dues = pgettext("column", "Dues {year}", year=self.year) if self.year else ""
+        return self.description or dues or self.reference
+
+    @property
+    def balance(self) -> Decimal:
+        return (ZERO if self.is_cancelled else self.amount) - self.paid

@@ -1,0 +1,176 @@
+"""Build the printable minutes and attendance sheet of a meeting."""
+
+from __future__ import annotations
+
+from datetime import time
+
+from secretariat.core.date_parsing import compute_end_datetime
+from secretariat.core.i18n import _, ngettext, pgettext
+from secretariat.core.locale_formatting import format_date, format_time
+from secretariat.core.text_normalization import capitalise_first
+from secretariat.features.association.letterhead_data import build_letterhead, format_registered_address
+from secretariat.features.association.rules import ASSEMBLIES
+from secretariat.features.meetings.live_meeting.rules import QuorumCount
+from secretariat.features.meetings.pdf.minutes import Attendee, AttendeeGroup, MinutesContent
+from secretariat.features.meetings.rows import MeetingAttendanceRow, MeetingDetail, MinutesDraft
+from secretariat.features.meetings.rules.electoral_roll import CONVOCATION_WAYS
+from secretariat.features.meetings.rules.quorum import QuorumFigures
+from secretariat.features.meetings.rules.states import LOCKED_MINUTES, AttendanceStatus
+from secretariat.features.meetings.text.meeting_phrases import (
+    format_meeting_time,
+    format_of_meeting,
+    format_quorum_share,
+    join_clauses,
+)
+from secretariat.pdf.attendance_sheet import AttendanceSheetContent
+from secretariat.pdf.signature_blocks import DocumentSignatory
+
+_MODES = {
+    AttendanceStatus.PRESENT: AttendeeGroup.PRESENT,
+    AttendanceStatus.REMOTE: AttendeeGroup.REMOTE,
+    AttendanceStatus.REPRESENTED: AttendeeGroup.REPRESENTED,
+    AttendanceStatus.EXCUSED: AttendeeGroup.EXCUSED,
+    AttendanceStatus.ABSENT: AttendeeGroup.ABSENT,
+}
+_SPARE_LINES = 4
+
+
+def build_minutes_document(draft: MinutesDraft) -> MinutesContent:
+    """Build the printable minutes: key facts, agenda, attendance, text and signatures (AG-34)."""
+    meeting = draft.meeting
+    return MinutesContent(
+        letterhead=build_letterhead(draft.association, draft.logo),
+        title=_("Minutes {of_meeting}", of_meeting=format_of_meeting(meeting.kind, meeting.title)),
+        subtitle=capitalise_first(format_meeting_time(meeting.held_on, meeting.starts)),
+        state="" if meeting.minutes_state in LOCKED_MINUTES else _("Draft"),
+        facts=_build_facts(draft),
+        agenda=tuple(item.title for item in meeting.agenda),
+        attendees=_list_attendees(draft),
+        body=meeting.minutes.body,
+        signatories=_build_signatories(draft),
+    )
+
+
+def build_attendance_document(draft: MinutesDraft) -> AttendanceSheetContent:
+    """Build the attendance sheet to sign at check-in; the caller adds the attendee rows (AG-32)."""
+    meeting = draft.meeting
+    return AttendanceSheetContent(
+        letterhead=build_letterhead(draft.association, draft.logo),
+        title=_("Attendance sheet {of_meeting}", of_meeting=format_of_meeting(meeting.kind, meeting.title)),
+        facts=(
+            capitalise_first(format_meeting_time(meeting.held_on, meeting.starts)),
+            meeting.place or meeting.video_link,
+        ),
+        rows=(),
+        headings=None
+        if draft.association.member_kind.has_organisations
+        else (_("Surname and first name"), _("Votes held"), _("Signature, or represented by")),
+        spare_line_count=_SPARE_LINES,
+        totals=(
+            (pgettext("total", "Present"), ""),
+            *([(pgettext("total", "Remote"), "")] if meeting.shows_remote else []),
+            (pgettext("total", "Represented"), ""),
+            (_("Votes"), ""),
+        ),
+        certification=_("This attendance sheet is certified true by the officers of the meeting."),
+        signatories=(
+            DocumentSignatory(role=_("Chair of the meeting"), name=meeting.minutes.chaired_by),
+            DocumentSignatory(role=_("Secretary of the meeting"), name=meeting.minutes.secretary),
+        ),
+    )
+
+
+def _list_attendees(draft: MinutesDraft) -> tuple[Attendee, ...]:
+    """List those whose attendance was entered. An assembly's absentees are named only if all of them were."""
+    attendees = tuple(
+        Attendee(name=row.name, mode=_find_group(row, row.presence), detail=_format_attendee_detail(row))
+        for row in draft.attendance
+        if row.presence is not None
+    )
+    # A partial list would contradict the number of absentees in the opening paragraph.
+    if draft.meeting.kind in ASSEMBLIES and any(row.presence is None and row.votes for row in draft.attendance):
+        return tuple(attendee for attendee in attendees if attendee.mode is not AttendeeGroup.ABSENT)
+    return attendees
+
+
+def _build_facts(draft: MinutesDraft) -> tuple[tuple[str, str], ...]:
+    meeting = draft.meeting
+    facts = [
+        (
+            _("Association"),
+            ", ".join(part for part in (draft.association.name, format_registered_address(draft.association)) if part),
+        ),
+        (_("Meeting"), _(meeting.kind.label)),
+        (_("Date and time"), _format_times(meeting)),
+        (
+            _("Place"),
+            join_clauses((meeting.place, _("by video link") if meeting.video_link else "")),
+        ),
+        (_("Convocation"), _format_convocation(draft)),
+        (_("Chair"), meeting.minutes.chaired_by),
+        (_("Secretary"), meeting.minutes.secretary),
+        (_("Documents"), ", ".join(meeting.attached_titles)),
+        (_("Quorum"), format_quorum_result(draft.quorum, draft.quorum_count) if draft.quorum else ""),
+    ]
+    return tuple((label, text) for label, text in facts if text)
+
+
+def _format_times(meeting: MeetingDetail) -> str:
+    start = capitalise_first(format_meeting_time(meeting.held_on, meeting.starts))
+    if not meeting.ends:
+        return start
+    closed = compute_end_datetime(meeting.held_on, meeting.starts or time.min, meeting.ends)
+    if closed.date() == meeting.held_on:
+        return _("{start}, closed at {end}", start=start, end=format_time(meeting.ends))
+    return _("{start}, closed on {end}", start=start, end=format_meeting_time(closed.date(), meeting.ends))
+
+
+def _format_convocation(draft: MinutesDraft) -> str:
+    meeting = draft.meeting
+    if meeting.convened_on is None:
+        return ""
+    when = format_date(meeting.convened_on)
+    sent = _("sent on {date} by e-mail", date=when) if draft.is_by_email else _("sent on {date}", date=when)
+    if meeting.convened_way and not draft.is_by_email:
+        sent = f"{sent} {_(CONVOCATION_WAYS[meeting.convened_way])}"
+    return f"{sent}, {meeting.convened_by}" if meeting.convened_by else sent
+
+
+def format_quorum_result(figures: QuorumFigures, quorum: QuorumCount) -> str:
+    """State the attendance, the quorum required and whether it was reached."""
+    if figures.threshold is None:
+        return ngettext("{count} member attending", "{count} members attending", quorum.counted)
+    verdict = _("reached") if quorum.is_reached else _("not reached")
+    return _(
+        "{there} of {base}, {threshold} required ({share}): {verdict}",
+        there=quorum.counted,
+        base=figures.base,
+        threshold=figures.threshold,
+        share=format_quorum_share(figures),
+        verdict=verdict,
+    )
+
+
+def _find_group(row: MeetingAttendanceRow, presence: AttendanceStatus) -> AttendeeGroup:
+    is_attending = presence in (AttendanceStatus.PRESENT, AttendanceStatus.REMOTE)
+    return (
+        AttendeeGroup.NON_VOTING if is_attending and not (row.votes and row.key.startswith("p")) else _MODES[presence]
+    )
+
+
+def _format_attendee_detail(row: MeetingAttendanceRow) -> str:
+    parts = [row.title, "" if row.has_guardian else row.organisation]
+    if row.presence is AttendanceStatus.REPRESENTED:
+        parts.append(_("by {name}", name=row.represented_by))
+    return ", ".join(part for part in parts if part)
+
+
+def _build_signatories(draft: MinutesDraft) -> tuple[DocumentSignatory, ...]:
+    minutes = draft.meeting.minutes
+    return tuple(
+        DocumentSignatory(role=role, name=name)
+        for role, name in (
+            (_("Chair of the meeting"), minutes.chaired_by),
+            (_("Secretary of the meeting"), minutes.secretary),
+        )
+    )

@@ -1,0 +1,293 @@
+"""Open, suspend and close a meeting, name its officers and take notes for its minutes."""
+
+from __future__ import annotations
+
+from datetime import datetime
+
+from sqlalchemy import select
+
+from secretariat.core.errors import UserError, ValidationError
+from secretariat.core.i18n import N_
+from secretariat.db.unit_of_work import WriteUnit
+from secretariat.features.association.rules import ASSEMBLIES
+from secretariat.features.meetings.live_meeting import queries
+from secretariat.features.meetings.live_meeting.commands import OpenLiveMeeting, TakeNote
+from secretariat.features.meetings.live_meeting.models import (
+    LiveMeeting,
+    LiveMeetingNote,
+    LiveMeetingPause,
+    OfficerHandover,
+)
+from secretariat.features.meetings.live_meeting.rows import LiveMeetingDetail
+from secretariat.features.meetings.live_meeting.rules import (
+    ATTENDANCE_BY_MODE,
+    MeetingOfficers,
+    MovementKind,
+    PresenceSnapshot,
+)
+from secretariat.features.meetings.live_meeting.service.check_in import MeetingCheckInActions
+from secretariat.features.meetings.live_meeting.service.service_base import LiveMeetingServiceBase, lock_meeting
+from secretariat.features.meetings.models import Attendance, Meeting
+from secretariat.features.meetings.queries.meetings import load_attendance_records
+from secretariat.features.meetings.rules.states import AttendanceStatus, MeetingState
+from secretariat.features.meetings.service.service_base import check_meeting_editable, check_minutes_not_signed
+from secretariat.features.meetings.voting.vote_times import load_voting_progress
+from secretariat.features.members.models import Party
+
+
+def save_final_attendance(
+    unit: WriteUnit, meeting: Meeting, detail: LiveMeetingDetail, *, opened_at: datetime, closed_at: datetime
+) -> None:
+    """Save an attendance record for each party that checked in or was represented.
+
+    Other excused members stay excused. A voter marked present who never checked in becomes absent, as in the minutes.
+    """
+    existing = {row.party_id: row for row in load_attendance_records(unit.session, meeting.id)}
+    electors = {member.party_id: member for member in detail.electors}
+    arrivals = {row.party_id: row for row in reversed(detail.movements) if row.kind is MovementKind.ARRIVED}
+    statuses = {party_id: (ATTENDANCE_BY_MODE[row.mode], "") for party_id, row in arrivals.items()}
+    for at in (closed_at, opened_at):
+        for giver_id, holder_id in detail.snapshot(at).all_represented.items():
+            if giver_id not in arrivals:
+                holder = electors.get(holder_id)
+                statuses[giver_id] = (
+                    AttendanceStatus.REPRESENTED,
+                    holder.name if holder else unit.get(Party, holder_id).name,
+                )
+    for member in detail.electors:
+        recorded = existing.get(member.party_id)
+        if (
+            detail.is_counted(member)
+            and member.party_id not in statuses
+            and recorded
+            and recorded.presence is not AttendanceStatus.EXCUSED
+        ):
+            recorded.presence = AttendanceStatus.ABSENT
+            recorded.represented_by = ""
+    for party_id, (presence, represented_by) in statuses.items():
+        elector = electors.get(party_id)
+        row = existing.get(party_id) or Attendance(
+            meeting_id=meeting.id,
+            party_id=party_id,
+            name=elector.name if elector else unit.get(Party, party_id).name,
+            organisation=elector.representative if elector else "",
+            presence=presence,
+            votes=elector.votes if elector else 0,
+        )
+        row.presence = presence
+        row.represented_by = represented_by
+        if presence is not AttendanceStatus.REPRESENTED and arrivals[party_id].person and meeting.kind in ASSEMBLIES:
+            row.organisation = arrivals[party_id].person
+        unit.add(row)
+
+
+def set_opening_officers(live_meeting: LiveMeeting, command: OpenLiveMeeting) -> None:
+    """Set the chair, secretary and tellers with which a meeting opens."""
+    _write_officers(live_meeting, _build_officers(command))
+    live_meeting.tellers = command.tellers.strip()
+
+
+def change_officers(
+    unit: WriteUnit, live_meeting: LiveMeeting, command: OpenLiveMeeting, *, at: datetime, voted_at: datetime | None
+) -> bool:
+    """Correct or replace the officers of an open meeting; return whether a handover was recorded.
+
+    Names are only corrected until the chair leaves or a vote is opened under these officers; ``voted_at`` is when the
+    last vote was opened.
+    """
+    live_meeting.tellers = command.tellers.strip()
+    former = queries.load_meeting_officers(unit.session, live_meeting)[-1]
+    requested = _build_officers(command)
+    record = next(reversed(queries.load_officer_handovers(unit.session, live_meeting.meeting_id)), live_meeting)
+    assert former.since is not None
+    is_used = voted_at is not None and voted_at >= former.since
+    if not is_used and not _has_chair_left(unit, live_meeting.meeting_id, former):
+        _write_officers(record, requested)
+        return False
+    takes_chair = former.is_chair_replaced_by(requested)
+    takes_minutes = is_used and former.is_secretary_replaced_by(requested)
+    updated = former.updated_with(requested)
+    if takes_chair or takes_minutes:
+        change = OfficerHandover(meeting_id=live_meeting.meeting_id, at=at)
+        _write_officers(change, updated)
+        unit.add(change)
+        unit.touch(live_meeting)
+    _write_officers(
+        record,
+        MeetingOfficers(
+            chair_id=former.chair_id if takes_chair else updated.chair_id,
+            chaired_by=former.chaired_by if takes_chair else updated.chaired_by,
+            secretary=former.secretary if takes_minutes else updated.secretary,
+        ),
+    )
+    return takes_chair or takes_minutes
+
+
+def _has_chair_left(unit: WriteUnit, meeting_id: int, officers: MeetingOfficers) -> bool:
+    if officers.chair_id is None or officers.since is None:
+        return False
+    last = queries.find_last_movement(unit.session, meeting_id, officers.chair_id)
+    return last is not None and last.kind is MovementKind.LEFT and last.at >= officers.since
+
+
+def _build_officers(command: OpenLiveMeeting) -> MeetingOfficers:
+    return MeetingOfficers(
+        chair_id=command.chair_id, chaired_by=command.chaired_by.strip(), secretary=command.secretary.strip()
+    )
+
+
+def _write_officers(record: LiveMeeting | OfficerHandover, officers: MeetingOfficers) -> None:
+    record.chair_id = officers.chair_id
+    record.chaired_by = officers.chaired_by
+    record.secretary = officers.secretary
+
+
+class NoteActions(LiveMeetingServiceBase):
+    """Save and delete the notes of a meeting in progress."""
+
+    def take_note(self, command: TakeNote) -> int:
+        """Add or change a note for the minutes and return its id."""
+        with self._store.write("") as unit:
+            meeting = unit.get(Meeting, command.meeting_id)
+            check_meeting_editable(meeting)
+            unit.label(N_("Note added to “{title}”"), title=meeting.title)
+            timestamp = {"at": unit.now} if command.note_id is None else {}
+            return unit.save(LiveMeetingNote, command.note_id, command, **timestamp).id
+
+    def remove_note(self, note_id: int, version: int | None = None) -> None:
+        """Delete a note taken during a meeting."""
+        with self._store.write(N_("Note removed")) as unit:
+            note = unit.load(LiveMeetingNote, note_id, version)
+            check_meeting_editable(unit.get(Meeting, note.meeting_id))
+            unit.delete(note)
+
+
+class LiveMeetingStateError(UserError):
+    """The meeting is not in the state that the action requires."""
+
+
+class LiveMeetingService(MeetingCheckInActions, NoteActions):
+    """Run a meeting in progress. Every action is committed before it returns."""
+
+    def detail(self, meeting_id: int) -> LiveMeetingDetail:
+        """Return the current roll, check-ins, proxies, officers and notes of a meeting."""
+        with self._store.read() as unit:
+            return self._load_live_detail(unit, unit.get(Meeting, meeting_id))
+
+    def snapshot(self, meeting_id: int, at: datetime | None = None) -> PresenceSnapshot:
+        """Return the attendees, valid proxies and quorum of a meeting at a given time (default now)."""
+        with self._store.read() as unit:
+            return self._load_live_detail(unit, unit.get(Meeting, meeting_id)).snapshot(at)
+
+    def open_meeting(self, command: OpenLiveMeeting) -> None:
+        """Open a meeting and freeze its roll. A missing quorum does not prevent the opening."""
+        with self._store.write("") as unit:
+            meeting = lock_meeting(unit, command.meeting_id)
+            unit.label(N_("Meeting “{title}” opened"), title=meeting.title)
+            check_meeting_editable(meeting)
+            live_meeting = self._ensure_live_meeting(unit, meeting)
+            if live_meeting.opened_at is not None:
+                raise LiveMeetingStateError(N_("The meeting “{title}” is already open."), title=meeting.title)
+            live_meeting.opened_at = self._resolve_time(unit, meeting, command.at)
+            # Blank proxies stay with the chair of the opening, even after a handover.
+            live_meeting.president_id = command.chair_id or live_meeting.president_id
+            set_opening_officers(live_meeting, command)
+            meeting.state = MeetingState.OPEN
+            self._settle_video(unit, meeting)
+            if reason := command.reason.strip():
+                live_meeting.opening_reason = reason
+                detail = self._load_live_detail(unit, meeting, reads_codes=False)
+                if not detail.snapshot(live_meeting.opened_at).quorum.is_reached:
+                    live_meeting.no_quorum_reason = reason
+
+    def vote_without_quorum(self, meeting_id: int, reason: str) -> None:
+        """Let votes go on without a quorum, until one is decided with it. The minutes give the reason."""
+        if not reason.strip():
+            raise ValidationError({"reason": UserError(N_("Give the reason. It is printed in the minutes."))})
+        with self._store.write(N_("Voting continues without a quorum")) as unit:
+            meeting = self._lock_open_meeting(unit, meeting_id)
+            self._ensure_live_meeting(unit, meeting).no_quorum_reason = reason.strip()
+
+    def change_officers(self, command: OpenLiveMeeting) -> None:
+        """Set the chair, secretary and tellers at any time before the closing.
+
+        Until a vote is opened or the chair leaves, this corrects the names. After that it records a handover, and empty
+        fields keep their value. Raises ``InvalidMeetingTimeError``.
+        """
+        with self._store.write("") as unit:
+            meeting = lock_meeting(unit, command.meeting_id)
+            unit.label(N_("Officers of meeting “{title}” recorded"), title=meeting.title)
+            check_meeting_editable(meeting)
+            live_meeting = self._ensure_live_meeting(unit, meeting)
+            if live_meeting.opened_at is None:
+                live_meeting.president_id = command.chair_id or live_meeting.president_id
+                set_opening_officers(live_meeting, command)
+                return
+            since = queries.load_meeting_officers(unit.session, live_meeting)[-1].since
+            at = self._resolve_time(unit, meeting, command.at, since)
+            voted_at = load_voting_progress(unit.session, meeting.id).opened_at
+            if change_officers(unit, live_meeting, command, at=at, voted_at=voted_at):
+                self._check_after_last_vote(unit, meeting, at)
+
+    def pause(self, meeting_id: int, at: datetime | None = None) -> None:
+        """Suspend the meeting."""
+        with self._store.write("") as unit:
+            meeting = self._lock_open_meeting(unit, meeting_id)
+            unit.label(N_("Meeting “{title}” suspended"), title=meeting.title)
+            if _find_running_pause(unit, meeting_id) is not None:
+                raise LiveMeetingStateError(N_("The meeting is already suspended."))
+            live_meeting = self._ensure_live_meeting(unit, meeting)
+            from_at = self._resolve_time(unit, meeting, at, live_meeting.opened_at)
+            self._check_after_last_vote(unit, meeting, from_at)
+            unit.add(LiveMeetingPause(meeting_id=meeting_id, from_at=from_at))
+
+    def resume(self, meeting_id: int, at: datetime | None = None) -> None:
+        """Resume a suspended meeting."""
+        with self._store.write("") as unit:
+            meeting = self._lock_open_meeting(unit, meeting_id)
+            unit.label(N_("Meeting “{title}” resumed"), title=meeting.title)
+            pause = _find_running_pause(unit, meeting_id)
+            if pause is None:
+                raise LiveMeetingStateError(N_("The meeting is not suspended."))
+            pause.to_at = self._resolve_time(unit, meeting, at, pause.from_at)
+
+    def close_meeting(self, meeting_id: int, at: datetime | None = None, *, without_quorum: bool = False) -> None:
+        """Close a meeting as held or without a quorum, and derive its attendance list from the check-ins.
+
+        Voted elections are closed too and their winners get mandates. Raises ``UserError`` if this fails or a vote is
+        still open.
+        """
+        from secretariat.features.meetings.planning.service.planning import apply_vote_results
+
+        with self._store.write("") as unit:
+            meeting = self._lock_open_meeting(unit, meeting_id)
+            unit.label(N_("Meeting “{title}” closed"), title=meeting.title)
+            live_meeting = self._ensure_live_meeting(unit, meeting)
+            if load_voting_progress(unit.session, meeting_id).is_open:
+                raise LiveMeetingStateError(N_("A vote is open. Declare its result, or record why it was not held."))
+            last = queries.find_last_movement_time(unit.session, meeting_id)
+            opened_at = live_meeting.opened_at
+            closed_at = self._resolve_time(unit, meeting, at, max(filter(None, (last, opened_at)), default=None))
+            self._check_after_last_vote(unit, meeting, closed_at)
+            pause = _find_running_pause(unit, meeting_id)
+            if pause is not None:
+                pause.to_at = closed_at
+            assert live_meeting.opened_at is not None
+            detail = self._load_live_detail(unit, meeting, reads_codes=False)
+            save_final_attendance(unit, meeting, detail, opened_at=live_meeting.opened_at, closed_at=closed_at)
+            if not without_quorum:
+                apply_vote_results(unit, meeting)
+            live_meeting.closed_at = closed_at
+            meeting.state = MeetingState.QUORUM_FAILED if without_quorum else MeetingState.CLOSED
+
+    def _lock_open_meeting(self, unit: WriteUnit, meeting_id: int) -> Meeting:
+        meeting = lock_meeting(unit, meeting_id)
+        if meeting.state is not MeetingState.OPEN:
+            raise LiveMeetingStateError(N_("The meeting “{title}” is not open."), title=meeting.title)
+        check_minutes_not_signed(meeting)
+        return meeting
+
+
+def _find_running_pause(unit: WriteUnit, meeting_id: int) -> LiveMeetingPause | None:
+    query = select(LiveMeetingPause).where(LiveMeetingPause.meeting_id == meeting_id, LiveMeetingPause.to_at.is_(None))
+    return unit.session.scalar(query)

@@ -1,0 +1,166 @@
+"""Query the seals and signed documents of the minute book, and the fingerprints seen on this workstation."""
+
+from __future__ import annotations
+
+import json
+from contextlib import suppress
+from dataclasses import replace
+from datetime import date
+from hashlib import sha256
+from pathlib import Path
+
+from sqlalchemy import select
+from sqlalchemy.orm import Session, defer
+
+from secretariat.core.errors import InfrastructureError
+from secretariat.core.field_copying import copy_fields
+from secretariat.core.file_names import ensure_folder
+from secretariat.core.user_dirs import seen_fingerprints_folder
+from secretariat.db.change_journal import counter
+from secretariat.db.store import Store
+from secretariat.features.association.models import Association
+from secretariat.features.meetings.minute_book.models import Seal, SignedDocument
+from secretariat.features.meetings.minute_book.rows import SealRow, SignedDocumentRow, select_versions
+from secretariat.features.meetings.minute_book.rules import (
+    FingerprintEvidence,
+    format_fingerprint_citation,
+    format_sealed_name,
+    format_signed_name,
+)
+from secretariat.features.meetings.models import Meeting
+
+SERIES = "register"
+# The content holds the whole record of a meeting, so it is loaded only for verification.
+_SEALS = select(Seal).options(defer(Seal.content))
+_SIGNED = select(SignedDocument).options(defer(SignedDocument.content))
+
+
+def load_seal_rows(session: Session, meeting_id: int | None = None) -> tuple[SealRow, ...]:
+    """Load the minute book entries in number order, optionally for one meeting."""
+    query = (
+        _SEALS.add_columns(Meeting.reference, Meeting.held_on, SignedDocument.fingerprint)
+        .join(Meeting, Meeting.id == Seal.meeting_id)
+        .outerjoin(SignedDocument, SignedDocument.pdf_digest == Seal.pdf_digest)
+    )
+    if meeting_id is not None:
+        query = query.where(Seal.meeting_id == meeting_id)
+    return tuple(
+        copy_fields(SealRow, seal, reference=reference, held_on=held_on, printed=signed or seal.fingerprint)
+        for seal, reference, held_on, signed in session.execute(query.order_by(Seal.number))
+    )
+
+
+def find_last_seal(session: Session) -> Seal | None:
+    return session.scalar(_SEALS.order_by(Seal.number.desc()).limit(1))
+
+
+def find_last_signed_document(session: Session) -> SignedDocument | None:
+    return session.scalar(_SIGNED.order_by(SignedDocument.id.desc()).limit(1))
+
+
+def load_signed_records(session: Session, meeting_id: int) -> list[SignedDocument]:
+    """Load the versions and errata of a meeting's minutes, oldest first."""
+    return list(session.scalars(_SIGNED.where(SignedDocument.meeting_id == meeting_id).order_by(SignedDocument.id)))
+
+
+def count_issued_seal_numbers(session: Session) -> int:
+    """Return how many minute book numbers have been allocated."""
+    next_number = session.scalar(select(counter.c.next).where(counter.c.series == SERIES))
+    return 0 if next_number is None else int(next_number) - 1
+
+
+def load_signed_document_rows(session: Session, meeting: Meeting) -> tuple[SignedDocumentRow, ...]:
+    """Load the versions and errata of a meeting's minutes, oldest first.
+
+    Documents sealed in the legacy format carry the fingerprint of their seal.
+    """
+    seals = {seal.pdf_digest: seal for seal in load_seal_rows(session, meeting.id)}
+    signed = [
+        copy_fields(
+            SignedDocumentRow,
+            record,
+            reference=meeting.reference,
+            name=format_signed_name(record.kind, meeting.reference, record.signed_on),
+            number=seals.pop(record.pdf_digest).number if record.pdf_digest in seals else None,
+        )
+        for record in load_signed_records(session, meeting.id)
+    ]
+    legacy = [
+        copy_fields(
+            SignedDocumentRow,
+            seal,
+            name=format_sealed_name(seal.number),
+            signed_on=_read_legacy_date(session.get_one(Seal, seal.id)),
+        )
+        for seal in seals.values()
+    ]
+    rows = [*legacy, *signed]
+    return tuple(replace(row, version_number=len(select_versions(rows[:end]))) for end, row in enumerate(rows, start=1))
+
+
+def _read_legacy_date(seal: Seal) -> date:
+    content = json.loads(seal.content)
+    minutes = content.get("facts", {}).get("minutes", {})
+    return date.fromisoformat(minutes.get("signed_on") or content["sealed_on"])
+
+
+def load_current_documents(session: Session, meeting: Meeting) -> tuple[SignedDocumentRow, ...]:
+    """Load the last version of a meeting's minutes, followed by its errata; empty if they were never finished."""
+    rows = load_signed_document_rows(session, meeting)
+    return tuple(row for row in rows if row.version_number == rows[-1].version_number)
+
+
+def find_latest_fingerprint(session: Session) -> FingerprintEvidence | None:
+    """Return the fingerprint of the last signature or seal, which covers all earlier ones, or None."""
+    seal = find_last_seal(session)
+    signed = find_last_signed_document(session)
+    if signed is not None and signed.after_seal == (seal.number if seal else 0):
+        reference = session.scalar(select(Meeting.reference).where(Meeting.id == signed.meeting_id)) or ""
+        return copy_fields(
+            FingerprintEvidence, signed, about=format_signed_name(signed.kind, reference, signed.signed_on)
+        )
+    return copy_fields(FingerprintEvidence, seal, about=format_sealed_name(seal.number)) if seal is not None else None
+
+
+def load_latest_citation(session: Session) -> str:
+    """Return the line citing the latest fingerprint on outgoing documents; empty if nothing is signed."""
+    evidence = find_latest_fingerprint(session)
+    return format_fingerprint_citation(evidence.about, evidence.fingerprint) if evidence else ""
+
+
+def record_latest_fingerprint(store: Store, *, reset: bool = False) -> None:
+    """Append the latest fingerprint to this workstation's log; ``reset`` clears the log first.
+
+    I/O errors are ignored.
+    """
+    with suppress(OSError, InfrastructureError):
+        with store.read() as unit:
+            last = find_latest_fingerprint(unit.session)
+            file = _get_log_path(unit.session)
+            before = [] if reset or last is None else load_recorded_fingerprints(unit.session)
+        if reset:
+            file.unlink(missing_ok=True)
+        if last is not None and all(entry.fingerprint != last.fingerprint for entry in before):
+            ensure_folder(file.parent)
+            with file.open("a", encoding="utf-8") as log:
+                log.write(f"{last.fingerprint} {last.pdf_digest} {last.about}\n")
+
+
+def load_recorded_fingerprints(session: Session) -> list[FingerprintEvidence]:
+    """Load the fingerprints that this workstation logged for the association, oldest first."""
+    try:
+        lines = _get_log_path(session).read_text(encoding="utf-8", errors="replace").splitlines()
+    except OSError:
+        return []
+    parts = (line.split(" ", 2) for line in lines)
+    return [
+        FingerprintEvidence(fingerprint=fields[0], pdf_digest=fields[1], about=fields[2])
+        for fields in parts
+        if len(fields) == 3
+    ]
+
+
+def _get_log_path(session: Session) -> Path:
+    """Return the log path, derived from the card key so that it survives any renaming."""
+    key = session.scalar(select(Association.card_key)) or ""
+    return seen_fingerprints_folder() / f"{sha256(f'seen {key}'.encode()).hexdigest()[:16]}.txt"

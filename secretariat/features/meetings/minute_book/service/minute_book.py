@@ -1,0 +1,269 @@
+"""Finish and correct formal minutes, and print the minute book (decision 050)."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from dataclasses import replace
+from datetime import date
+from typing import Any
+from zoneinfo import ZoneInfo
+
+from sqlalchemy.orm import Session
+
+from secretariat.core.errors import UserError
+from secretariat.core.i18n import N_
+from secretariat.core.locale_formatting import format_date, format_list
+from secretariat.core.text_normalization import collapse_spaces
+from secretariat.db.attachments import load_attachment_content
+from secretariat.db.change_journal import from_journal_value
+from secretariat.db.unit_of_work import WriteUnit
+from secretariat.features.association import queries as association_queries
+from secretariat.features.association.base_service import query_method
+from secretariat.features.meetings.live_meeting.service.service_base import lock_meeting
+from secretariat.features.meetings.minute_book.documents import build_minute_book_listing
+from secretariat.features.meetings.minute_book.models import Seal
+from secretariat.features.meetings.minute_book.queries.last_version import (
+    DRAFT_COLUMNS,
+    load_last_content,
+    load_last_draft,
+)
+from secretariat.features.meetings.minute_book.queries.minutes_approval import load_approval_row
+from secretariat.features.meetings.minute_book.queries.seals import (
+    load_current_documents,
+    load_latest_citation,
+    load_seal_rows,
+    load_signed_records,
+)
+from secretariat.features.meetings.minute_book.queries.snapshot_for_sealing import (
+    build_meeting_snapshot,
+    load_embedded_annexes,
+)
+from secretariat.features.meetings.minute_book.rows import ApprovalRow, SignedDocumentRow
+from secretariat.features.meetings.minute_book.rules import (
+    APPROVAL_COLUMNS,
+    SealKind,
+    matches_sealed_facts,
+)
+from secretariat.features.meetings.minute_book.service.generate_official_documents import (
+    MinutesOutputActions,
+    check_minutes_finished,
+)
+from secretariat.features.meetings.minute_book.service.integrity_verification import MinuteBookVerificationActions
+from secretariat.features.meetings.minute_book.versions import add_version, seal_archived_documents
+from secretariat.features.meetings.minutes.documents.minutes import build_full_minutes
+from secretariat.features.meetings.minutes.queries.minutes import (
+    load_annexes,
+    load_checks_for_facts,
+    load_meeting_facts,
+)
+from secretariat.features.meetings.minutes.rules.attendance_text import format_signing_line
+from secretariat.features.meetings.minutes.rules.fact_placeholders import add_signing_line, extract_rewordings
+from secretariat.features.meetings.minutes.rules.minutes_generator import is_linked_to_facts, render_minutes
+from secretariat.features.meetings.minutes.service.drafting import get_or_create_minutes, lock_unsigned_meeting
+from secretariat.features.meetings.models import Meeting, MeetingMinutes
+from secretariat.features.meetings.queries.meetings import is_short_minutes_started
+from secretariat.features.meetings.queries.minutes_data import load_minutes_draft
+from secretariat.features.meetings.rules.electoral_roll import HELD_MEETING_STATES
+from secretariat.features.meetings.rules.states import LOCKED_MINUTES, MeetingState, MinutesState, awaits_closing
+from secretariat.features.meetings.service.meetings import mark_meeting_ended
+from secretariat.pdf.atomic_file_output import Target
+from secretariat.pdf.printed_list import write_listing
+
+
+class MinutesStateError(UserError):
+    """The minutes cannot move from their current state to the requested one."""
+
+
+class MinutesIncompleteError(MinutesStateError):
+    """The minutes lack mandatory information (AG-34)."""
+
+
+class MinuteBookService(MinutesOutputActions, MinuteBookVerificationActions):
+    """Finish minutes, which adds them to the minute book, and correct them with new versions."""
+
+    entries = query_method(load_seal_rows)
+
+    def approval(self, meeting_id: int) -> ApprovalRow:
+        """Return the state, versions and later approval of the minutes of a meeting."""
+        with self._store.read() as unit:
+            return load_approval_row(unit.session, unit.get(Meeting, meeting_id), self._today(unit))
+
+    def finish(self, meeting_id: int, on: date | None = None, *, place: str = "") -> SignedDocumentRow:
+        """Lock the minutes and add them to the minute book, as a new version if they were corrected.
+
+        They are dated ``on`` (default today) at ``place``, and the meeting is recorded as held. Minutes signed with an
+        earlier program version are added as they are. Raises ``MinutesIncompleteError`` or ``MinutesStateError``.
+        """
+        with self._store.write("") as unit:
+            meeting = lock_meeting(unit, meeting_id)
+            today = self._today(unit)
+            unit.label(N_("Minutes of “{title}” sealed"), title=meeting.title)
+            _check_formal(unit.session, meeting)
+            if meeting.minutes_state is MinutesState.SEALED:
+                raise MinutesStateError(N_("The minutes of “{title}” are already finished."), title=meeting.title)
+            if meeting.minutes_state in LOCKED_MINUTES:
+                _seal_signed_minutes(unit, meeting, today)
+            else:
+                _finish_draft(unit, meeting, on or today, collapse_spaces(place), today)
+            document = load_current_documents(unit.session, meeting)[0]
+        self.record_fingerprint()
+        return document
+
+    def correct(self, meeting_id: int) -> None:
+        """Make finished minutes a draft again, whose text and facts can change. Their versions stay in the book."""
+        with self._store.write("") as unit:
+            meeting = lock_meeting(unit, meeting_id)
+            unit.label(N_("Correction of “{title}” started"), title=meeting.title)
+            unit.is_undoable = False  # An undo would lock the meeting again without checking its facts.
+            check_minutes_finished(meeting)
+            if meeting.minutes_state is not MinutesState.SEALED:
+                _seal_signed_minutes(unit, meeting, self._today(unit))
+            minutes = get_or_create_minutes(unit, meeting)
+            if not minutes.is_short:
+                for name, value in load_last_draft(unit.session, minutes).items():
+                    setattr(minutes, name, value)
+            meeting.minutes_state = MinutesState.DRAFT
+        self.record_fingerprint()
+
+    def discard_correction(self, meeting_id: int) -> None:
+        """Return to the last version of formal minutes. Raises ``MinutesStateError`` if a fact was changed since."""
+        with self._store.write("") as unit:
+            meeting = lock_unsigned_meeting(unit, meeting_id)
+            unit.label(N_("Correction of “{title}” discarded"), title=meeting.title)
+            unit.is_undoable = False
+            _check_formal(unit.session, meeting)
+            sealed = load_last_content(unit.session, meeting_id).get("facts")
+            if sealed is None:
+                raise MinutesStateError(N_("These minutes are not being corrected."))
+            minutes = get_or_create_minutes(unit, meeting)
+            for name in (*DRAFT_COLUMNS, "saved_at"):
+                setattr(minutes, name, from_journal_value(MeetingMinutes.__table__.c[name], sealed["minutes"][name]))
+            if not matches_sealed_facts(sealed, _take_snapshot(unit.session, meeting)):
+                raise MinutesStateError(
+                    N_("The meeting’s records were changed. Undo these changes, or finish the correction.")
+                )
+            meeting.minutes_state = MinutesState.SEALED
+
+    def approve(self, meeting_id: int, in_meeting_id: int | None = None, on: date | None = None) -> None:
+        """Record the later approval that the statutes ask for, if it was given without a recorded vote.
+
+        The date defaults to that of the approving meeting, else today. Raises ``MinutesStateError``.
+        """
+        with self._store.write("") as unit:
+            meeting = unit.load(Meeting, meeting_id)
+            unit.label(N_("Minutes of “{title}” approved"), title=meeting.title)
+            check_minutes_finished(meeting)
+            approval = load_approval_row(unit.session, meeting, self._today(unit))
+            if not approval.asks_approval:
+                raise MinutesStateError(N_("Your statutes do not ask for these minutes to be approved."))
+            if approval.approved_on is not None:
+                raise MinutesStateError(N_("The minutes of “{title}” are already approved."), title=meeting.title)
+            later = None if in_meeting_id is None else unit.get(Meeting, in_meeting_id)
+            if later is not None and (later.id == meeting.id or later.held_on < meeting.held_on):
+                raise MinutesStateError(
+                    N_("“{title}” cannot approve these minutes. Choose a later meeting."), title=later.title
+                )
+            if (day := on or (later.held_on if later else self._today(unit))) < meeting.held_on:
+                raise MinutesStateError(
+                    N_("Minutes cannot be approved before the meeting. Choose {date} or a later date."),
+                    date=format_date(meeting.held_on),
+                )
+            minutes = get_or_create_minutes(unit, meeting)
+            minutes.approved_on = day
+            minutes.approved_in_id = in_meeting_id
+
+    def archived_pdf(self, seal_id: int) -> bytes:
+        """Return the archived PDF of a minute book entry."""
+        with self._store.read() as unit:
+            return load_attachment_content(unit.session, unit.get(Seal, seal_id).pdf_digest)
+
+    def print_minute_book(self, target: Target) -> int:
+        """Write the index of the minute book, with fingerprints, as PDF; return the page count."""
+        with self._store.read() as unit:
+            session = unit.session
+            association = association_queries.load_association_detail(unit.session)
+            listing = build_minute_book_listing(
+                association,
+                association_queries.load_logo(session),
+                load_seal_rows(session),
+                ZoneInfo(association.time_zone),
+                load_latest_citation(session),
+            )
+        return write_listing(target, listing)
+
+
+def _check_formal(session: Session, meeting: Meeting) -> None:
+    if is_short_minutes_started(session, meeting.id):
+        raise MinutesStateError(
+            N_("“{title}” has meeting notes. Open them, then choose “Finish” or “Correct”."), title=meeting.title
+        )
+
+
+def _ensure_held(unit: WriteUnit, meeting: Meeting, today: date) -> None:
+    """Record that the meeting took place, unless it was cancelled, is in progress or is still to come."""
+    if meeting.state in HELD_MEETING_STATES:
+        return
+    if meeting.state is MeetingState.CANCELLED:
+        raise MinutesStateError(N_("“{title}” was cancelled and has no minutes."), title=meeting.title)
+    if awaits_closing(meeting.state, meeting.minutes_state):
+        raise MinutesStateError(N_("The meeting “{title}” is still open. Close it first."), title=meeting.title)
+    mark_meeting_ended(unit, meeting, MeetingState.CLOSED, today)
+
+
+def _finish_draft(unit: WriteUnit, meeting: Meeting, day: date, place: str, today: date) -> None:
+    """Check a draft, write out its facts and add it to the minute book."""
+    session = unit.session
+    _ensure_held(unit, meeting, today)
+    earliest = max([meeting.held_on, *(row.signed_on for row in load_current_documents(session, meeting))])
+    # A version dated in the future by mistake must not block its own correction.
+    earliest = max(meeting.held_on, min(earliest, today))
+    if day < earliest:
+        raise MinutesStateError(N_("These minutes cannot be dated before {date}."), date=format_date(earliest))
+    facts = load_meeting_facts(session, meeting, now=unit.now, today=today)
+    checks = load_checks_for_facts(session, meeting, facts, today)
+    if lacking := [check.text for check in checks if check.is_required and not check.is_met]:
+        raise MinutesIncompleteError(
+            N_("Complete the minutes before finishing them. Missing: {things}."), things=format_list(lacking)
+        )
+    minutes = get_or_create_minutes(unit, meeting)
+    draft = {name: getattr(minutes, name) for name in DRAFT_COLUMNS}
+    minutes.rewordings = extract_rewordings(minutes.body)
+    minutes.body = add_signing_line(render_minutes(facts, minutes.body), format_signing_line(place, day))
+    minutes.signed_on = day
+    minutes.chaired_by = minutes.chaired_by or (facts.signing_chair.text if facts.signing_chair else "")
+    minutes.secretary = minutes.secretary or (facts.signing_secretary.text if facts.signing_secretary else "")
+    meeting.minutes_state = MinutesState.SEALED
+    _add_formal_version(unit, meeting, draft, day, today)
+
+
+def _seal_signed_minutes(unit: WriteUnit, meeting: Meeting, today: date) -> None:
+    """Add to the minute book the minutes and errata that an earlier program version signed and left outside it."""
+    _ensure_held(unit, meeting, today)
+    if load_signed_records(unit.session, meeting.id):
+        seal_archived_documents(unit, meeting, today)
+    else:  # The first versions archived the PDF only when sealing.
+        minutes = get_or_create_minutes(unit, meeting)
+        _add_formal_version(unit, meeting, load_last_draft(unit.session, minutes), minutes.signed_on or today, today)
+
+
+def _add_formal_version(unit: WriteUnit, meeting: Meeting, draft: Mapping[str, str], day: date, today: date) -> None:
+    """Add the locked minutes to the minute book, with the ``draft`` from which a correction will start."""
+    session = unit.session
+    snapshot = _take_snapshot(session, meeting)
+    del snapshot["convocations"]  # A returned convocation can still be handled in the outbox.
+    for name in APPROVAL_COLUMNS:
+        del snapshot["minutes"][name]
+    annexes = [annex.digest for annex in load_annexes(session, meeting.id) if annex.digest]
+    facts = load_meeting_facts(session, meeting, now=unit.now, today=today)
+    is_generated = is_linked_to_facts(facts, draft["body"])
+    document = build_full_minutes(load_minutes_draft(session, meeting, today), facts, is_generated=is_generated)
+    document = replace(document, annexes=load_embedded_annexes(session, meeting.id))
+    values = {"facts": snapshot, "annexes": annexes, "draft": draft}
+    add_version(unit, meeting, SealKind.MINUTES, values, document, dated=day, today=today)
+
+
+def _take_snapshot(session: Session, meeting: Meeting) -> dict[str, Any]:
+    """Return a meeting's records as the database returns them, which is how they are verified."""
+    session.flush()
+    session.expire_all()
+    return build_meeting_snapshot(session, meeting)

@@ -1,0 +1,268 @@
+"""Build the printable minutes of a meeting, their extracts and the table of votes."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from dataclasses import replace
+from datetime import date
+from typing import NamedTuple
+
+from secretariat.core.i18n import _, pgettext
+from secretariat.core.locale_formatting import format_date, format_long_date
+from secretariat.core.text_normalization import capitalise_first
+from secretariat.features.association.letterhead_data import build_letterhead
+from secretariat.features.association.rules import ASSEMBLIES
+from secretariat.features.meetings.documents.printed_record import build_minutes_document
+from secretariat.features.meetings.minutes.rules.attendance_text import (
+    build_opening_blocks,
+    format_attendance_counts,
+    format_markdown_heading,
+    format_opening_quorum,
+    format_signing_line,
+    join_sentences,
+)
+from secretariat.features.meetings.minutes.rules.fact_placeholders import (
+    MinutesEntryKind,
+    add_signing_line,
+    apply_rewordings,
+    build_entry_key,
+)
+from secretariat.features.meetings.minutes.rules.markdown_escaping import escape_fact, escape_markdown_inline
+from secretariat.features.meetings.minutes.rules.meeting_facts import (
+    ElectionFact,
+    MeetingFacts,
+    ResolutionFact,
+    RoundFact,
+)
+from secretariat.features.meetings.minutes.rules.minutes_generator import (
+    build_minutes_entries,
+    is_linked_to_facts,
+    render_minutes,
+)
+from secretariat.features.meetings.minutes.rules.name_formatting import FormattedName
+from secretariat.features.meetings.minutes.rules.vote_text import (
+    format_short_result,
+)
+from secretariat.features.meetings.pdf.minutes import Attendee, AttendeeGroup, MinutesContent
+from secretariat.features.meetings.rows import MinutesDraft
+from secretariat.features.meetings.rules.states import LOCKED_MINUTES
+from secretariat.features.meetings.text.meeting_phrases import format_of_meeting
+from secretariat.features.meetings.voting.rules.enums import BallotChoice
+from secretariat.features.members.rules.members import Gender
+from secretariat.formats.table_writer import build_csv_bytes
+from secretariat.pdf.archive_metadata import EmbeddedFile
+from secretariat.pdf.printed_list import PdfColumn, PrintedList
+from secretariat.pdf.signature_blocks import DocumentSignatory
+
+# How generated minutes began in earlier versions, which stored them as plain text.
+_FORMER_OPENINGS = ("L’an deux mille", "In the year ")
+
+
+class _Count(NamedTuple):
+    """Hold the votes for one ``choice`` on a candidate (``option``), or overall."""
+
+    round: int | None
+    option: str
+    choice: str
+    votes: int | None
+    result: str = ""
+
+
+def build_votes_csv(
+    reference: str, held_on: date, resolutions: Sequence[ResolutionFact], elections: Sequence[ElectionFact]
+) -> EmbeddedFile | None:
+    """Build a CSV attachment of vote totals, without individual choices; None if there is no vote."""
+    lines = [
+        (resolution.number, resolution.title, count._replace(result=count.result or _(resolution.state.label)))
+        for resolution in resolutions
+        for count in _iter_resolution_counts(resolution)
+    ] + [
+        (None, election.title, count)
+        for election in elections
+        for round_ in election.rounds
+        for count in _iter_round_counts(round_)
+    ]
+    if not lines:
+        return None
+    headers = (
+        _("Meeting"),
+        _("Date"),
+        _("No."),
+        pgettext("statement", "Subject"),
+        pgettext("statement", "Round"),
+        _("Proposal or candidate"),
+        pgettext("statement", "Choice"),
+        _("Votes"),
+        _("Result of the vote"),
+    )
+    rows = [(reference, held_on, number, title, *count) for number, title, count in lines]
+    return EmbeddedFile("votes.csv", "text/csv", _("Statement of votes"), build_csv_bytes(headers, rows))
+
+
+def _iter_resolution_counts(fact: ResolutionFact) -> Iterator[_Count]:
+    if fact.tally is None:
+        yield _Count(None, "", "", None, fact.result_text)
+        return
+    for choice in BallotChoice:
+        votes = fact.tally.get_votes(choice)
+        is_unknown = choice in fact.empty_boxes and not votes
+        yield _Count(1, "", _(choice.label), None if is_unknown else votes)
+
+
+def _iter_round_counts(round_: RoundFact) -> Iterator[_Count]:
+    for candidate in round_.candidates:
+        result = pgettext("statement", "Obtains a seat") if candidate.is_elected else ""
+        yield _Count(round_.number, candidate.who.text, _(BallotChoice.FOR.label), candidate.votes, result)
+        if round_.is_approved:
+            yield _Count(round_.number, candidate.who.text, _(BallotChoice.AGAINST.label), candidate.against, result)
+    yield _Count(round_.number, "", _(BallotChoice.BLANK.label), round_.blank_count)
+    yield _Count(round_.number, "", _(BallotChoice.NULL.label), round_.null_count)
+    yield _Count(round_.number, "", pgettext("statement", "All ballots"), round_.ballot_count)
+
+
+def build_full_minutes(draft: MinutesDraft, facts: MeetingFacts, *, is_generated: bool = False) -> MinutesContent:
+    """Build the printable minutes. Only a free text gets the key facts and the agenda above it.
+
+    ``is_generated`` tells that the text, whose references were expanded for signing, came from the facts.
+    """
+    meeting = draft.meeting
+    stored = draft.meeting.minutes.body
+    body = render_minutes(facts, stored)
+    document = build_minutes_document(draft)
+    openings = (build_opening_blocks(escape_fact(replace(facts, items=())))[0], *_FORMER_OPENINGS)
+    is_generated = is_generated or is_linked_to_facts(facts, stored) or any(text in body for text in openings)
+    if is_generated:
+        document = replace(document, facts=(), agenda=(), subtitle=_format_subtitle(draft))
+    if is_generated and meeting.kind not in ASSEMBLIES:
+        document = replace(document, attendees=())
+    else:
+        document = replace(document, attendees=(*document.attendees, *_iter_advance_attendees(facts)))
+    if meeting.minutes_state not in LOCKED_MINUTES:
+        body = add_signing_line(body, _("Done in {city}, on {date}.", city="…" * 10, date="…" * 8).removesuffix("."))
+    elections = [election for item in facts.all_items for election in item.elections]
+    votes = build_votes_csv(meeting.reference, facts.held_on, facts.resolutions, elections)
+    return replace(document, body=body, signatories=build_minutes_signatories(facts), votes=votes)
+
+
+def _format_subtitle(draft: MinutesDraft) -> str:
+    return capitalise_first(format_long_date(draft.meeting.held_on))
+
+
+def _iter_advance_attendees(facts: MeetingFacts) -> Iterator[Attendee]:
+    """Yield every voter whose votes were imported, with the proxy holder if there is one."""
+    holders = {giver: proxies.holder for proxies in facts.attendance.imported_proxies for giver in proxies.givers}
+    for voter in facts.attendance.imported_voters:
+        detail = _("by {name}", name=holders[voter].member_text) if voter in holders else ""
+        yield Attendee(name=voter.member_text, mode=AttendeeGroup.ADVANCE, detail=detail)
+
+
+def build_minutes_signatories(facts: MeetingFacts) -> tuple[DocumentSignatory, ...]:
+    """Return the meeting's chair and secretary as signatories; the secretary only if one is named."""
+    chair = facts.signing_chair
+    secretary = facts.signing_secretary
+    first = DocumentSignatory(role=format_chair_title(chair), name=chair.text_with_office if chair else "")
+    if secretary is None:
+        return (first,)
+    return first, DocumentSignatory(role=_("Secretary of the meeting"), name=secretary.text_with_office)
+
+
+def format_chair_title(chair: FormattedName | None) -> str:
+    """Return « Président de séance » or « Présidente de séance », according to the chair's gender."""
+    if chair is not None and chair.gender is Gender.WOMAN:
+        return pgettext("woman", "Chair of the meeting")
+    if chair is not None and chair.gender is Gender.NONE:
+        return pgettext("any gender", "Chair of the meeting")
+    return _("Chair of the meeting")
+
+
+def build_certified_extract(
+    draft: MinutesDraft,
+    facts: MeetingFacts,
+    resolutions: Sequence[ResolutionFact],
+    *,
+    elections: Sequence[ElectionFact] = (),
+    notes: Sequence[str] = (),
+    rewordings: str = "",
+    signed_on: date,
+    name: str,
+    quality: str,
+) -> MinutesContent:
+    """Build a certified extract of the minutes with the given resolutions and elections in full (AG-35).
+
+    ``notes`` describe the source; ``name`` and ``quality`` identify the person certifying. ``rewordings`` holds the
+    passages that were reworded before finishing, which the extract quotes.
+    """
+    meeting = draft.meeting
+    association = draft.association
+    blocks = [
+        _(
+            "Extract of the minutes {of_meeting} of {association}, held on {date}.",
+            of_meeting=format_of_meeting(meeting.kind, meeting.title),
+            association=escape_markdown_inline(association.name),
+            date=format_long_date(meeting.held_on),
+        )
+    ]
+    escaped = escape_fact(replace(facts, items=()))
+    blocks.append(
+        join_sentences(
+            format_attendance_counts(escaped.attendance) if escaped.attendance.is_recorded else "",
+            format_opening_quorum(escaped.quorum, escaped) if escaped.quorum else "",
+        )
+    )
+    entries = apply_rewordings(rewordings or meeting.minutes.body, build_minutes_entries(facts))
+    wanted = {build_entry_key(MinutesEntryKind.VOTE, fact.id) for fact in resolutions}
+    wanted |= {fact.key for fact in elections}
+    blocks += [
+        block for entry in entries if entry.kind is MinutesEntryKind.RULES and resolutions for block in entry.blocks
+    ]
+    for item in facts.all_items:
+        if chosen := [entry for entry in entries if entry.key in wanted and entry.item_id == (item.id or None)]:
+            blocks.append(format_markdown_heading(escape_markdown_inline(item.title)))
+            blocks += [block for entry in chosen for block in entry.blocks]
+    blocks += [
+        *map(escape_markdown_inline, notes),
+        "**{}**".format(_("Certified true extract")),
+        format_signing_line(association.city, signed_on),
+    ]
+    return MinutesContent(
+        letterhead=build_letterhead(association, draft.logo),
+        title=_("Extract of the minutes {of_meeting}", of_meeting=format_of_meeting(meeting.kind, meeting.title)),
+        subtitle=_format_subtitle(draft),
+        body="\n\n".join(filter(None, blocks)),
+        signatories=(DocumentSignatory(role=quality, name=name),),
+        votes=build_votes_csv(meeting.reference, facts.held_on, resolutions, elections),
+    )
+
+
+def build_decisions_listing(draft: MinutesDraft, facts: MeetingFacts) -> PrintedList:
+    """Build a meeting's list of decisions: number, text, vote result, person in charge, due date (CA-7)."""
+    meeting = draft.meeting
+    rows = [
+        (str(resolution.number), resolution.title or resolution.text, format_short_result(resolution), "", "")
+        for item in facts.all_items
+        for resolution in item.resolutions
+    ]
+    rows.sort(key=lambda row: int(row[0]))
+    rows += [
+        (
+            decision.reference,
+            decision.text,
+            "",
+            decision.responsible,
+            format_date(decision.due_on) if decision.due_on else "",
+        )
+        for decision in facts.decisions
+    ]
+    return PrintedList(
+        letterhead=build_letterhead(draft.association, draft.logo),
+        title=_("List of decisions"),
+        columns=(
+            PdfColumn(title=_("No."), width=26.0),
+            PdfColumn(title=_("Decision"), width=62.0),
+            PdfColumn(title=_("Result of the vote"), width=38.0),
+            PdfColumn(title=_("In charge"), width=26.0),
+            PdfColumn(title=pgettext("decision", "Due"), width=20.0),
+        ),
+        rows=tuple(rows),
+        notes=(f"{meeting.title} · {format_date(meeting.held_on)}",),
+    )

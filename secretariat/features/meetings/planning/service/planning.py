@@ -1,0 +1,460 @@
+"""Plan meetings: deadlines, calendar export, agenda suggestions and second convocation."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from datetime import date, timedelta
+from pathlib import Path
+
+from sqlalchemy import select
+from sqlalchemy.orm import Session
+
+from secretariat.core.errors import UserError
+from secretariat.core.field_copying import copy_fields
+from secretariat.core.i18n import N_, _, ngettext
+from secretariat.core.locale_formatting import format_date, format_long_date
+from secretariat.db.unit_of_work import ReadUnit, WriteUnit
+from secretariat.features.association import queries as association_queries
+from secretariat.features.association.base_service import BaseService
+from secretariat.features.association.rules import ASSEMBLIES, MeetingKind
+from secretariat.features.committees.models import Mandate
+from secretariat.features.committees.queries.mandates import load_mandate_rows
+from secretariat.features.committees.rules import CommitteeKind, MandateOrigin
+from secretariat.features.meetings.decisions.queries import load_earlier_tasks
+from secretariat.features.meetings.decisions.text import format_task_line
+from secretariat.features.meetings.minute_book.queries.minutes_approval import find_approving_meeting
+from secretariat.features.meetings.models import Meeting, MeetingAgendaItem, MeetingMinutes
+from secretariat.features.meetings.planning import queries
+from secretariat.features.meetings.planning.calendar_export import build_calendar_entries
+from secretariat.features.meetings.planning.commands import AcceptAgendaSuggestions, CallSecondMeeting
+from secretariat.features.meetings.planning.rows import AgendaSuggestion, MeetingPlan, SecondMeetingWindow
+from secretariat.features.meetings.planning.rules import (
+    CLUB_AGENDAS,
+    DEFAULT_AGENDAS,
+    PREVIOUS_MINUTES,
+    AgendaSuggestionKind,
+    compute_agenda_years,
+)
+from secretariat.features.meetings.planning.service.reconvene_after_failed_quorum import create_second_meeting
+from secretariat.features.meetings.queries.applicable_statutes import requires_minutes_approval
+from secretariat.features.meetings.queries.meetings import load_agenda_records, load_meeting_statutes
+from secretariat.features.meetings.rules.agenda_subjects import (
+    AgendaSubject,
+    get_default_ballot,
+    get_standard_resolution_text,
+)
+from secretariat.features.meetings.rules.states import (
+    SERIES,
+    AssemblyPart,
+    Ballot,
+    MeetingState,
+    MinutesState,
+    format_meeting_reference,
+)
+from secretariat.features.meetings.service.agenda import check_agenda_not_fixed, renumber_agenda_items
+from secretariat.features.meetings.service.service_base import check_meeting_editable
+from secretariat.features.meetings.text.meeting_phrases import OF_MEETING, format_article
+from secretariat.features.meetings.voting.models import Election, Resolution
+from secretariat.features.meetings.voting.rules.enums import ResolutionState
+from secretariat.features.meetings.voting.service.election_results import end_started_elections
+from secretariat.formats.icalendar_writer import write_calendar
+
+_UNAPPROVED_STATES = (MinutesState.DRAFT, MinutesState.SIGNED, MinutesState.SEALED)
+_APPROVAL_DAYS = 2 * 366  # Older minutes are left alone, or entering the rule would put them all on the agenda.
+_UNDECIDED = frozenset({ResolutionState.PENDING, ResolutionState.OPEN, ResolutionState.NOT_PUT})
+_LOOKBACK_PERIOD = timedelta(days=3 * 366)
+
+
+def load_agenda_suggestions(session: Session, meeting: Meeting) -> tuple[AgendaSuggestion, ...]:
+    """Load the items left by earlier meetings: minutes, tasks, unvoted items, then co-options."""
+    approvals = _suggest_approvals(session, meeting)
+    ratifications = _suggest_ratifications(session, meeting)
+    suggested_keys = {suggestion.about for suggestion in (*approvals, *ratifications)}
+    carried = (
+        suggestion for suggestion in _suggest_unvoted_items(session, meeting) if suggestion.about not in suggested_keys
+    )
+    return (*approvals, *_suggest_follow_up(session, meeting), *carried, *ratifications)
+
+
+def apply_vote_results(unit: WriteUnit, meeting: Meeting) -> None:
+    """Apply a meeting's votes to committees: close its elections and ratify adopted co-options."""
+    end_started_elections(unit, meeting)
+    adopted = load_adopted_item_keys(unit.session, meeting)
+    for suggestion in _suggest_ratifications(unit.session, meeting):
+        if adopted & {suggestion.about, suggestion.title}:
+            unit.get(Mandate, int(suggestion.key.rpartition(":")[2])).ratified_on = meeting.held_on
+
+
+def load_adopted_item_keys(session: Session, meeting: Meeting) -> set[str]:
+    """Return a key per adopted resolution: the ``about`` of its agenda item, else its title.
+
+    ``about`` identifies an accepted suggestion even after the item was renamed.
+    """
+    query = (
+        select(MeetingAgendaItem.about, Resolution.title)
+        .outerjoin_from(Resolution, MeetingAgendaItem, Resolution.agenda_item_id == MeetingAgendaItem.id)
+        .where(Resolution.meeting_id == meeting.id, Resolution.state == ResolutionState.ADOPTED)
+    )
+    return {about or title for about, title in session.execute(query)}
+
+
+def _suggest_approvals(session: Session, meeting: Meeting) -> list[AgendaSuggestion]:
+    """Suggest approving the committee's pending minutes, including unwritten ones of its last meeting."""
+    earlier_meetings = _load_earlier_meetings(session, meeting)
+    waiting = [
+        earlier
+        for rank, earlier in enumerate(earlier_meetings)
+        if (earlier.minutes_state in _UNAPPROVED_STATES or (rank == 0 and earlier.minutes_state is MinutesState.NONE))
+        and (rank == 0 or (meeting.held_on - earlier.held_on).days <= _APPROVAL_DAYS)
+        and requires_minutes_approval(session, earlier, meeting.held_on)
+        and find_approving_meeting(session, earlier) is None
+        and session.scalar(select(MeetingMinutes.approved_on).where(MeetingMinutes.meeting_id == earlier.id)) is None
+    ]
+    return [
+        AgendaSuggestion(
+            key=f"{AgendaSuggestionKind.APPROVAL.value}:{earlier.id}",
+            kind=AgendaSuggestionKind.APPROVAL,
+            title=_(
+                "Approval of the minutes {of_meeting} of {date}",
+                of_meeting=_(OF_MEETING[earlier.kind]),
+                date=format_date(earlier.held_on),
+            ),
+            subject=AgendaSubject.MINUTES,
+            about=f"{AgendaSuggestionKind.APPROVAL.value}:{earlier.id}",
+            details=get_standard_resolution_text(AgendaSubject.MINUTES, meeting.kind),
+            why=earlier.title,
+            ballot=Ballot.OPEN,
+            part=AssemblyPart.ORDINARY,
+        )
+        for earlier in reversed(waiting)
+    ]
+
+
+def _load_earlier_meetings(session: Session, meeting: Meeting) -> list[Meeting]:
+    """Load the closed meetings of the same committee in the previous three years, latest first."""
+    query = select(Meeting).where(
+        Meeting.body_id == meeting.body_id,
+        Meeting.id != meeting.id,
+        Meeting.state == MeetingState.CLOSED,
+        Meeting.held_on < meeting.held_on,
+        Meeting.held_on > meeting.held_on - _LOOKBACK_PERIOD,
+    )
+    return list(session.scalars(query.order_by(Meeting.held_on.desc(), Meeting.starts.desc(), Meeting.id.desc())))
+
+
+def _suggest_follow_up(session: Session, meeting: Meeting) -> list[AgendaSuggestion]:
+    tasks = [task for task, _since in load_earlier_tasks(session, meeting) if task.done_at is None]
+    if not tasks:
+        return []
+    return [
+        AgendaSuggestion(
+            key=AgendaSuggestionKind.FOLLOW_UP.value,
+            kind=AgendaSuggestionKind.FOLLOW_UP,
+            about=AgendaSuggestionKind.FOLLOW_UP.value,
+            title=_("Follow-up of decisions"),
+            details="\n".join(format_task_line(task) for task in tasks),
+            why=ngettext("{count} task", "{count} tasks", len(tasks)),
+            ballot=Ballot.NONE,
+            part=AssemblyPart.ORDINARY,
+        )
+    ]
+
+
+def _suggest_unvoted_items(session: Session, meeting: Meeting) -> list[AgendaSuggestion]:
+    """Suggest the items left unvoted at the last meeting, unless another agenda took them over."""
+    last = next(iter(_load_earlier_meetings(session, meeting)), None)
+    if last is None:
+        return []
+    states: dict[int, list[ResolutionState]] = {}
+    query = select(Resolution.agenda_item_id, Resolution.state).where(Resolution.meeting_id == last.id)
+    for item_id, state in session.execute(query):
+        states.setdefault(item_id or 0, []).append(state)
+    decided = any(state not in _UNDECIDED for item_states in states.values() for state in item_states)
+    elections = dict(
+        session.execute(select(Election.agenda_item_id, Election.is_closed).where(Election.meeting_id == last.id)).all()
+    )
+    carried_ids = set(
+        session.scalars(select(MeetingAgendaItem.carried_from_id).where(MeetingAgendaItem.carried_from_id.is_not(None)))
+    )
+    suggestions = []
+    for item in load_agenda_records(session, last.id):
+        voted = states.get(item.id)
+        is_left = (
+            all(state in _UNDECIDED for state in voted)
+            if voted
+            # If no vote of that meeting was recorded, unvoted items cannot be identified.
+            else decided and item.ballot is not Ballot.NONE and not elections.get(item.id, False)
+        )
+        if is_left and item.id not in carried_ids:
+            suggestions.append(
+                copy_fields(
+                    AgendaSuggestion,
+                    item,
+                    key=f"{AgendaSuggestionKind.CARRIED.value}:{item.id}",
+                    kind=AgendaSuggestionKind.CARRIED,
+                    why=_("not voted on {date}", date=format_date(last.held_on)),
+                    part=item.part if meeting.kind is MeetingKind.MIXED else AssemblyPart.ORDINARY,
+                    item_id=item.id,
+                )
+            )
+    return suggestions
+
+
+def _suggest_ratifications(session: Session, meeting: Meeting) -> list[AgendaSuggestion]:
+    """Suggest the board co-options that an ordinary assembly has to ratify (CA-4)."""
+    if meeting.kind not in (MeetingKind.ORDINARY, MeetingKind.MIXED):
+        return []
+    return [
+        AgendaSuggestion(
+            key=f"{AgendaSuggestionKind.RATIFICATION.value}:{row.id}",
+            kind=AgendaSuggestionKind.RATIFICATION,
+            title=_(
+                "Ratification of the co-option of {name}, in place of {former}", name=row.person, former=row.replaces
+            )
+            if row.replaces
+            else _("Ratification of the co-option of {name}", name=row.person),
+            subject=AgendaSubject.RATIFICATION,
+            about=f"{AgendaSuggestionKind.RATIFICATION.value}:{row.id}",
+            details=get_standard_resolution_text(AgendaSubject.RATIFICATION, meeting.kind),
+            why=_("co-opted on {date}", date=format_date(row.starts_on)),
+            ballot=Ballot.OPEN,
+            part=AssemblyPart.ORDINARY,
+        )
+        for row in sorted(load_mandate_rows(session, meeting.held_on), key=lambda row: (row.starts_on, row.id))
+        if row.origin is MandateOrigin.CO_OPTED
+        and row.ratified_on is None
+        and row.body_kind is CommitteeKind.BOARD
+        and row.starts_on <= meeting.held_on
+        and (row.ended_on is None or row.ended_on >= meeting.held_on)
+    ]
+
+
+_MAX_UPCOMING_MEETINGS = 12
+
+
+class NoSuggestionError(UserError):
+    """None of the chosen items is still suggested for the agenda."""
+
+
+class NoSecondMeetingError(UserError):
+    """The quorum did not fail, or a second meeting was already called."""
+
+
+class SecondMeetingTooEarlyError(UserError):
+    """The date of the second meeting is earlier than the statutes allow."""
+
+
+class MeetingPlanningService(BaseService):
+    """Compute deadlines, suggest agenda items and call second meetings."""
+
+    def plan(self, meeting_id: int) -> MeetingPlan:
+        """Return the deadlines of a meeting and the agenda items that still need preparing."""
+        with self._store.read() as unit:
+            return queries.load_meeting_plan(unit.session, unit.get(Meeting, meeting_id), self._today(unit))
+
+    def plans(self) -> tuple[MeetingPlan, ...]:
+        """Return the plans, with deadlines, of the upcoming meetings, nearest first."""
+        with self._store.read() as unit:
+            today = self._today(unit)
+            meetings = queries.load_upcoming_meetings(unit.session, today, _MAX_UPCOMING_MEETINGS)
+            return tuple(queries.load_meeting_plan(unit.session, meeting, today) for meeting in meetings)
+
+    def export_calendar(self, target: Path, meeting_ids: Sequence[int] | None = None) -> int:
+        """Write meetings and their deadlines to an ``.ics`` file and return the number of entries.
+
+        Without ``meeting_ids`` the upcoming meetings are exported.
+        """
+        with self._store.read() as unit:
+            today = self._today(unit)
+            meetings = (
+                queries.load_upcoming_meetings(unit.session, today, _MAX_UPCOMING_MEETINGS)
+                if meeting_ids is None
+                else [unit.get(Meeting, meeting_id) for meeting_id in meeting_ids]
+            )
+            association = association_queries.load_association_detail(unit.session)
+            entries = [
+                entry
+                for meeting in meetings
+                for entry in build_calendar_entries(
+                    meeting,
+                    queries.load_meeting_plan(unit.session, meeting, today),
+                    tuple(item.title for item in load_agenda_records(unit.session, meeting.id)),
+                    association_key=association.card_key,
+                    changed_at=self._store.clock.now(),
+                )
+            ]
+        write_calendar(target, entries, name=association.name)
+        return len(entries)
+
+    def agenda_suggestions(self, meeting_id: int) -> tuple[AgendaSuggestion, ...]:
+        """Return the items suggested from earlier meetings that are not on the agenda yet."""
+        with self._store.read() as unit:
+            meeting = unit.get(Meeting, meeting_id)
+            return tuple(_filter_not_on_agenda(unit, meeting, load_agenda_suggestions(unit.session, meeting)))
+
+    def accept_suggestions(self, command: AcceptAgendaSuggestions) -> int:
+        """Insert the chosen suggestions into the agenda and return their number.
+
+        Raises ``NoSuggestionError`` if none of them is still suggested.
+        """
+        with self._store.write("") as unit:
+            meeting = unit.get(Meeting, command.meeting_id)
+            check_meeting_editable(meeting)
+            check_agenda_not_fixed(meeting)
+            suggestions = load_agenda_suggestions(unit.session, meeting)
+            chosen = [
+                suggestion
+                for suggestion in _filter_not_on_agenda(unit, meeting, suggestions)
+                if suggestion.key in command.keys
+            ]
+            if not chosen:
+                raise NoSuggestionError(N_("These items are already on the agenda."))
+            unit.label(
+                N_("Agenda item “{title}” added") if len(chosen) == 1 else N_("{count} agenda items added"),
+                title=chosen[0].title,
+                count=len(chosen),
+            )
+            _insert_suggestions(unit, meeting, chosen, suggestions)
+            return len(chosen)
+
+    def second_meeting_window(self, meeting_id: int) -> SecondMeetingWindow:
+        """Return the dates on which a second meeting may be held after a failed quorum."""
+        with self._store.read() as unit:
+            return queries.load_second_meeting_window(unit.session, unit.get(Meeting, meeting_id), self._today(unit))
+
+    def call_second_meeting(self, command: CallSecondMeeting) -> int:
+        """Create the second meeting after a failed quorum and return its id.
+
+        Raises ``NoSecondMeetingError`` or ``SecondMeetingTooEarlyError`` (AG-11).
+        """
+        assert command.held_on is not None
+        with self._store.write("") as unit:
+            first = unit.get(Meeting, command.meeting_id)
+            unit.label(N_("{title}: second meeting called"), title=first.title)
+            if first.state is not MeetingState.QUORUM_FAILED:
+                raise NoSecondMeetingError(
+                    N_(
+                        "A second convocation is only possible if the quorum was not reached. This is not the "
+                        "case for “{title}”."
+                    ),
+                    title=first.title,
+                )
+            window = queries.load_second_meeting_window(unit.session, first, self._today(unit))
+            if window.meeting_id is not None:
+                raise NoSecondMeetingError(N_("“{title}” has already been convened a second time."), title=first.title)
+            if command.held_on < window.earliest_on:
+                raise SecondMeetingTooEarlyError(
+                    N_("The second meeting cannot be held before {date} ({article}). Choose another date.")
+                    if window.article
+                    else N_("The second meeting cannot be held before {date}. Choose another date."),
+                    date=format_long_date(window.earliest_on),
+                    article=format_article(window.article),
+                )
+            year = command.held_on.year
+            number = unit.take_number(f"meeting-{year}-{SERIES[first.kind]}")
+            reference = format_meeting_reference(first.kind, year, number)
+            return create_second_meeting(unit, first, reference, command.held_on, command.starts or first.starts).id
+
+
+def create_default_agenda(unit: WriteUnit, meeting: Meeting, today: date) -> None:
+    """Give a new meeting the default agenda of its kind, plus the items left by earlier meetings."""
+    unit.session.flush()
+    association = association_queries.load_association_detail(unit.session)
+    years = compute_agenda_years(association.year_kind, association.year_start_month, meeting.held_on)
+    suggestions = load_agenda_suggestions(unit.session, meeting)
+    is_club = not association.member_kind.has_organisations
+    default_items = list((CLUB_AGENDAS if is_club else DEFAULT_AGENDAS)[meeting.kind])
+    if meeting.kind in ASSEMBLIES and meeting.held_on < today:
+        # An item without a vote asks for nothing, so it would reach the minutes without anyone confirming it.
+        default_items = [item for item in default_items if item.ballot is not Ballot.NONE]
+    is_first = not any(suggestion.kind is AgendaSuggestionKind.APPROVAL for suggestion in suggestions)
+    if (
+        is_first
+        and not is_club
+        and requires_minutes_approval(unit.session, meeting, meeting.held_on)
+        and meeting.kind in (MeetingKind.ORDINARY, MeetingKind.MIXED)
+        and not queries.has_earlier_meeting(unit.session, meeting)
+    ):
+        default_items.insert(0, PREVIOUS_MINUTES)
+    is_secret = load_meeting_statutes(unit.session, meeting).elections_are_secret
+    for position, item in enumerate(default_items, start=1):
+        unit.add(
+            MeetingAgendaItem(
+                meeting_id=meeting.id,
+                position=position,
+                title=_(item.title, **years),
+                details=get_standard_resolution_text(item.subject, meeting.kind, _(item.title, **years)),
+                ballot=get_default_ballot(item.subject, item.ballot, elections_are_secret=is_secret),
+                subject=item.subject,
+                part=item.part,
+            )
+        )
+    _insert_suggestions(unit, meeting, suggestions, suggestions)
+
+
+def _filter_not_on_agenda(
+    unit: ReadUnit, meeting: Meeting, suggestions: Sequence[AgendaSuggestion]
+) -> list[AgendaSuggestion]:
+    items = load_agenda_records(unit.session, meeting.id)
+    existing_keys = {item.about or item.title for item in items}  # Typed and older items are matched by title.
+    carried = {item.carried_from_id for item in items}
+    return [
+        suggestion
+        for suggestion in suggestions
+        if (
+            suggestion.item_id not in carried
+            if suggestion.item_id is not None
+            else existing_keys.isdisjoint((suggestion.about, suggestion.title))
+        )
+    ]
+
+
+def _insert_suggestions(
+    unit: WriteUnit, meeting: Meeting, chosen: Sequence[AgendaSuggestion], suggestions: Sequence[AgendaSuggestion]
+) -> None:
+    """Insert suggestions at the start of the agenda, and co-options just before the elections."""
+    order = {kind: rank for rank, kind in enumerate(AgendaSuggestionKind)}
+    rank_by_key = {
+        name: order[entry.kind]
+        for entry in suggestions
+        if entry.kind is not AgendaSuggestionKind.RATIFICATION
+        for name in (entry.about, entry.title)
+    }
+    items = load_agenda_records(unit.session, meeting.id)
+    for suggestion in sorted(chosen, key=lambda entry: order[entry.kind]):
+        same = next(
+            (existing for existing in items if existing.title == suggestion.title and existing.carried_from_id is None),
+            None,
+        )
+        if suggestion.item_id is not None and same is not None:  # A recurring item is already on the agenda.
+            same.carried_from_id = suggestion.item_id
+            continue
+        item = copy_fields(
+            MeetingAgendaItem,
+            suggestion,
+            meeting_id=meeting.id,
+            position=0,
+            carried_from_id=suggestion.item_id,
+            is_late=meeting.state is not MeetingState.DRAFT,
+        )
+        if suggestion.kind is AgendaSuggestionKind.RATIFICATION:
+            index = _find_ratification_index(items)
+        else:
+            rank = order[suggestion.kind]
+            index = sum(rank_by_key.get(existing.about or existing.title, len(order)) <= rank for existing in items)
+        items.insert(index, item)
+        items = renumber_agenda_items(items)
+        unit.add(item)
+
+
+def _find_ratification_index(items: Sequence[MeetingAgendaItem]) -> int:
+    """Return the index of the first election, else the index after the last voted ordinary item."""
+    for index, item in enumerate(items):
+        if queries.is_election(item):
+            return index
+    ordinary = [
+        index
+        for index, item in enumerate(items)
+        if item.part is AssemblyPart.ORDINARY and item.ballot is not Ballot.NONE
+    ]
+    return ordinary[-1] + 1 if ordinary else len(items)

@@ -1,0 +1,173 @@
+"""Classify agenda items by subject and provide their standard resolution texts (AG-4)."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterable
+from dataclasses import replace
+from datetime import date
+
+from secretariat.core.i18n import N_, TextChoices, _
+from secretariat.core.text_normalization import normalize
+from secretariat.features.association.rules import ASSEMBLIES, MeetingKind, Statutes
+from secretariat.features.meetings.rules.states import Ballot
+
+
+class AgendaSubject(TextChoices):
+    """Enumerate the subjects of agenda items, in the order of a typical agenda."""
+
+    OTHER = "other", N_("Another subject")
+    MINUTES = "minutes", N_("Approval of earlier minutes")
+    REPORT = "report", N_("President’s report")
+    ACTIVITY = "activity", N_("Activity report")
+    ACCOUNTS = "accounts", N_("Approval of the accounts")
+    DISCHARGE = "discharge", N_("Discharge of the directors")
+    RESULT = "result", N_("Allocation of the result")
+    BUDGET = "budget", N_("Provisional budget")
+    DUES = "dues", N_("Amount of the dues")
+    ADMISSIONS = "admissions", N_("Admission of members")
+    RATIFICATION = "ratification", N_("Ratification of a co-option")
+    ELECTION = "election", N_("Election")
+    BY_LAWS = "by_laws", N_("Internal rules")
+    HEAD_OFFICE = "head_office", N_("Move of the registered office")
+    STATUTES = "statutes", N_("Changes of the statutes")
+    DISSOLUTION = "dissolution", N_("Dissolution or merger")
+    FORMALITIES = "formalities", N_("Powers for formalities")
+    QUESTIONS = "questions", N_("Any other business")
+
+
+SPECIAL_RULE_SUBJECTS = frozenset({AgendaSubject.STATUTES, AgendaSubject.DISSOLUTION})
+"""The subjects for which statutes have rules of their own."""
+
+
+def adapt_statutes_to_subject(statutes: Statutes, subject: AgendaSubject) -> Statutes:
+    """Return the statutes with the quorum and majority that apply to a vote on a subject."""
+    if subject is AgendaSubject.DISSOLUTION:
+        return statutes.for_dissolution()
+    return statutes.for_statute_amendment() if subject is AgendaSubject.STATUTES else statutes
+
+
+def adapt_opening_quorum(statutes: Statutes, subject: AgendaSubject) -> Statutes:
+    """Return the statutes of an assembly called for one subject, which opens under that quorum.
+
+    Each agenda item keeps its own majority.
+    """
+    rules = adapt_statutes_to_subject(replace(statutes, dissolution_majority=None), subject)
+    return replace(rules, dissolution_majority=statutes.dissolution_majority)
+
+
+# The first match wins: « Élection du commissaire aux comptes » is an election.
+_TITLE_PATTERNS = (
+    (AgendaSubject.MINUTES, r"proces.verba(l|ux)|pv|minutes"),
+    (AgendaSubject.RATIFICATION, r"co-?optations?|co-?options?"),
+    (
+        AgendaSubject.ELECTION,
+        r"(re)?elections?|elire|renouvellement .*(conseil|ca|bureau|tiers|moitie|admin\w+|mandats?)",
+    ),
+    (AgendaSubject.DISSOLUTION, r"dissolution|fusion|merger"),
+    (AgendaSubject.STATUTES, r"statuts|modifications? statutaires?|statutes"),
+    (
+        AgendaSubject.HEAD_OFFICE,
+        r"(transfert|changement|modification|demenagement|adresse) d[eu] siege|nouveau siege social|registered office",
+    ),
+    (AgendaSubject.BY_LAWS, r"reglement interieur|internal rules"),
+    (AgendaSubject.ACCOUNTS, r"comptes(?!.rendus)|(bilan|rapport) financier|accounts"),
+    (AgendaSubject.DISCHARGE, r"quitus|discharge"),
+    (AgendaSubject.RESULT, r"affectation d\w+ resultats?|allocation of the result"),
+    (AgendaSubject.BUDGET, r"budget"),
+    (AgendaSubject.DUES, r"cotisations?|membership fees"),
+    (AgendaSubject.REPORT, r"(rapport|bilan) moral|president's report"),
+    (AgendaSubject.ACTIVITY, r"(rapport|bilan|rendu) d'activites?|activity report"),
+    (AgendaSubject.ADMISSIONS, r"admissions?"),
+    (AgendaSubject.FORMALITIES, r"formalites|formalities"),
+    (AgendaSubject.QUESTIONS, r"(questions?|points?) diverse?s?|^divers$|other business"),
+)
+# These texts contain no figure, name or year, so they are correct without editing.
+_TEXTS = {
+    AgendaSubject.MINUTES: N_("{body} approves the minutes that are submitted to it."),
+    AgendaSubject.REPORT: N_("{body}, having heard the president’s report, approves it."),
+    AgendaSubject.ACTIVITY: N_("{body}, having heard the activity report of the past year, approves it."),
+    AgendaSubject.ACCOUNTS: N_("{body} approves the accounts of the past year as they were presented to it."),
+    AgendaSubject.DISCHARGE: N_("{body} discharges the directors for their management of the past year."),
+    AgendaSubject.RESULT: N_("{body} decides to allocate the result of the past year as it is proposed to it."),
+    AgendaSubject.BUDGET: N_("{body} adopts the provisional budget as it was presented to it."),
+    AgendaSubject.DUES: N_("{body} sets the dues at the amounts that were presented to it."),
+    AgendaSubject.ADMISSIONS: N_("{body} admits the candidates whose application was presented to it."),
+    AgendaSubject.RATIFICATION: N_("{body} ratifies this co-option."),
+    AgendaSubject.BY_LAWS: N_("{body} adopts the internal rules in the wording that was presented to it."),
+    AgendaSubject.STATUTES: N_("{body} adopts the amended statutes in the wording that was presented to it."),
+    AgendaSubject.FORMALITIES: N_(
+        "{body} gives all powers to the bearer of a copy or an extract of the minutes to carry out the formalities."
+    ),
+}
+_BOTH_REPORTS_TEXT = N_("{body}, having heard the president’s and activity report, approves it.")
+# Agendas created by earlier versions still hold this text.
+_FORMER_TEXT = N_("{body} sets the dues according to the scale that was presented to it.")
+_COMMITTEE_LABELS = {
+    **dict.fromkeys(ASSEMBLIES, N_("The general assembly")),
+    MeetingKind.BOARD: N_("The board of directors"),
+    MeetingKind.BUREAU: N_("The bureau"),
+    MeetingKind.COMMISSION: N_("The commission"),
+}
+
+
+def guess_subject(title: str) -> AgendaSubject:
+    """Guess the subject of an agenda item from keywords in its title."""
+    folded = normalize(title)
+    return next(
+        (subject for subject, pattern in _TITLE_PATTERNS if re.search(rf"\b({pattern})\b", folded)), AgendaSubject.OTHER
+    )
+
+
+def get_default_ballot(subject: AgendaSubject, otherwise: Ballot, *, elections_are_secret: bool) -> Ballot:
+    """Return the ballot type: per the statutes for elections, none for other business (AG-10, AG-26)."""
+    if subject is AgendaSubject.ELECTION:
+        return Ballot.SECRET if elections_are_secret else Ballot.OPEN
+    return Ballot.NONE if subject is AgendaSubject.QUESTIONS else otherwise
+
+
+def names_both_reports(title: str) -> bool:
+    """Return whether a title names the president's report together with the activity report."""
+    folded = normalize(title)
+    return "activit" in folded and ("moral" in folded or "president's" in folded)
+
+
+def get_standard_resolution_text(subject: AgendaSubject, kind: MeetingKind, title: str = "") -> str:
+    """Return the usual resolution text for a subject and kind of meeting; empty if there is none.
+
+    A dissolution has none, because it must name a liquidator and the recipient of the assets.
+    """
+    if subject in (AgendaSubject.REPORT, AgendaSubject.ACTIVITY) and names_both_reports(title):
+        return _(_BOTH_REPORTS_TEXT, body=_(_COMMITTEE_LABELS[kind]))
+    return _(_TEXTS[subject], body=_(_COMMITTEE_LABELS[kind])) if subject in _TEXTS else ""
+
+
+def omit_standard_text(details: str) -> str:
+    """Return the details of an agenda item, or an empty string if they are a standard resolution.
+
+    A standard text adds nothing to the title in a convocation, and belongs in the minutes only with its vote.
+    """
+    is_standard = details and any(
+        details == _(text, body=_(body))
+        for body in set(_COMMITTEE_LABELS.values())
+        for text in (*_TEXTS.values(), _BOTH_REPORTS_TEXT, _FORMER_TEXT)
+    )
+    return "" if is_standard else details
+
+
+def parse_report_year(title: str, last_began_on: date) -> int | None:
+    """Return the starting year of the report or accounts named in a title, or None.
+
+    Years of plans and budgets are ignored. If financial years span two calendar years, a single number that fits the
+    last completed one (begun on ``last_began_on``) refers to it.
+    """
+    report = re.split(r"\b(?:perspective|orientation|programme|projet|objectif|plan|budget)", normalize(title))[0]
+    if (match := re.search(r"\b(20\d\d)\b(\s*[-–/]\s*\d\d)?", report)) is None:
+        return None
+    year = int(match[1])
+    return year - (last_began_on.month > 1 and not match[2] and year > last_began_on.year)
+
+
+def lacks_amended_statutes(text: str, document_titles: Iterable[str]) -> bool:
+    """Return whether a change of the statutes is given neither in its own ``text`` nor in a document."""
+    return not omit_standard_text(text).strip() and not any("statut" in title.casefold() for title in document_titles)

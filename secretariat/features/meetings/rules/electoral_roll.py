@@ -1,0 +1,309 @@
+"""Decide who may vote, and find the signs of a takeover in the electoral roll."""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Iterable, Mapping
+from dataclasses import dataclass, replace
+from datetime import date, datetime, timedelta
+from fractions import Fraction
+from typing import Any
+
+from secretariat.core.date_parsing import add_months
+from secretariat.core.i18n import N_, get_choice_labels
+from secretariat.core.i18n import Reason as Reason
+from secretariat.features.association.rules import (
+    Statutes,
+    VotingRightsCutoff,
+)
+from secretariat.features.meetings.rules.states import AttendanceStatus, Ballot, MeetingState, MinutesState
+from secretariat.features.members.rules.members import Channel
+
+VERBAL_CONVOCATION = "mouth"
+"""Stored way of a convocation made by word of mouth; the other ways are ``Channel`` values."""
+CONVOCATION_WAYS: Mapping[str, str] = {
+    Channel.EMAIL.value: N_("by e-mail"),
+    Channel.PAPER.value: N_("by post"),
+    Channel.REGISTERED.value: N_("by registered letter"),
+    Channel.HAND.value: N_("by hand"),
+    VERBAL_CONVOCATION: N_("by word of mouth"),
+}
+
+
+ENDED_MEETING_STATES = frozenset({MeetingState.CLOSED, MeetingState.QUORUM_FAILED, MeetingState.CANCELLED})
+HELD_MEETING_STATES = ENDED_MEETING_STATES - {MeetingState.CANCELLED}
+STATE_LABELS = get_choice_labels(MeetingState)
+PRESENCE_LABELS = get_choice_labels(AttendanceStatus)
+MINUTES_LABELS = get_choice_labels(MinutesState)
+BALLOT_LABELS = get_choice_labels(Ballot)
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Voter:
+    """Hold the data that determines a member's right to vote on the reference date.
+
+    ``unpaid`` is the reason (``N_`` message and values) why dues bar the vote, or None. ``is_admission_decided`` is
+    true if the board has admitted the member by then. ``is_under_age`` refers to the statutes' voting age on the date
+    of the meeting; ``representative`` is then the guardian, if one is recorded.
+    """
+
+    membership_id: int
+    party_id: int
+    number: str
+    name: str
+    sort_key: str
+    category: str
+    is_voting_category: bool
+    votes: int = 1
+    representative: str = ""
+    college: str = ""
+    joined_on: date | None = None
+    is_suspended: bool = False
+    unpaid: Reason | None = None
+    is_admission_decided: bool = True
+    is_organisation: bool = False
+    is_under_age: bool = False
+    is_female: bool = False
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class RollChange:
+    """Describe a correction of a frozen roll, with the member's votes and reasons until then.
+
+    ``former_votes`` is None if the member was not on the roll.
+    """
+
+    at: datetime
+    reason: str
+    votes: int
+    former_votes: int | None = None
+    former_reasons: tuple[Reason, ...] = ()
+
+    def to_json(self) -> dict[str, Any]:
+        return {
+            "at": self.at.isoformat(),
+            "reason": self.reason,
+            "votes": self.votes,
+            "former_votes": self.former_votes,
+            "former_reasons": [[message, dict(values)] for message, values in self.former_reasons],
+        }
+
+    @classmethod
+    def from_json(cls, data: Mapping[str, Any]) -> RollChange:
+        reasons = tuple((message, values) for message, values in data["former_reasons"])
+        return cls(**{**data, "at": datetime.fromisoformat(data["at"]), "former_reasons": reasons})
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class RollEntry:
+    """Describe a member on the roll, with their votes or the reasons for having none.
+
+    ``reasons`` also says, even for a voter, that the guardian casts the vote: see :func:`find_guardian_note`.
+    """
+
+    membership_id: int
+    party_id: int
+    number: str
+    name: str
+    sort_key: str
+    representative: str
+    college: str
+    votes: int
+    may_vote: bool
+    reasons: tuple[Reason, ...] = ()
+    changes: tuple[RollChange, ...] = ()
+
+    def before(self, at: datetime) -> RollEntry | None:
+        """Return the entry without the corrections made at ``at`` or later; None if it was not on the roll."""
+        change = next((change for change in self.changes if change.at >= at), None)
+        if change is None:
+            return self
+        if change.former_votes is None:
+            return None
+        return replace(self, votes=change.former_votes, may_vote=change.former_votes > 0, reasons=change.former_reasons)
+
+    @property
+    def awaits_admission(self) -> bool:
+        """Return whether the board has yet to decide on the member's admission."""
+        return any(message == _NOT_ADMITTED for message, _values in self.reasons)
+
+
+_CONSULTATIVE = N_("category “{category}” without a vote")
+_TOO_RECENT = N_("member only since {date}")
+_SUSPENDED = N_("membership suspended")
+_NOT_ADMITTED = N_("admission not decided by the board")
+_NOT_SENIOR = N_("member for less than the {months} months that the statutes ask for")
+_LEGAL_PERSON = N_("legal person: the statutes give it no vote")
+_STAYED_AWAY = N_("came to no assembly within the year")
+_UNDER_AGE = N_("under {age} years old")
+MERGED = N_("same member as {name}: the two records were merged")
+# These reasons exclude a member from every quorum; unpaid dues only suspend the vote (AG-20).
+REASONS_OUTSIDE_QUORUM = frozenset(
+    (
+        _CONSULTATIVE,
+        _TOO_RECENT,
+        _SUSPENDED,
+        _NOT_ADMITTED,
+        _NOT_SENIOR,
+        _LEGAL_PERSON,
+        _STAYED_AWAY,
+        MERGED,
+        _UNDER_AGE,
+    )
+)
+# By (the child is a girl, the guardian's name is known).
+_GUARDIAN_NOTES = {
+    (False, True): N_("represented by their legal guardian, {name}"),
+    (True, True): N_("represented by her legal guardian, {name}"),
+    (False, False): N_("represented by their legal guardian"),
+    (True, False): N_("represented by her legal guardian"),
+}
+
+
+def find_guardian_note(reasons: Iterable[Reason]) -> Reason | None:
+    """Find, among the reasons of a roll entry, the note that a child's guardian votes in the child's name."""
+    return next((reason for reason in reasons if reason[0] in _GUARDIAN_NOTES.values()), None)
+
+
+def is_too_young_to_vote(reasons: Iterable[Reason]) -> bool:
+    """Return whether the reasons of a roll entry deny a child any vote, even through the guardian."""
+    return any(message == _UNDER_AGE for message, _values in reasons)
+
+
+def build_electoral_roll(
+    voters: Iterable[Voter],
+    *,
+    reference_on: date,
+    requires_up_to_date: bool,
+    seniority_months: int = 0,
+    admissions_by_board: bool = False,
+    organisations_vote: bool = True,
+    attended: Collection[int] | None = None,
+    voting_age: int = 0,
+    guardian_votes: bool = True,
+) -> tuple[RollEntry, ...]:
+    """Determine each member's right to vote on the reference date, sorted by name (AG-12, AG-14).
+
+    Dues, seniority and admission matter only if the statutes require them. If ``attended`` is given, only these
+    parties, who attended an assembly within the year, may vote.
+    """
+
+    def list_exclusions(voter: Voter) -> list[Reason]:
+        reasons: list[Reason] = [(_LEGAL_PERSON, {})] if voter.is_organisation and not organisations_vote else []
+        if voter.is_under_age and not guardian_votes:
+            reasons.append((_UNDER_AGE, {"age": voting_age}))
+        return reasons if attended is None or voter.party_id in attended else [*reasons, (_STAYED_AWAY, {})]
+
+    return tuple(
+        _build_entry(
+            voter, reference_on, requires_up_to_date, seniority_months, admissions_by_board, list_exclusions(voter)
+        )
+        for voter in sorted(voters, key=lambda voter: (voter.sort_key, voter.number, voter.membership_id))
+    )
+
+
+def _build_entry(
+    voter: Voter,
+    reference_on: date,
+    requires_up_to_date: bool,
+    seniority_months: int,
+    admissions_by_board: bool,
+    reasons: list[Reason],
+) -> RollEntry:
+    if not voter.is_voting_category:
+        reasons.append((_CONSULTATIVE, {"category": voter.category}))
+    if voter.joined_on is not None and voter.joined_on > reference_on:
+        reasons.append((_TOO_RECENT, {"date": voter.joined_on.strftime("%d/%m/%Y")}))
+    elif seniority_months and voter.joined_on and add_months(voter.joined_on, seniority_months) > reference_on:
+        reasons.append((_NOT_SENIOR, {"months": seniority_months}))
+    if admissions_by_board and not voter.is_admission_decided:
+        reasons.append((_NOT_ADMITTED, {}))
+    if voter.is_suspended:
+        reasons.append((_SUSPENDED, {}))
+    if requires_up_to_date and voter.is_voting_category and voter.unpaid is not None:
+        reasons.append(voter.unpaid)
+    may_vote = not reasons
+    if voter.is_under_age and not is_too_young_to_vote(reasons):
+        note = _GUARDIAN_NOTES[voter.is_female, bool(voter.representative)]
+        reasons.append((note, {"name": voter.representative} if voter.representative else {}))
+    return RollEntry(
+        membership_id=voter.membership_id,
+        party_id=voter.party_id,
+        number=voter.number,
+        name=voter.name,
+        sort_key=voter.sort_key,
+        representative="" if is_too_young_to_vote(reasons) else voter.representative,
+        college=voter.college,
+        votes=voter.votes if may_vote else 0,
+        may_vote=may_vote,
+        reasons=tuple(reasons),
+    )
+
+
+def compute_roll_reference_date(
+    statutes: Statutes, *, held_on: date, convened_on: date | None, fixed_on: date | None, today: date
+) -> date:
+    """Return the date on which voting rights are assessed (AG-12).
+
+    A meeting not yet convened is treated as convened today.
+    """
+    if statutes.reference_day == VotingRightsCutoff.MEETING:
+        return held_on
+    if statutes.reference_day == VotingRightsCutoff.MONTH_BEFORE:
+        return add_months(held_on, -1) - timedelta(days=1)
+    if statutes.reference_day == VotingRightsCutoff.FIXED:
+        return fixed_on or held_on
+    return min(convened_on or today, held_on)
+
+
+RECENT_MONTHS = 3
+
+
+def find_takeover_warnings(
+    roll: Iterable[RollEntry],
+    statutes: Statutes,
+    *,
+    held_on: date,
+    joined: Mapping[int, date],
+    proxies: Mapping[int, int],
+) -> tuple[Reason, ...]:
+    """Return non-blocking warnings about new voters, undecided admissions and concentrated proxies.
+
+    The thresholds come from the statutes. ``joined`` maps party ids to join dates, ``proxies`` giver ids to holder ids.
+    """
+    entries = tuple(roll)
+    voters = {entry.party_id: entry for entry in entries if entry.may_vote}
+    warnings: list[Reason] = []
+    since = add_months(held_on, -RECENT_MONTHS)
+    recent = sum(joined.get(party_id, date.min) > since for party_id in voters)
+    if _reaches_share(recent, len(voters), statutes.admissions_watch):
+        warnings.append(
+            (
+                N_("Voters who joined since {date}: {count} of {total}. Look at how they were admitted."),
+                {"date": since.strftime("%d/%m/%Y"), "count": recent, "total": len(voters)},
+            )
+        )
+    undecided = sum(entry.awaits_admission for entry in entries)
+    if undecided:
+        warnings.append(
+            (N_("Members whom the board has not admitted yet: {count}. They do not vote."), {"count": undecided})
+        )
+    total = sum(entry.votes for entry in voters.values())
+    names = {entry.party_id: entry.representative or entry.name for entry in entries}
+    votes_by_holder: dict[int, list[int]] = {}
+    for giver, holder in proxies.items():
+        if giver in voters and giver != holder:
+            votes_by_holder.setdefault(holder, []).append(voters[giver].votes)
+    for holder, votes in sorted(votes_by_holder.items(), key=lambda item: (-sum(item[1]), item[0])):
+        is_gathering = len(votes) > 1 or statutes.specifies("proxies_watch")
+        if holder in names and is_gathering and _reaches_share(sum(votes), total, statutes.proxies_watch):
+            warnings.append(
+                (
+                    N_("Proxies in the hands of {name}: {count}, that is {votes} of {total} votes."),
+                    {"name": names[holder], "count": len(votes), "votes": sum(votes), "total": total},
+                )
+            )
+    return tuple(warnings)
+
+
+def _reaches_share(part: int, whole: int, share: Fraction | None) -> bool:
+    return share is not None and part > 0 and part * share.denominator >= share.numerator * whole

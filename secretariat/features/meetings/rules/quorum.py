@@ -1,0 +1,97 @@
+"""Compute the quorum of a meeting."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable
+from dataclasses import dataclass
+from fractions import Fraction
+
+from secretariat.core.i18n import Reason as Reason
+from secretariat.features.association.rules import (
+    QuorumBase,
+    Statutes,
+    clamp_quorum,
+    compute_quorum_threshold,
+)
+from secretariat.features.meetings.rules.electoral_roll import (
+    REASONS_OUTSIDE_QUORUM,
+    RollEntry,
+)
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class QuorumFigures:
+    """Hold the base and threshold of a quorum; ``threshold`` is None if there is none (AG-19).
+
+    ``base`` is counted in votes if ``counts_votes``, else in members. ``floor`` and ``cap`` bound the threshold.
+    ``non_voter_ids`` are the parties who count towards it without voting, such as late payers. ``is_remote_assumed`` if
+    the statutes are silent on video: ``video_decision`` is then the chair's, once taken. ``counts_proxies_apart`` is
+    for old meetings.
+    """
+
+    member_count: int
+    voter_count: int
+    vote_count: int
+    without_vote_count: int
+    base: int
+    threshold: int | None
+    fraction: Fraction | None
+    is_strict: bool
+    counts_represented: bool
+    article: str
+    counts_votes: bool = False
+    counts_up_to_date: bool = False
+    is_plus_one: bool = False
+    floor: int | None = None
+    cap: int | None = None
+    non_voter_ids: frozenset[int] = frozenset()
+    counts_remote: bool = True
+    is_remote_assumed: bool = False
+    video_decision: bool | None = None
+    counts_proxies_apart: bool = False
+
+    def weigh(self, party_id: int | None, votes: int) -> int:
+        """Return the weight in the quorum of a present or represented party with ``votes``."""
+        return votes if self.counts_votes else int(votes > 0 or party_id in self.non_voter_ids)
+
+
+def compute_quorum_figures(roll: Iterable[RollEntry], statutes: Statutes) -> QuorumFigures:
+    """Compute the exact base and threshold of the quorum from the roll (AG-20, AG-21)."""
+    entries = tuple(roll)
+    voters = [entry for entry in entries if entry.may_vote]
+    votes = sum(entry.votes for entry in voters)
+    non_voter_ids = [
+        entry.party_id
+        for entry in entries
+        if statutes.quorum_base is QuorumBase.ROLL
+        and not entry.may_vote
+        and not any(message in REASONS_OUTSIDE_QUORUM for message, _values in entry.reasons)
+    ]
+    base = votes if statutes.quorum_base is QuorumBase.VOTES else len(voters) + len(non_voter_ids)
+    fraction = statutes.quorum
+    threshold = None
+    if fraction is not None:
+        share = compute_quorum_threshold(base, fraction, statutes.quorum_is_strict)
+        threshold = clamp_quorum(share, base, statutes.quorum_floor, statutes.quorum_cap, statutes.quorum_floor_halved)
+    counts_remote = statutes.quorum_counts_remote or threshold is None
+    is_remote_assumed = not counts_remote and not statutes.specifies("remote_allowed", "quorum_counts_remote")
+    return QuorumFigures(
+        counts_remote=counts_remote or is_remote_assumed,
+        is_remote_assumed=is_remote_assumed,
+        member_count=len(entries),
+        voter_count=len(voters),
+        vote_count=votes,
+        without_vote_count=len(entries) - len(voters),
+        base=base,
+        threshold=threshold,
+        fraction=fraction,
+        is_strict=statutes.quorum_is_strict,
+        counts_represented=statutes.quorum_counts_represented and statutes.proxies_allowed,
+        article=statutes.articles.get("quorum", ""),
+        counts_votes=statutes.quorum_base is QuorumBase.VOTES,
+        counts_up_to_date=statutes.quorum_base is QuorumBase.ROLL_UP_TO_DATE,
+        is_plus_one=statutes.quorum_plus_one,
+        floor=statutes.quorum_floor,
+        cap=statutes.quorum_cap,
+        non_voter_ids=frozenset(() if threshold is None else non_voter_ids),
+    )

@@ -1,0 +1,82 @@
+"""Define the states and closed lists of meetings."""
+
+from __future__ import annotations
+
+import enum
+
+from secretariat.core.i18n import N_, TextChoices
+from secretariat.core.i18n import Reason as Reason
+from secretariat.features.association.rules import (
+    MeetingKind,
+)
+
+
+class MeetingState(TextChoices):
+    DRAFT = "draft", N_("To convene")
+    CONVENED = "convened", N_("Convened")
+    OPEN = "open", N_("In session")
+    QUORUM_FAILED = "quorum_failed", N_("Quorum not reached")
+    CLOSED = "closed", N_("Held")
+    CANCELLED = "cancelled", N_("Cancelled")
+
+
+class MinutesState(TextChoices):
+    NONE = "none", N_("none")
+    DRAFT = "draft", N_("draft")
+    # Only earlier program versions set the next two: such minutes are locked, but not yet in the minute book.
+    SIGNED = "signed", N_("signed")
+    APPROVED = "approved", N_("approved")
+    SEALED = "sealed", N_("sealed")
+
+
+class AssemblyPart(enum.StrEnum):
+    """Enumerate the parts of a mixed assembly (AG-4)."""
+
+    ORDINARY = "ordinary"
+    EXTRAORDINARY = "extraordinary"
+
+
+class Ballot(TextChoices):
+    """Enumerate the ways in which an agenda item is decided."""
+
+    NONE = "none", N_("No vote")
+    OPEN = "open", N_("Vote")
+    SECRET = "secret", N_("Secret ballot")
+
+
+class AttendanceStatus(TextChoices):
+    PRESENT = "present", N_("Present")
+    REMOTE = "remote", N_("Remote")
+    REPRESENTED = "represented", N_("Represented")
+    EXCUSED = "excused", N_("Excused")
+    ABSENT = "absent", N_("Absent")
+
+
+class DocumentState(enum.StrEnum):
+    ATTACHED = "attached"
+    EXPECTED = "expected"
+
+
+LOCKED_MINUTES = frozenset({MinutesState.SIGNED, MinutesState.APPROVED, MinutesState.SEALED})
+SERIES = {
+    MeetingKind.ORDINARY: "AGO",
+    MeetingKind.EXTRAORDINARY: "AGE",
+    MeetingKind.MIXED: "AGM",
+    MeetingKind.BOARD: "CA",
+    MeetingKind.BUREAU: "BUR",
+    MeetingKind.COMMISSION: "COM",
+}
+
+
+def awaits_closing(state: MeetingState, minutes: MinutesState) -> bool:
+    """Return whether a meeting is in progress and can end only by being formally closed.
+
+    Closing ends its votes and fixes its attendance. Earlier versions allowed signing the minutes of an open meeting;
+    such a meeting is only marked as held.
+    """
+    return state is MeetingState.OPEN and minutes not in LOCKED_MINUTES
+
+
+def format_meeting_reference(kind: MeetingKind, year: int, number: int) -> str:
+    """Return the reference of a meeting, e.g. ``2027-AGO-01`` (AG-33)."""
+    return f"{year:04d}-{SERIES[kind]}-{number:02d}"

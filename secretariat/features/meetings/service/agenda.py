@@ -1,0 +1,266 @@
+"""Edit the agenda and the documents of a meeting."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from datetime import date
+
+from sqlalchemy.orm import Session
+
+from secretariat.core.errors import UserError
+from secretariat.core.i18n import N_, _
+from secretariat.core.questions import ActionQuestion, chooses_alternative
+from secretariat.core.text_normalization import collapse_spaces
+from secretariat.db.attachments import load_attachment_content, store_attachment
+from secretariat.db.statement_cache import load_records_by
+from secretariat.db.unit_of_work import WriteUnit
+from secretariat.features.association.base_service import query_method
+from secretariat.features.association.rules import MeetingKind
+from secretariat.features.meetings.commands import SaveAgendaItem, SaveDocument
+from secretariat.features.meetings.models import Meeting, MeetingAgendaItem, MeetingDocument
+from secretariat.features.meetings.queries.applicable_statutes import load_statutes_for_part
+from secretariat.features.meetings.queries.meetings import (
+    load_agenda_records,
+    load_document_records,
+    load_meeting_detail,
+)
+from secretariat.features.meetings.rules.agenda_subjects import (
+    AgendaSubject,
+    get_standard_resolution_text,
+    guess_subject,
+    names_both_reports,
+    omit_standard_text,
+)
+from secretariat.features.meetings.rules.states import AssemblyPart, Ballot, DocumentState, MeetingState
+from secretariat.features.meetings.service.service_base import (
+    MeetingsServiceBase,
+    check_meeting_editable,
+    check_minutes_not_signed,
+)
+from secretariat.features.meetings.voting.models import Resolution
+
+_CLOSING_SUBJECTS = (AgendaSubject.FORMALITIES, AgendaSubject.QUESTIONS)
+
+
+class AgendaFixedError(UserError):
+    """A second meeting must keep the first one's agenda in order to decide without a quorum (AG-11)."""
+
+
+class ReservedSubjectError(UserError):
+    """The statutes reserve the subject for an extraordinary assembly."""
+
+
+class AgendaActions(MeetingsServiceBase):
+    """Edit the agenda items and documents of a meeting."""
+
+    document_content = query_method(load_attachment_content)
+
+    def save_agenda_item(self, command: SaveAgendaItem) -> int:
+        """Add or change an agenda item and return its id. An item added after convening is late (AG-10)."""
+        with self._store.write("") as unit:
+            meeting = unit.get(Meeting, command.meeting_id)
+            check_meeting_editable(meeting)
+            return store_agenda_item(unit, meeting, command, self._today(unit)).id
+
+    def move_agenda_item(self, item_id: int, position: int, version: int | None = None) -> None:
+        """Move an agenda item to another position, counted from 1."""
+        with self._store.write("") as unit:
+            item = unit.load(MeetingAgendaItem, item_id, version)
+            unit.label(N_("Agenda item “{title}” moved"), title=item.title)
+            check_meeting_editable(unit.get(Meeting, item.meeting_id))
+            others = [other for other in load_agenda_records(unit.session, item.meeting_id) if other.id != item_id]
+            index = max(0, min(position - 1, len(others)))
+            renumber_agenda_items([*others[:index], item, *others[index:]])
+
+    def remove_agenda_item(self, item_id: int, version: int | None = None) -> None:
+        """Delete an agenda item and its prepared votes. Raises ``UserError`` if it was already voted on."""
+        from secretariat.features.meetings.voting.service.resolution_setup import delete_votes
+
+        with self._store.write("") as unit:
+            item = unit.load(MeetingAgendaItem, item_id, version)
+            unit.label(N_("Agenda item “{title}” removed"), title=item.title)
+            meeting = unit.get(Meeting, item.meeting_id)
+            check_meeting_editable(meeting)
+            check_agenda_not_fixed(meeting)
+            others = [other for other in load_agenda_records(unit.session, item.meeting_id) if other.id != item_id]
+            delete_votes(unit, item.meeting_id, item_id)
+            unit.delete(item)
+            renumber_agenda_items(others)
+
+    def save_document(self, command: SaveDocument) -> int:
+        """Add or change a meeting document, with its file if given (25 MB at most); return its id."""
+        title = collapse_spaces(command.title)
+        message = N_("Document “{title}” expected") if command.content is None else N_("Document “{title}” attached")
+        with self._store.write(message, title=title) as unit:
+            meeting = unit.get(Meeting, command.meeting_id)
+            check_minutes_not_signed(meeting)
+            if command.document_id is None:
+                rank = len(load_document_records(unit.session, meeting.id)) + 1
+                document = MeetingDocument(meeting_id=meeting.id, position=rank, title=title)
+            else:
+                document = unit.edit(MeetingDocument, command.document_id, command.version)
+                document.title = title
+            if command.content is not None:
+                document.digest = store_attachment(
+                    unit.session, command.content, file_name=command.file_name, media_type=command.media_type
+                )
+                document.file_name = command.file_name
+                document.state = DocumentState.ATTACHED
+            return unit.add(document).id
+
+    def remove_document(self, document_id: int, version: int | None = None) -> None:
+        """Remove a document from a meeting. Its attached file stays in the database."""
+        with self._store.write("") as unit:
+            document = unit.load(MeetingDocument, document_id, version)
+            unit.label(N_("Document “{title}” removed"), title=document.title)
+            check_minutes_not_signed(unit.get(Meeting, document.meeting_id))
+            unit.delete(document)
+
+
+def store_agenda_item(unit: WriteUnit, meeting: Meeting, command: SaveAgendaItem, today: date) -> MeetingAgendaItem:
+    """Add or change an agenda item, before the meeting or from its minutes, and label the action."""
+    message = N_("Agenda item “{title}” changed") if command.item_id else N_("Agenda item “{title}” added")
+    unit.label(message, title=collapse_spaces(command.title))
+    if command.item_id is None:
+        item = _add_item(unit, meeting, command, today)
+    else:
+        item = unit.get(MeetingAgendaItem, command.item_id)
+        _change_item(unit, meeting, item, command, today)
+    _check_subject_allowed(unit.session, meeting, item)
+    return item
+
+
+def _add_item(unit: WriteUnit, meeting: Meeting, command: SaveAgendaItem, today: date) -> MeetingAgendaItem:
+    check_agenda_not_fixed(meeting)
+    items = load_agenda_records(unit.session, meeting.id)
+    item = MeetingAgendaItem(**MeetingAgendaItem.column_values(command))
+    item.part = command.part or AssemblyPart.ORDINARY
+    item.subject = command.subject or guess_subject(item.title)
+    item.is_late = _is_agenda_announced(unit.session, meeting, today)
+    index = _find_default_index(items, item) if command.position is None else max(0, command.position - 1)
+    renumber_agenda_items([*items[:index], item, *items[index:]])
+    return unit.add(item)
+
+
+def _change_item(
+    unit: WriteUnit, meeting: Meeting, item: MeetingAgendaItem, command: SaveAgendaItem, today: date
+) -> None:
+    title = collapse_spaces(command.title)
+    subject = command.subject or item.subject
+    details = command.details.strip()
+    if title != item.title:
+        check_agenda_not_fixed(meeting)
+        if subject is item.subject:
+            subject = _ask_for_subject(item, title)
+    values: dict[str, object] = {"subject": subject, "part": command.part or item.part, "position": item.position}
+    if subject is not item.subject:
+        values["about"] = ""
+        # The standard text of the former subject would be false, and nobody has read that of the new one.
+        if details == item.details:
+            details = omit_standard_text(details)
+        # Until the day, a corrected convocation can still announce the new subject.
+        if title != item.title and meeting.held_on <= today:
+            values["is_late"] = item.is_late or _is_agenda_announced(unit.session, meeting, today)
+    elif details and not omit_standard_text(details) and names_both_reports(title) != names_both_reports(item.title):
+        details = get_standard_resolution_text(subject, meeting.kind, title)
+    if details != item.details and meeting.state is MeetingState.OPEN:
+        _check_text_not_voted(unit.session, item)
+    unit.save(MeetingAgendaItem, item.id, command, details=details, **values)
+    renumber_agenda_items(load_agenda_records(unit.session, meeting.id))
+
+
+def _ask_for_subject(item: MeetingAgendaItem, title: str) -> AgendaSubject:
+    """Return the subject of a renamed item, asking the user if the new title suggests another one."""
+    suggested = guess_subject(title)
+    if suggested is AgendaSubject.REPORT and names_both_reports(item.title) and not names_both_reports(title):
+        return suggested
+    if suggested in (item.subject, guess_subject(item.title)):
+        return item.subject
+    answers = [(suggested, _("Change the type")), (item.subject, _("Keep the type"))]
+    if suggested is AgendaSubject.OTHER:  # A title without any keyword is weak evidence.
+        answers.reverse()
+    (proposed, proposed_label), (alternative, alternative_label) = answers
+    question = ActionQuestion(
+        title=_("Change the type of this item?"),
+        text=_(
+            "This item is of type “{former}”, but its new title suggests “{suggested}”. The type sets the majority "
+            "and what is declared to the prefecture.",
+            former=_(item.subject.label),
+            suggested=_(suggested.label),
+        ),
+        proposed=proposed_label,
+        alternative=alternative_label,
+    )
+    return alternative if chooses_alternative(question) else proposed
+
+
+def _is_agenda_announced(session: Session, meeting: Meeting, today: date) -> bool:
+    """Return whether the members received the agenda as it is stored."""
+    if meeting.held_on >= today and meeting.state is not MeetingState.CLOSED:
+        return meeting.state is not MeetingState.DRAFT
+    # A past agenda may have been typed afterwards: only convocations issued here tell what was announced.
+    return load_meeting_detail(session, meeting, meeting.held_on).issued_count > 0
+
+
+def _check_text_not_voted(session: Session, item: MeetingAgendaItem) -> None:
+    resolutions = load_records_by(session, Resolution.agenda_item_id, item.id)
+    if any(resolution.has_item_text and resolution.is_recorded_live for resolution in resolutions):
+        raise UserError(N_("This text was already put to the vote. Correct it in the minutes."))
+
+
+def insert_agenda_item(unit: WriteUnit, meeting: Meeting, item: MeetingAgendaItem) -> None:
+    """Insert an item created by another feature at its default position on an upcoming agenda."""
+    items = load_agenda_records(unit.session, meeting.id)
+    item.meeting_id = meeting.id
+    item.part = AssemblyPart.ORDINARY
+    item.subject = AgendaSubject.OTHER
+    item.is_late = meeting.state is not MeetingState.DRAFT
+    index = _find_default_index(items, item)
+    renumber_agenda_items([*items[:index], item, *items[index:]])
+    unit.add(item)
+
+
+def _find_default_index(items: Sequence[MeetingAgendaItem], new: MeetingAgendaItem) -> int:
+    """Return the index at the end of the item's part, before formalities and other business."""
+    closing = (
+        _CLOSING_SUBJECTS[_CLOSING_SUBJECTS.index(new.subject) + 1 :]
+        if new.subject in _CLOSING_SUBJECTS
+        else _CLOSING_SUBJECTS
+    )
+    index = len(items)
+    while index and (items[index - 1].subject in closing or _comes_later(items[index - 1], new)):
+        index -= 1
+    return index
+
+
+def _comes_later(item: MeetingAgendaItem, new: MeetingAgendaItem) -> bool:
+    return item.part is AssemblyPart.EXTRAORDINARY and new.part is AssemblyPart.ORDINARY
+
+
+def renumber_agenda_items(items: Sequence[MeetingAgendaItem]) -> list[MeetingAgendaItem]:
+    """Renumber the items from 1, ordinary part first, and return them in that order (AG-33)."""
+    ordered = sorted(items, key=lambda item: item.part is AssemblyPart.EXTRAORDINARY)
+    for position, item in enumerate(ordered, start=1):
+        if item.position != position:
+            item.position = position
+    return ordered
+
+
+def check_agenda_not_fixed(meeting: Meeting) -> None:
+    """Raise ``AgendaFixedError`` for a second meeting, which must keep the agenda of the first."""
+    if meeting.first_meeting_id is not None:
+        raise AgendaFixedError(
+            N_("“{title}” uses the agenda of the first meeting, which cannot be changed."), title=meeting.title
+        )
+
+
+def _check_subject_allowed(session: Session, meeting: Meeting, item: MeetingAgendaItem) -> None:
+    if meeting.kind is not MeetingKind.ORDINARY or item.ballot is Ballot.NONE:
+        return
+    rules = load_statutes_for_part(session, meeting, item.part, item.id)
+    if {AgendaSubject.STATUTES: rules.statutes_reserved, AgendaSubject.DISSOLUTION: rules.dissolution_reserved}.get(
+        item.subject
+    ):
+        raise ReservedSubjectError(
+            N_("Your statutes reserve this vote for an extraordinary assembly. Convene one, or choose another subject.")
+        )

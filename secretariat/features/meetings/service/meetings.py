@@ -1,0 +1,380 @@
+"""Create, convene, end and document meetings.
+
+Votes, proxies and the minute book are imported inside methods, so that listing meetings does not load them.
+"""
+
+from __future__ import annotations
+
+from dataclasses import replace
+from datetime import date
+from typing import Any
+
+from sqlalchemy import select
+
+from secretariat.core.errors import NotFoundError, StaleRecordError, UserError
+from secretariat.core.field_copying import copy_fields
+from secretariat.core.i18n import N_, Reason, _
+from secretariat.core.questions import ActionQuestion, chooses_alternative
+from secretariat.core.text_normalization import collapse_spaces
+from secretariat.db.unit_of_work import WriteUnit
+from secretariat.features.association import queries as association_queries
+from secretariat.features.association.base_service import query_method
+from secretariat.features.association.rules import ASSEMBLIES, MeetingKind
+from secretariat.features.committees.models import Committee
+from secretariat.features.committees.rules import CommitteeKind
+from secretariat.features.mail.rules.message_states import QUEUED_STATES, UNSENT_STATES
+from secretariat.features.meetings.commands import VENUE_FIELDS, SaveMeeting, SaveMinutes
+from secretariat.features.meetings.decisions.mutations import unlink_tasks
+from secretariat.features.meetings.live_meeting.rules import QuorumCount
+from secretariat.features.meetings.models import Meeting, MeetingMinutes
+from secretariat.features.meetings.proxies.mutations import changing_attendance, is_listed
+from secretariat.features.meetings.queries.attendance import load_absence_rows, load_absence_warnings
+from secretariat.features.meetings.queries.convening_authority import load_convener_label
+from secretariat.features.meetings.queries.electoral_roll import load_children, load_join_dates
+from secretariat.features.meetings.queries.meetings import (
+    find_committee_by_kind,
+    find_meeting_by_reference,
+    has_dependent_records,
+    load_agenda_records,
+    load_document_records,
+    load_meeting_detail,
+    load_meeting_rows,
+    load_meeting_statutes,
+    load_minutes_record,
+    load_minutes_row,
+)
+from secretariat.features.meetings.queries.minutes_data import load_minutes_draft
+from secretariat.features.meetings.queries.quorum import load_meeting_quorum
+from secretariat.features.meetings.rows import AbsenceRow, MeetingDetail, MeetingRow, MinutesDraft, RollDetail
+from secretariat.features.meetings.rules.electoral_roll import ENDED_MEETING_STATES, find_takeover_warnings
+from secretariat.features.meetings.rules.states import (
+    SERIES,
+    MeetingState,
+    MinutesState,
+    awaits_closing,
+    format_meeting_reference,
+)
+from secretariat.features.meetings.service.agenda import AgendaActions
+from secretariat.features.meetings.service.convocations import ConvocationActions, mark_convened, withdraw_convocations
+from secretariat.features.meetings.service.roll import RollActions, ask_whether_video_counts
+from secretariat.features.meetings.service.service_base import (
+    MeetingsServiceBase,
+    check_meeting_editable,
+    check_meeting_not_ended,
+    check_minutes_not_signed,
+)
+from secretariat.features.meetings.text.meeting_phrases import format_quorum_count
+from secretariat.features.members.rules.age import AGE_OF_MAJORITY
+
+
+class DraftMinutesActions(MeetingsServiceBase):
+    """Load and save the draft minutes of a meeting."""
+
+    minutes = query_method(load_minutes_row)
+
+    def save_minutes(self, command: SaveMinutes) -> int:
+        """Save the minutes and return the version to pass next time. Unchanged text is not journaled."""
+        with self._store.write("") as unit:
+            meeting = unit.get(Meeting, command.meeting_id)
+            unit.label(N_("Minutes of “{title}” saved"), title=meeting.title)
+            check_minutes_not_signed(meeting)
+            minutes = load_minutes_record(unit.session, command.meeting_id)
+            if minutes is None:
+                minutes = copy_fields(MeetingMinutes, command, meeting_id=meeting.id, saved_at=unit.now)
+            else:
+                if command.version is None:
+                    raise StaleRecordError  # Another user started the minutes in the meantime.
+                unit.edit(MeetingMinutes, minutes.id, command.version)
+                values = (command.body, command.chaired_by, command.secretary)
+                if values == (minutes.body, minutes.chaired_by, minutes.secretary):
+                    return minutes.version
+                minutes.body, minutes.chaired_by, minutes.secretary = values
+                minutes.saved_at = unit.now
+            if meeting.minutes_state is MinutesState.NONE:
+                meeting.minutes_state = MinutesState.DRAFT
+            return unit.add(minutes).version
+
+    def minutes_draft(self, meeting_id: int) -> MinutesDraft:
+        """Return the data needed to build the PDF of the minutes."""
+        with self._store.read() as unit:
+            return load_minutes_draft(unit.session, unit.get(Meeting, meeting_id), self._today(unit))
+
+
+_COMMITTEE_KINDS = {
+    MeetingKind.BOARD: CommitteeKind.BOARD,
+    MeetingKind.BUREAU: CommitteeKind.BUREAU,
+    MeetingKind.COMMISSION: CommitteeKind.COMMISSION,
+}
+
+
+class MeetingInUseError(UserError):
+    """The meeting has dependent records, so it can be cancelled but not deleted."""
+
+
+class NoAssemblyError(NotFoundError):
+    """Raised when no general assembly is left to convene."""
+
+
+class MeetingStateError(UserError):
+    """The meeting cannot move from its current state to the requested one."""
+
+
+class MeetingsService(AgendaActions, ConvocationActions, RollActions, DraftMinutesActions):
+    """Manage meetings, with the agenda, convocation, roll and minutes actions of the base classes."""
+
+    def meetings(self) -> tuple[MeetingRow, ...]:
+        """Return all meetings: upcoming ones first, then past ones from the latest."""
+        with self._store.read() as unit:
+            return load_meeting_rows(unit.session, self._today(unit))
+
+    def last_venues(self) -> dict[int, dict[str, Any]]:
+        """Return the hour and place of each committee's latest meeting, by committee id and field name."""
+        query = select(Meeting).where(Meeting.kind.not_in(ASSEMBLIES), Meeting.state != MeetingState.CANCELLED)
+        with self._store.read() as unit:
+            return {
+                meeting.body_id: {name: getattr(meeting, name) for name in VENUE_FIELDS}
+                for meeting in unit.session.scalars(query.order_by(Meeting.held_on, Meeting.id))
+            }
+
+    def detail(self, meeting_id: int) -> MeetingDetail:
+        """Return the full detail of a meeting, except its electoral roll."""
+        with self._store.read() as unit:
+            return self._load_detail(unit, meeting_id)
+
+    def detail_and_roll(self, meeting_id: int) -> tuple[MeetingDetail, RollDetail]:
+        """Return the detail and the electoral roll of a meeting from one consistent read."""
+        with self._store.read() as unit:
+            meeting = unit.get(Meeting, meeting_id)
+            roll = self._load_roll(unit, meeting)
+            return load_meeting_detail(unit.session, meeting, self._today(unit)), roll
+
+    def quorum(self, meeting_id: int, roll: RollDetail | None = None) -> QuorumCount:
+        """Count a meeting's quorum: as announced, as checked in, then as it was at the opening.
+
+        Pass the ``roll`` if it is already loaded.
+        """
+        with self._store.read() as unit:
+            meeting = unit.get(Meeting, meeting_id)
+            roll = roll or self._load_roll(unit, meeting)
+            return load_meeting_quorum(unit.session, meeting, roll, self._today(unit), self._store.clock.now())
+
+    def settle_quorum(self, meeting_id: int) -> bool:
+        """Ask what a ticked attendance list leaves open, and return whether the meeting has now been adjourned.
+
+        The questions are whether members on video count, and what followed a missed quorum.
+        """
+        with self._store.write(N_("Attendance recorded")) as unit:
+            meeting = unit.get(Meeting, meeting_id)
+            today = self._today(unit)
+            if not is_listed(unit, meeting) or meeting.quorum_counts_list_only:
+                return False
+            with changing_attendance(unit, meeting, today):
+                quorum = load_meeting_quorum(unit.session, meeting, self._load_roll(unit, meeting), today)
+                if quorum.video_counts is not None:
+                    meeting.counts_video = ask_whether_video_counts()
+                    quorum = load_meeting_quorum(unit.session, meeting, self._load_roll(unit, meeting), today)
+            if meeting.state is MeetingState.QUORUM_FAILED:
+                # Ticks added since may have made the quorum.
+                second_id = unit.session.scalar(select(Meeting.id).where(Meeting.first_meeting_id == meeting_id))
+                if quorum.is_reached and second_id is None and _ask_whether_held(quorum):
+                    meeting.state = MeetingState.CLOSED
+                return False
+            is_missed = bool(quorum.room or quorum.remote) and not quorum.is_reached
+            is_undecided = meeting.state in (MeetingState.DRAFT, MeetingState.CONVENED)
+            if not (is_missed and is_undecided) or self._load_detail(unit, meeting_id).has_results:
+                return False
+            meeting.went_ahead = _ask_whether_held(quorum)
+            if not meeting.went_ahead:
+                unit.label(_ENDING_LABELS[MeetingState.QUORUM_FAILED], title=meeting.title)
+                mark_meeting_ended(unit, meeting, MeetingState.QUORUM_FAILED, today)
+            return not meeting.went_ahead
+
+    def minors_without_guardian(self, meeting_id: int) -> dict[int, str]:
+        """Return the names, by party id, of the members who are minors at an assembly and have no recorded guardian."""
+        with self._store.read() as unit:
+            meeting = unit.get(Meeting, meeting_id)
+            minors = load_children(unit.session, AGE_OF_MAJORITY, meeting.held_on) if meeting.kind in ASSEMBLIES else {}
+            return {party_id: minor.name for party_id, minor in minors.items() if not minor.guardian}
+
+    def list_warnings(self, meeting_id: int) -> tuple[Reason, ...]:
+        """Return the takeover warnings that an assembly's rules ask for, or a committee's absence warnings."""
+        from secretariat.features.meetings.proxies.queries import load_proxy_holders
+
+        with self._store.read() as unit:
+            meeting = unit.get(Meeting, meeting_id)
+            if meeting.kind not in ASSEMBLIES:
+                return load_absence_warnings(unit.session, meeting)
+            statutes = load_meeting_statutes(unit.session, meeting)
+            return find_takeover_warnings(
+                self._load_roll(unit, meeting).entries,
+                replace(
+                    statutes,
+                    admissions_watch=statutes.admissions_watch if statutes.specifies("admissions_watch") else None,
+                    proxies_watch=statutes.proxies_watch if statutes.specifies("proxies_watch") else None,
+                ),
+                held_on=meeting.held_on,
+                joined=load_join_dates(unit.session),
+                proxies=load_proxy_holders(unit.session, meeting_id),
+            )
+
+    def absences(self, on: date | None = None) -> tuple[AbsenceRow, ...]:
+        """Return the committee members at the limit of unexcused absences on a date, default today (CA-6)."""
+        with self._store.read() as unit:
+            return load_absence_rows(unit.session, on or self._today(unit))
+
+    def find(self, reference: str) -> int:
+        """Return the id of the meeting with a reference. Raises a not-found error if there is none."""
+        with self._store.read() as unit:
+            meeting = find_meeting_by_reference(unit.session, reference.strip().upper())
+            if meeting is None:
+                raise NotFoundError(
+                    N_("No meeting has the reference “{reference}”. Check it in the list of meetings."),
+                    reference=reference,
+                )
+            return meeting.id
+
+    def next_assembly_reference(self) -> str:
+        """Return the reference of the next general assembly that is not convened yet. Raises ``NoAssemblyError``."""
+        for row in self.meetings():
+            if row.state is MeetingState.DRAFT and not row.is_past and "-AG" in row.reference:
+                return row.reference
+        raise NoAssemblyError(N_("There is no assembly to convene. Create one first."))
+
+    def save_meeting(self, command: SaveMeeting) -> int:
+        """Add or change a meeting and return its id.
+
+        A new meeting gets the next reference of its kind and year and, by default, the convening authority set by the
+        statutes.
+        """
+        from secretariat.features.meetings.planning.service.planning import create_default_agenda
+
+        assert command.held_on is not None
+        title = collapse_spaces(command.title) or format_default_meeting_title(command.kind, command.held_on)
+        message = N_("{title} changed") if command.meeting_id else N_("{title} added")
+        with self._store.write(message, title=title) as unit:
+            body_id = command.body_id or ensure_committee_id(unit, command.kind)
+            if command.meeting_id is not None:
+                check_meeting_editable(unit.get(Meeting, command.meeting_id))
+                meeting = unit.save(Meeting, command.meeting_id, command, title=title, body_id=body_id)
+                if unit.find_changed_rows(Meeting, *Meeting.list_announced_columns()):
+                    withdraw_convocations(unit, meeting, QUEUED_STATES)
+                return meeting.id
+            meeting = add_meeting(unit, command, title=title, body_id=body_id)
+            if command.with_typical_agenda:
+                create_default_agenda(unit, meeting, self._today(unit))
+            return meeting.id
+
+    def remove_meeting(self, meeting_id: int, version: int | None = None) -> None:
+        """Delete a draft meeting. Raises ``MeetingInUseError`` if it has dependent records."""
+        from secretariat.features.meetings.voting.service.resolution_setup import delete_votes
+
+        with self._store.write("") as unit:
+            meeting = unit.load(Meeting, meeting_id, version)
+            unit.label(N_("{title} removed"), title=meeting.title)
+            if meeting.state is not MeetingState.DRAFT or has_dependent_records(unit.session, meeting_id):
+                raise MeetingInUseError(
+                    N_(
+                        "“{title}” cannot be deleted, because it has convocations, an electoral roll or minutes. "
+                        "Cancel the meeting instead."
+                    ),
+                    title=meeting.title,
+                )
+            delete_votes(unit, meeting_id, None)
+            for row in (
+                *load_agenda_records(unit.session, meeting_id),
+                *load_document_records(unit.session, meeting_id),
+            ):
+                unit.delete(row)
+            unlink_tasks(unit, meeting_id)
+            used = N_("“{title}” has proxies or decisions. Delete them first, or cancel the meeting.")
+            unit.delete(meeting, while_used=MeetingInUseError(used, title=meeting.title))
+
+    def convene(self, meeting_id: int, version: int | None = None, on: date | None = None) -> None:
+        """Mark a meeting as convened outside the program (default today) and freeze its statutes."""
+        with self._store.write("") as unit:
+            meeting = unit.load(Meeting, meeting_id, version)
+            unit.label(N_("{title} convened"), title=meeting.title)
+            if meeting.state is not MeetingState.DRAFT:
+                raise MeetingStateError(N_("“{title}” has already been convened."), title=meeting.title)
+            check_minutes_not_signed(meeting)
+            mark_convened(unit, meeting, on or self._today(unit), issued_at=unit.now)
+
+    def end_meeting(self, meeting_id: int, state: MeetingState, version: int | None = None) -> None:
+        """Record that the meeting was held (closed), failed for want of a quorum, or is cancelled."""
+        with self._store.write("") as unit:
+            meeting = unit.load(Meeting, meeting_id, version)
+            unit.label(_ENDING_LABELS.get(state, ""), title=meeting.title)
+            if awaits_closing(meeting.state, meeting.minutes_state):
+                raise MeetingStateError(
+                    N_("“{title}” is still in progress. Click “Resume the meeting” to close it."), title=meeting.title
+                )
+            mark_meeting_ended(unit, meeting, state, self._today(unit))
+
+
+def _ask_whether_held(quorum: QuorumCount) -> bool:
+    return chooses_alternative(
+        ActionQuestion(
+            title=_("Was the meeting adjourned?"),
+            text=format_quorum_count(quorum),
+            proposed=_("It was adjourned"),
+            alternative=_("It went ahead"),
+        )
+    )
+
+
+def ensure_committee_id(unit: WriteUnit, kind: MeetingKind) -> int:
+    """Return the id of the committee that holds this kind of meeting, creating it if needed."""
+    body_kind = CommitteeKind.ASSEMBLY if kind in ASSEMBLIES else _COMMITTEE_KINDS[kind]
+    body = find_committee_by_kind(unit.session, body_kind)
+    return body.id if body else unit.add(Committee(kind=body_kind, name=_(body_kind.label))).id
+
+
+def add_meeting(unit: WriteUnit, command: SaveMeeting, *, title: str, body_id: int) -> Meeting:
+    """Create a meeting without an agenda, under the next reference of its kind and year."""
+    assert command.held_on is not None
+    rules = association_queries.load_statutes_on(unit.session, command.kind, command.held_on)
+    year = command.held_on.year
+    number = unit.take_number(f"meeting-{year}-{SERIES[command.kind]}")
+    zone = association_queries.load_time_zone(unit.session)
+    # The minutes print who convened, so no default may stand for it.
+    convener = load_convener_label(unit.session, rules, command.held_on) if rules.specifies("convening_organ") else ""
+    return unit.save(
+        Meeting,
+        None,
+        command,
+        title=title,
+        body_id=body_id,
+        reference=format_meeting_reference(command.kind, year, number),
+        time_zone=zone,
+        convened_by=collapse_spaces(command.convened_by) or convener,
+    )
+
+
+def mark_meeting_ended(unit: WriteUnit, meeting: Meeting, state: MeetingState, today: date) -> None:
+    """Mark a meeting as held, without a quorum, or cancelled.
+
+    Raises ``MeetingStateError`` or ``MeetingEndedError``.
+    """
+    if state not in ENDED_MEETING_STATES:
+        raise MeetingStateError(N_("Specify whether the meeting was held, did not reach its quorum, or was cancelled."))
+    check_meeting_not_ended(meeting)
+    if state is not MeetingState.CANCELLED and meeting.held_on > today:
+        raise MeetingStateError(N_("“{title}” has not taken place yet. Change its date first."), title=meeting.title)
+    if meeting.statutes is None and state is not MeetingState.CANCELLED:
+        meeting.statutes = load_meeting_statutes(unit.session, meeting).to_json()
+    meeting.state = state
+    if state is MeetingState.CANCELLED:
+        withdraw_convocations(unit, meeting, UNSENT_STATES)
+
+
+_ENDING_LABELS = {
+    MeetingState.CLOSED: N_("{title} held"),
+    MeetingState.QUORUM_FAILED: N_("{title}: quorum not reached"),
+    MeetingState.CANCELLED: N_("{title} cancelled"),
+}
+
+
+def format_default_meeting_title(kind: MeetingKind, held_on: date) -> str:
+    """Return the default title of a meeting, e.g. « Assemblée générale ordinaire 2027 »."""
+    label = _(kind.label)
+    return f"{label} {held_on.year}" if kind in ASSEMBLIES else label

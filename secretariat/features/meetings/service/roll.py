@@ -1,0 +1,306 @@
+"""Freeze the electoral roll of a meeting and record attendance."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Sequence
+
+from sqlalchemy import select
+
+from secretariat.core.errors import UserError
+from secretariat.core.i18n import N_, _
+from secretariat.core.locale_formatting import format_list
+from secretariat.core.questions import ActionQuestion, chooses_alternative
+from secretariat.db.statement_cache import load_records_by
+from secretariat.db.unit_of_work import WriteUnit
+from secretariat.features.association.rules import ASSEMBLIES
+from secretariat.features.committees.officer_changes import add_person_by_name
+from secretariat.features.meetings.commands import RecordPresence
+from secretariat.features.meetings.live_meeting.listed_attendance import MODE_BY_ATTENDANCE
+from secretariat.features.meetings.models import Attendance, Meeting, Roll, RollLine
+from secretariat.features.meetings.proxies.mutations import (
+    changing_attendance,
+    delete_given_proxies,
+    is_listed,
+    set_proxy_holder,
+)
+from secretariat.features.meetings.queries.attendance import load_attendance_rows
+from secretariat.features.meetings.queries.electoral_roll import (
+    load_category_votes,
+    load_college_weights,
+    serialize_reasons,
+)
+from secretariat.features.meetings.queries.meetings import (
+    load_attendance_record,
+    load_attendance_records,
+    load_meeting_statutes,
+    load_roll_record,
+)
+from secretariat.features.meetings.queries.members_to_convene import load_unrenewed_names
+from secretariat.features.meetings.rows import MeetingAttendanceRow, RollDetail
+from secretariat.features.meetings.rules.electoral_roll import RollEntry, find_guardian_note
+from secretariat.features.meetings.rules.states import AttendanceStatus
+from secretariat.features.meetings.service.service_base import MeetingsServiceBase, check_minutes_not_signed
+from secretariat.features.members.models import Guardianship, Party
+
+
+class RollFrozenError(UserError):
+    """The roll of the meeting is frozen already."""
+
+
+class NoRollError(UserError):
+    """Only assemblies have an electoral roll."""
+
+
+class AttendanceLockedError(UserError):
+    """The attendance comes from the check-ins of a closed meeting and cannot be edited here."""
+
+
+class RollActions(MeetingsServiceBase):
+    """Manage the electoral roll and the attendance of a meeting."""
+
+    def roll(self, meeting_id: int) -> RollDetail:
+        """Return the frozen electoral roll of a meeting, or else its current forecast."""
+        with self._store.read() as unit:
+            return self._load_roll(unit, unit.get(Meeting, meeting_id))
+
+    def unrenewed_names(self, meeting_id: int) -> tuple[str, ...]:
+        """Load the names of those who would be convened to an assembly although they have not renewed."""
+        with self._store.read() as unit:
+            return load_unrenewed_names(unit.session, unit.get(Meeting, meeting_id), self._today(unit))
+
+    def freeze_roll(self, meeting_id: int) -> None:
+        """Store the current electoral roll, so that later payments no longer change it (AG-14)."""
+        with self._store.write("") as unit:
+            meeting = unit.get(Meeting, meeting_id)
+            unit.label(N_("Roll of “{title}” frozen"), title=meeting.title)
+            if meeting.kind not in ASSEMBLIES:
+                raise NoRollError(
+                    N_("Only a general assembly has an electoral roll. At this meeting, the committee’s members vote.")
+                )
+            check_minutes_not_signed(meeting)
+            detail = self._load_roll(unit, meeting)
+            if detail.frozen_at is not None:
+                raise RollFrozenError(N_("The roll of “{title}” is already frozen."), title=meeting.title)
+            save_frozen_roll(unit, meeting, detail)
+
+    def attendance(self, meeting_id: int) -> tuple[MeetingAttendanceRow, ...]:
+        """Return the attendance of everyone expected at a meeting, followed by the guests."""
+        with self._store.read() as unit:
+            meeting = unit.get(Meeting, meeting_id)
+            return load_attendance_rows(unit.session, meeting, self._load_roll(unit, meeting), self._today(unit))
+
+    def record_presence(self, command: RecordPresence) -> int:
+        """Record or change one person's attendance and return the id of the record."""
+        presence = _(command.presence.label)
+        with self._store.write("") as unit:
+            meeting = unit.get(Meeting, command.meeting_id)
+            check_minutes_not_signed(meeting)
+            attendance = self._find_or_build_attendance(unit, command)
+            self._check_against_check_ins(unit, command.meeting_id, [attendance.party_id], command.presence)
+            unit.label(N_("{name}: {presence}"), name=attendance.name, presence=presence)
+            with changing_attendance(unit, meeting, self._today(unit)):
+                attendance.presence = command.presence
+                attendance.title = command.title.strip() or attendance.title
+                unit.add(attendance)
+                if attendance.party_id is not None:
+                    self._record_proxies(unit, meeting, [attendance.party_id], command)
+            return attendance.id
+
+    def record_presences(self, party_ids: Sequence[int], command: RecordPresence) -> None:
+        """Record the same attendance status for several parties in one undoable step; offer a parent's children."""
+        with self._store.write(N_("Attendance recorded")) as unit:
+            meeting = unit.get(Meeting, command.meeting_id)
+            check_minutes_not_signed(meeting)
+            self._check_against_check_ins(unit, meeting.id, party_ids, command.presence)
+            expected = {entry.party_id: entry for entry in self._load_roll(unit, meeting).entries}
+            remaining_ids = dict.fromkeys(party_ids)
+            if command.presence in MODE_BY_ATTENDANCE:
+                marked_ids = {row.party_id for row in load_attendance_records(unit.session, meeting.id)}
+                unmarked = (entry for entry in expected.values() if entry.party_id not in marked_ids)
+                remaining_ids |= dict.fromkeys(offer_children(unit, party_ids, unmarked))
+            with changing_attendance(unit, meeting, self._today(unit)):
+                for attendance in load_attendance_records(unit.session, meeting.id):
+                    if attendance.party_id in remaining_ids:
+                        del remaining_ids[attendance.party_id]
+                        attendance.presence = command.presence
+                rows = [
+                    {
+                        "meeting_id": meeting.id,
+                        "party_id": party_id,
+                        "name": entry.name if (entry := expected.get(party_id)) else unit.get(Party, party_id).name,
+                        "organisation": entry.representative if entry else "",
+                        "presence": command.presence,
+                        "represented_by": "",
+                        "votes": entry.votes if entry else 0,
+                    }
+                    for party_id in remaining_ids
+                ]
+                unit.insert_rows(Attendance, rows)
+                self._record_proxies(unit, meeting, party_ids, command)
+
+    def _record_proxies(
+        self, unit: WriteUnit, meeting: Meeting, party_ids: Sequence[int], command: RecordPresence
+    ) -> None:
+        if command.presence is not AttendanceStatus.REPRESENTED:
+            return
+        holder_id = command.holder_id
+        if holder_id is None:
+            assert command.holder_attendance_id is not None
+            guest = unit.load(Attendance, command.holder_attendance_id)
+            holder_id = guest.party_id or add_person_by_name(unit, guest.name).id
+            guest.party_id = holder_id
+        set_proxy_holder(unit, meeting, party_ids, holder_id, self._today(unit))
+
+    def remove_presence(self, attendance_id: int) -> None:
+        """Delete an attendance record."""
+        with self._store.write("") as unit:
+            attendance = unit.load(Attendance, attendance_id)
+            unit.label(N_("Attendance of {name} removed"), name=attendance.name)
+            self._delete_presences(unit, unit.get(Meeting, attendance.meeting_id), [attendance])
+
+    def clear_presences(self, meeting_id: int, attendance_ids: Sequence[int]) -> None:
+        """Delete several attendance records in one undoable step."""
+        with self._store.write(N_("Attendance recorded")) as unit:
+            rows = [row for row in load_attendance_records(unit.session, meeting_id) if row.id in attendance_ids]
+            self._delete_presences(unit, unit.get(Meeting, meeting_id), rows)
+
+    def _delete_presences(self, unit: WriteUnit, meeting: Meeting, rows: Sequence[Attendance]) -> None:
+        with changing_attendance(unit, meeting, self._today(unit)):
+            self._check_against_check_ins(unit, meeting.id, [row.party_id for row in rows], None)
+            if is_listed(unit, meeting):
+                giver_ids = {row.party_id for row in rows if row.presence is AttendanceStatus.REPRESENTED}
+                delete_given_proxies(unit, meeting, giver_ids)
+            for row in rows:
+                unit.delete(row)
+
+    def admit_voters(self, meeting_id: int, party_ids: Sequence[int]) -> None:
+        """State that members could vote at a meeting that is typed up, whatever their records say of that day."""
+        with self._store.write(N_("Right to vote confirmed")) as unit:
+            meeting = unit.get(Meeting, meeting_id)
+            check_minutes_not_signed(meeting)
+            self._check_against_check_ins(unit, meeting_id, party_ids, AttendanceStatus.PRESENT)
+            if (detail := self._load_roll(unit, meeting)).frozen_at is None:
+                save_frozen_roll(unit, meeting, detail)
+            roll = load_roll_record(unit.session, meeting_id)
+            assert roll is not None
+            votes = load_category_votes(unit.session, load_meeting_statutes(unit.session, meeting))
+            attendance = {row.party_id: row for row in load_attendance_records(unit.session, meeting_id)}
+            with changing_attendance(unit, meeting, self._today(unit)):
+                for line in load_records_by(unit.session, RollLine.roll_id, roll.id):
+                    if line.party_id in party_ids and not line.may_vote:
+                        note = find_guardian_note(line.reasons)
+                        line.may_vote = True
+                        line.votes = votes.get(line.membership_id or 0, 1)
+                        line.reasons = [] if note is None else [list(note)]
+                        line.correction = _("Right to vote confirmed")
+                        if line.party_id in attendance:
+                            attendance[line.party_id].votes = line.votes
+
+    def _check_against_check_ins(
+        self, unit: WriteUnit, meeting_id: int, party_ids: Sequence[int | None], presence: AttendanceStatus | None
+    ) -> None:
+        """Reject changes to the attendees of a closed meeting, whose minutes and quorum use check-ins."""
+        from secretariat.features.meetings.live_meeting.queries import find_meeting_attendees
+
+        if not any(party_ids):  # guests are always typed by hand
+            return
+        attendees = find_meeting_attendees(unit.session, unit.get(Meeting, meeting_id), unit.now)
+        is_attending = presence in (AttendanceStatus.PRESENT, AttendanceStatus.REMOTE, AttendanceStatus.REPRESENTED)
+        if attendees and (is_attending or not attendees.isdisjoint(party_ids)):
+            raise AttendanceLockedError(
+                N_(
+                    "Attendance was recorded during the sitting. "
+                    "To correct it, open the minutes and choose “Arrival or departure”."
+                )
+            )
+
+    def _find_or_build_attendance(self, unit: WriteUnit, command: RecordPresence) -> Attendance:
+        if command.attendance_id is not None:
+            return unit.load(Attendance, command.attendance_id)
+        if command.party_id is None:
+            return Attendance(
+                meeting_id=command.meeting_id,
+                name=command.name.strip(),
+                organisation=command.organisation.strip(),
+                title=command.title.strip(),
+                presence=command.presence,
+                votes=0,
+            )
+        existing = load_attendance_record(unit.session, command.meeting_id, command.party_id)
+        if existing is not None:
+            return existing
+        expected = {
+            entry.party_id: entry for entry in self._load_roll(unit, unit.get(Meeting, command.meeting_id)).entries
+        }.get(command.party_id)
+        return Attendance(
+            meeting_id=command.meeting_id,
+            party_id=command.party_id,
+            name=command.name.strip() or unit.get(Party, command.party_id).name,
+            organisation=command.organisation.strip() or (expected.representative if expected else ""),
+            presence=command.presence,
+            votes=expected.votes if expected else 0,
+        )
+
+
+def offer_children(unit: WriteUnit, parent_ids: Sequence[int], unmarked: Iterable[RollEntry | RollLine]) -> list[int]:
+    """Ask whether to tick the unmarked children for whom these parents vote, and return the ids to tick."""
+    children = {entry.party_id: entry.name for entry in unmarked if find_guardian_note(entry.reasons)}
+    if not children:
+        return []
+    ward_ids = set(unit.session.scalars(select(Guardianship.minor_id).where(Guardianship.guardian_id.in_(parent_ids))))
+    offered = [party_id for party_id in children if party_id in ward_ids and party_id not in parent_ids]
+    if not offered:
+        return []
+    question = ActionQuestion(
+        title=_("Tick the children too?"),
+        text=_("A parent whom you ticked votes for {names}.", names=format_list([children[id_] for id_ in offered])),
+        proposed=_("Tick only the parent"),
+        alternative=_("Tick the children too"),
+        highlights_alternative=True,
+    )
+    return offered if chooses_alternative(question) else []
+
+
+def ask_whether_video_counts() -> bool:
+    """Ask for the chair's decision on members who attend by video, where the statutes are silent."""
+    return chooses_alternative(
+        ActionQuestion(
+            title=_("Do the members on video count for the quorum?"),
+            text=_(
+                "Your statutes do not say, so the chair decides. The minutes give the quorum with and without them."
+            ),
+            proposed=_("Do not count these members"),
+            alternative=_("Count these members"),
+        )
+    )
+
+
+def save_frozen_roll(unit: WriteUnit, meeting: Meeting, detail: RollDetail) -> None:
+    """Store the electoral roll of an assembly, or the member list of a committee, as frozen."""
+    roll = unit.add(
+        Roll(
+            meeting_id=meeting.id,
+            reference_on=detail.reference_on,
+            frozen_at=unit.now,
+            college_weights=load_college_weights(unit.session),
+        )
+    )
+    save_roll_lines(unit, roll.id, detail.entries)
+
+
+def save_roll_lines(unit: WriteUnit, roll_id: int, entries: Sequence[RollEntry], correction: str = "") -> None:
+    """Add entries to a stored roll; ``correction`` explains an addition made after freezing."""
+    unit.insert_rows(
+        RollLine,
+        [
+            {
+                **RollLine.column_values(entry),
+                "roll_id": roll_id,
+                "correction": correction,
+                "history": [change.to_json() for change in entry.changes] or None,
+                "membership_id": entry.membership_id or None,
+                "reasons": serialize_reasons(entry.reasons),
+            }
+            for entry in entries
+        ],
+    )

@@ -1,0 +1,57 @@
+"""Provide the base class and state checks shared by the parts of the meetings service."""
+
+from __future__ import annotations
+
+from secretariat.core.errors import UserError
+from secretariat.core.i18n import N_
+from secretariat.db.unit_of_work import ReadUnit
+from secretariat.features.association.base_service import BaseService
+from secretariat.features.meetings.models import Meeting
+from secretariat.features.meetings.queries import electoral_roll
+from secretariat.features.meetings.queries.meetings import load_meeting_detail, load_meeting_statutes
+from secretariat.features.meetings.rows import MeetingDetail, RollDetail
+from secretariat.features.meetings.rules.electoral_roll import ENDED_MEETING_STATES
+from secretariat.features.meetings.rules.states import LOCKED_MINUTES
+
+
+class MinutesLockedError(UserError):
+    """The minutes are finished, and change only through a correction."""
+
+
+def check_minutes_not_signed(meeting: Meeting) -> None:
+    """Raise ``MinutesLockedError`` if the minutes of a meeting are finished."""
+    if meeting.minutes_state in LOCKED_MINUTES:
+        raise MinutesLockedError(
+            N_("The minutes of “{title}” are finished. To change them, choose “Correct”."),
+            title=meeting.title,
+        )
+
+
+class MeetingEndedError(UserError):
+    """The meeting was held or cancelled, so its preparation can no longer change."""
+
+
+class MeetingsServiceBase(BaseService):
+    """Provide the loading helpers that the services of meetings share."""
+
+    def _load_detail(self, unit: ReadUnit, meeting_id: int) -> MeetingDetail:
+        return load_meeting_detail(unit.session, unit.get(Meeting, meeting_id), self._today(unit))
+
+    def _load_roll(self, unit: ReadUnit, meeting: Meeting) -> RollDetail:
+        statutes = load_meeting_statutes(unit.session, meeting)
+        return electoral_roll.load_roll_detail(unit.session, meeting, statutes, self._today(unit))
+
+
+def check_meeting_editable(meeting: Meeting) -> None:
+    """Raise ``MeetingEndedError`` if a meeting is over, ``MinutesLockedError`` if its minutes are signed."""
+    check_meeting_not_ended(meeting)
+    check_minutes_not_signed(meeting)
+
+
+def check_meeting_not_ended(meeting: Meeting) -> None:
+    """Raise ``MeetingEndedError`` if a meeting was held or cancelled."""
+    if meeting.state in ENDED_MEETING_STATES:
+        raise MeetingEndedError(
+            N_("“{title}” is over and can no longer be changed. Record the changes in the minutes."),
+            title=meeting.title,
+        )

@@ -1,0 +1,256 @@
+"""Show the right column of the live meeting: agenda points with their results, and notes."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+
+from PySide6.QtCore import QSize, Qt, QTimer, Signal
+from PySide6.QtGui import QKeyEvent, QPainter, QPaintEvent
+from PySide6.QtWidgets import QAbstractButton, QFrame, QLayout, QPlainTextEdit, QWidget
+
+from secretariat.core.i18n import _, pgettext
+from secretariat.features.meetings.live_meeting.rows import MeetingNoteRow
+from secretariat.features.meetings.rules.states import Ballot
+from secretariat.features.meetings.ui.live_meeting import captions as live_meeting_text
+from secretariat.features.meetings.ui.live_meeting.meeting_state import AgendaPoint, LiveMeetingState
+from secretariat.features.meetings.voting.rules.election_winners import keeps_seat
+from secretariat.features.meetings.voting.rules.enums import ResolutionState
+from secretariat.ui import theme
+from secretariat.ui.theme import set_prop
+from secretariat.ui.widgets.basic_controls import (
+    KeyCap,
+    ThemedIcon,
+    button,
+    clear_layout,
+    column,
+    icon_button,
+    label,
+    row,
+)
+from secretariat.ui.widgets.layout_containers import Panel, ScrollColumn
+from secretariat.ui.widgets.row_button import RowButton
+
+WIDTH = 264
+
+
+def format_point_status(point: AgendaPoint) -> str:
+    """Describe a point's result or voting method, noting if it was not on the agenda sent (AG-10)."""
+    is_late = point.resolution is not None and point.resolution.is_late
+    status = _format_progress(point)
+    return _("{said}, not in the convocation", said=status) if is_late else status
+
+
+def _format_progress(point: AgendaPoint) -> str:
+    resolution = point.resolution
+    election = point.election
+    if point.slate is not None and point.is_done:
+        resolution = None
+        election = point.slate
+    if resolution is not None:
+        if resolution.figures is not None:
+            return live_meeting_text.format_short_result(resolution.figures)
+        if resolution.result_text:
+            return _(resolution.state.label).lower()
+        format_state = live_meeting_text.STATE_LINES.get(resolution.state)
+        if format_state is not None:
+            return format_state()
+        return live_meeting_text.format_majority_name(resolution.rule).lower()
+    if election is not None:
+        if election.is_closed:
+            return _("{count} elected", count=sum(map(keeps_seat, election.candidates)))
+        if election.round_rows:
+            return _("round {number}", number=election.round_rows[-1].number)
+        return _("secret ballot") if election.is_secret else _("election")
+    # Its resolution is created at the opening.
+    is_voted = point.item is not None and point.item.ballot is not Ballot.NONE
+    return _("to be voted") if is_voted else pgettext("point", "no vote")
+
+
+class _PointRow(RowButton):
+    def __init__(self, point: AgendaPoint, *, is_current: bool) -> None:
+        super().__init__()
+        self.setCheckable(False)
+        self._is_current = is_current
+        title = label(point.title, "medium", wrap=True)
+        title.setMinimumWidth(1)
+        if is_current:
+            set_prop(title, tone="accent")
+        number = label(str(point.number), "strong", tone="accent" if is_current else "")
+        number.setFixedWidth(22)
+        number.setAlignment(Qt.AlignmentFlag.AlignTop)
+        status = format_point_status(point)
+        status_label = label(status, "small", wrap=True)
+        status_label.setMinimumWidth(1)
+        inside = row(number, (column(title, status_label, spacing=0), 1), spacing=4, margins=(8, 4, 8, 4))
+        if point.is_done:
+            is_good = point.resolution is None or point.resolution.state is ResolutionState.ADOPTED
+            inside.addWidget(ThemedIcon("checkcircle" if is_good else "x", "ok" if is_good else "bad", 16))
+        elif is_current:
+            inside.addWidget(ThemedIcon("right", "accent_text", 16))
+        inside.setSizeConstraint(QLayout.SizeConstraint.SetNoConstraint)
+        self.setLayout(inside)
+        for child in self.findChildren(QWidget):
+            child.setAttribute(Qt.WidgetAttribute.WA_TransparentForMouseEvents)
+        self.setAccessibleName(f"{point.number}. {point.title}, {status}")
+
+    def sizeHint(self) -> QSize:
+        # Keep to the column width so that long titles wrap.
+        width = WIDTH - 48
+        return QSize(width, self.heightForWidth(width))
+
+    def minimumSizeHint(self) -> QSize:
+        return self.sizeHint()
+
+    def hasHeightForWidth(self) -> bool:
+        return True
+
+    def heightForWidth(self, width: int) -> int:
+        layout = self.layout()
+        assert layout is not None
+        return layout.heightForWidth(width)
+
+    def keyPressEvent(self, event: QKeyEvent) -> None:
+        # Leave Enter to the vote; Space selects the point.
+        QAbstractButton.keyPressEvent(self, event)
+
+    def paintEvent(self, event: QPaintEvent) -> None:
+        if self._is_current:
+            painter = QPainter(self)
+            painter.setRenderHint(QPainter.RenderHint.Antialiasing)
+            painter.setPen(Qt.PenStyle.NoPen)
+            painter.setBrush(theme.current().color("selected"))
+            painter.drawRoundedRect(self.rect().toRectF(), 6, 6)
+            painter.end()
+        super().paintEvent(event)
+
+
+class NoteField(QPlainTextEdit):
+    """Edit a note: Enter submits it, Shift+Enter starts a new line, Escape cancels."""
+
+    submitted = Signal(str)
+    cancelled = Signal()
+
+    def __init__(self) -> None:
+        super().__init__()
+        self.setAccessibleName(_("Note for the minutes"))
+        self.setPlaceholderText(_("Type a note for the minutes, then Enter"))
+        self.setTabChangesFocus(True)
+        self.setFixedHeight(84)
+
+    def keyPressEvent(self, event: QKeyEvent) -> None:
+        """Submit a non-empty note on Enter and cancel on Escape; Shift+Enter adds a line."""
+        if event.key() in (Qt.Key.Key_Return, Qt.Key.Key_Enter) and not event.modifiers() & (
+            Qt.KeyboardModifier.ShiftModifier
+        ):
+            if self.toPlainText().strip():
+                self.submitted.emit(self.toPlainText().strip())
+        elif event.key() == Qt.Key.Key_Escape:
+            self.cancelled.emit()
+        else:
+            super().keyPressEvent(event)
+
+
+class NotesCard(QFrame):
+    """Show the latest notes of the current point and a field for a new one (Ctrl+N)."""
+
+    submitted = Signal(str)
+    editing_finished = Signal()
+
+    def __init__(self, parent: QWidget | None = None) -> None:
+        super().__init__(parent)
+        self.setProperty("panel", "soft")
+        self.add = button(_("Note for the minutes"), "link", icon="note", compact=True, on=self.start_note)
+        self.text = label("", "small", wrap=True)
+        self.field = NoteField()
+        self.field.hide()
+        self.setLayout(
+            column(
+                row(self.add, None, KeyCap("Ctrl+N"), spacing=4),
+                self.text,
+                self.field,
+                spacing=4,
+                margins=(12, 8, 12, 10),
+            )
+        )
+        self.field.submitted.connect(self._on_submitted)
+        self.field.cancelled.connect(self._on_cancelled)
+
+    def show_notes(self, notes: Sequence[MeetingNoteRow], live: LiveMeetingState) -> None:
+        """Show the two latest notes."""
+        lines = [_("“{text}” {time}", text=note.text, time=live.format_time(note.at)) for note in notes[-2:]]
+        self.text.setText("\n".join(lines) if lines else _("No notes on this item."))
+
+    def start_note(self) -> None:
+        """Show and focus the field for a new note."""
+        self.field.show()
+        self.field.setFocus()
+
+    def submit_pending(self) -> None:
+        """Submit the text in the field as a note, e.g. when the user moves to another point."""
+        if text := self.field.toPlainText().strip():
+            self.set_pending_text("")
+            self.submitted.emit(text)
+
+    def set_pending_text(self, text: str) -> None:
+        """Put unsaved text in the note field, hiding the field if the text is empty."""
+        self.field.setPlainText(text)
+        self.field.setVisible(bool(text))
+
+    def _on_submitted(self, _text: str) -> None:
+        self.submit_pending()
+        self.editing_finished.emit()
+
+    def _on_cancelled(self) -> None:
+        # The text stays in the field for the next Ctrl+N.
+        self.field.hide()
+        self.editing_finished.emit()
+
+
+class AgendaColumn(Panel):
+    """Show the list of agenda points above the notes card."""
+
+    chosen = Signal(str)
+    add_requested = Signal()
+    offices_requested = Signal()
+
+    def __init__(self, parent: QWidget | None = None) -> None:
+        super().__init__("surface", margins=(0,), spacing=0, parent=parent)
+        self.setFixedWidth(WIDTH)
+        self.count = label("", "small")
+        self.add_button = icon_button("plus", _("Add a resolution"), on=self.add_requested.emit, key="F7")
+        self.offices_button = icon_button("usercheck", _("Election of officers…"), on=self.offices_requested.emit)
+        head = row(
+            label(_("Agenda"), "sub"), None, self.count, self.offices_button, self.add_button, margins=(20, 8, 12, 4)
+        )
+        self._holder = Panel("surface", margins=(12, 0, 12, 8), spacing=3)
+        self.notes = NotesCard()
+        foot = Panel("surface", margins=(12, 8, 12, 12), spacing=0)
+        foot.add(self.notes)
+        self.add(head)
+        self._scroll = ScrollColumn(self._holder)
+        self._current: QWidget | None = None
+        self._scroll.verticalScrollBar().rangeChanged.connect(lambda _least, _most: self._scroll_to_current())
+        self.add((self._scroll, 1), foot)
+
+    def show_points(self, points: Sequence[AgendaPoint], current: str) -> None:
+        """Show the agenda points and highlight the one whose key is ``current``."""
+        clear_layout(self._holder.content)
+        rows = []
+        self._current = None
+        for point in points:
+            point_row = _PointRow(point, is_current=point.key == current)
+            point_row.clicked.connect(lambda _checked=False, key=point.key: self.chosen.emit(key))
+            self._holder.add(point_row)
+            rows.append((point.key, point_row))
+        self._holder.add(None)
+        voted = [point for point in points if point.resolution is not None or point.election is not None]
+        done = sum(point.is_done for point in voted)
+        self.count.setText(_("{done} of {count}", done=done, count=len(voted)) if voted else "")
+        for key, point_row in rows:
+            if key == current:
+                self._current = point_row
+                QTimer.singleShot(0, point_row, self._scroll_to_current)  # The row has no position until laid out.
+
+    def _scroll_to_current(self) -> None:
+        if self._current is not None and self._current.parent() is self._holder:
+            self._scroll.ensureWidgetVisible(self._current, 0, 24)

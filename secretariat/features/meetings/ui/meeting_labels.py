@@ -1,0 +1,278 @@
+"""Format the labels, status pills and progress steps of meetings for the « Réunions » tab."""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Sequence
+from datetime import date
+
+from secretariat.core.i18n import _, ngettext, pgettext
+from secretariat.core.locale_formatting import (
+    format_date_and_time,
+    format_list,
+    format_short_day_month,
+    format_time,
+)
+from secretariat.features.association.rules import ASSEMBLIES, MeetingKind
+from secretariat.features.meetings.routes import MeetingStep
+from secretariat.features.meetings.rows import ConvocationProgress, MeetingDetail, MeetingRow, RecipientRow
+from secretariat.features.meetings.rules.electoral_roll import MINUTES_LABELS, RollEntry
+from secretariat.features.meetings.rules.states import (
+    LOCKED_MINUTES,
+    AttendanceStatus,
+    Ballot,
+    MeetingState,
+    MinutesState,
+)
+from secretariat.features.meetings.text.meeting_phrases import (
+    SHORT_MEETING,
+    format_minutes_state,
+    format_reasons,
+    format_vote_count,
+    has_usual_title,
+)
+from secretariat.ui.indicator_painting import PillSpec
+from secretariat.ui.widgets.progress_stepper import ProgressStep, StepState
+
+_BALLOT_TONES = {Ballot.OPEN: "info", Ballot.SECRET: "plum", Ballot.NONE: "neutral"}
+
+_MAX_LISTED_NAMES = 5  # further names are only counted
+
+
+def format_short_title(row: MeetingRow | MeetingDetail) -> str:
+    """Format an assembly's short title, e.g. « AG ordinaire 2027 ». Any other title is kept."""
+    is_usual = row.kind in ASSEMBLIES and has_usual_title(row.title)
+    return f"{_(SHORT_MEETING[row.kind])} {row.held_on.year}" if is_usual else row.title
+
+
+def format_list_subtitle(row: MeetingRow) -> str:
+    """Format a meeting's time and venue or, once it is past or has minutes, the state of its minutes."""
+    if row.is_past or row.minutes_state is not MinutesState.NONE:
+        return (
+            format_minutes_state(row.minutes_state, row.has_short_minutes)
+            if row.state is not MeetingState.CANCELLED
+            else _("Cancelled")
+        )
+    venue = row.place or (_("by video link") if row.has_video else "")
+    if row.place and row.has_video:
+        venue = _("{place} and video", place=row.place)
+    return " · ".join(part for part in (format_time(row.starts), venue) if part)
+
+
+def build_list_pill(row: MeetingRow, today: date) -> PillSpec | None:
+    """Build the pill that names a meeting's pending task in the list, or return None if there is none."""
+    if row.state is MeetingState.CANCELLED:
+        return None
+    if not row.is_past:
+        if row.is_sending:
+            return PillSpec(text=_("Under way"), tone="info")
+        if row.to_send_count:
+            return PillSpec(text=_("To send"), tone="warn")
+        if not row.shows_deadline:
+            return None
+        if row.unconvened_count:
+            return PillSpec(text=_("To convene"), tone="warn")
+        if row.state is not MeetingState.DRAFT:
+            return None
+        if not row.agenda_count:
+            return PillSpec(text=_("To prepare"), tone="neutral")
+        is_urgent = row.last_sending_on is not None and (row.last_sending_on - today).days <= 2
+        return PillSpec(text=_("To convene"), tone="bad" if is_urgent else "warn")
+    if row.has_short_minutes:
+        return None if row.minutes_state in LOCKED_MINUTES else PillSpec(text=_("To do"), tone="warn")
+    short = {
+        MinutesState.NONE: _("Write minutes"),
+        MinutesState.DRAFT: _("Finish minutes"),
+        MinutesState.SIGNED: _("Finish minutes"),
+        MinutesState.APPROVED: _("Finish minutes"),
+    }.get(row.minutes_state)
+    return PillSpec(text=short, tone="warn") if short else None
+
+
+def build_meeting_state_pill(meeting: MeetingDetail) -> PillSpec:
+    """Build the status pill shown beside a meeting's title."""
+    is_urgent = meeting.shows_deadline and meeting.sending.days_left <= 2
+    if meeting.sending_id and meeting.held_on >= meeting.today:
+        return PillSpec(text=_("Sending under way"), tone="info", sign="part")
+    if meeting.to_send_count and meeting.held_on >= meeting.today:
+        text = ngettext("To send to {count} member", "To send to {count} members", meeting.to_send_count)
+        return PillSpec(text=text, tone="bad" if is_urgent else "warn", sign="act")
+    is_to_convene = meeting.state is MeetingState.DRAFT and meeting.held_on >= meeting.today
+    if is_to_convene and not meeting.shows_deadline:
+        return PillSpec(text=pgettext("meeting", "Planned"), tone="neutral", sign="none")
+    if is_to_convene:
+        return PillSpec(text=_("To convene"), tone="bad" if is_urgent else "warn", sign="act")
+    if meeting.unconvened:
+        return PillSpec(text=format_to_convene_count(len(meeting.unconvened)), tone="warn", sign="act")
+    text, tone, sign = {
+        MeetingState.DRAFT: (_("Write minutes"), "warn", "act"),
+        MeetingState.CONVENED: (_("Convened"), "ok", "done"),
+        MeetingState.OPEN: (_("In session"), "info", "part"),
+        MeetingState.QUORUM_FAILED: (_("Quorum not reached"), "bad", "act"),
+        MeetingState.CLOSED: (_("Held"), "ok", "done"),
+        MeetingState.CANCELLED: (_("Cancelled"), "neutral", "none"),
+    }[meeting.state]
+    return PillSpec(text=text, tone=tone, sign=sign)
+
+
+def format_sending_progress(progress: ConvocationProgress) -> str:
+    """Format the delivery progress of convocations, counted in members: a household may share one message."""
+    parts = []
+    if progress.emails:
+        parts.append(
+            ngettext(
+                "{count} member of {total} convened by e-mail",
+                "{count} members of {total} convened by e-mail",
+                progress.emails_sent,
+                total=progress.emails,
+            )
+        )
+    if progress.letters_unsent:
+        parts.append(
+            ngettext(
+                "{count} member to convene by letter", "{count} members to convene by letter", progress.letters_unsent
+            )
+        )
+    return ", ".join(parts)
+
+
+def format_to_convene_count(count: int) -> str:
+    """Format the number of members still to convene, e.g. « 2 membres à convoquer »."""
+    return ngettext("{count} member to convene", "{count} members to convene", count)
+
+
+def format_truncated_names(names: Sequence[str]) -> str:
+    """Join names into a phrase; beyond six, list the first five and count the rest (« … et 12 autres »)."""
+    more = len(names) - _MAX_LISTED_NAMES
+    if more < 2:
+        return format_list(names)
+    return format_list((*names[:_MAX_LISTED_NAMES], ngettext("{count} other", "{count} others", more)))
+
+
+def build_ballot_pill(ballot: Ballot) -> PillSpec:
+    """Build the pill that marks an agenda item as an open vote, a secret ballot or no vote."""
+    labels = {Ballot.OPEN: _("Vote"), Ballot.SECRET: _("Secret ballot"), Ballot.NONE: _("No vote")}
+    return PillSpec(text=labels[ballot], tone=_BALLOT_TONES[ballot])
+
+
+def build_voting_right_pill(row: RollEntry | RecipientRow) -> PillSpec:
+    """Build the pill that shows a member's number of votes, or the first reason for having none."""
+    if row.may_vote:
+        return PillSpec(text=format_vote_count(row.votes), tone="ok", sign="done")
+    if isinstance(row, RecipientRow) and row.is_candidate:
+        return PillSpec(text=_("No vote: candidate"), tone="neutral", sign="none")
+    is_dues = any("dues" in message or "renewed" in message for message, _values in row.reasons)
+    text = _("No vote: {reason}", reason=format_reasons(row.reasons[:1]))
+    return PillSpec(text=text, tone="bad" if is_dues else "neutral", sign="act" if is_dues else "none")
+
+
+def build_meeting_steps(meeting: MeetingDetail, *, is_club: bool = False) -> tuple[ProgressStep, ...]:
+    """Build the progress steps of a meeting, without those that its rules do not call for.
+
+    Skipped steps are not marked as done. A club reaches attendance and votes through the main button.
+    """
+    is_convened = meeting.convened_on is not None and not (meeting.to_send_count or meeting.unconvened)
+    is_held = meeting.state in (MeetingState.CLOSED, MeetingState.QUORUM_FAILED) or meeting.held_on < meeting.today
+    is_begun = is_held or meeting.state is MeetingState.OPEN
+    is_skipped = is_begun and meeting.convened_on is None
+    is_ready = is_held or (bool(meeting.agenda) and not meeting.gaps)
+    voted = sum(item.ballot is not Ballot.NONE for item in meeting.agenda)
+    has_proxies = bool(meeting.presences.get(AttendanceStatus.REPRESENTED))
+    is_written = meeting.minutes_state in LOCKED_MINUTES
+    items = ngettext("{count} item", "{count} items", len(meeting.agenda)) if is_ready else _("to complete")
+    due_on = _("until {date}", date=format_short_day_month(meeting.proxies_due_on)) if meeting.proxies_due_on else ""
+    minutes_label = _(MINUTES_LABELS[meeting.minutes_state]) if is_held else _("afterwards")
+    steps = [
+        (MeetingStep.PREPARE, _("Prepare"), items, is_ready),
+        (
+            MeetingStep.CONVENE,
+            _("Convene"),
+            pgettext("convocation", "not recorded") if is_skipped else _format_convocation_status(meeting, is_convened),
+            None if is_skipped else is_convened,
+        ),
+        (MeetingStep.PROXIES, _("Proxies"), due_on, None if is_skipped or (is_held and not has_proxies) else is_begun),
+        (
+            MeetingStep.ATTEND,
+            _("Sign in"),
+            _("on {date}", date=format_short_day_month(meeting.held_on)),
+            is_held and any(meeting.presences.values()),
+        ),
+        (
+            MeetingStep.VOTE,
+            pgettext("step", "Vote"),
+            ngettext("{count} resolution", "{count} resolutions", voted),
+            is_held and meeting.has_results,
+        ),
+        (MeetingStep.MINUTES, pgettext("step", "Minutes"), minutes_label, is_written),
+    ]
+    left_out = set() if meeting.shows_proxies else {MeetingStep.PROXIES}
+    if meeting.is_informal or (is_club and not meeting.is_typed_up):
+        left_out |= {MeetingStep.ATTEND, MeetingStep.VOTE}
+    if meeting.is_typed_up:
+        left_out |= {MeetingStep.PREPARE, MeetingStep.CONVENE, MeetingStep.PROXIES}
+    if meeting.kind not in ASSEMBLIES and not voted:
+        left_out.add(MeetingStep.VOTE)
+    visible_steps = [entry for entry in steps if entry[0] not in left_out]
+    current = next((step for step, _name, _detail, is_done in visible_steps if is_done is False), None)
+    return tuple(
+        ProgressStep(key=step, name=name, detail=detail, state=_get_step_state(is_done, step is current))
+        for step, name, detail, is_done in visible_steps
+    )
+
+
+def is_held_today(meeting: MeetingDetail) -> bool:
+    """Return whether a meeting is in progress, or is scheduled for today and has not ended."""
+    if meeting.state is MeetingState.OPEN:
+        return True
+    is_over = meeting.state in (MeetingState.CLOSED, MeetingState.QUORUM_FAILED, MeetingState.CANCELLED)
+    return meeting.held_on == meeting.today and not is_over
+
+
+def _get_step_state(is_done: bool | None, is_current: bool) -> StepState:
+    return "done" if is_done else "current" if is_current else "later"
+
+
+def _format_convocation_status(meeting: MeetingDetail, is_convened: bool) -> str:
+    if is_convened:
+        return _("on {date}", date=format_short_day_month(meeting.convened_on)) if meeting.convened_on else ""
+    if meeting.sending_id:
+        return _("sending under way")
+    if meeting.to_send_count:
+        return _("{count} to send", count=meeting.to_send_count)
+    if meeting.unconvened:
+        return _("{count} more", count=len(meeting.unconvened))
+    if not meeting.shows_deadline:
+        return _("optional")
+    if meeting.sending.is_late:
+        return _("late")
+    if meeting.sending.days_left == 0:
+        return _("today at the latest")
+    return _("until {date}", date=format_short_day_month(meeting.sending.last_on))
+
+
+def get_filter_key(kind: MeetingKind) -> str:
+    """Return the key of the filter chip for a meeting kind: ``assembly``, ``board`` or ``other``."""
+    if kind in ASSEMBLIES:
+        return "assembly"
+    return "board" if kind is MeetingKind.BOARD else "other"
+
+
+def format_date_and_venue(meeting: MeetingDetail, *, is_short: bool = False) -> str:
+    """Format a meeting's date, time and venue on one line; only date and time if ``is_short``."""
+    when = format_date_and_time(meeting.held_on, meeting.starts)
+    if is_short:
+        return when
+    venue = ", ".join(part for part in (meeting.room, meeting.city) if part)
+    if venue and meeting.video_link:
+        venue = _("{place}, and video link", place=venue)
+    elif meeting.video_link:
+        venue = _("by video link")
+    return " · ".join(part for part in (when, venue) if part)
+
+
+def list_meeting_kinds(features: Collection[str], kept: MeetingKind | None = None) -> list[tuple[MeetingKind, str]]:
+    """List the kinds of meeting to offer, with their labels. ``kept`` is offered even if its feature is off."""
+    return [
+        (kind, _(kind.label))
+        for kind in MeetingKind
+        if kind is not MeetingKind.COMMISSION or kind is kept or "volunteering" in features
+    ]

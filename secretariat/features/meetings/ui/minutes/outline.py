@@ -1,0 +1,166 @@
+"""Show the outline beside the minutes editor."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from typing import Any, NamedTuple
+
+from PySide6.QtCore import QModelIndex, QPersistentModelIndex, QPointF, QRectF, QSize, Qt, Signal
+from PySide6.QtGui import QKeyEvent, QPainter, QPen, QTextCursor
+from PySide6.QtWidgets import (
+    QStyle,
+    QStyledItemDelegate,
+    QStyleOptionViewItem,
+)
+
+from secretariat.core.i18n import _
+from secretariat.core.rich_text import MarkdownLine, join_run_texts
+from secretariat.features.meetings.minutes.rules.fact_placeholders import MinutesEntryKind
+from secretariat.features.meetings.minutes.rules.meeting_facts import ItemFact
+from secretariat.features.meetings.ui.minutes.background_painting import paint_badge
+from secretariat.features.meetings.ui.minutes.text_edit import MinutesTextEdit
+from secretariat.ui import theme
+from secretariat.ui.widgets.basic_controls import (
+    ThemedIcon,
+    label,
+    row,
+)
+from secretariat.ui.widgets.elided_label import ElidedLabel
+from secretariat.ui.widgets.layout_containers import Panel
+from secretariat.ui.widgets.rich_text_edit import ENTER
+from secretariat.ui.widgets.text_list import TextList
+
+
+class MinutesOutlineSection(NamedTuple):
+    """Hold one outline entry: its number, title, start position and the keys of its facts."""
+
+    number: str
+    title: str
+    cursor: QTextCursor
+    keys: list[str]
+
+
+class _MinutesOutlineDelegate(QStyledItemDelegate):
+    def __init__(self, outline: MinutesOutline) -> None:
+        super().__init__(outline)
+        self._outline = outline
+
+    def sizeHint(self, _option: QStyleOptionViewItem, _index: QModelIndex | QPersistentModelIndex) -> QSize:
+        return QSize(0, theme.current().px(32))
+
+    def paint(self, painter: QPainter, option: Any, index: QModelIndex | QPersistentModelIndex) -> None:
+        look = theme.current()
+        section = self._outline.sections[index.row()]
+        box = QRectF(option.rect).adjusted(1, 1, -1, -1)
+        is_current = bool(option.state & QStyle.StateFlag.State_Selected)
+        painter.save()
+        painter.setRenderHint(QPainter.RenderHint.Antialiasing)
+        if is_current:
+            painter.setPen(QPen(look.color("focus"), 2) if self._outline.lines.hasFocus() else QPen(Qt.PenStyle.NoPen))
+            painter.setBrush(look.color("selected"))
+            painter.drawRoundedRect(box, 6, 6)
+        number = min((badge for key in section.keys for badge in self._outline.numbers.get(key, ())), default=0)
+        if number:
+            paint_badge(painter, QPointF(box.right() - look.px(16), box.center().y()), number)
+        middle = int(Qt.AlignmentFlag.AlignVCenter)
+        painter.setPen(look.color("accent_text" if is_current else "text2"))
+        painter.setFont(look.font("small", 600))
+        painter.drawText(box.adjusted(7, 0, 0, 0), middle, section.number)
+        painter.setPen(look.color("accent_text" if is_current else "text"))
+        painter.setFont(look.font("bodyb" if is_current else "body"))
+        text_rect = box.adjusted(look.px(29), 0, -look.px(30 if number else 4), 0)
+        elided = painter.fontMetrics().elidedText(section.title, Qt.TextElideMode.ElideRight, int(text_rect.width()))
+        painter.drawText(text_rect, middle, elided)
+        painter.restore()
+
+
+class MinutesOutline(Panel):
+    """List the sections of the minutes and highlight the one in view.
+
+    ``section_activated`` fires when the user jumps to a section to edit it.
+    """
+
+    section_activated = Signal()
+
+    def __init__(self, text: MinutesTextEdit) -> None:
+        super().__init__("surface", margins=(12, 12, 12, 10), spacing=6)
+        self._text = text
+        self.sections: list[MinutesOutlineSection] = []
+        self.numbers: Mapping[str, tuple[int, ...]] = {}
+        self.lines = TextList()
+        self.lines.setAccessibleName(_("Plan"))
+        self.lines.setItemDelegate(_MinutesOutlineDelegate(self))
+        self.lines.setHorizontalScrollBarPolicy(Qt.ScrollBarPolicy.ScrollBarAlwaysOff)
+        self.sign = ThemedIcon("clock", "text2", 14)
+        self.saved = ElidedLabel("", "small")
+        self.add(row(8, label(_("Plan"), "strong")), (self.lines, 1), row(self.sign, (self.saved, 1), spacing=6))
+        self._is_syncing = False
+        self.lines.selectionModel().currentRowChanged.connect(self._scroll_to_section)
+        self.lines.clicked.connect(self._activate_section)
+        text.laid_out.connect(self._rebuild)
+        text.verticalScrollBar().valueChanged.connect(self._sync_with_scroll)
+
+    def set_save_status(self, text: str, icon: str = "clock") -> None:
+        """Show the save status of the minutes under the outline."""
+        if text != self.saved.whole_text():
+            self.saved.setText(text)
+        self.sign.set_picture(icon, "text2")
+        self.sign.setVisible(bool(text))
+
+    def show_numbers(self, numbers: Mapping[str, tuple[int, ...]]) -> None:
+        """Show the missing-item badges. ``numbers`` maps each fact key to its badge numbers."""
+        self.numbers = numbers
+        self.lines.viewport().update()
+
+    def _rebuild(self) -> None:
+        page = self._text.page
+        document = self._text.document()
+        names = {
+            MinutesEntryKind.DECISIONS: _("Decisions"),
+            MinutesEntryKind.END: _("Closing and signatures"),
+            MinutesEntryKind.ANNEXES: _("Annexes"),
+        }
+        sections = [MinutesOutlineSection("", _("Opening, attendance"), QTextCursor(document), [])]
+        for _source, span in page.read_paragraphs():
+            entry = page.entries.get(span.key)
+            number = ""
+            title = ""
+            if entry is not None and isinstance(entry.fact, ItemFact):
+                number = str(entry.fact.number or "")
+                title = entry.fact.title
+            elif entry is not None:
+                title = names.get(entry.kind, "")
+            elif isinstance(span.part, MarkdownLine) and span.part.heading in (1, 2):
+                title = join_run_texts(span.part.runs)
+                first, dot, rest = title.partition(". ")
+                number, title = (first, rest) if dot and first.isdigit() else ("", title)
+            if title:
+                sections.append(MinutesOutlineSection(number, title, QTextCursor(document.findBlock(span.start)), []))
+            sections[-1].keys.append(span.key)
+        self._is_syncing = True
+        self.sections = sections
+        self.lines.set_texts([f"{section.number} {section.title}".strip() for section in sections])
+        self._sync_with_scroll()
+
+    def _sync_with_scroll(self, _value: int = 0) -> None:
+        if (self.sections and not self.lines.hasFocus()) or self._is_syncing:
+            top = self._text.get_reading_position()
+            self._is_syncing = True
+            self.lines.setCurrentRow(max(0, sum(section.cursor.position() <= top for section in self.sections) - 1))
+        self._is_syncing = False
+
+    def _scroll_to_section(self, index: QModelIndex) -> None:
+        if not self._is_syncing and index.isValid():
+            self._text.scroll_to(QTextCursor(self.sections[index.row()].cursor))
+
+    def _activate_section(self, _index: object = None) -> None:
+        self._scroll_to_section(self.lines.currentIndex())
+        self._text.setFocus()
+        self.section_activated.emit()
+
+    def keyPressEvent(self, event: QKeyEvent) -> None:
+        """Go to the selected section on Enter."""
+        if event.key() in ENTER:
+            self._activate_section()
+        else:
+            super().keyPressEvent(event)

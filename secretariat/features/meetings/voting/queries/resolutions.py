@@ -1,0 +1,346 @@
+"""Load resolutions with their majority rules, eligible voters and counts."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Mapping, Sequence
+from dataclasses import replace
+from datetime import date, datetime
+from fractions import Fraction
+
+from sqlalchemy import select
+from sqlalchemy.orm import Session
+
+from secretariat.core.field_copying import copy_fields
+from secretariat.db.statement_cache import load_records_by
+from secretariat.features.association.rules import ASSEMBLIES, PARAMETERS, MeetingKind, StatuteRuleGroup, Statutes
+from secretariat.features.meetings.live_meeting import queries as live_meeting_queries
+from secretariat.features.meetings.live_meeting.listed_attendance import load_listed_snapshot
+from secretariat.features.meetings.live_meeting.rows import LiveMeetingDetail
+from secretariat.features.meetings.live_meeting.rules import PresenceSnapshot
+from secretariat.features.meetings.models import Meeting
+from secretariat.features.meetings.queries import electoral_roll as rolls
+from secretariat.features.meetings.queries.applicable_statutes import load_statutes_for_part
+from secretariat.features.meetings.queries.meetings import (
+    load_announced_item_ids,
+    load_meeting_statutes,
+    load_roll_record,
+)
+from secretariat.features.meetings.rules.quorum import compute_quorum_figures
+from secretariat.features.meetings.rules.states import AssemblyPart
+from secretariat.features.meetings.voting.models import (
+    BallotMark,
+    Election,
+    ElectionRound,
+    NamedVote,
+    OnlineBox,
+    OnlineVote,
+    Recusal,
+    Resolution,
+    VoteCount,
+)
+from secretariat.features.meetings.voting.rows import RecusalRow, ResolutionRow
+from secretariat.features.meetings.voting.rules.electorate import ADVANCE_CHANNELS, Electorate, build_electorate
+from secretariat.features.meetings.voting.rules.enums import BallotChoice, ResolutionState, VoteChannel
+from secretariat.features.meetings.voting.rules.for_against_majority import (
+    MajorityRule,
+    VoteTally,
+    deserialize_fraction,
+)
+from secretariat.features.meetings.voting.rules.resolution_outcome import CountingRules, decide_resolution
+from secretariat.features.meetings.voting.rules.result_snapshots import GroupTally, VoteDecision, VoteFigures
+from secretariat.features.members.models import Party
+
+_QUORUM_RULE_NAMES = tuple(parameter.name for parameter in PARAMETERS if parameter.group is StatuteRuleGroup.QUORUM)
+
+
+def build_majority_rule(statutes: Statutes) -> MajorityRule:
+    """Build the default majority rule from the statutes."""
+    return MajorityRule(
+        fraction=statutes.majority if statutes.specifies_majority else None,
+        base=statutes.majority_base,
+        is_strict=statutes.majority_is_strict,
+        has_casting_vote=statutes.casting_vote,
+        article=statutes.articles.get("majority", ""),
+    )
+
+
+def get_resolution_rule(resolution: Resolution) -> MajorityRule:
+    """Return the majority rule stored on a resolution."""
+    return copy_fields(MajorityRule, resolution, fraction=deserialize_fraction(resolution.fraction))
+
+
+def find_slate_resolution(session: Session, election_id: int) -> Resolution | None:
+    """Find the pending or open resolution that elects all of an election's candidates at once."""
+    is_waiting = Resolution.state.in_((ResolutionState.PENDING, ResolutionState.OPEN))
+    return session.scalar(select(Resolution).where(Resolution.election_id == election_id, is_waiting))
+
+
+def load_attendance_at(
+    session: Session,
+    meeting: Meeting,
+    part: AssemblyPart,
+    at: datetime,
+    today: date,
+    item_id: int | None = None,
+    *,
+    from_list: bool = False,
+) -> PresenceSnapshot:
+    """Load attendance at an instant, with the quorum required for a meeting part or agenda item (AG-22).
+
+    With ``from_list``, a meeting that was not opened is counted from its attendance list.
+    """
+    detail = live_meeting_queries.load_live_meeting_detail(session, meeting, now=at, today=today, reads_codes=False)
+    detail = detail.with_roll_at(at)
+    part_statutes = load_statutes_for_part(session, meeting, part, item_id)
+    if part_statutes != detail.statutes:
+        rules = replace(detail.statutes, **{name: getattr(part_statutes, name) for name in _QUORUM_RULE_NAMES})
+        figures = rolls.load_roll_detail(session, meeting, rules, today).as_of(at).quorum
+        detail = replace(detail, statutes=rules, figures=figures)
+    detail = add_advance_voters(session, detail)
+
+    def take_snapshot(source: LiveMeetingDetail) -> PresenceSnapshot:
+        is_listed = from_list and source.opened_at is None
+        return load_listed_snapshot(session, meeting, source) if is_listed else source.snapshot(at)
+
+    moment = take_snapshot(detail)
+    if meeting.kind is MeetingKind.COMMISSION and item_id is not None:
+        of_item = select(Resolution.id).where(Resolution.agenda_item_id == item_id)
+        if recused_ids := frozenset(
+            session.scalars(select(Recusal.party_id).where(Recusal.resolution_id.in_(of_item)))
+        ):
+            remaining = _exclude_recused(session, meeting, detail, recused_ids, at, today)
+            return replace(moment, quorum=take_snapshot(remaining).quorum)
+    return moment
+
+
+def _exclude_recused(
+    session: Session,
+    meeting: Meeting,
+    detail: LiveMeetingDetail,
+    recused_ids: frozenset[int],
+    at: datetime,
+    today: date,
+) -> LiveMeetingDetail:
+    """Leave a commission's recused members out of both the base and the count of its quorum (NET-35)."""
+    entries = rolls.load_roll_detail(session, meeting, detail.statutes, today).as_of(at).entries
+    figures = compute_quorum_figures((entry for entry in entries if entry.party_id not in recused_ids), detail.statutes)
+    figures = replace(
+        detail.figures,
+        base=figures.base,
+        threshold=figures.threshold,
+        non_voter_ids=detail.figures.non_voter_ids - recused_ids,
+    )
+    electors = tuple(elector for elector in detail.electors if elector.party_id not in recused_ids)
+    return replace(detail, electors=electors, figures=figures)
+
+
+def add_advance_voters(session: Session, detail: LiveMeetingDetail) -> LiveMeetingDetail:
+    """Return the meeting detail with its advance voters, if the statutes count them for the quorum."""
+    if not detail.statutes.quorum_counts_advance:
+        return detail
+    return replace(detail, advance=load_advance_voter_ids(session, detail.meeting.id))
+
+
+def load_advance_voter_ids(session: Session, meeting_id: int) -> frozenset[int]:
+    """Load the ids of parties that voted online or by post in at least one vote of a meeting.
+
+    Proxy givers are included only if represented members count for the quorum.
+    """
+    of_meeting = select(Resolution.id).where(Resolution.meeting_id == meeting_id)
+    rounds = select(ElectionRound.id).join(Election, Election.id == ElectionRound.election_id)
+    named = select(NamedVote.party_id).where(
+        NamedVote.resolution_id.in_(of_meeting), NamedVote.counted_as.in_(ADVANCE_CHANNELS)
+    )
+    marked = select(BallotMark.party_id).where(
+        BallotMark.resolution_id.in_(of_meeting)
+        | BallotMark.round_id.in_(rounds.where(Election.meeting_id == meeting_id)),
+        BallotMark.counted_as.in_(ADVANCE_CHANNELS),
+    )
+    voter_ids = {*session.scalars(named), *session.scalars(marked)}
+    cast = load_imported_voters(session, meeting_id)
+    giver_ids = {party_id for party_id, by in cast if party_id != by}
+    if giver_ids and load_meeting_statutes(session, session.get_one(Meeting, meeting_id)).quorum_counts_represented:
+        return frozenset(voter_ids | giver_ids | {by for _party_id, by in cast})
+    return frozenset(voter_ids - giver_ids | {by for _party_id, by in cast})
+
+
+def load_imported_voters(session: Session, meeting_id: int) -> set[tuple[int, int]]:
+    """Load a meeting's imported voters as (party id, id of the party that cast the votes) pairs."""
+    boxes = select(OnlineBox.voters).join(OnlineVote, OnlineVote.id == OnlineBox.online_vote_id)
+    lists = session.scalars(boxes.where(OnlineVote.meeting_id == meeting_id))
+    return {(party_id, by) for voters in lists for party_id, _votes, by in voters}
+
+
+def load_resolutions(session: Session, meeting_id: int) -> list[Resolution]:
+    return load_records_by(session, Resolution.meeting_id, meeting_id, Resolution.number)
+
+
+def load_resolution_rows(session: Session, meeting_id: int) -> tuple[ResolutionRow, ...]:
+    """Load a meeting's resolutions for display, ordered by number."""
+    records = load_resolutions(session, meeting_id)
+    recused = _load_recusals(session, [record.id for record in records])
+    late = find_late_resolution_ids(session, records)
+    return tuple(_build_resolution_row(record, recused.get(record.id, ()), record.id in late) for record in records)
+
+
+def load_resolution_row(session: Session, resolution: Resolution) -> ResolutionRow:
+    """Load one resolution for display, with its rule, recusals and results."""
+    late = find_late_resolution_ids(session, (resolution,))
+    return _build_resolution_row(resolution, load_recusal_rows(session, resolution.id), resolution.id in late)
+
+
+def find_late_resolution_ids(session: Session, resolutions: Sequence[Resolution]) -> frozenset[int]:
+    """Find which resolutions of one meeting were not announced to everyone in time (AG-10).
+
+    None is late if the agenda is not binding, or if a committee was never convened in writing.
+    """
+    late = [resolution for resolution in resolutions if resolution.is_late]
+    meeting = session.get(Meeting, late[0].meeting_id) if late else None
+    if meeting is None or (meeting.convened_on is None and meeting.kind not in ASSEMBLIES):
+        return frozenset()
+    if not load_meeting_statutes(session, meeting).agenda_binds:
+        return frozenset()
+    announced = load_announced_item_ids(session, meeting)
+    return frozenset(resolution.id for resolution in late if resolution.agenda_item_id not in announced)
+
+
+def _build_resolution_row(resolution: Resolution, recused: Iterable[RecusalRow], is_late: bool) -> ResolutionRow:
+    return copy_fields(
+        ResolutionRow,
+        resolution,
+        rule=get_resolution_rule(resolution),
+        is_late=is_late,
+        figures=VoteFigures.from_json(resolution.figures)
+        if resolution.figures and not resolution.result_text
+        else None,
+        recused=tuple(recused),
+    )
+
+
+def load_recusal_rows(session: Session, resolution_id: int) -> tuple[RecusalRow, ...]:
+    return tuple(_load_recusals(session, [resolution_id]).get(resolution_id, ()))
+
+
+def _load_recusals(session: Session, resolution_ids: Sequence[int]) -> dict[int, list[RecusalRow]]:
+    by_resolution: dict[int, list[RecusalRow]] = {}
+    query = (
+        select(Recusal, Party.name)
+        .join(Party, Party.id == Recusal.party_id)
+        .where(Recusal.resolution_id.in_(resolution_ids))
+        .order_by(Party.sort_key, Recusal.id)
+    )
+    for recusal, name in session.execute(query):
+        by_resolution.setdefault(recusal.resolution_id, []).append(copy_fields(RecusalRow, recusal, name=name))
+    return by_resolution
+
+
+def find_recusal(session: Session, resolution_id: int, party_id: int) -> Recusal | None:
+    query = select(Recusal).where(Recusal.resolution_id == resolution_id, Recusal.party_id == party_id)
+    return session.scalar(query)
+
+
+def load_named_votes(session: Session, resolution_id: int) -> dict[int, NamedVote]:
+    """Load the individual choices recorded for a non-secret resolution, by party id."""
+    query = select(NamedVote).where(NamedVote.resolution_id == resolution_id).order_by(NamedVote.id)
+    return {vote.party_id: vote for vote in session.scalars(query)}
+
+
+def load_ballot_marks(
+    session: Session, *, resolution_id: int | None = None, round_id: int | None = None
+) -> dict[int, BallotMark]:
+    """Load the « has voted » marks of a resolution or an election round, by party id."""
+    condition = BallotMark.resolution_id == resolution_id if round_id is None else BallotMark.round_id == round_id
+    return {
+        mark.party_id: mark for mark in session.scalars(select(BallotMark).where(condition).order_by(BallotMark.id))
+    }
+
+
+def load_count_records(session: Session, resolution_id: int) -> list[VoteCount]:
+    """Load a resolution's vote count records, ordered by college and channel."""
+    return load_records_by(session, VoteCount.resolution_id, resolution_id, VoteCount.college, VoteCount.counted_as)
+
+
+def load_counts(session: Session, resolution_id: int) -> tuple[GroupTally, ...]:
+    """Load a resolution's tallies, one per college and voting channel."""
+    return tuple(
+        GroupTally(counted_as=row.counted_as, college=row.college, tally=copy_fields(VoteTally, row))
+        for row in load_count_records(session, resolution_id)
+    )
+
+
+def load_electorate(
+    session: Session,
+    meeting: Meeting,
+    moment: PresenceSnapshot,
+    *,
+    resolution_id: int | None = None,
+    round_id: int | None = None,
+) -> Electorate:
+    """Load the voters of a resolution or round: those attending or having voted, minus the recused."""
+    marks = load_ballot_marks(session, resolution_id=resolution_id, round_id=round_id)
+    cast = {party_id: mark.counted_as for party_id, mark in marks.items()}
+    recused: frozenset[int] = frozenset()
+    if resolution_id is not None:
+        named = load_named_votes(session, resolution_id)
+        cast |= {party_id: vote.counted_as for party_id, vote in named.items()}
+        recused = frozenset(row.party_id for row in load_recusal_rows(session, resolution_id))
+    prevails = load_meeting_statutes(session, meeting).advance_vote_prevails
+    return build_electorate(moment, recused, cast, prevails)
+
+
+def load_meeting_college_weights(session: Session, meeting: Meeting) -> dict[str, Fraction]:
+    """Load each college's exact weight from the meeting's frozen roll, else from the settings (AG-28)."""
+    roll = load_roll_record(session, meeting.id)
+    weights: Mapping[str, str] = rolls.load_college_weights(session) if roll is None else roll.college_weights
+    return {college: Fraction(weight) for college, weight in weights.items()}
+
+
+def sum_by_channel(counted: Iterable[GroupTally]) -> dict[VoteChannel, VoteTally]:
+    """Add up tallies by voting channel (room, remote, proxy, online or post)."""
+    tallies: dict[VoteChannel, VoteTally] = {}
+    for count in counted:
+        tallies[count.counted_as] = tallies.get(count.counted_as, VoteTally()) + count.tally
+    return tallies
+
+
+def resolve_part(meeting: Meeting, part: AssemblyPart) -> AssemblyPart:
+    """Return the part that applies; only a mixed assembly has a choice of two."""
+    if meeting.kind is MeetingKind.EXTRAORDINARY:
+        return AssemblyPart.EXTRAORDINARY
+    return part if meeting.kind is MeetingKind.MIXED else AssemblyPart.ORDINARY
+
+
+def load_counting_rules(session: Session, meeting: Meeting, rule: MajorityRule, voters: Electorate) -> CountingRules:
+    """Combine a majority rule with the vote totals and college weights needed to decide a vote."""
+    statutes = load_meeting_statutes(session, meeting)
+    weights = load_meeting_college_weights(session, meeting) if statutes.votes_by_college else None
+    return CountingRules(rule=rule, bases=voters.bases, weights=weights, empty=statutes.empty_college)
+
+
+def compute_resolution_decision(
+    session: Session,
+    meeting: Meeting,
+    rule: MajorityRule,
+    counted: tuple[GroupTally, ...],
+    voters: Electorate,
+    casting: BallotChoice | None,
+) -> VoteDecision:
+    """Decide a resolution from its counts. Raises ``CollegeWeightsError`` if weights are invalid."""
+    counting_rules = load_counting_rules(session, meeting, rule, voters)
+    return decide_resolution(counted, counting_rules, casting)
+
+
+def load_rule_at(session: Session, resolution: Resolution, voters: Electorate, at: datetime) -> MajorityRule:
+    """Load a resolution's majority rule at an instant: a non-voting chair has no casting vote (CA-8)."""
+    rule = get_resolution_rule(resolution)
+    chair_id = live_meeting_queries.find_chair_at(session, resolution.meeting_id, at)
+    if chair_id is None or voters.channels.get(chair_id, VoteChannel.PROXY) is not VoteChannel.PROXY:
+        return rule
+    return replace(rule, has_casting_vote=False)
+
+
+def find_chair_choice(session: Session, meeting_id: int, resolution_id: int, at: datetime) -> BallotChoice | None:
+    """Find the named vote of the person chairing at an instant, or None if there is none."""
+    chair_id = live_meeting_queries.find_chair_at(session, meeting_id, at)
+    vote = load_named_votes(session, resolution_id).get(chair_id) if chair_id is not None else None
+    return None if vote is None else vote.choice

@@ -1,0 +1,69 @@
+"""Manage member categories and the voting colleges that group them."""
+
+from __future__ import annotations
+
+from fractions import Fraction
+
+from secretariat.core.i18n import N_
+from secretariat.core.text_normalization import normalize
+from secretariat.db.unit_of_work import WriteUnit
+from secretariat.features.association.base_service import BaseService
+from secretariat.features.members.commands import SaveCategory, SaveCollege
+from secretariat.features.members.models import Category, College
+from secretariat.features.members.rules.errors import CollegeWeightsExceededError, NameTakenError
+from secretariat.features.members.service.deletion import check_row_unreferenced
+
+
+class CategoryAndCollegeActions(BaseService):
+    """Add, change and remove categories and colleges."""
+
+    def save_category(self, command: SaveCategory) -> int:
+        """Add or change a category and return its id. Raises ``NameTakenError``."""
+        with self._store.write(N_("Category {name} recorded"), name=command.name) as unit:
+            _check_name_free(unit, Category, command.name, command.id)
+            return unit.save(Category, command.id, command).id
+
+    def remove_category(self, category_id: int) -> None:
+        """Remove an unused category. Raises ``InUseError`` if it is in use."""
+        with self._store.write("") as unit:
+            row = unit.load(Category, category_id)
+            unit.label(N_("Category {name} removed"), name=row.name)
+            check_row_unreferenced(unit, Category, row.id, row.name)
+            unit.delete(row)
+
+    def save_college(self, command: SaveCollege) -> int:
+        """Add or change a college and return its id. Raises ``NameTakenError`` or ``CollegeWeightsExceededError``."""
+        with self._store.write(N_("College {name} recorded"), name=command.name) as unit:
+            _check_name_free(unit, College, command.name, command.id)
+            _check_weights(unit, command)
+            return unit.save(College, command.id, command).id
+
+    def remove_college(self, college_id: int) -> None:
+        """Remove an unused college. Raises ``InUseError`` if it is in use."""
+        with self._store.write("") as unit:
+            row = unit.load(College, college_id)
+            unit.label(N_("College {name} removed"), name=row.name)
+            check_row_unreferenced(unit, College, row.id, row.name)
+            unit.delete(row)
+
+
+def _check_weights(unit: WriteUnit, command: SaveCollege) -> None:
+    """Raise ``CollegeWeightsExceededError`` if the weights would add up to more than 1.
+
+    A smaller total is only reported on screen, because colleges are entered one by one.
+    """
+    if not command.weight:
+        return
+    others = unit.session.query(College.weight).filter(College.id != (command.id or 0), College.weight != "")
+    total = sum((Fraction(weight) for (weight,) in others), Fraction(command.weight))
+    if total > 1:
+        raise CollegeWeightsExceededError(
+            N_("The college weights would total {total}, which is over 100 %. Lower another weight first."),
+            total=total,
+        )
+
+
+def _check_name_free(unit: WriteUnit, kind: type[Category] | type[College], name: str, except_id: int | None) -> None:
+    for row_id, existing_name in unit.session.query(kind.id, kind.name):
+        if row_id != except_id and normalize(existing_name) == normalize(name):
+            raise NameTakenError(N_("“{name}” exists already. Choose another name."), name=name)

@@ -1,0 +1,84 @@
+"""Manage the contacts of organisations, their roles and consents."""
+
+from __future__ import annotations
+
+from datetime import date
+
+from secretariat.core.errors import UserError, ValidationError
+from secretariat.core.field_copying import Unchanged
+from secretariat.core.i18n import N_
+from secretariat.features.association.base_service import BaseService
+from secretariat.features.members.commands import AddConsent, AddContact, EditContact
+from secretariat.features.members.models import Consent, Contact, Party
+from secretariat.features.members.mutations.consent_withdrawal import withdraw_party_consent
+from secretariat.features.members.mutations.edit_member import end_contact, record_rename, set_roles, update_party_names
+from secretariat.features.members.mutations.find_or_create_persons import (
+    build_contact_values,
+    build_person_key,
+    build_person_values,
+    find_existing_persons,
+)
+from secretariat.features.members.rules.field_definitions import PERSON_FACTS
+
+
+class ContactActions(BaseService):
+    """Add, change and end contacts and consents."""
+
+    def add_contact(self, command: AddContact) -> int:
+        """Add a person to an organisation and return the contact id. A new representative replaces the old one."""
+        contact = command.contact
+        with self._store.write("") as unit:
+            organisation = unit.get(Party, command.organisation_id)
+            since = contact.since or self._today(unit)
+            person_id = contact.person_id or find_existing_persons(unit, [contact]).get(build_person_key(contact))
+            if person_id is None:
+                row = build_person_values(0, contact)
+                row.pop("id")
+                person_id = unit.add(Party(**row)).id
+            person = unit.get(Party, person_id)
+            unit.label(N_("{person} added to {name}"), person=person.name, name=organisation.name)
+            position = unit.session.query(Contact).filter_by(organisation_id=organisation.id).count()
+            added = unit.add(Contact(**build_contact_values(organisation.id, person.id, contact, position, since)))
+            set_roles(unit, added, contact.roles, since)
+            return added.id
+
+    def edit_contact(self, command: EditContact) -> None:
+        """Change a contact, its person and its roles. Raises ``UserError`` if the record changed meanwhile."""
+        with self._store.write("") as unit:
+            contact = unit.edit(Contact, command.contact_id, command.version)
+            person = unit.get(Party, contact.person_id)
+            old_name = person.name
+            for name in ("function", *PERSON_FACTS):
+                value = getattr(command, name)
+                if not isinstance(value, Unchanged):  # function, e-mail and phone are stored on the contact
+                    setattr(contact if hasattr(Contact, name) else person, name, value)
+            update_party_names(person)
+            unit.label(N_("Contact {name} changed"), name=person.name)
+            if not person.email:
+                person.email = contact.email
+            record_rename(unit, person, old_name)
+            if not isinstance(command.roles, Unchanged):
+                set_roles(unit, contact, command.roles, command.roles_since or self._today(unit))
+
+    def remove_contact(self, contact_id: int, on: date | None = None) -> None:
+        """End a contact and its roles on the day before ``on`` (default: today), keeping the person and history."""
+        with self._store.write("") as unit:
+            contact = unit.load(Contact, contact_id)
+            unit.label(N_("Contact {name} removed"), name=unit.get(Party, contact.person_id).name)
+            end_contact(unit, contact, on or self._today(unit))
+
+    def add_consent(self, command: AddConsent) -> int:
+        """Record a consent and return its id, or record an opt-out, which ends current consents, and return 0.
+
+        Raises ``ValidationError`` if the date is in the future.
+        """
+        with self._store.write("") as unit:
+            person = unit.get(Party, command.party_id)
+            if command.given_on > self._today(unit):
+                raise ValidationError({"given_on": UserError(N_("This date is in the future."))})
+            if command.is_refused:
+                unit.label(N_("Refusal of {name} recorded"), name=person.name)
+                withdraw_party_consent(unit, person.id, command.purpose, command.given_on, command.wording)
+                return 0
+            unit.label(N_("Consent of {name} recorded"), name=person.name)
+            return unit.save(Consent, None, command).id

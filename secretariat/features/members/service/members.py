@@ -1,0 +1,359 @@
+"""Provide the members service: one method per user action, and the queries of the member screens."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from datetime import date
+
+from secretariat.core.field_copying import Unchanged
+from secretariat.core.i18n import N_, _
+from secretariat.core.locale_formatting import format_short_date
+from secretariat.db.change_journal import counter
+from secretariat.db.unit_of_work import ReadUnit, WriteUnit
+from secretariat.features.association.base_service import query_method
+from secretariat.features.association.queries import load_statutes_on
+from secretariat.features.association.rules import MeetingKind
+from secretariat.features.members.commands import (
+    AddMember,
+    AdmitMembers,
+    BulkChange,
+    ChangeState,
+    EditMember,
+    NewMemberData,
+    Readmit,
+    SetHeadcount,
+)
+from secretariat.features.members.hookspecs import ADD_TASKS, WRITE_OFF_DEBTS
+from secretariat.features.members.models import Membership, MembershipState, Party
+from secretariat.features.members.mutations import membership_states
+from secretariat.features.members.mutations.bulk_insert import ADDED_BY_HAND, PROSPECT_ADDED, insert_members
+from secretariat.features.members.mutations.edit_member import (
+    edit_party,
+    load_latest_membership,
+    set_headcount,
+    tidy_person_name,
+    toggle_party_kind,
+)
+from secretariat.features.members.mutations.household_moves import get_home_address, move_household
+from secretariat.features.members.mutations.households import group_into_household, remove_from_household, set_guardian
+from secretariat.features.members.queries.addressees import load_active_member_ids, load_addressees, load_payer_rows
+from secretariat.features.members.queries.dues_options import load_current_discounts, load_taken_activities
+from secretariat.features.members.queries.duplicates import (
+    find_duplicate_members,
+    load_merge_survivors,
+    load_non_duplicate_pairs,
+)
+from secretariat.features.members.queries.households import load_household_ids
+from secretariat.features.members.queries.members import (
+    compute_next_member_number,
+    find_similar_members,
+    load_categories,
+    load_colleges,
+    load_domains,
+    load_latest_numbers,
+    load_member_detail,
+)
+from secretariat.features.members.queries.membership_history_completeness import load_member_coverage
+from secretariat.features.members.rows import AdmissionSummary, BulkSummary, MemberAddressee, MemberDetail, SimilarRow
+from secretariat.features.members.rules.errors import NotAdmittedError, WrongStateError
+from secretariat.features.members.rules.members import (
+    ENDED,
+    NUMBER_SERIES,
+    PartyKind,
+    State,
+    compute_number_width,
+    format_party_name,
+)
+from secretariat.features.members.rules.membership_history_completeness import MembershipHistoryCoverage
+from secretariat.features.members.service import bulk_changes as bulk_admission
+from secretariat.features.members.service import bulk_changes as bulk_change
+from secretariat.features.members.service.categories import CategoryAndCollegeActions
+from secretariat.features.members.service.contacts import ContactActions
+from secretariat.features.members.service.custom_fields import CustomFieldActions
+from secretariat.features.members.service.deletion import remove_parties
+from secretariat.features.members.service.households import HouseholdActions
+from secretariat.features.members.service.saved_lists import SavedListServiceMixin
+
+_ARCHIVED = (N_("Member {name} archived"), N_("{count} members archived"))
+_RESTORED = (N_("Member {name} unarchived"), N_("{count} members unarchived"))
+_PERSON = N_("“{name}” is now a person")
+_ORGANISATION = N_("“{name}” is now an organisation")
+Tasks = Sequence[tuple[str, date | None]]
+"""Tasks as ``(text, due date or None)``."""
+_DELETED = (N_("Member {name} deleted"), N_("{count} members deleted"))
+
+
+class MembersService(
+    ContactActions, HouseholdActions, CategoryAndCollegeActions, SavedListServiceMixin, CustomFieldActions
+):
+    """Add, edit and end members, their contacts, categories, colleges and domains of competence."""
+
+    categories = query_method(load_categories)
+    colleges = query_method(load_colleges)
+    domains = query_method(load_domains)
+    picker_rows = query_method(load_payer_rows)
+    active_ids = query_method(load_active_member_ids)
+    survivors = query_method(load_merge_survivors)
+    duplicates = query_method(find_duplicate_members)
+
+    def member(self, party_id: int, on: date | None = None) -> MemberDetail:
+        """Return a member's full record, with contact roles as of ``on`` (default: today)."""
+        with self._store.read() as unit:
+            return load_member_detail(unit.session, party_id, on or self._today(unit))
+
+    def addressees(self, party_ids: Sequence[int]) -> dict[int, MemberAddressee]:
+        """Return the name and addresses to which each of these members' mail goes today, by party id."""
+        with self._store.read() as unit:
+            return load_addressees(unit.session, self._today(unit), party_ids=party_ids, with_non_members=True)
+
+    def taken_activities(self) -> dict[int, str]:
+        """Return the names by id of the activities that are on a record."""
+        with self._store.read() as unit:
+            return {id_: name for names in load_taken_activities(unit.session).values() for id_, name in names.items()}
+
+    def has_discounts(self) -> bool:
+        """Return whether any member has a discount that is not over."""
+        with self._store.read() as unit:
+            return bool(load_current_discounts(unit.session, self._today(unit)))
+
+    def coverage(self) -> MembershipHistoryCoverage:
+        """Return the periods for which the list of members is complete."""
+        with self._store.read() as unit:
+            return load_member_coverage(unit.session, self._store.clock.now())
+
+    def next_number(self) -> str:
+        """Return the number that the next member would get, without reserving it."""
+        with self._store.read() as unit:
+            row = unit.session.query(counter.c.next).filter(counter.c.series == NUMBER_SERIES).first()
+            number = compute_next_member_number(unit.session, row.next if row else 1)
+            return str(number).zfill(compute_number_width(load_latest_numbers(unit.session)))
+
+    def find_similar(
+        self, name: str, postcode: str = "", siret: str = "", email: str = "", except_id: int | None = None
+    ) -> tuple[SimilarRow, ...]:
+        """Return existing members that may duplicate the one being entered, best match first. Advisory only."""
+        with self._store.read() as unit:
+            matches = find_similar_members(
+                unit.session, name=name, postcode=postcode, siret=siret, email=email, except_id=except_id
+            )
+            distinct_pairs = load_non_duplicate_pairs(unit.session) if matches and except_id else set()
+            return tuple(match for match in matches if {match.party_id, except_id} not in distinct_pairs)
+
+    def add_member(self, command: NewMemberData, tasks: Tasks = ()) -> int:
+        """Add a member with its contacts and return the party id.
+
+        Raises ``NumberTakenError`` or ``NoCategoryError``.
+        """
+        name = format_party_name(command.kind, command.name, command.first_name, command.last_name)
+        with self._store.write(PROSPECT_ADDED if command.state is State.PROSPECT else ADDED_BY_HAND, name=name) as unit:
+            if command.state is State.ACTIVE:
+                self._check_admission_decided(unit, command.admitted_by and command.admitted_on)
+            party_id = insert_members(unit, [command], self._today(unit))[0]
+            if isinstance(command, AddMember) and command.housemate_id is not None:
+                group_into_household(unit, (party_id, command.housemate_id))
+            if isinstance(command, AddMember) and command.guardian is not None:
+                set_guardian(unit, party_id, command.guardian)
+            for add_tasks in ADD_TASKS.all() if tasks else ():
+                add_tasks(unit, party_id, tasks)
+            return party_id
+
+    def add_members_in_bulk(self, members: Sequence[NewMemberData]) -> list[int]:
+        """Add already validated members in one step, and return their party ids in the same order."""
+        with self._store.write(N_("{count} members added"), count=len(members)) as unit:
+            return insert_members(unit, members, self._today(unit))
+
+    def edit_member(self, command: EditMember, headcount: SetHeadcount | None = None, tasks: Tasks = ()) -> None:
+        """Change the given fields of a member, and optionally its headcount, in one step.
+
+        Raises ``NumberTakenError``, or ``UserError`` if the record changed meanwhile.
+        """
+        with self._store.write(N_("Member {name} changed"), name="") as unit:
+            old_address = get_home_address(unit.get(Party, command.party_id))
+            party = edit_party(unit, command)
+            if not isinstance(command.housemate_id, Unchanged):
+                _move_to_household(unit, party.id, command.housemate_id)
+            if not isinstance(command.guardian, Unchanged):
+                set_guardian(unit, party.id, command.guardian)
+            if party.kind is PartyKind.PERSON:
+                move_household(unit, party, old_address, self._today(unit))
+            if headcount is not None:
+                set_headcount(unit, party.id, headcount.count, headcount.counted_on)
+            for add_tasks in ADD_TASKS.all() if tasks else ():
+                add_tasks(unit, party.id, tasks)
+            unit.label(N_("Member {name} changed"), name=party.name)
+
+    def toggle_member_kind(self, party_id: int, version: int | None = None) -> None:
+        """Convert an organisation to a person or the reverse, since imported lists often get this wrong.
+
+        Raises ``InUseError``, or ``UserError`` if the record changed meanwhile.
+        """
+        with self._store.write(N_("Member {name} changed"), name="") as unit:
+            party = unit.edit(Party, party_id, version)
+            toggle_party_kind(unit, party)
+            is_person = party.kind is PartyKind.PERSON
+            unit.label(_PERSON if is_person else _ORGANISATION, name=party.name)
+
+    def set_headcount(self, command: SetHeadcount) -> None:
+        """Record an organisation's number of jobs on a date."""
+        with self._store.write(N_("Headcount of {name} recorded"), name="") as unit:
+            party = unit.get(Party, command.party_id)
+            unit.label(N_("Headcount of {name} recorded"), name=party.name)
+            set_headcount(unit, party.id, command.count, command.counted_on)
+
+    def change_state(self, command: ChangeState) -> None:
+        """Move a party's current membership to another state.
+
+        Raises ``WrongStateError``, or ``UserError`` if the record changed meanwhile.
+        """
+        with self._store.write(N_("State changed")) as unit:
+            party = unit.get(Party, command.party_id)
+            membership = load_latest_membership(unit, command.party_id)
+            unit.load(Membership, membership.id, command.version)
+            unit.label(N_("{name}: state “{state}”"), name=party.name, state=_(command.state.label))
+            if command.state is State.ACTIVE and membership.state in (State.PROSPECT, State.CANDIDATE):
+                decided = command.decided_by or membership.admitted_by or membership.admitted_on
+                self._check_admission_decided(unit, decided)
+            today = self._today(unit)
+            if command.since > today:
+                unit.label(
+                    N_("{name} will have the status “{state}” from {day}"),
+                    name=party.name,
+                    state=_(command.state.label),
+                    day=format_short_date(command.since),
+                )
+            membership_states.change_membership_state(
+                unit, membership, command.state, command.since, command.decided_by, command.reason, today=today
+            )
+            if command.cancels_dues and command.state in ENDED:
+                for write_off in WRITE_OFF_DEBTS.all():
+                    write_off(unit, party.id, today, command.reason or _(command.state.label))
+
+    def apply_scheduled_states(self) -> int:
+        """Apply the scheduled membership state changes whose date has come, and return their number."""
+        return membership_states.apply_scheduled_states(self._store)
+
+    def readmit(self, command: Readmit) -> int:
+        """Open a new membership for a member who left, and return its id.
+
+        Raises ``WrongStateError`` or ``NotAdmittedError``.
+        """
+        with self._store.write(N_("Member readmitted")) as unit:
+            party = unit.get(Party, command.party_id)
+            unit.label(N_("{name} readmitted"), name=party.name)
+            if command.state is State.ACTIVE:
+                self._check_admission_decided(unit, command.admitted_by or command.admitted_on)
+            last = load_latest_membership(unit, command.party_id)
+            if last.state not in ENDED:
+                raise WrongStateError(N_("“{name}” is still a member. Use “Change status” instead."), name=party.name)
+            if last.left_on is not None and command.joined_on < last.left_on:
+                raise WrongStateError(N_("The return date must be after the leaving date."))
+            party.is_archived = False
+            admitted_on = command.admitted_on or (command.joined_on if command.admitted_by else None)
+            membership = unit.save(
+                Membership, None, command, number=last.number, admitted_on=admitted_on, state_since=command.joined_on
+            )
+            unit.add(
+                MembershipState(
+                    membership_id=membership.id,
+                    state=command.state,
+                    since=command.joined_on,
+                    decided_by=command.admitted_by,
+                )
+            )
+            return membership.id
+
+    def archive_members(self, party_ids: Sequence[int], *, archived: bool = True) -> None:
+        """Archive members without deleting anything, or restore them if ``archived`` is false."""
+        with self._store.write("") as unit:
+            rows = [unit.load(Party, party_id) for party_id in party_ids]
+            _set_journal_label(unit, rows, _ARCHIVED if archived else _RESTORED)
+            for row in rows:
+                row.is_archived = archived
+
+    def tidy_names(self, party_ids: Sequence[int]) -> None:
+        """Correct, in one step, the names of persons that are written in capitals or in lower case."""
+        with self._store.write(N_("Capitals of names tidied")) as unit:
+            for party_id in party_ids:
+                tidy_person_name(unit, unit.load(Party, party_id))
+
+    def delete_members(self, party_ids: Sequence[int]) -> None:
+        """Delete members and the persons who were only their contacts.
+
+        Raises ``InUseError`` if dues or meetings reference one of them.
+        """
+        with self._store.write("") as unit:
+            rows = [unit.load(Party, party_id) for party_id in party_ids]
+            _set_journal_label(unit, rows, _DELETED)
+            remove_parties(unit, rows)
+
+    def preview_bulk_change(self, command: BulkChange) -> BulkSummary:
+        """Summarize, field by field, the effect of a bulk change without applying it."""
+        with self._store.read() as unit:
+            return bulk_change.summarize_bulk_change(unit, command)
+
+    def bulk_change(self, command: BulkChange) -> int:
+        """Change many members in one step and return how many actually changed.
+
+        Raises ``WrongStateError`` or ``NotAdmittedError``.
+        """
+        with self._store.write(N_("{count} members changed"), count=len(command.party_ids)) as unit:
+            if command.state is State.ACTIVE and bulk_change.has_pending_admission(unit, command.party_ids):
+                self._check_admission_decided(unit, command.decided_by)
+            changed = bulk_change.apply_bulk_change(unit, command, self._today(unit))
+            if len(command.party_ids) == 1:
+                is_departure = command.state is State.RESIGNED
+                label = N_("Departure of {name} recorded") if is_departure else N_("Member {name} changed")
+                unit.label(label, name=unit.get(Party, command.party_ids[0]).name)
+            else:
+                unit.label(N_("{count} members changed"), count=changed)
+            return changed
+
+    def preview_admission(self, command: AdmitMembers) -> AdmissionSummary:
+        """Summarize the effect of admitting several members without applying it."""
+        with self._store.read() as unit:
+            return bulk_admission.summarize_admission(unit, command)
+
+    def admit_members(self, command: AdmitMembers) -> int:
+        """Admit several members by one decision and return how many changed. Raises ``WrongStateError``."""
+        with self._store.write("") as unit:
+            assert command.admitted_on is not None
+            self._check_not_future(unit, command.admitted_on)
+            changed = bulk_admission.apply_admission(unit, command, self._today(unit))
+            if len(command.party_ids) == 1:
+                unit.label(N_("{name} admitted"), name=unit.get(Party, command.party_ids[0]).name)
+            else:
+                unit.label(N_("{count} members admitted"), count=changed)
+            return changed
+
+    def _check_admission_decided(self, unit: ReadUnit, decision: object) -> None:
+        """Raise ``NotAdmittedError`` if the statutes require a board decision and there is none."""
+        statutes = load_statutes_on(unit.session, MeetingKind.ORDINARY, self._today(unit))
+        if statutes.admissions_by_board and not decision:
+            raise NotAdmittedError(
+                N_(
+                    "Under your statutes, the board approves admissions. Fill in “Admitted by” and “Admitted on”,"
+                    " or choose the status “Candidate”."
+                )
+            )
+
+    def _check_not_future(self, unit: ReadUnit, since: date) -> None:
+        if since > self._today(unit):
+            raise WrongStateError(N_("This date is in the future. Record the admission once it is decided."))
+
+
+def _move_to_household(unit: WriteUnit, party_id: int, housemate_id: int | None) -> None:
+    """Move one person to another's household, or to none, leaving the former housemates together."""
+    household_ids = load_household_ids(unit.session)
+    if housemate_id in household_ids and household_ids[housemate_id] == household_ids.get(party_id):
+        return
+    remove_from_household(unit, party_id)
+    if housemate_id is not None:
+        group_into_household(unit, (party_id, housemate_id))
+
+
+def _set_journal_label(unit: WriteUnit, rows: Sequence[Party], messages: tuple[str, str]) -> None:
+    singular, plural = messages
+    if len(rows) == 1:
+        unit.label(singular, name=rows[0].name)
+    else:
+        unit.label(plural, count=len(rows))

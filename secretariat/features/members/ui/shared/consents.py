@@ -1,0 +1,116 @@
+"""Show the consent history of a party and record a new consent or opt-out."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Collection, Sequence
+from functools import partial
+from typing import Any
+
+from PySide6.QtCore import QSize
+from PySide6.QtWidgets import QWidget
+
+from secretariat.core import locale_formatting
+from secretariat.core.date_parsing import DateTense
+from secretariat.core.i18n import _
+from secretariat.core.member_kind import MemberKind
+from secretariat.core.roles import Permission
+from secretariat.features.members.commands import AddConsent
+from secretariat.features.members.rows import ConsentRow
+from secretariat.features.members.rules.members import DEFAULT_CONSENT_TEXTS, Purpose
+from secretariat.ui.dialogs.form import FormDialog
+from secretariat.ui.widgets.basic_controls import button, column, fill_layout, label, row, wrap_layout
+from secretariat.ui.widgets.validated_form_grid import FormWidget
+
+PURPOSES: dict[str, str] = {purpose.value: purpose.label for purpose in Purpose}
+_OPT_OUT_PURPOSES = (Purpose.NEWSLETTER, Purpose.TENDERS)
+
+
+def list_unused_purposes(features: Collection[str], member_kind: MemberKind = MemberKind.BOTH) -> tuple[Purpose, ...]:
+    """List the purposes that only concern a feature that is switched off, or organisations that are not there."""
+    switched_off = () if "newsletter" in features else _OPT_OUT_PURPOSES
+    return switched_off if member_kind.has_organisations else (*switched_off, Purpose.TENDERS, Purpose.PUBLICATION)
+
+
+class ConsentHistoryWidget(QWidget):
+    """Show the consent history of each purpose, with buttons that call ``on_record(purpose, is_refused)``.
+
+    The ``unused`` purposes appear only if ``consents`` holds some of theirs.
+    """
+
+    def __init__(
+        self, consents: Sequence[ConsentRow], on_record: Callable[[str, bool], Any] | None, unused: Collection[str]
+    ) -> None:
+        super().__init__()
+        box = column(spacing=8)
+        self.setLayout(box)
+        offered = [purpose for purpose in PURPOSES if purpose not in unused]
+        for purpose in dict.fromkeys((*offered, *(consent.purpose for consent in consents))):
+            history = sorted(
+                (consent for consent in consents if consent.purpose == purpose),
+                key=lambda consent: consent.id,
+                reverse=True,
+            )
+            name = _(PURPOSES.get(purpose, purpose))
+            history_labels = [label(text, "small", wrap=True) for text in map(_format_consent, history)] or [
+                label(_("Never asked"), "small")
+            ]
+            line = row((column(label(name, wrap=True), *history_labels, spacing=1), 1))
+            is_active = any(consent.withdrawn_on is None for consent in history)
+            actions = [(_("Withdraw…"), True)] if is_active else [(_("Agrees…"), False)]
+            actions += [(_("Refuses…"), True)] if not history and purpose in _OPT_OUT_PURPOSES else []
+            for text, is_refused in actions:
+                if on_record is not None:
+                    action_button = button(
+                        text, "link", compact=True, on=partial(on_record, purpose, is_refused), needs=Permission.COMMON
+                    )
+                    action_button.setAccessibleName(_("{title}: {state}", title=name, state=text))
+                    fill_layout(line, action_button)
+            fill_layout(box, wrap_layout(line))
+
+
+def _format_consent(consent: ConsentRow) -> str:
+    given_on = locale_formatting.format_short_date(consent.given_on)
+    quoted_text = consent.wording and _("“{text}”", text=consent.wording)
+    if consent.withdrawn_on is None:
+        dates_text = _("Agreed on {date}", date=given_on)
+    elif consent.withdrawn_on == consent.given_on:
+        dates_text = _("Refused on {date}", date=given_on)
+    else:
+        dates_text = _(
+            "Agreed on {date}, withdrawn on {until}",
+            date=given_on,
+            until=locale_formatting.format_short_date(consent.withdrawn_on),
+        )
+    return " · ".join(filter(None, (dates_text, quoted_text)))
+
+
+def open_consent_dialog(
+    page: Any, party_id: int, name: str, purpose: str, *, is_refused: bool, then: Callable[[], Any] | None = None
+) -> FormDialog:
+    """Open the dialog that records a consent (date and exact text) or an opt-out (date only)."""
+    context = page.context
+    form = FormWidget(context)
+    form.add_date("given_on", _("Day"), context.today(), tense=DateTense.PAST, span=5, required=True)
+    if not is_refused:
+        form.add_paragraphs(
+            "wording",
+            _("Text shown to the person"),
+            _(DEFAULT_CONSENT_TEXTS[Purpose(purpose)]) if purpose in PURPOSES else "",
+            required=True,
+            help=_("Copy the sentence that the person ticked, signed or heard. It serves as proof."),
+        )
+    verb = _("Record the refusal") if is_refused else _("Record the consent")
+    dialog = FormDialog(
+        page,
+        form,
+        title=_(PURPOSES.get(purpose, purpose)),
+        subtitle=name,
+        verb=verb,
+        then=then,
+        size=QSize(520, 250 if is_refused else 390),
+        send=context.opened.members.add_consent,
+        make=lambda values: AddConsent(party_id=party_id, purpose=purpose, is_refused=is_refused, **values),
+        draft_name=f"consent:{party_id}:{purpose}:{is_refused}",
+    )
+    dialog.begin()
+    return dialog

@@ -1,0 +1,429 @@
+"""Define the member commands: members list, lists, import, photos, export."""
+
+from __future__ import annotations
+
+import re
+from argparse import SUPPRESS
+from collections.abc import Iterator, Sequence
+from pathlib import Path
+from typing import TYPE_CHECKING, Any
+
+from secretariat.cli.command_context import (
+    CommandContext,
+    add_command,
+    add_command_group,
+    check_document_path,
+    parse_year_argument,
+)
+from secretariat.cli.console import ConsoleProgress, echo, echo_error, echo_json, echo_json_rows, echo_table
+from secretariat.core.errors import NotFoundError, UserError
+from secretariat.core.fuzzy import find_similar_names
+from secretariat.core.i18n import N_, _, ngettext, pgettext
+from secretariat.core.locale_formatting import format_money, format_number, format_phone, format_short_date
+from secretariat.core.text_normalization import matches_search_key, normalize
+from secretariat.features.members.rules.errors import NoNameColumnError, NotMemberListError, TicketListError
+from secretariat.features.members_tab.member_display_status import STATUS_LABELS, MemberStatus, format_payment_status
+
+if TYPE_CHECKING:
+    from datetime import date
+
+    from secretariat.application import Application
+    from secretariat.features.members.importing.rows import ImportAnswers, ImportReport, RateAnswer
+    from secretariat.features.members_tab.member_filter_evaluation import MemberPredicate
+    from secretariat.features.members_tab.rows import MemberRow
+    from secretariat.importing.values import ValueQuestion
+
+
+def list_saved_lists(context: CommandContext, arguments: Any) -> None:
+    """Print the saved member lists with their sizes and criteria."""
+    from secretariat.features.members_tab.member_filter_evaluation import (
+        build_filter_fields,
+        build_list_predicate,
+        load_date_fields,
+    )
+
+    app = context.app
+    rows = app.overview.rows()
+    fields = build_filter_fields(app.members.extra_fields(), load_date_fields(app))
+    today = app.today
+    summaries = [
+        (
+            name,
+            sum(map(build_list_predicate(criteria, fields, today), rows)),
+            [" ".join(criterion).strip() for criterion in criteria],
+        )
+        for name, criteria in ((saved_list.name, saved_list.criteria) for saved_list in app.members.saved_lists())
+    ]
+    if arguments.json:
+        echo_json([{"name": name, "count": count, "criteria": criteria} for name, count, criteria in summaries])
+    else:
+        lines = ((name, format_number(count), ", ".join(criteria)) for name, count, criteria in summaries)
+        echo_table((_("Name"), _("Members"), _("Criteria")), lines)
+
+
+def parse_member_filter(app: Application, arguments: Any) -> MemberPredicate | None:
+    """Build a member predicate from ``--list`` and ``--where``; with ``--save``, also save the criteria.
+
+    Returns None if none of these options is given.
+    """
+    if not (arguments.saved or arguments.where or arguments.save is not None):
+        return None
+    from secretariat.features.members.commands import SaveList
+    from secretariat.features.members.rules.filter_criteria import Criterion, CriterionOperator
+    from secretariat.features.members_tab.member_filter_evaluation import (
+        FORMER,
+        GROUP,
+        SEARCH,
+        build_filter_fields,
+        build_list_predicate,
+        load_date_fields,
+        parse_criterion,
+    )
+
+    fields = build_filter_fields(app.members.extra_fields(), load_date_fields(app), app.member_kind)
+    today = app.today
+    saved = next(
+        (
+            saved_list
+            for saved_list in app.members.saved_lists()
+            if normalize(saved_list.name) == normalize(arguments.saved)
+        ),
+        None,
+    )
+    if arguments.saved and saved is None:
+        raise NotFoundError(
+            N_("There is no list named “{name}”. Run “members lists” to see your lists."), name=arguments.saved
+        )
+    criteria = [*(saved.criteria if saved else ())]
+    for expression in arguments.where:
+        key = max(
+            (field_key for field_key in fields if f"{expression} ".startswith(f"{field_key} ")), key=len, default=""
+        )
+        operator, _space, text = expression.removeprefix(key).strip().partition(" ")
+        if not key or operator not in fields[key].field_type.value:
+            choices = ", ".join(fields[key].field_type.value if key else fields)
+            raise UserError(
+                N_("“{text}” is not a valid value. Choose from: {choices}."), text=operator, choices=choices
+            )
+        criteria.append(parse_criterion(fields[key], CriterionOperator(operator), text, today))
+    criteria += [Criterion(GROUP, CriterionOperator.IS, FORMER)] * arguments.former
+    if arguments.save is not None:
+        search_criteria = [Criterion(SEARCH, CriterionOperator.CONTAINS, arguments.search)] * bool(arguments.search)
+        app.members.save_list(SaveList(name=arguments.save, criteria=(*criteria, *search_criteria)))
+    return build_list_predicate(criteria, fields, today)
+
+
+class ColumnMappingOptionError(UserError):
+    """Raised when ``--map`` is needed, or is not of the form HEADER=field."""
+
+
+def add_commands(commands: Any) -> None:
+    """Register the ``members`` subcommands."""
+    members = add_command_group(commands, "members", _("list, import, export members"))
+    list_parser = add_command(members, "list", list_members, _("list the members"), has_json=True)
+    list_parser.add_argument("--search", default="", metavar="TEXT")
+    list_parser.add_argument("--former", action="store_true", help=_("list the former members"))
+    list_parser.add_argument(
+        "--list", default="", metavar=_("NAME"), dest="saved", help=_("only the members of a saved list")
+    )
+    where_help = _("filter by a criterion, such as “departement is 42” or “group is unpaid”")
+    list_parser.add_argument("--where", action="append", default=[], metavar=_("CRITERION"), help=where_help)
+    list_parser.add_argument("--save", metavar=_("NAME"), help=_("save these criteria as a list"))
+    add_command(members, "lists", list_saved_lists, _("show the saved lists and their member counts"), has_json=True)
+
+    import_parser = add_command(
+        members, "import", import_members, _("import a list (CSV, XLSX, ODS, XLS or vCard)"), has_json=True
+    )
+    import_parser.add_argument("source", metavar="SOURCE")
+    import_parser.add_argument("--dry-run", action="store_true", help=_("show the changes without saving them"))
+    import_parser.add_argument("--map", action="append", default=[], metavar="HEADER=field", dest="mapping")
+    households_help = _("accept the proposed households and guardians, and split the lines that name two people")
+    import_parser.add_argument("--households", action="store_true", help=households_help)
+    rate_help = _("say what an unknown rate is: Family=90/household creates it, Teen=Reduced uses an existing one")
+    import_parser.add_argument("--rate", action="append", default=[], metavar=_("NAME=…"), dest="rates", help=rate_help)
+    activity_help = _("say what an unknown activity is: Piano=150 creates it, Singing=Choir uses an existing one")
+    import_parser.add_argument(
+        "--activity", action="append", default=[], metavar=_("NAME=…"), dest="activities", help=activity_help
+    )
+    year_help = _("enrol everybody on the list for the season that starts in this year")
+    import_parser.add_argument("--year", type=parse_year_argument, metavar="Y", help=year_help)
+    value_help = _("say what a value of a column means: 5:Later=unpaid")
+    import_parser.add_argument(
+        "--value", action="append", default=[], metavar="N:VALUE=…", dest="values", help=value_help
+    )
+    import_parser.add_argument("--paid-on", metavar=_("DATE"), help=_("the date of the payments that have none"))
+    import_parser.add_argument("--no-dues", action="store_false", dest="dues", help=_("do not import the payments"))
+    import_parser.add_argument("--dues", action="store_true", default=True, help=SUPPRESS)  # now the default
+    import_parser.add_argument("--doubtful", action="store_true", help=_("create the possible duplicates too"))
+    import_parser.add_argument("--sheet", metavar=_("NAME"), help=_("the worksheet to import"))
+    anyway_help = _("import a file that looks like tickets or a bank statement")
+    import_parser.add_argument("--anyway", action="store_true", help=anyway_help)
+
+    photos_help = _("import a folder of photos named by member or number")
+    photos_parser = add_command(members, "photos", import_photos, photos_help)
+    photos_parser.add_argument("folder", metavar="FOLDER")
+
+    export_parser = add_command(members, "export", export_members, _("export the members (.csv, .xlsx, .ods or .vcf)"))
+    export_parser.add_argument("target", metavar="TARGET")
+    export_parser.add_argument("--search", default="", metavar="TEXT")
+    export_parser.add_argument("--with-former", action="store_true", help=_("include former members"))
+
+
+def list_members(context: CommandContext, arguments: Any) -> None:
+    """Print the members that match the filters, or suggest similar names if there are none."""
+    predicate = parse_member_filter(context.app, arguments) or (lambda row: row.has_left is arguments.former)
+    filtered_rows = [row for row in context.app.overview.rows() if predicate(row)]
+    rows = [row for row in filtered_rows if matches_search_key(arguments.search, row.search_key)]
+    if arguments.json:
+        echo_json_rows(
+            rows,
+            "number name status=state standing up_to_date=is_up_to_date category college city department=departement "
+            "headcount representative email balance joined_on"
+            + (
+                ""
+                if context.app.member_kind.has_organisations
+                else " first_name last_name phone=phone_or_mobile household household_balance guardian fields=extra"
+            ),
+        )
+        return
+    (_echo_members if context.app.member_kind.has_organisations else _echo_persons)(context.app, rows)
+    echo(ngettext("{count} member", "{count} members", len(rows), shown=format_number(len(rows))))
+    if not rows and (similar_names := find_similar_names(arguments.search, (row.name for row in filtered_rows))):
+        echo(_("No exact match. Similar names: {names}", names=", ".join(similar_names)))
+
+
+def _echo_members(app: Application, rows: Sequence[MemberRow]) -> None:
+    currency = app.association.detail().currency
+    echo_table(
+        (_("No."), _("Name"), _("City"), _("Headcount"), _("Status"), _("Balance")),
+        [
+            (
+                row.number,
+                row.name,
+                row.city,
+                "" if row.headcount is None else format_number(row.headcount),
+                _(STATUS_LABELS[MemberStatus(row.status)]),
+                format_money(row.own_balance, currency) if row.own_balance else "",
+            )
+            for row in rows
+        ],
+    )
+
+
+def _echo_persons(app: Application, rows: Sequence[MemberRow]) -> None:
+    from secretariat.features.members.rules.extra_fields import format_extra_value
+
+    currency = app.association.detail().currency
+    field_names = [field.name for field in app.members.custom_fields()]
+    titles = (_("No."), _("Name"), _("First name"), _("Phone"), _("E-mail"), pgettext("member", "Rate"))
+    echo_table(
+        (*titles, pgettext("one year", "Dues"), *field_names),
+        [
+            (
+                row.number,
+                row.last_name or row.name,
+                row.first_name,
+                format_phone(row.phone_or_mobile) if row.phone_or_mobile else "",
+                row.email,
+                row.category,
+                format_payment_status(row.status, row.balance, currency, row.household_balance, row.renewal),
+                *(format_extra_value(row.extra[name]) if name in row.extra else "" for name in field_names),
+            )
+            for row in rows
+        ],
+    )
+
+
+def import_members(context: CommandContext, arguments: Any) -> None:
+    """Import members from a spreadsheet or vCard file and print a report of the changes."""
+    from secretariat.features.members.importing.rate_matching import UnknownActivitiesError, UnknownRatesError
+    from secretariat.features.members.importing.rows import get_default_payment_date
+
+    answers = _parse_import_answers(context.app, arguments)
+    overrides = {}
+    for pair in arguments.mapping:
+        header, separator, field = pair.partition("=")
+        if not separator or not header or not field:
+            raise ColumnMappingOptionError(
+                N_("“{pair}” is not of the form HEADER=field, for example “Ville=city”."), pair=pair
+            )
+        overrides[header] = field
+    try:
+        report = context.app.imports.import_file(
+            Path(arguments.source),
+            overrides,
+            arguments.dry_run,
+            ConsoleProgress(),
+            sheet=arguments.sheet,
+            anyway=arguments.anyway,
+            records_dues=arguments.dues,
+            takes_doubtful=arguments.doubtful,
+            answers=answers,
+        )
+    except UnknownRatesError as error:
+        raise UnknownRatesError(
+            N_(
+                "{refusal} Add --rate NAME=AMOUNT or --rate NAME=AMOUNT/household to create it, or --rate NAME=OTHER "
+                "to use an existing rate."
+            ),
+            refusal=error,
+        ) from error
+    except UnknownActivitiesError as error:
+        message = N_(
+            "{refusal} Add --activity NAME=AMOUNT to create it, or --activity NAME=OTHER to use an existing one."
+        )
+        raise UnknownActivitiesError(message, refusal=error) from error
+    except TicketListError as error:
+        message = N_("{refusal} Use “secretariat events import”, or add --anyway to import it as members.")
+        raise TicketListError(message, refusal=error) from error
+    except NotMemberListError as error:
+        message = N_("{refusal} Add --anyway to import it as members.")
+        raise NotMemberListError(message, refusal=error) from error
+    except NoNameColumnError as error:
+        raise ColumnMappingOptionError(
+            N_("{refusal} Write for example --map HEADER=name, or --map 1=name for the first column."), refusal=error
+        ) from error
+    if arguments.json:
+        echo_json({name: getattr(report, name) for name in IMPORT_COUNT_LABELS} | {"dry_run": arguments.dry_run})
+    else:
+        echo_table(
+            (_("Import"), ""),
+            [(_(label), format_number(getattr(report, name))) for name, label in IMPORT_COUNT_LABELS.items()],
+        )
+        for line in report.lines:
+            if not line.is_new and line.changes:
+                echo(_("Line {line}: {reason}", line=line.line, reason=" · ".join((line.name, *line.changes))))
+    for problem in report.problems():
+        echo_error(problem)
+    for question in report.value_questions:
+        if question.key not in answers.values:
+            echo_error(_format_value_question(question))
+    if not arguments.doubtful and any(line.needs_choice for line in (report.lines if report.doubtful else ())):
+        echo_error(_("Possible duplicates are skipped. Review them in the window, or add --doubtful to create them."))
+    for note in _iter_import_notes(report, arguments, answers.paid_on or get_default_payment_date(context.app.today)):
+        (echo_error if arguments.json else echo)(note)
+    if arguments.dry_run and not arguments.json:
+        echo(_("This was a dry run. Nothing was saved."))
+    has_open_values = any(question.key not in answers.values for question in report.value_questions)
+    if not arguments.dry_run and (has_open_values or report.count_left_out()):
+        raise UserError(N_("Some lines or payments were left out, as explained above. The rest was imported."))
+
+
+def _format_value_question(question: ValueQuestion) -> str:
+    placeholder = _("ANSWER")
+    return ngettext(
+        "“{value}” in the column “{column}” is not understood ({count} line). Run the command again with {option}, "
+        "where ANSWER is one of: {choices}.",
+        "“{value}” in the column “{column}” is not understood ({count} lines). Run the command again with {option}, "
+        "where ANSWER is one of: {choices}.",
+        question.count,
+        value=question.value,
+        column=question.header,
+        option=f'--value "{question.column + 1}:{question.value}={placeholder}"',
+        choices=", ".join(f"{choice.key} ({_(choice.title)})" for choice in question.choices),
+    )
+
+
+def _parse_price_options(app: Application, options: Sequence[str]) -> dict[str, RateAnswer]:
+    from secretariat.core.money import get_currency, parse_amount
+    from secretariat.features.members.importing.rows import RateAnswer
+
+    rates = {}
+    for option in options:
+        name, _equals, value = (part.strip() for part in option.partition("="))
+        amount_text, _slash, payer = value.partition("/")
+        if value[:1].isdecimal() and normalize(payer) in ("", "person", "personne", "household", "foyer"):
+            amount = parse_amount(amount_text, get_currency(app.association.detail().currency))
+            rates[name] = RateAnswer(
+                name=name, amount=amount, is_per_household=normalize(payer) in ("household", "foyer")
+            )
+        else:
+            rates[name] = RateAnswer(name=value)
+    return rates
+
+
+def _parse_import_answers(app: Application, arguments: Any) -> ImportAnswers:
+    from secretariat.core.date_parsing import DateTense, parse_date
+    from secretariat.features.members.importing.rows import ImportAnswers
+    from secretariat.importing.values import normalize_value
+
+    values = {}
+    for option in arguments.values:
+        if (parts := re.fullmatch(r"(\d+):(.*)=(\w+)", option)) is None:
+            raise UserError(
+                N_("“{pair}” is not of the form N:VALUE=answer, for example “5:Later=unpaid”."), pair=option
+            )
+        values[int(parts[1]) - 1, normalize_value(parts[2])] = parts[3]
+    paid_on = parse_date(arguments.paid_on, DateTense.PAST, app.today) if arguments.paid_on else None
+    return ImportAnswers(
+        rates=_parse_price_options(app, arguments.rates),
+        activities=_parse_price_options(app, arguments.activities),
+        year=arguments.year,
+        accepts_all=arguments.households,
+        paid_on=paid_on,
+        values=values,
+    )
+
+
+def _iter_import_notes(report: ImportReport, arguments: Any, paid_on: date) -> Iterator[str]:
+    """Yield the sentences on an import's season, rates, households, new fields and payments."""
+    season = report.season
+    if season.label:
+        yield _("This list is for the {season} season. Use --year to choose another.", season=season.label)
+    if season.lowered_count:
+        yield ngettext(
+            "{count} amount is below the price. It becomes a discount for this season only.",
+            "{count} amounts are below the price. They become discounts for this season only.",
+            season.lowered_count,
+        )
+    for question in report.activity_questions:
+        if question.answer is None:
+            yield _("The activity “{name}” does not exist yet. Use --activity to say what it is.", name=question.name)
+    for question in report.rate_questions:
+        if question.answer is None:
+            yield _("The rate “{name}” does not exist yet. Use --rate to say what it is.", name=question.name)
+    yield from (_("Line {line}: {reason}", line=proposal.line, reason=proposal.text) for proposal in report.proposals)
+    if report.proposals and not arguments.households:
+        yield _("These family ties are only proposed. Run the command again with --households to accept them.")
+    if report.new_fields:
+        yield _("New custom fields: {names}.", names=", ".join(report.new_fields))
+    if report.payments.count and arguments.dues:
+        count = report.payments.count
+        detail = report.payments.detail
+        yield ngettext("{count} payment: {detail}", "{count} payments: {detail}", count, detail=detail)
+        if report.payments.has_undated:
+            yield _(
+                "The payments without a date are dated {date}. Use --paid-on to choose another date.",
+                date=format_short_date(paid_on),
+            )
+
+
+IMPORT_COUNT_LABELS = {
+    "new": N_("New"),
+    "changed": N_("Changed"),
+    "unchanged": N_("Unchanged"),
+    "doubtful": N_("Possible duplicates"),
+    "refused": N_("Refused"),
+    "warnings": N_("Warnings"),
+}
+
+
+def import_photos(context: CommandContext, arguments: Any) -> None:
+    """Import a folder of photographs. Raises ``UserError`` afterwards if some were left out."""
+    report = context.app.photos.import_folder(Path(arguments.folder), ConsoleProgress())
+    echo(report.format_count())
+    for problem in report.problems:
+        echo_error(problem)
+    if report.problems:
+        raise UserError(N_("Some pictures were left out."))
+
+
+def export_members(context: CommandContext, arguments: Any) -> None:
+    """Export members to a CSV, XLSX, ODS or vCard file."""
+    target = check_document_path(arguments.target)
+    result = context.app.overview.export_members(
+        target, search=arguments.search, progress=ConsoleProgress(), with_former=arguments.with_former
+    )
+    echo(ngettext("{count} member exported: {file}", "{count} members exported: {file}", result.count, file=target))
+    for note in result.notes:
+        echo_error(note)

@@ -1,0 +1,164 @@
+"""Give the home page the count of members and the records that need attention."""
+
+from __future__ import annotations
+
+from bisect import bisect_left
+from collections.abc import Iterable, Iterator, Sequence
+from dataclasses import dataclass
+from datetime import date, timedelta
+from typing import TYPE_CHECKING
+
+from secretariat.core import locale_formatting
+from secretariat.core.date_parsing import add_months
+from secretariat.core.i18n import _, ngettext
+from secretariat.core.routes import MembersRoute
+from secretariat.features.members.rows import DuplicatePairRow
+from secretariat.features.members.rules.members import State
+from secretariat.features.members.rules.membership_history_completeness import MembershipHistoryCoverage
+from secretariat.features.members_tab.routes import ApplicantsRoute, DuplicatesRoute, UnreachableMembersRoute
+from secretariat.features.members_tab.rows import MemberRow
+from secretariat.hookspecs.dashboard import (
+    KeyFigure,
+    TodoItem,
+    TrendChart,
+    Urgency,
+)
+
+if TYPE_CHECKING:
+    from secretariat.application import Application
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class MemberFigures:
+    """Hold the active member count, arrivals and departures since the year began, and the monthly trend."""
+
+    count: int = 0
+    joined_count: int = 0
+    left_count: int = 0
+    candidates: tuple[str, ...] = ()
+    unreachable_count: int = 0
+    is_year_covered: bool = False
+    start_month: int = 1
+    trend: tuple[int, ...] = ()
+
+
+def compute_member_figures(
+    rows: Iterable[MemberRow], today: date, coverage: MembershipHistoryCoverage, year_starts_on: date
+) -> MemberFigures:
+    """Count the members today and at those of the last eleven month ends that ``coverage`` includes."""
+    ends = [*_list_month_ends(today, 11), today]
+    if not coverage.covers(ends[0], today):
+        ends = [*(end for end in ends[:-1] if end >= coverage.entered_on), today]
+    counts = [0] * len(ends)
+    next_year = add_months(year_starts_on, 12)
+    joined = left = unreachable = 0
+    candidates: list[str] = []
+    for row in rows:
+        if row.state is State.CANDIDATE:
+            candidates.append(row.name)
+        is_active = row.state is State.ACTIVE
+        if not is_active and row.left_on is None:
+            continue
+        if is_active and not row.email and not (row.postcode and row.city):
+            unreachable += 1
+        first = bisect_left(ends, row.joined_on) if row.joined_on is not None else 0
+        after = len(ends) if is_active or row.left_on is None else bisect_left(ends, row.left_on)
+        for index in range(first, after):
+            counts[index] += 1
+        joined += is_active and row.joined_on is not None and year_starts_on <= row.joined_on < next_year
+        left += row.left_on is not None and not is_active and year_starts_on <= row.left_on < next_year
+    return MemberFigures(
+        count=counts[-1],
+        joined_count=joined,
+        left_count=left,
+        candidates=tuple(candidates),
+        unreachable_count=unreachable,
+        is_year_covered=coverage.covers(year_starts_on, today),
+        start_month=year_starts_on.month,
+        trend=tuple(counts),
+    )
+
+
+def _list_month_ends(today: date, count: int) -> list[date]:
+    first = today.replace(day=1)
+    return [add_months(first, -months_back) - timedelta(days=1) for months_back in range(count - 1, -1, -1)]
+
+
+def load_member_figures(app: Application, today: date) -> MemberFigures:
+    """Load the members and count them."""
+    year_starts_on = app.association.period(today).starts_on
+    return compute_member_figures(app.overview.rows(today), today, app.members.coverage(), year_starts_on)
+
+
+def build_members_figure(figures: MemberFigures) -> KeyFigure:
+    """Build the card that shows the number of members and its trend."""
+    month = locale_formatting.format_month_number(figures.start_month)
+    joined = _("+{count} since {month}", count=locale_formatting.format_number(figures.joined_count), month=month)
+    left = ngettext("{count} departure", "{count} departures", figures.left_count)
+    sentence = ", ".join(part for part, count in ((joined, figures.joined_count), (left, figures.left_count)) if count)
+    if not sentence:
+        sentence = _("no change since {month}", month=month) if figures.is_year_covered else _("as of today")
+    trend = figures.trend
+    description = _("No data")
+    if len(trend) > 1:
+        description = _(
+            "From {first} to {last} members in {months} months", first=trend[0], last=trend[-1], months=len(trend)
+        )
+    return KeyFigure(
+        title=_("Members"),
+        figure=locale_formatting.format_number(figures.count),
+        sentence=sentence,
+        chart=TrendChart(values=trend, description=description),
+        route=MembersRoute(),
+    )
+
+
+def iter_member_todos(members: MemberFigures) -> Iterator[TodoItem]:
+    """Yield to-do items for applications and for members that cannot be reached."""
+    if members.candidates:
+        count = len(members.candidates)
+        names = ", ".join(members.candidates[:2]) + ("…" if count > 2 else "")
+        yield TodoItem(
+            key="candidates",
+            urgency=Urgency.WEEK,
+            icon="usercheck",
+            tone="plum",
+            title=ngettext(
+                "{count} application to present to the board", "{count} applications to present to the board", count
+            ),
+            detail=names,
+            verb=_("See"),
+            route=ApplicantsRoute(),
+        )
+    if members.unreachable_count:
+        yield TodoItem(
+            key="unreachable",
+            urgency=Urgency.WEEK,
+            icon="pin",
+            tone="warn",
+            title=ngettext(
+                "{count} member without a usable address or e-mail",
+                "{count} members without a usable address or e-mail",
+                members.unreachable_count,
+            ),
+            detail=_("These members cannot receive a convocation"),
+            verb=_("Complete"),
+            route=UnreachableMembersRoute(),
+        )
+
+
+def iter_duplicate_todos(duplicates: Sequence[DuplicatePairRow]) -> Iterator[TodoItem]:
+    """Yield one to-do item for all the records that seem to be there twice."""
+    if duplicates:
+        title = ngettext("{count} record may be a duplicate", "{count} records may be duplicates", len(duplicates))
+        names = ", ".join(duplicate.name for duplicate in duplicates[:2]) + ("…" if len(duplicates) > 2 else "")
+        yield TodoItem(
+            key="twins",
+            urgency=Urgency.WEEK,
+            icon="people",
+            tone="info",
+            title=title,
+            detail=names,
+            verb=_("Compare"),
+            route=DuplicatesRoute(),
+        )

@@ -1,0 +1,288 @@
+"""Register what the member directory feature contributes to the rest of the program."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Mapping, Sequence
+from datetime import datetime
+from typing import TYPE_CHECKING, Any
+
+from secretariat.core.i18n import N_, _
+from secretariat.core.routes import MembersImportRoute, MembersRoute, NewMemberRoute, Route
+from secretariat.features.mail.composer_hookspecs import COMPOSER_LETTERS
+from secretariat.features.mail.routes import ComposerRoute, WriteToMembersRoute
+from secretariat.features.members.routes import CustomFieldsRoute
+from secretariat.features.members_tab import FEATURE
+from secretariat.features.members_tab.routes import (
+    ApplicantsRoute,
+    DuplicatesRoute,
+    ImportPhotosRoute,
+    MessageListedMembersRoute,
+    NewSavedListRoute,
+    PrintCardsRoute,
+    PrintLabelsRoute,
+    UnreachableMembersRoute,
+)
+from secretariat.hookspecs.cli import CLI_COMMANDS, CliCommands
+from secretariat.hookspecs.dashboard import (
+    FIRST_STEPS,
+    KEY_FIGURES,
+    TODO_ITEMS,
+    FirstStep,
+    KeyFigure,
+    KeyFigureSource,
+    TodoItem,
+)
+from secretariat.hookspecs.demo import DEMO_STEPS
+from secretariat.hookspecs.members_tab import MEMBER_RECORD_SECTIONS, MemberRecordSection
+from secretariat.hookspecs.palette import PALETTE_COMMANDS, PaletteCommand
+from secretariat.hookspecs.window import DIALOGS, MENU_ENTRIES, PAGES, DialogSpec, Menu, MenuEntry, PageSpec, Tab
+
+if TYPE_CHECKING:
+    from collections.abc import Callable
+
+    from PySide6.QtWidgets import QWidget
+
+    from secretariat.application import Application
+    from secretariat.core.workstation_settings import Settings
+    from secretariat.demo.context import DemoContext
+    from secretariat.features.mail.correspondence import Correspondence
+    from secretariat.ui.context import UiContext
+    from secretariat.ui.page_base import Page
+    from secretariat.ui.widgets.inspector_items import ListEntry
+
+
+def _add_commands(commands: Any) -> None:
+    from secretariat.features.members_tab import cli
+
+    cli.add_commands(commands)
+
+
+CLI_COMMANDS.add(FEATURE, CliCommands(("members",), _add_commands), order=10)
+
+
+@DEMO_STEPS.implement(FEATURE, order=21)
+def _create_demo_list(demo: DemoContext) -> None:
+    from secretariat.features.members_tab.demo import create_demo_list
+
+    create_demo_list(demo.app, demo.profile)
+
+
+def _load_page() -> Callable[[UiContext], Page]:
+    from secretariat.features.members_tab.ui.page import MembersPage
+
+    return MembersPage
+
+
+PAGES.add(
+    FEATURE, PageSpec(key="members", tab=Tab.MEMBERS, label=N_("Members"), routes=(MembersRoute,), load=_load_page)
+)
+
+
+def _open_import(window: QWidget, context: UiContext, route: MembersImportRoute) -> None:
+    from secretariat.features.members_tab.ui.import_wizard import open_member_import
+
+    open_member_import(window, context, route.file, route.payers, is_kind_unknown=route.is_kind_unknown)
+
+
+DIALOGS.add(FEATURE, DialogSpec(MembersImportRoute, _open_import))
+MENU_ENTRIES.add(
+    FEATURE,
+    MenuEntry(
+        name="import_members",
+        menu=Menu.LIST,
+        text=N_("&Import members…"),
+        route=MembersImportRoute(),
+        keys=("Ctrl+I",),
+        keywords=N_("excel spreadsheet csv file list take over bring in"),
+    ),
+    order=10,
+)
+
+
+@FIRST_STEPS.implement(FEATURE, order=10)
+def _load_first_step(app: Application, _settings: Settings) -> FirstStep:
+    return FirstStep(
+        key="members",
+        icon="people",
+        title=_("Add your members"),
+        verb=_("Import my list…"),
+        route=MembersImportRoute(),
+        is_done=bool(app.overview.rows(app.today)),
+    )
+
+
+@TODO_ITEMS.implement(FEATURE, order=60)
+def _load_member_todos(app: Application, now: datetime) -> Iterable[TodoItem]:
+    from secretariat.features.members_tab.dashboard import iter_member_todos, load_member_figures
+
+    return iter_member_todos(load_member_figures(app, now.date()))
+
+
+@TODO_ITEMS.implement(FEATURE, order=61)
+def _load_duplicate_todos(app: Application, _now: datetime) -> Iterable[TodoItem]:
+    from secretariat.features.members_tab.dashboard import iter_duplicate_todos
+
+    return iter_duplicate_todos(app.members.duplicates())
+
+
+def _load_members_figure(app: Application, now: datetime) -> KeyFigure:
+    from secretariat.features.members_tab.dashboard import build_members_figure, load_member_figures
+
+    return build_members_figure(load_member_figures(app, now.date()))
+
+
+KEY_FIGURES.add(FEATURE, KeyFigureSource("members", _load_members_figure), order=10)
+
+
+@COMPOSER_LETTERS.implement(FEATURE)
+def _load_letters(app: Application, route: ComposerRoute, added: Mapping[int, str]) -> Correspondence | None:
+    if not isinstance(route, WriteToMembersRoute):
+        return None
+    return app.member_letters.build_letters((*route.party_ids, *added), route.kind, added)
+
+
+@PALETTE_COMMANDS.implement(FEATURE, order=10)
+def _list_palette_commands() -> list[PaletteCommand]:
+    member_steps = N_("Select the member, then click “⋯” on the record")
+    return [
+        PaletteCommand(
+            title=N_("Membership cards"), keywords=N_("card badges print"), icon="card", route=PrintCardsRoute()
+        ),
+        PaletteCommand(
+            title=N_("Photos of the members"),
+            keywords=N_("pictures portraits folder"),
+            icon="user",
+            route=ImportPhotosRoute(),
+        ),
+        PaletteCommand(
+            title=N_("Address labels"),
+            keywords=N_("label envelopes mailing post"),
+            icon="tag",
+            route=PrintLabelsRoute(),
+        ),
+        PaletteCommand(
+            title=N_("Write to the members"),
+            keywords=N_("emails mails messages circular"),
+            icon="mail",
+            route=MessageListedMembersRoute(),
+            is_common=True,
+        ),
+        PaletteCommand(
+            title=N_("New member"),
+            keywords=N_("add join application membership"),
+            icon="plus",
+            route=NewMemberRoute(),
+            is_common=True,
+        ),
+        PaletteCommand(
+            title=N_("New prospect"),
+            keywords=N_("add create caller interested firm"),
+            icon="plus",
+            route=NewMemberRoute(is_prospect=True),
+            needs_organisations=True,
+        ),
+        PaletteCommand(
+            title=N_("Add a contact to a member"),
+            keywords=N_("new person employee"),
+            needs_organisations=True,
+            icon="user",
+            route=MembersRoute(),
+            instructions=member_steps,
+        ),
+        PaletteCommand(
+            title=N_("A contact changes employer"),
+            keywords=N_("change employer company post leaves"),
+            needs_organisations=True,
+            icon="building",
+            route=MembersRoute(),
+            instructions=member_steps,
+        ),
+        PaletteCommand(
+            title=N_("Death of a contact"),
+            keywords=N_("death deceased died"),
+            needs_organisations=True,
+            icon="user",
+            route=MembersRoute(),
+            instructions=member_steps,
+        ),
+        PaletteCommand(
+            title=N_("Change a member’s status"),
+            icon="usercheck",
+            route=MembersRoute(),
+            instructions=member_steps,
+            keywords=N_("resignation resigns death deceased dissolution liquidation strike off exclusion suspension"),
+        ),
+        PaletteCommand(
+            title=N_("Add a file to a record"),
+            keywords=N_("attach attachment document scan keep"),
+            icon="upload",
+            route=MembersRoute(),
+            instructions=member_steps,
+        ),
+        PaletteCommand(
+            title=N_("Separate two merged records"),
+            keywords=N_("separating undo merge"),
+            icon="link",
+            route=MembersRoute(),
+            instructions=N_("Open the member’s history, then click the merge"),
+        ),
+        PaletteCommand(
+            title=N_("Custom fields"),
+            keywords=N_("own custom field add column"),
+            icon="columns",
+            route=CustomFieldsRoute(),
+        ),
+        PaletteCommand(
+            title=N_("Candidates"),
+            keywords=N_("admission applications applicants"),
+            icon="usercheck",
+            route=ApplicantsRoute(),
+        ),
+        PaletteCommand(
+            title=N_("Merge two records"),
+            keywords=N_("merging duplicates twins twice"),
+            icon="link",
+            route=DuplicatesRoute(),
+        ),
+        PaletteCommand(
+            title=N_("New list of members"),
+            keywords=N_("lists saved criteria filters selection"),
+            icon="filter",
+            route=NewSavedListRoute(),
+        ),
+        PaletteCommand(
+            title=N_("List of members"),
+            keywords=N_("how many number directory telephone former minors"),
+            icon="people",
+            route=MembersRoute(),
+        ),
+        PaletteCommand(
+            title=N_("Members without an address"),
+            keywords=N_("unreachable missing e-mail"),
+            icon="alert",
+            route=UnreachableMembersRoute(),
+        ),
+        PaletteCommand(
+            title=N_("Edit a member’s contact details"),
+            keywords=N_("change address telephone e-mail name moved"),
+            icon="edit",
+            route=MembersRoute(),
+            instructions=N_("Select the member, then press F2"),
+        ),
+        PaletteCommand(
+            title=N_("Archive or delete a member"),
+            keywords=N_("remove record former"),
+            icon="trash",
+            route=MembersRoute(),
+            instructions=member_steps,
+        ),
+    ]
+
+
+def _load_other_debts(app: Application, party_id: int) -> Sequence[tuple[ListEntry, Route]]:
+    from secretariat.features.members_tab.ui.other_debts import load_other_debt_entries
+
+    return load_other_debt_entries(app, party_id)
+
+
+MEMBER_RECORD_SECTIONS.add(FEATURE, MemberRecordSection(N_("Other amounts owed"), _load_other_debts), order=10)

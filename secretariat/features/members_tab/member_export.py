@@ -1,0 +1,321 @@
+"""Export members as the displayed list, as full re-importable records, or as vCards."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Collection, Iterator, Sequence
+from dataclasses import dataclass, replace
+from datetime import date
+from enum import Enum
+from pathlib import Path
+from typing import Any, Generic, TypeVar
+
+from sqlalchemy.orm import Session
+
+from secretariat.core import locale_formatting
+from secretariat.core.i18n import N_, _
+from secretariat.core.member_kind import MemberKind
+from secretariat.core.progress import Progress
+from secretariat.core.text_normalization import matches_search_key
+from secretariat.features.association.queries import load_currency, load_member_kind, load_year_starting_in
+from secretariat.features.mail.text.merge_fields import format_civility_call
+from secretariat.features.members.importing.cell_parsers import format_consent_cells
+from secretariat.features.members.importing.existing_member_values import (
+    MAX_IDS_IN_QUERY,
+    ExistingMember,
+    format_field_value,
+    load_existing_members,
+)
+from secretariat.features.members.importing.importable_fields import (
+    FIELDS,
+    MAX_CONTACTS,
+    format_extra_header,
+    get_export_header,
+    get_mail_merge_headers,
+)
+from secretariat.features.members.importing.vcard_to_table import EXTRA_KEY_PREFIX, extract_vcard_cells
+from secretariat.features.members.queries.addressees import load_addressees
+from secretariat.features.members.queries.dues_options import load_current_discounts, load_taken_activities
+from secretariat.features.members.rows import ContactRow
+from secretariat.features.members.rules.extra_fields import convert_extra_to_cell, get_extra_title
+from secretariat.features.members.rules.field_definitions import OrganisationField
+from secretariat.features.members.rules.members import PartyKind, get_category_title
+from secretariat.features.members.text import format_discount
+from secretariat.features.members_tab.queries.member_list import (
+    load_guardian_names,
+    load_household_names,
+    load_member_rows,
+)
+from secretariat.features.members_tab.rows import MemberRow
+from secretariat.formats.table_writer import EXTENSIONS, UnknownExtensionError, Value, write_table
+from secretariat.formats.vcards import VCard, VCardAddress, VCardContactPoint, write_vcards
+from secretariat.formats.workbook_writer import CELL_LIMIT
+
+R = TypeVar("R")
+
+VCARD_EXTENSION = ".vcf"
+# Details that the prefecture requires of officers. A column is omitted if no contact has a value.
+_OFFICER_FIELDS = frozenset(field.key for field in FIELDS if field.form is PartyKind.PERSON)
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class ExportColumn(Generic[R]):
+    """Describe an exported column: its title and the getter of a row's typed value."""
+
+    title: str
+    value: Callable[[R], Value]
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class MemberExportResult:
+    """Hold the number of exported members and warnings about truncated data."""
+
+    count: int
+    notes: tuple[str, ...] = ()
+
+
+def export_rows(
+    target: Path,
+    columns: Sequence[ExportColumn[R]],
+    rows: Sequence[R],
+    *,
+    title: str = "",
+    progress: Progress | None = None,
+) -> int:
+    """Write the columns and rows, in order, as CSV, XLSX or ODS, and return the row count.
+
+    Raises for an unknown extension, a failed write or a cancellation.
+    """
+    cells = [[column.value(row) for column in columns] for row in rows]
+    write_table(target, [column.title for column in columns], cells, title=title, progress=progress)
+    return len(rows)
+
+
+def search_member_rows(session: Session, on: date, search: str) -> list[MemberRow]:
+    """Return the members whose record contains every word of the search, in list order."""
+    return [row for row in load_member_rows(session, on) if matches_search_key(search, row.search_key)]
+
+
+def export_members(
+    session: Session,
+    target: Path,
+    on: date,
+    *,
+    search: str = "",
+    progress: Progress | None = None,
+    only: Collection[int] | None = None,
+    with_former: bool = True,
+) -> MemberExportResult:
+    """Export all fields of the members under headers that the import recognises, or as vCards for ``.vcf``.
+
+    The last two columns, salutation and envelope address, are for mail merges. Raises for an unknown extension, a
+    failed write or a cancellation.
+
+    Args:
+        only: Party ids to export; by default all members that match ``search``.
+    """
+    if target.suffix.lower() not in (*EXTENSIONS, VCARD_EXTENSION):
+        raise UnknownExtensionError(
+            N_("The format of “{file}” is unknown. End the file name with .csv, .xlsx, .ods or .vcf."),
+            file=target.name,
+        )
+    ids = only
+    if ids is None:
+        ids = [row.id for row in search_member_rows(session, on, search) if with_former or not row.has_left]
+    members = [*load_existing_members(session, ids, on).values()]
+    consents = format_consent_cells(session)
+    for member in members:
+        member.values["consents"] = consents.get(member.party_id)
+        member.values["former_names"] = "\n".join(member.former_names)
+    keys, extras = _select_columns(members)
+    member_kind = load_member_kind(session)
+    if not member_kind.has_organisations and all(member.values["kind"] is PartyKind.PERSON for member in members):
+        keys = [key for key in keys if key not in (*OrganisationField, "name")]
+    if target.suffix.lower() == VCARD_EXTENSION:
+        write_vcards(
+            target, (card for member in members for card in _build_full_vcards(member, keys)), progress=progress
+        )
+        return MemberExportResult(count=len(members))
+    headers = [get_category_title(member_kind) if key == "category" else get_export_header(key) for key in keys]
+    headers += [format_extra_header(get_extra_title(name)) for name in extras]
+    cells = [
+        [
+            *(_get_cell_value(member, key) for key in keys),
+            *(convert_extra_to_cell(member.values["extra"].get(name)) for name in extras),
+        ]
+        for member in members
+    ]
+    for header, texts in _iter_linked_columns(session, on, member_kind):
+        headers.append(header)
+        for member, row in zip(members, cells, strict=True):
+            row.append(texts.get(member.party_id))
+    headers += get_mail_merge_headers()
+    recipients = load_addressees(session, on, party_ids=ids if len(ids) <= MAX_IDS_IN_QUERY else None)
+    for member, row in zip(members, cells, strict=True):
+        reader = recipients[member.party_id]
+        row += (format_civility_call(reader), "\n".join(reader.address_lines) or None)
+    write_table(target, headers, cells, title=_("Members"), progress=progress)
+    max_length = CELL_LIMIT if target.suffix.lower() == ".xlsx" else None
+    return MemberExportResult(
+        count=len(members), notes=tuple(_iter_truncation_warnings(members, headers, cells, max_length))
+    )
+
+
+def _iter_linked_columns(session: Session, on: date, member_kind: MemberKind) -> Iterator[tuple[str, dict[int, str]]]:
+    """Yield the header and the texts by party id of households, guardians, activities and discounts, where used."""
+    households = load_household_names(session)
+    guardians = {minor_id: name for minor_id, (_id, name) in load_guardian_names(session, on).items()}
+    for header, names in ((_("Household"), households), (_("Legal guardian"), guardians)):
+        if names or not member_kind.has_organisations:
+            yield header, names
+    if activities := load_taken_activities(session):
+        yield _("Activities"), {party_id: ", ".join(names.values()) for party_id, names in activities.items()}
+    if discounts := load_current_discounts(session, on):
+        currency = load_currency(session)
+        season = load_year_starting_in(session, on.year)
+        texts = {id_: _use_plain_spaces(format_discount(one, currency, season)) for id_, one in discounts.items()}
+        yield _("Discount"), texts
+
+
+def _iter_truncation_warnings(
+    members: Sequence[ExistingMember], headers: Sequence[str], rows: Sequence[Sequence[Value]], max_length: int | None
+) -> Iterator[str]:
+    """Yield a warning for each value or contact list that the file cannot hold in full."""
+    for member, row in zip(members, rows, strict=True):
+        name = member.values["name"]
+        for field, value in zip(headers, row, strict=True):
+            if max_length is not None and isinstance(value, str) and len(value) > max_length:
+                yield _(
+                    "The field “{field}” of {name} is too long for Excel and was cut. Export to .csv or .ods to get "
+                    "all of it.",
+                    name=name,
+                    field=field,
+                )
+        if len(member.contacts) > MAX_CONTACTS:
+            yield _("Only the first {count} contacts of {name} were exported.", name=name, count=MAX_CONTACTS)
+
+
+def _select_columns(members: Sequence[ExistingMember]) -> tuple[list[str], list[str]]:
+    """Return (field keys, custom field titles) to export, omitting unused contact and address columns."""
+    contacts = min(max((len(member.contacts) for member in members), default=0), MAX_CONTACTS)
+    has = {kind: any(f"{kind}.city" in member.values for member in members) for kind in ("postal", "billing")}
+    has |= {key: any(member.values[key] for member in members) for key in ("consents", "former_names")}
+    used_officer_fields = {
+        name
+        for name in _OFFICER_FIELDS
+        if any(getattr(contact, name) for member in members for contact in member.contacts)
+    }
+    keys = []
+    for field in FIELDS:
+        start, _dot, name = field.key.partition(".")
+        if not field.is_written:
+            continue
+        if start == "contact" and name.rpartition(".")[2] in _OFFICER_FIELDS - used_officer_fields:
+            continue
+        if (start == "contact" and field.number > contacts) or (start in has and not has[start]):
+            continue
+        keys.append(field.key)
+    extras = sorted({title for member in members for title in (member.values["extra"] or {})})
+    return keys, extras
+
+
+def _get_cell_value(member: ExistingMember, key: str) -> Value:
+    if key.startswith("contact."):
+        _contact, number, name = key.split(".")
+        index = int(number) - 1
+        return _format_cell(name, getattr(member.contacts[index], name)) if index < len(member.contacts) else None
+    return _format_cell(key.rpartition(".")[2], member.values.get(key))
+
+
+def _format_cell(name: str, value: Any) -> Value:
+    if value is None or value == "":
+        return None
+    if name in ("phone", "mobile"):
+        return _use_plain_spaces(locale_formatting.format_phone(value)) if value.startswith("+33") else str(value)
+    if name == "siret":
+        return _use_plain_spaces(locale_formatting.format_siret(value))
+    if name == "domains":
+        # A name may contain a comma; a semicolon shows the import that commas are not separators.
+        joined = "; ".join(value)
+        return f"{joined};" if "," in joined and ";" not in joined else joined
+    cell: Value = format_field_value(name, value) if isinstance(value, (tuple, Enum)) else value
+    return cell
+
+
+def _use_plain_spaces(text: str) -> str:
+    """Replace narrow spaces, which would become « ? » if the file is saved in a legacy encoding."""
+    return " ".join(text.split())
+
+
+def _build_full_vcards(member: ExistingMember, keys: Sequence[str]) -> list[VCard]:
+    """Build a member's vCards. The first carries the fields that vCard lacks, the others the member number."""
+    first, *others = _iter_vcards(member)
+    standard_cells = extract_vcard_cells([first, *others])
+    record = {key: _get_cell_value(member, key) for key in keys if not standard_cells.get(key)}
+    record |= {
+        EXTRA_KEY_PREFIX + get_extra_title(name): convert_extra_to_cell(value)
+        for name, value in member.values["extra"].items()
+    }
+    texts = {key: str(value) for key, value in record.items() if value is not None}
+    number = (("number", texts["number"]),) if "number" in texts else ()
+    return [replace(first, own=tuple(texts.items())), *(replace(card, own=number) for card in others)]
+
+
+def _iter_vcards(member: ExistingMember) -> Iterator[VCard]:
+    """Yield a person's vCard, or one per contact of an organisation, or else the organisation's own."""
+    values = member.values
+    address = VCardAddress(
+        box=values["locality"] or "",
+        extended=values["building"] or "",
+        street=values["street"] or "",
+        city=values["city"] or "",
+        postcode=values["postcode"] or "",
+        country=values["country"] or "",
+        kinds=("WORK",),
+    )
+    addresses = (address,) if address.street or address.city else ()
+    site = values["website"] or ""
+    if values["kind"] is PartyKind.PERSON:
+        yield VCard(
+            full_name=values["name"],
+            family_name=values["last_name"],
+            given_name=values["first_name"],
+            prefix=values["civility"],
+            emails=_build_contact_points(values["email"], "HOME"),
+            telephones=_build_contact_points(values["phone"], "HOME") + _build_contact_points(values["mobile"], "CELL"),
+            addresses=addresses,
+            url=site,
+        )
+    elif member.contacts:
+        for contact in member.contacts:
+            yield _build_contact_vcard(values, contact, addresses, site)
+    else:
+        yield VCard(
+            full_name=values["name"],
+            organization=values["name"],
+            emails=_build_contact_points(values["email"], "WORK"),
+            telephones=_build_contact_points(values["phone"], "WORK") + _build_contact_points(values["mobile"], "CELL"),
+            addresses=addresses,
+            url=site,
+        )
+
+
+def _build_contact_vcard(
+    values: dict[str, Any], contact: ContactRow, addresses: tuple[VCardAddress, ...], site: str
+) -> VCard:
+    return VCard(
+        full_name=contact.name,
+        family_name=contact.last_name,
+        given_name=contact.first_name,
+        prefix=contact.civility,
+        organization=values["name"],
+        title=contact.function,
+        # Never fall back to the organisation's e-mail: a re-import would give it to the contact.
+        emails=_build_contact_points(contact.email, "WORK"),
+        telephones=_build_contact_points(contact.phone, "WORK") + _build_contact_points(contact.mobile, "CELL"),
+        addresses=addresses,
+        url=site,
+    )
+
+
+def _build_contact_points(value: str, kind: str) -> tuple[VCardContactPoint, ...]:
+    return (VCardContactPoint(value=value, kinds=(kind,)),) if value else ()

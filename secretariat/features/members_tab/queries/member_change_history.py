@@ -1,0 +1,280 @@
+"""Describe the changes to a member's record, field by field, with old and new values."""
+
+from __future__ import annotations
+
+import json
+from collections.abc import Container, Iterator, Mapping, Sequence
+from datetime import date
+from functools import cache
+from typing import Any
+
+from sqlalchemy import and_, or_, select
+from sqlalchemy.orm import Session
+
+from secretariat.core.i18n import N_, _
+from secretariat.core.locale_formatting import NOTHING, format_short_date
+from secretariat.db.change_journal import (
+    HISTORY_COLUMNS,
+    from_journal_value,
+    journal_change,
+    journal_entry,
+    unpack_row_values,
+)
+from secretariat.db.column_types import EnumType
+from secretariat.features.association.queries import load_currency, load_member_kind, load_year_starting_in
+from secretariat.features.members.importing.existing_member_values import format_field_value
+from secretariat.features.members.importing.importable_fields import BY_KEY, KEPT_AS_EXTRA
+from secretariat.features.members.models import (
+    Activity,
+    CompetenceDomain,
+    Consent,
+    Contact,
+    Headcount,
+    MemberActivity,
+    MemberDiscount,
+    Membership,
+    Party,
+    PartyAddress,
+    PartyDomain,
+    PartyMerge,
+)
+from secretariat.features.members.rules.discounts import Discount
+from secretariat.features.members.rules.extra_fields import format_extra_value, get_extra_title
+from secretariat.features.members.rules.field_definitions import ADDRESS_FACTS
+from secretariat.features.members.rules.members import AddressKind, get_category_title
+from secretariat.features.members.text import format_discount
+from secretariat.features.members_tab.rows import MemberHistoryEntry
+
+_MAX_ENTRIES = 200
+_MERGE_TABLE = PartyMerge.__tablename__
+_INSERT_OPERATIONS = ("insert", "block")
+_HIDDEN_VALUES = frozenset({"iban", "notes"})
+_COLUMNS = {column.name: column for kind in (Membership, Party) for column in kind.__table__.columns}
+_CHILD_MODELS = {
+    kind.__tablename__: kind for kind in (PartyAddress, PartyDomain, Headcount, MemberActivity, MemberDiscount)
+}
+_ADDRESS_TITLES = {AddressKind.POSTAL: N_("Postal address"), AddressKind.BILLING: N_("Billing address")}
+
+
+def load_member_history(session: Session, party_id: int) -> tuple[MemberHistoryEntry, ...]:
+    """Load the latest changes to a member and its child rows, newest first, leaving out undone ones."""
+    entry = journal_entry.c
+    change = journal_change.c
+    conditions = [
+        and_(change.table_name == Party.__tablename__, change.first_id <= party_id, change.last_id >= party_id)
+    ]
+    owned = (
+        (Membership, Membership.party_id),
+        (Headcount, Headcount.party_id),
+        (PartyAddress, PartyAddress.party_id),
+        (PartyDomain, PartyDomain.party_id),
+        (Consent, Consent.party_id),
+        (Contact, Contact.organisation_id),
+    )
+    for kind, owner in owned:
+        ids = select(kind.id).where(owner == party_id)
+        name = kind.__tablename__
+        conditions.append(and_(change.table_name == name, change.first_id == change.last_id, change.first_id.in_(ids)))
+    recent_query = (
+        select(change.entry_id)
+        .join(journal_entry, entry.id == change.entry_id)
+        .where(or_(*conditions), entry.kind == "do", entry.undone_by.is_(None), entry.message != "")
+        .group_by(change.entry_id)
+        .order_by(change.entry_id.desc())
+        .limit(_MAX_ENTRIES)
+    )
+    entry_ids = list(session.scalars(recent_query))
+    if not entry_ids:
+        return ()
+    changes_query = select(change.entry_id, change.table_name, change.first_id, change.operation).order_by(change.id)
+    changes_query = changes_query.where(
+        or_(conditions[0], change.table_name == _MERGE_TABLE), change.entry_id.in_(entry_ids)
+    )
+    changes = session.execute(changes_query.where(change.operation.in_((*_INSERT_OPERATIONS, "delete")))).all()
+    inserts = [(id_, table) for id_, table, _row, operation in changes if operation in _INSERT_OPERATIONS]
+    merges = {id_ for id_, table in inserts if table == _MERGE_TABLE}
+    creation_entry_id = min((id_ for id_, table in inserts if table != _MERGE_TABLE), default=None)
+    details = _describe_entries(session, entry_ids, party_id, merges)
+    for id_ in _iter_reverted_merge_entries(
+        changes
+    ):  # a merge and its separation cancel out, so show only their labels
+        details.pop(id_, None)
+        merges.discard(id_)
+    query = select(*HISTORY_COLUMNS).where(entry.id.in_(entry_ids)).order_by(entry.id.desc())
+    return tuple(
+        MemberHistoryEntry(
+            entry_id=row.id,
+            at=row.at,
+            actor=row.actor,
+            label=_(row.message, **json.loads(row.message_values)),
+            details=tuple(details.get(row.id, ())),
+            is_creation=row.id == creation_entry_id,
+            is_merge=row.id in merges,
+        )
+        for row in session.execute(query)
+    )
+
+
+def _iter_reverted_merge_entries(changes: Sequence[Any]) -> Iterator[int]:
+    """Yield the entry ids of separations and of the merges that they reverted. ``changes`` must be in order."""
+    entry_by_merge: dict[int, int] = {}
+    for id_, table, row_id, operation in changes:
+        if table == _MERGE_TABLE and operation in _INSERT_OPERATIONS:
+            entry_by_merge[row_id] = id_
+        elif table == _MERGE_TABLE:
+            yield from (id_, entry_by_merge.get(row_id, id_))
+
+
+def describe_party_changes(session: Session, entry_ids: list[int]) -> dict[int, list[str]]:
+    """Return, by journal entry id, one text for each party or membership field that the entry changed."""
+    change = journal_change.c
+    query = (
+        select(change.entry_id, change.before, change.after)
+        .where(
+            change.entry_id.in_(entry_ids),
+            change.operation == "update",
+            change.table_name.in_((Party.__tablename__, Membership.__tablename__)),
+        )
+        .order_by(change.id)
+    )
+    formatter = _ChangeFormatter(session, 0)
+    descriptions: dict[int, list[str]] = {}
+    for id_, before, after in session.execute(query).all():
+        descriptions.setdefault(id_, []).extend(
+            formatter.describe_fields(unpack_row_values(before) or {}, unpack_row_values(after) or {})
+        )
+    return descriptions
+
+
+def _describe_entries(session: Session, entry_ids: list[int], party_id: int, merges: set[int]) -> dict[int, list[str]]:
+    """Describe each entry's changes to one party, skipping child rows that a merge only moved."""
+    change = journal_change.c
+    membership_ids = select(Membership.id).where(Membership.party_id == party_id)
+    query = (
+        select(change.entry_id, change.table_name, change.first_id, change.before, change.after)
+        .where(
+            change.entry_id.in_(entry_ids),
+            or_(
+                and_(
+                    change.operation == "update",
+                    or_(
+                        and_(change.table_name == Party.__tablename__, change.first_id == party_id),
+                        and_(change.table_name == Membership.__tablename__, change.first_id.in_(membership_ids)),
+                    ),
+                ),
+                and_(change.operation != "block", change.table_name.in_([*_CHILD_MODELS])),
+            ),
+        )
+        .order_by(change.id)
+    )
+    formatter = _ChangeFormatter(session, party_id)
+    details: dict[int, list[str]] = {}
+    for entry_id, table, row_id, before, after in session.execute(query).all():
+        old = unpack_row_values(before) or {}
+        new = unpack_row_values(after) or {}
+        if table in _CHILD_MODELS and (entry_id in merges or (old and new and "party_id" in new)):
+            continue
+        lines = (
+            formatter.describe_child_row(_CHILD_MODELS[table], row_id, old, new)
+            if table in _CHILD_MODELS
+            else formatter.describe_fields(old, new)
+        )
+        for line in lines:
+            details.setdefault(entry_id, []).append(line)
+    return details
+
+
+class _ChangeFormatter:
+    """Format changes for display: ids as names, enum values as labels, dates in French format."""
+
+    def __init__(self, session: Session, party_id: int) -> None:
+        self._party_id = party_id
+        self._category_title = cache(lambda: get_category_title(load_member_kind(session)))
+        self._name_in = cache(lambda table, id_: session.scalar(select(table.c.name).where(table.c.id == id_)))
+        self._currency = cache(lambda: load_currency(session))
+        self._season = cache(lambda year: load_year_starting_in(session, year))
+        domains = select(CompetenceDomain.id, CompetenceDomain.name)
+        self._domains = {row.id: row.name for row in session.execute(domains)}
+        addresses = select(PartyAddress.id, PartyAddress.kind).where(PartyAddress.party_id == party_id)
+        self._addresses: dict[int, AddressKind] = {row.id: row.kind for row in session.execute(addresses)}
+        counted = select(Headcount.id).where(Headcount.party_id == party_id)
+        self._child_ids: dict[type, Container[int]] = {
+            Headcount: set(session.scalars(counted)),
+            PartyAddress: self._addresses,
+        }
+
+    def describe_fields(self, old: Mapping[str, Any], new: Mapping[str, Any]) -> Iterator[str]:
+        """Yield a text for each changed field. Computed columns (sort key, version) have no label and are skipped."""
+        for name, value in new.items():
+            if name == KEPT_AS_EXTRA:
+                before = old.get(name) or {}
+                after = value or {}
+                for title in [*after, *(key for key in before if key not in after)]:
+                    if before.get(title) != after.get(title):
+                        yield _format_change(
+                            get_extra_title(title),
+                            format_extra_value(before.get(title)),
+                            format_extra_value(after.get(title)),
+                        )
+                continue
+            field = BY_KEY.get(name.removesuffix("_id"))
+            if field is None:
+                continue
+            if name in _HIDDEN_VALUES:
+                yield _("{field} changed", field=field.label)
+            else:
+                yield _format_change(
+                    self._category_title() if name == "category_id" else field.label,
+                    self._format_column_value(name, old.get(name)),
+                    self._format_column_value(name, value),
+                )
+
+    def describe_child_row(
+        self, kind: Any, row_id: int, old: Mapping[str, Any], new: Mapping[str, Any]
+    ) -> Iterator[str]:
+        """Yield the text for a change to one of the party's addresses, domains, activities, discounts or headcounts."""
+        owner = (new or old).get("party_id")
+        if owner != self._party_id and (owner is not None or row_id not in self._child_ids.get(kind, ())):
+            return
+        if kind is PartyDomain:
+            before, after = (self._domains.get(values.get("domain_id", 0), NOTHING) for values in (old, new))
+            yield _format_change(BY_KEY["domains"].label, before, after)
+        elif kind is MemberActivity:
+            name = self._name_in(Activity.__table__, (new or old)["activity_id"]) or NOTHING
+            yield _("{name}: {value}", name=_("Activity added") if new else _("Activity removed"), value=name)
+        elif kind is MemberDiscount:
+            title = _("Discount added") if new else _("Discount removed")
+            yield _("{name}: {value}", name=title, value=self._format_discount(new or old))
+        elif kind is Headcount:
+            yield _format_change(
+                BY_KEY["headcount"].label, _format_value("", old.get("count")), _format_value("", new.get("count"))
+            )
+        else:
+            title = _ADDRESS_TITLES[AddressKind((new or old).get("kind") or self._addresses[row_id])]
+            before, after = (
+                ", ".join(str(values[part]) for part in ADDRESS_FACTS if values.get(part)) for values in (old, new)
+            )
+            yield _format_change(_(title), before or NOTHING, after or NOTHING)
+
+    def _format_discount(self, values: Mapping[str, Any]) -> str:
+        amount = from_journal_value(MemberDiscount.__table__.c.amount, values["amount"])
+        discount = Discount(percent=values["percent"], amount=amount, reason=values["reason"], year=values["year"])
+        return format_discount(discount, self._currency(), self._season(discount.year) if discount.year else None)
+
+    def _format_column_value(self, name: str, value: Any) -> str:
+        column = _COLUMNS[name]
+        if value and isinstance(column.type, EnumType):
+            return format_field_value(name, column.type.enum_class(value))
+        for key in column.foreign_keys:
+            value = self._name_in(key.column.table, value) or value
+        return _format_value(name, value)
+
+
+def _format_change(title: str, before: str, after: str) -> str:
+    return _("{field}: {before} → {after}", field=title, before=before, after=after)
+
+
+def _format_value(name: str, value: Any) -> str:
+    if value is None or value == "":
+        return NOTHING
+    return format_short_date(date.fromisoformat(value)) if name.endswith("_on") else str(value)

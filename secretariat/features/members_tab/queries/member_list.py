@@ -1,0 +1,330 @@
+"""Load members joined with their dues in a constant number of queries, fast enough for 100,000 members."""
+
+from __future__ import annotations
+
+from collections import Counter, defaultdict
+from collections.abc import Iterable, Sequence
+from datetime import date
+from functools import cache, lru_cache
+from typing import Any
+
+from sqlalchemy import select
+from sqlalchemy.orm import Session
+
+from secretariat.core.gc_control import pause_gc
+from secretariat.core.i18n import _
+from secretariat.core.text_normalization import name_key_from_normalized, normalize, town_key
+from secretariat.features.dues.models import Due, Enrolment
+from secretariat.features.dues.queries import load_dues_statuses
+from secretariat.features.dues.queries.balance_sql import DuesBalanceSql, is_due_active
+from secretariat.features.dues.queries.household_dues import select_covered
+from secretariat.features.dues.rules.settlement import DuesStatus
+from secretariat.features.ledger.rules.kinds import ZERO
+from secretariat.features.members.models import (
+    Category,
+    College,
+    Contact,
+    ContactRole,
+    Guardianship,
+    Headcount,
+    HouseholdMember,
+    Membership,
+    Party,
+)
+from secretariat.features.members.queries.addressees import MemberEmailResolver
+from secretariat.features.members.queries.dues_options import load_current_discounts, load_taken_activities
+from secretariat.features.members.queries.members import select_current_memberships, select_joined_members
+from secretariat.features.members.queries.search_details import (
+    format_searchable_phone,
+    load_extra_search_data,
+    load_party_domains,
+)
+from secretariat.features.members.rules.age import is_adult
+from secretariat.features.members.rules.members import ContactRoleKind, PartyKind, State
+from secretariat.features.members_tab.member_display_status import STATUS_LABELS, compute_member_status
+from secretariat.features.members_tab.rows import OTHER_FIELDS, DepartementCount, MemberRow, MembershipCounts, SharedDue
+
+_FETCH_SIZE = 1_000
+
+
+def load_member_rows(session: Session, on: date, *, archived: bool = False) -> tuple[MemberRow, ...]:
+    """Load the members as of a date, sorted by name; with ``archived``, the archived ones instead."""
+    with pause_gc():
+        return tuple(_build_member_rows(session, on, archived))
+
+
+def load_joining_details(session: Session, party_ids: Iterable[int]) -> dict[int, tuple[date | None, str]]:
+    """Return the (joining date, category name) of the given members, by party id."""
+    query = select_current_memberships(Membership.party_id, Membership.joined_on, Category.name).join(Category)
+    details = {party_id: (joined_on, category) for party_id, joined_on, category in session.execute(query)}
+    return {party_id: details[party_id] for party_id in party_ids}
+
+
+def _build_member_rows(session: Session, on: date, archived: bool) -> list[MemberRow]:
+    categories = dict(session.execute(select(Category.id, Category.name)).all())
+    colleges = dict(session.execute(select(College.id, College.name)).all())
+    counts = load_latest_headcounts(session, on)
+    representative_names = load_representative_names(session, on)
+    search_texts, extras = load_extra_search_data(session, on)
+    mailboxes = MemberEmailResolver(session, on)
+    tags = load_party_domains(session)
+    taken_activities = load_taken_activities(session)
+    discounts = load_current_discounts(session, on)
+    dues_statuses = load_dues_statuses(session, on)
+    households = load_household_names(session)
+    guardians = load_guardian_names(session, on)
+    shared_dues = _load_shared_dues(session, on)  # a paid due outlives its household
+    folded = cache(normalize)
+    town = cache(lambda city: town_key(normalize(city)))
+    status = cache(compute_member_status)
+    # share repeated towns, dates and codes to save memory
+    intern = lru_cache(_FETCH_SIZE * 8, typed=True)(lambda value: value)
+    # Plain columns: mapped attributes would double the time of this statement.
+    party = Party.__table__.c
+    membership = Membership.__table__.c
+    status_labels = {status: normalize(_(label)) for status, label in STATUS_LABELS.items()}
+    query = (
+        select_current_memberships(
+            party.id,
+            party.version,
+            party.kind,
+            party.name,
+            party.folded_name,
+            party.sort_key,
+            party.first_name,
+            party.last_name,
+            party.short_name,
+            party.legal_form,
+            party.city,
+            party.postcode,
+            party.departement,
+            party.siret,
+            party.ridet,
+            party.email,
+            party.phone,
+            party.mobile,
+            party.channel,
+            membership.id,
+            membership.number,
+            membership.state,
+            membership.category_id,
+            membership.college_id,
+            membership.joined_on,
+            membership.left_on,
+            *(party[name] for name in OTHER_FIELDS),
+        )
+        .join(Party.__table__, party.id == membership.party_id)
+        .where(party.is_archived.is_(archived))
+        .order_by(party.sort_key, party.id)
+    )
+    rows: list[MemberRow] = []
+    no_representative = ("", "")
+    no_extra: dict[str, Any] = {}
+    no_activities: dict[int, str] = {}
+    no_tags: tuple[tuple[str, ...], str] = ((), "")
+    for (
+        id_,
+        version,
+        kind,
+        name,
+        folded_name,
+        sort_key,
+        first_name,
+        last_name,
+        short_name,
+        legal_form,
+        city,
+        postcode,
+        departement,
+        siret,
+        ridet,
+        email,
+        phone,
+        mobile,
+        channel,
+        membership_id,
+        number,
+        state,
+        category_id,
+        college_id,
+        joined_on,
+        left_on,
+        *others,
+    ) in session.execute(query).yield_per(_FETCH_SIZE):  # fetching all rows at once would fragment memory
+        result = dues_statuses[id_]
+        member_status = status(state, result.standing)
+        representative, folded_representative = representative_names.pop(id_, no_representative)
+        contact_email = (mailboxes.get_person_email if kind is PartyKind.PERSON else mailboxes.get_organisation_email)(
+            id_, email
+        )
+        mails = email if contact_email == email else f"{email}\n{contact_email}"
+        domains, folded_domains = tags.get(id_, no_tags)
+        category = categories[category_id]
+        college = colleges[college_id] if college_id is not None else ""
+        headcount = counts.get(id_)
+        guardian_id, guardian = guardians.get(id_, (None, ""))
+        activities = taken_activities.get(id_, no_activities)
+        # Equivalent to search_key(), but faster because most texts are already normalized.
+        key = name_key_from_normalized(
+            f"{number}\n{folded_name}\n{folded(short_name)}\n{folded(legal_form)}\n{folded_representative}\n{town(city)}\n"
+            f"{postcode}\n{folded(departement)}\n{status_labels[member_status]}\n{folded(category)}\n{folded(college)}\n"
+            f"{siret}\n{ridet}\n{mails.lower()}\n{format_searchable_phone(phone)}\n{format_searchable_phone(mobile)}\n{folded_domains}\n"
+            f"{'' if headcount is None else headcount}\n{joined_on or ''}\n{search_texts.pop(id_, '')}\n"
+            f"{folded(guardian)}\n{folded(' '.join(activities.values()))}"
+        )
+        rows.append(
+            MemberRow(
+                id=id_,
+                version=version,
+                membership_id=membership_id,
+                number=number,
+                kind=kind,
+                name=name,
+                sort_key=sort_key,
+                first_name=intern(first_name),
+                last_name=last_name,
+                short_name=short_name,
+                legal_form=intern(legal_form),
+                representative=representative,
+                city=intern(city),
+                postcode=intern(postcode),
+                departement=intern(departement),
+                headcount=headcount,
+                state=state,
+                standing=result.standing,
+                status=member_status,
+                called=result.called,
+                paid=result.paid,
+                balance=result.unpaid,
+                held=result.held,
+                category_id=category_id,
+                category=category,
+                college_id=college_id,
+                college=college,
+                siret=siret,
+                ridet=ridet,
+                email=contact_email,
+                phone=phone,
+                domains=domains,
+                joined_on=intern(joined_on),
+                left_on=left_on,
+                channel=channel,
+                others=tuple(map(intern, others)),
+                extra=extras.get(id_, no_extra),
+                household=households.get(id_, ""),
+                guardian_id=guardian_id,
+                guardian=guardian,
+                activities=activities,
+                discount=discounts.get(id_),
+                shared_dues=shared_dues.get(id_, ()),
+                renewal=result.renewal,
+                coming_year=result.coming_year,
+                search_key=key,
+            )
+        )
+    return rows
+
+
+def _load_shared_dues(session: Session, on: date) -> dict[int, tuple[SharedDue, ...]]:
+    """Return, by party id, the household dues of the years that have begun by a date."""
+    ledger = DuesBalanceSql(on, Due.id.in_(select_covered().with_only_columns(Enrolment.due_id).correlate(None)))
+    query = (
+        ledger.select_dues(
+            Due.id, Due.party_id, Enrolment.party_id, ledger.amount, ledger.paid, ledger.held, Due.ends_on
+        )
+        .join(Enrolment, Enrolment.due_id == Due.id)
+        .where(is_due_active(on), Due.called_on <= on, Due.starts_on <= on)
+    )
+    dues: dict[int, set[SharedDue]] = defaultdict(set)
+    for due_id, holder_id, covered_id, amount, paid, cheques_total, ends_on in session.execute(query):
+        held = min(cheques_total, max(amount - paid, ZERO))
+        for party_id in (holder_id, covered_id):
+            dues[party_id].add(
+                SharedDue(due_id, amount if ends_on >= on else ZERO, amount - paid - held, holder_id, held)
+            )
+    return {party_id: tuple(party_dues) for party_id, party_dues in dues.items()}
+
+
+def load_household_names(session: Session) -> dict[int, str]:
+    """Return, by party id, the names of all persons of the household, joined by commas."""
+    query = select(HouseholdMember.household_id, Party.id, Party.name).join(Party, Party.id == HouseholdMember.party_id)
+    households: dict[int, dict[int, str]] = defaultdict(dict)
+    for household_id, party_id, name in session.execute(query.order_by(Party.sort_key)):
+        households[household_id][party_id] = name
+    return {party_id: ", ".join(names.values()) for names in households.values() for party_id in names}
+
+
+def load_guardian_names(session: Session, on: date) -> dict[int, tuple[int, str]]:
+    """Return the (party id, name) of each guardian, by the party id of a child who is not yet 18 on a date."""
+    child = Party.__table__.alias("child")
+    query = (
+        select(Guardianship.minor_id, child.c.born_on, Party.id, Party.name)
+        .join(Party, Party.id == Guardianship.guardian_id)
+        .join(child, child.c.id == Guardianship.minor_id)
+    )
+    return {
+        minor_id: (guardian_id, name)
+        for minor_id, born_on, guardian_id, name in session.execute(query)
+        if not is_adult(born_on, on)
+    }
+
+
+def load_latest_headcounts(session: Session, on: date, party_ids: Sequence[int] | None = None) -> dict[int, int]:
+    """Return the latest headcount on or before a date, by party id."""
+    table = Headcount.__table__.c
+    query = (
+        select(table.party_id, table["count"]).where(table.counted_on <= on).order_by(table.party_id, table.counted_on)
+    )
+    if party_ids is not None:
+        query = query.where(table.party_id.in_(party_ids))
+    return dict(session.execute(query).all())
+
+
+def load_representative_names(session: Session, on: date) -> dict[int, tuple[str, str]]:
+    """Return the (name, normalized name) of each organisation's representative on a date."""
+    contact = Contact.__table__.c
+    role = ContactRole.__table__.c
+    person = Party.__table__.c
+    query = (
+        select(contact.organisation_id, person.name, person.folded_name)
+        .join(ContactRole.__table__, role.contact_id == contact.id)
+        .join(Party.__table__, person.id == contact.person_id)
+        .where(
+            role.role == ContactRoleKind.REPRESENTATIVE,
+            role.since.is_(None) | (role.since <= on),
+            role.until.is_(None) | (role.until >= on),
+        )
+        .order_by(role.id)
+    )
+    return {id_: (name, folded) for id_, name, folded in session.execute(query).yield_per(_FETCH_SIZE)}
+
+
+def load_member_counts(session: Session, on: date) -> MembershipCounts:
+    """Compute the published membership figures as of a date: members, jobs, dues status, départements."""
+    rows = session.execute(select_joined_members(on, Party.id, Party.departement, Membership.state)).all()
+    active = [(id_, departement) for id_, departement, state in rows if state is State.ACTIVE]
+    headcounts = load_latest_headcounts(session, on)
+    dues_statuses = load_dues_statuses(session, on)
+    status_counts = Counter(dues_statuses[id_].standing for id_, _departement in active)
+    return MembershipCounts(
+        members=len(active),
+        jobs_represented=sum(headcounts.get(id_, 0) for id_, _departement in active),
+        counted=sum(id_ in headcounts for id_, _departement in active),
+        up_to_date=sum(count for status, count in status_counts.items() if status.is_up_to_date),
+        late=status_counts[DuesStatus.LATE],
+        candidates=sum(state is State.CANDIDATE for _id, _departement, state in rows),
+        standings=dict(status_counts),
+        departements=_count_by_departement(active, headcounts),
+    )
+
+
+def _count_by_departement(
+    active: Iterable[tuple[int, str]], headcounts: dict[int, int]
+) -> tuple[DepartementCount, ...]:
+    members: Counter[str] = Counter()
+    jobs: Counter[str] = Counter()
+    for id_, departement in active:
+        if departement:
+            members[departement] += 1
+            jobs[departement] += headcounts.get(id_, 0)
+    return tuple(DepartementCount(code=code, members=members[code], jobs=jobs[code]) for code in sorted(members))

@@ -1,0 +1,143 @@
+"""Load a member's full record: overview, tasks and journal."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from datetime import date
+from zoneinfo import ZoneInfo
+
+from sqlalchemy import select
+from sqlalchemy.orm import Session
+
+from secretariat.core.i18n import _
+from secretariat.features.association.models import Association
+from secretariat.features.association.queries import load_time_zone
+from secretariat.features.dues.queries import load_dues_statuses, load_member_dues
+from secretariat.features.events.models import Event, Registration
+from secretariat.features.events.rules.events import RegistrationState
+from secretariat.features.mail.queries import load_party_messages
+from secretariat.features.meetings.models import Attendance, Meeting
+from secretariat.features.meetings.rules.states import MinutesState
+from secretariat.features.members.queries.members import load_ids_with_absorbed, load_member_detail
+from secretariat.features.members.queries.photos import load_photos
+from secretariat.features.members.rows import MemberDetail
+from secretariat.features.members_tab.member_display_status import REGISTRATION_LABELS, compute_member_status
+from secretariat.features.members_tab.queries.member_change_history import load_member_history
+from secretariat.features.members_tab.queries.member_timeline import load_member_journal
+from secretariat.features.members_tab.rows import (
+    AttendedRow,
+    FullMemberRecord,
+    GatheringKind,
+    MemberOverview,
+    MemberTimelineEntry,
+    PhoneSuggestion,
+)
+from secretariat.features.tasks.queries import load_tasks
+from secretariat.features.tasks.rules.email_signature_phones import extract_signature_phones, is_mobile
+
+
+def load_member_overview(session: Session, party_id: int, on: date) -> MemberOverview:
+    """Load a member with its dues, attendance, mail and history, in a constant number of queries.
+
+    Raises a not-found error for an unknown party.
+    """
+    detail = load_member_detail(session, party_id, on)
+    dues_status = load_dues_statuses(session, on, [party_id])[party_id]
+    membership = detail.membership
+    headcount = next((row for row in detail.headcounts if row.counted_on <= on), None)
+    return MemberOverview(
+        detail=detail,
+        dues_status=dues_status,
+        status=compute_member_status(membership.state, dues_status.standing) if membership else None,
+        headcount=headcount.count if headcount else None,
+        headcount_on=headcount.counted_on if headcount else None,
+        dues=load_member_dues(session, party_id, on),
+        attended=load_party_attendance(session, party_id),
+        messages=load_party_messages(session, party_id, on),
+        history=load_member_history(session, party_id),
+    )
+
+
+def load_party_attendance(session: Session, party_id: int) -> tuple[AttendedRow, ...]:
+    """Load the events and meetings of a member or a person, newest first."""
+    zone = ZoneInfo(load_time_zone(session))
+    registrations = (
+        select(
+            Event.id,
+            Event.title,
+            Event.starts_at,
+            Registration.name,
+            Registration.state,
+            Registration.registered_at,
+            Registration.arrived_at,
+        )
+        .join(Event, Event.id == Registration.event_id)
+        .where((Registration.organisation_id == party_id) | (Registration.person_id == party_id))
+        .where(~Registration.is_walk_in | (Registration.state != RegistrationState.CANCELLED))  # ticked by mistake
+        .order_by(Event.starts_at.desc(), Registration.id)
+    )
+    rows = [
+        AttendedRow(
+            occasion=GatheringKind.EVENT,
+            id=id_,
+            title=title,
+            held_on=starts_at.astimezone(zone).date(),
+            person=name,
+            presence=_(REGISTRATION_LABELS[state]),
+            registered_at=registered_at,
+            arrived_at=arrived_at,
+        )
+        for id_, title, starts_at, name, state, registered_at, arrived_at in session.execute(registrations)
+    ]
+    attendances = (
+        select(Meeting.id, Meeting.title, Meeting.held_on, Meeting.minutes_state, Attendance.name, Attendance.presence)
+        .join(Meeting, Meeting.id == Attendance.meeting_id)
+        .where(Attendance.party_id.in_(load_ids_with_absorbed(session, party_id)))
+        .order_by(Meeting.held_on.desc(), Attendance.id)
+    )
+    rows += [
+        AttendedRow(
+            occasion=GatheringKind.MEETING,
+            id=id_,
+            title=title,
+            held_on=held_on,
+            person=name,
+            presence=_(presence.label),
+            has_minutes=minutes is not MinutesState.NONE,
+        )
+        for id_, title, held_on, minutes, name, presence in session.execute(attendances)
+    ]
+    rows.sort(key=lambda row: row.held_on, reverse=True)
+    return tuple(rows)
+
+
+def load_member_record(session: Session, party_id: int, on: date) -> FullMemberRecord:
+    """Load a member's overview, open tasks and journal as of a date, or raise a not-found error."""
+    overview = load_member_overview(session, party_id, on)
+    association = session.scalars(select(Association)).one()
+    zone = ZoneInfo(association.time_zone)
+    journal = load_member_journal(session, overview, on, zone, association.currency)
+    added_today = [line for line in journal if line.files and line.files[0].added_at.astimezone(zone).date() == on]
+    return FullMemberRecord(
+        overview=overview,
+        tasks=load_tasks(session, party_id),
+        journal=journal,
+        photo=load_photos(session, [party_id]).get(party_id),
+        new_phone=_find_new_phone(added_today, overview.detail, association, on),
+    )
+
+
+def _find_new_phone(
+    lines: Sequence[MemberTimelineEntry], detail: MemberDetail, association: Association, on: date
+) -> PhoneSuggestion | None:
+    """Find a phone number in these e-mails' signatures that is not the member's, a contact's or the office's."""
+    known_numbers = {association.phone, detail.phone, detail.mobile}.union(
+        *((contact.phone, contact.mobile) for contact in detail.contacts)
+    )
+    present = {contact.person_id: contact for contact in detail.contacts if contact.is_present(on)}
+    for note in (line.note for line in lines):
+        if note is not None and note.person_id in present:
+            for number in extract_signature_phones(note.text, association.territory.value):
+                if number not in known_numbers:
+                    return PhoneSuggestion(contact=present[note.person_id], number=number, is_mobile=is_mobile(number))
+    return None

@@ -1,0 +1,1 @@
+"""Provide the user actions of the members tab."""

@@ -1,0 +1,267 @@
+"""Prepare letters to members. Imported only when a letter is written."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Collection, Mapping
+from dataclasses import dataclass, field, replace
+from datetime import date
+from functools import cache, cached_property
+from typing import Any, Self
+
+from sqlalchemy.orm import Session
+
+from secretariat.core.i18n import _
+from secretariat.core.locale_formatting import format_date, format_list
+from secretariat.core.text_normalization import name_key
+from secretariat.features.association.queries import load_customised_template_names
+from secretariat.features.association.rows import SignatoryRow, Stationery
+from secretariat.features.committees.queries.mandates import load_mandate_rows
+from secretariat.features.committees.rules import CommitteeKind, MandateFunction
+from secretariat.features.mail.correspondence import LetterCorrespondence, build_signatory
+from secretariat.features.mail.rows import (
+    Addressee,
+    Enclosure,
+    ExtraRecipient,
+    MailAttachment,
+    build_addressee,
+    build_guest_recipient,
+)
+from secretariat.features.mail.service.common_letter_data import LetterServiceBase
+from secretariat.features.mail.text.member_templates import (
+    CERTIFICATE,
+    CUSTOM_TEMPLATE_PREFIX,
+    DATA_ANSWER,
+    LETTER,
+    TEMPLATES,
+    list_custom_templates,
+)
+from secretariat.features.mail.text.template_engine import find_custom_merge_fields, with_custom_merge_fields
+from secretariat.features.members.queries.addressees import (
+    LETTER_RECIPIENT_ROLES,
+    find_contact_ids_by_name,
+    load_addressees,
+)
+from secretariat.features.members.queries.custom_fields import load_custom_fields, load_extra_values
+from secretariat.features.members.rows import MemberAddressee
+from secretariat.features.members.rules.extra_fields import format_extra_value
+from secretariat.features.members.rules.members import ContactRoleKind
+from secretariat.features.members_tab.queries.member_list import load_joining_details
+from secretariat.features.privacy.documents import build_dossier_json, build_dossier_pdf
+from secretariat.features.privacy.rows import PersonalDataDossier
+
+DATA_PDF_KEY = "data"
+DATA_JSON_KEY = "portable"
+"""Enclosure keys of a recipient's personal data, as a document and in machine-readable form."""
+_USUAL_SIGNERS = "*"
+_NO_SIGNER = "-"
+_ROLES = (ContactRoleKind.COMMUNICATION, *LETTER_RECIPIENT_ROLES)
+
+
+def _load_officers(session: Session, stationery: Stationery) -> tuple[SignatoryRow, ...]:
+    """Load the signatories, and the president in office if not among them."""
+    officers = {name_key(signatory.name): signatory for signatory in stationery.signatories}
+    for mandate in load_mandate_rows(session, stationery.on):
+        is_governing = mandate.body_kind in (CommitteeKind.BOARD, CommitteeKind.BUREAU)
+        if mandate.is_sitting and is_governing and mandate.function is MandateFunction.PRESIDENT:
+            officers.setdefault(
+                name_key(mandate.person), build_signatory(mandate.person, mandate.title, is_default=False)
+            )
+    return tuple(officers.values())
+
+
+def _load_extra_recipients(
+    session: Session, on: date, extra: Mapping[int, ExtraRecipient], *, with_guests: bool
+) -> dict[int, MemberAddressee]:
+    """Load further contacts and typed addresses under their negative keys, without the contacts who have left."""
+    recipients = {}
+    for key, (member_id, name) in extra.items():
+        if member_id is None:
+            if with_guests:
+                recipients[key] = build_guest_recipient(key, name, name)
+        elif contact_ids := find_contact_ids_by_name(session, on, {member_id: name}):
+            for reader in load_addressees(session, on, _ROLES, [member_id], contact_ids=contact_ids).values():
+                recipients[key] = replace(reader, party_id=key)
+    return recipients
+
+
+@dataclass(frozen=True, kw_only=True)
+class MemberLetters(LetterCorrespondence):
+    """Personalise a letter to members.
+
+    Attributes:
+        since: (joining date, category) by party id.
+        extras: Custom field values by party id.
+        strangers: Ids of non-members and former members, who are not greeted as members.
+        dossier: Loader of one recipient's personal data. It scans the whole database, so it is called only when the
+            enclosures are generated.
+        officers: Those who may sign a quick message instead of its writer; None for an official letter.
+    """
+
+    since: Mapping[int, tuple[date | None, str]]
+    extras: Mapping[int, Mapping[str, Any]] = field(default_factory=dict)
+    strangers: frozenset[int] = frozenset()
+    dossier: Callable[[int], PersonalDataDossier] | None = None
+    officers: tuple[SignatoryRow, ...] | None = None
+
+    @property
+    def is_quick_message(self) -> bool:
+        return self.officers is not None
+
+    def list_signer_choices(self) -> list[tuple[str, str]]:
+        """For a quick message, list its writer, each officer, the usual signatories together, and nobody."""
+        if self.officers is None:
+            return super().list_signer_choices()
+        writer = self.stationery.actor
+        usual_names = [officer.name for officer in self.officers if officer.is_default]
+        return [
+            ("", _("Me ({name})", name=writer) if writer else _("Nobody")),
+            *((officer.name, f"{officer.title} ({officer.name})") for officer in self.officers),
+            *([(_USUAL_SIGNERS, format_list(usual_names))] if len(usual_names) > 1 else []),
+            *([(_NO_SIGNER, _("Nobody"))] if writer else []),
+        ]
+
+    def with_sole_signer(self, name: str) -> Self:
+        if self.officers is None:
+            return super().with_sole_signer(name)
+        if name == _USUAL_SIGNERS:
+            return self.with_signers(self.officers)
+        signers = [replace(officer, is_default=True) for officer in self.officers if officer.name == name]
+        if not signers and name != _NO_SIGNER and self.stationery.actor:
+            signers = [build_signatory(self.stationery.actor)]
+        return self.with_signers(tuple(signers))
+
+    def with_body(self, body: str) -> Self:
+        """Return a copy with this body, blocked while it still contains the template's hint."""
+        letters = super().with_body(body)
+        is_blank = bool(self.template.hint) and self.template.hint in body
+        return replace(
+            letters, obstacle=_("Your message is empty. Click “Edit the text” to write it.") if is_blank else ""
+        )
+
+    def is_member(self, addressee: Addressee) -> bool:
+        return addressee.party_id not in self.strangers
+
+    def build_extra_values(self, addressee: Addressee) -> Mapping[str, Any]:
+        """Return the member's joining date, category and custom fields as merge values."""
+        joined_on, category = self.since.get(addressee.record_id, (None, ""))
+        values = {"joined_on": format_date(joined_on) if joined_on else "", "category": category}
+        custom_values = self.extras.get(addressee.record_id, {})
+        values |= {
+            name: format_extra_value(custom_values[title]) if title in custom_values else ""
+            for name, title in self._custom_field_titles.items()
+        }
+        return values
+
+    @cached_property
+    def _custom_field_titles(self) -> dict[str, str]:
+        used_fields = find_custom_merge_fields(" ".join((*self.template.fields, self.subject, self.body)))
+        return {name: merge_field.label for name, merge_field in used_fields.items()}
+
+    def build_enclosures(self, addressee: Addressee, keys: Collection[str]) -> tuple[MailAttachment, ...]:
+        """Add the member's personal data export, as PDF or JSON, to the enclosures if requested."""
+        builders = (
+            make
+            for key, make in ((DATA_PDF_KEY, build_dossier_pdf), (DATA_JSON_KEY, build_dossier_json))
+            if key in keys
+        )
+        files = (make(self.dossier(addressee.party_id), self.stationery) for make in builders if self.dossier)
+        return (*super().build_enclosures(addressee, keys), *files)
+
+
+class MemberLettersService(LetterServiceBase):
+    """Prepare the letters that can be sent to any member."""
+
+    def build_letters(
+        self, party_ids: Collection[int], kind: str = LETTER.name, people: Mapping[int, str] | None = None
+    ) -> MemberLetters:
+        """Build the letters of a template for these members.
+
+        The answer to a data request may also go to any person of ``app.privacy``.
+
+        Args:
+            kind: Name of the template.
+            people: By party id, the name of a contact who replaces the usual recipient. A negative key holds the
+                text of an ``ExtraRecipient``.
+        """
+        extra = {key: ExtraRecipient.from_text(text) for key, text in (people or {}).items() if key < 0}
+        party_ids = [party_id for party_id in party_ids if party_id not in extra]
+        with self._store.read() as unit:
+            session = unit.session
+            on = self._today(unit)
+            kinds = (*TEMPLATES, *list_custom_templates(load_customised_template_names(session)))
+            template = next((candidate for candidate in kinds if candidate.name == kind), LETTER)
+            template = with_custom_merge_fields(template, tuple(field.name for field in load_custom_fields(session)))
+            contact_ids = find_contact_ids_by_name(session, on, people or {})
+            recipients = load_addressees(
+                session,
+                on,
+                _ROLES,
+                party_ids,
+                contact_ids=contact_ids,
+                is_private=template == DATA_ANSWER,
+            )
+            since = load_joining_details(session, recipients)
+            if template == DATA_ANSWER:
+                recipients, answer = self._prepare_data_answer(session, party_ids, recipients, on)
+            else:
+                guest_keys = frozenset(key for key, recipient in extra.items() if recipient.member_id is None)
+                answer = {"strangers": guest_keys}
+                recipients |= _load_extra_recipients(session, on, extra, with_guests=template != CERTIFICATE)
+            frame = self._load_letter_fields(
+                unit, template, recipients.values(), attach_letter=template == CERTIFICATE, with_card=True
+            )
+            letters = MemberLetters(
+                **frame | answer,
+                title=_(template.label),
+                kinds=kinds,
+                since=since,
+                extras=load_extra_values(session),
+                addressees=tuple(
+                    replace(build_addressee(reader), member_id=extra[reader.party_id].member_id)
+                    if reader.party_id in extra
+                    else build_addressee(reader)
+                    for reader in sorted(recipients.values(), key=lambda reader: reader.sort_key)
+                ),
+            )
+            # A saved text that opens with « Bonjour Prénom » was written as a quick message.
+            if kind == LETTER.name or (kind.startswith(CUSTOM_TEMPLATE_PREFIX) and "{{ greeting }}" in letters.body):
+                letters = replace(letters, officers=_load_officers(session, letters.stationery)).with_sole_signer("")
+            return letters.with_body(letters.body)
+
+    def _prepare_data_answer(
+        self, session: Session, ids: Collection[int], members: Mapping[int, MemberAddressee], on: date
+    ) -> tuple[dict[int, MemberAddressee], dict[str, Any]]:
+        """Return the recipients of a personal data answer, members or not, and its extra letter arguments."""
+        from secretariat.features.privacy.access_request import (
+            build_subject_recipient,
+            has_attached_files,
+            load_dossier,
+            load_subject_files,
+        )
+        from secretariat.features.privacy.queries.data_subjects import load_subjects_by_id
+
+        people = load_subjects_by_id(session, ids, on)
+
+        @cache
+        def load_cached_dossier(key: int) -> PersonalDataDossier:
+            with self._store.read() as unit:
+                return load_dossier(unit.session, people[key], on)
+
+        def load_record_files(key: int) -> tuple[MailAttachment, ...]:
+            with self._store.read() as unit:
+                return load_subject_files(unit.session, people[key])
+
+        # Unticked by default: a record's documents may mention other people and must be reviewed first.
+        documents = Enclosure(
+            key="documents", label=_("Documents attached to the record"), is_selected=False, make=load_record_files
+        )
+        enclosures = (
+            Enclosure(key=DATA_PDF_KEY, label=_("Stored data")),
+            Enclosure(key=DATA_JSON_KEY, label=_("Data that another program can read"), is_printed=False),
+            *((documents,) if has_attached_files(session, people.values()) else ()),
+        )
+        recipients = {
+            key: members.get(key) or build_subject_recipient(session, person, on) for key, person in people.items()
+        }
+        strangers = frozenset(key for key, person in people.items() if key not in members or person.tie)
+        return recipients, {"enclosures": enclosures, "dossier": load_cached_dossier, "strangers": strangers}

@@ -1,0 +1,98 @@
+"""Give read-only access to members joined with the data of other features."""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Sequence
+from datetime import date
+from pathlib import Path
+from typing import TYPE_CHECKING, TypeVar
+
+from secretariat.core.progress import Progress
+from secretariat.features.association.base_service import BaseService
+from secretariat.features.dues.queries.season_list import load_totals_calculator
+from secretariat.features.dues.rows.season_list import SeasonTotalsCalculator
+from secretariat.features.members_tab.queries import member_record as member_inspector_data
+from secretariat.features.members_tab.queries.member_change_history import describe_party_changes
+from secretariat.features.members_tab.queries.member_list import load_member_counts, load_member_rows
+from secretariat.features.members_tab.rows import FullMemberRecord, MemberOverview, MemberRow, MembershipCounts
+
+if TYPE_CHECKING:
+    from secretariat.features.members_tab.member_export import ExportColumn, MemberExportResult
+
+R = TypeVar("R")
+
+
+class MemberOverviewService(BaseService):
+    """List, load, count and export members. Dates default to today."""
+
+    def rows(self, on: date | None = None, *, archived: bool = False) -> tuple[MemberRow, ...]:
+        """Return the members as of a date, sorted by name; with ``archived``, the archived ones instead."""
+        with self._store.read() as unit:
+            return load_member_rows(unit.session, on or self._today(unit), archived=archived)
+
+    def detail(self, party_id: int, on: date | None = None) -> MemberOverview:
+        """Return a member with its dues, attendance, mail and history, or raise a not-found error."""
+        with self._store.read() as unit:
+            return member_inspector_data.load_member_overview(unit.session, party_id, on or self._today(unit))
+
+    def load_record(self, party_id: int) -> FullMemberRecord:
+        """Load a member's overview, open tasks and journal as of today, or raise a not-found error."""
+        from secretariat.features.members_tab.queries.member_record import load_member_record
+
+        with self._store.read() as unit:
+            return load_member_record(unit.session, party_id, self._today(unit))
+
+    def describe_changes(self, entry_ids: Sequence[int]) -> dict[int, list[str]]:
+        """Return the member fields changed by each journal entry, as texts like « Ville : Niort → Poitiers »."""
+        with self._store.read() as unit:
+            return describe_party_changes(unit.session, list(entry_ids))
+
+    def counts(self, on: date | None = None) -> MembershipCounts:
+        """Return the key figures: active members, the jobs that they represent, and départements."""
+        with self._store.read() as unit:
+            return load_member_counts(unit.session, on or self._today(unit))
+
+    def totals_calculator(self) -> SeasonTotalsCalculator:
+        """Load the running season, to total it for the listed members."""
+        with self._store.read() as unit:
+            return load_totals_calculator(unit.session, self._today(unit))
+
+    def export_members(
+        self,
+        target: Path,
+        search: str = "",
+        progress: Progress | None = None,
+        only: Collection[int] | None = None,
+        *,
+        with_former: bool = True,
+    ) -> MemberExportResult:
+        """Export members as a re-importable table or as vCards (.vcf).
+
+        Args:
+            only: Party ids to export; by default all members that match ``search``.
+        """
+        from secretariat.features.members_tab.member_export import export_members
+
+        with self._store.read() as unit:
+            return export_members(
+                unit.session,
+                target,
+                self._today(unit),
+                search=search,
+                progress=progress,
+                only=only,
+                with_former=with_former,
+            )
+
+    def export_rows(
+        self,
+        target: Path,
+        columns: Sequence[ExportColumn[R]],
+        rows: Sequence[R],
+        title: str = "",
+        progress: Progress | None = None,
+    ) -> int:
+        """Write the given columns and rows to a table file, in order, and return the row count."""
+        from secretariat.features.members_tab.member_export import export_rows
+
+        return export_rows(target, columns, rows, title=title, progress=progress)

@@ -1,0 +1,149 @@
+"""Format a member's status, dues and town for display, and provide their sort keys."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from decimal import Decimal
+
+from secretariat.core import locale_formatting
+from secretariat.core.i18n import N_, _, ngettext
+from secretariat.core.postcode_lookup import departement_name
+from secretariat.features.members.rules.members import STATE_LABELS, ContactRoleKind, State
+from secretariat.features.members_tab.member_display_status import STATUS_LABELS, MemberStatus
+from secretariat.features.members_tab.rows import MemberRow
+
+# Tone and sign of the pill of each status.
+STATUS_STYLES: Mapping[MemberStatus, tuple[str, str]] = {
+    MemberStatus.UP_TO_DATE: ("ok", "done"),
+    MemberStatus.CHEQUES_HELD: ("info", "done"),
+    MemberStatus.PARTLY: ("warn", "part"),
+    MemberStatus.DUE: ("info", "wait"),
+    MemberStatus.LATE: ("bad", "act"),
+    MemberStatus.NOT_CALLED: ("neutral", "none"),
+    MemberStatus.TO_RENEW: ("neutral", "wait"),
+    MemberStatus.NEXT_SEASON: ("neutral", "none"),
+    MemberStatus.EXEMPT: ("neutral", "none"),
+    MemberStatus.PROSPECT: ("plum", "wait"),
+    MemberStatus.CANDIDATE: ("plum", "wait"),
+    MemberStatus.SUSPENDED: ("warn", "act"),
+    MemberStatus.RESIGNED: ("neutral", "none"),
+    MemberStatus.STRUCK_OFF: ("neutral", "none"),
+    MemberStatus.EXCLUDED: ("neutral", "none"),
+    MemberStatus.DISSOLVED: ("neutral", "none"),
+    MemberStatus.DECEASED: ("neutral", "none"),
+}
+
+_PAID = ("{amount}", "checkcircle", "text")
+_DUES: Mapping[MemberStatus, tuple[str, str, str]] = {
+    MemberStatus.CHEQUES_HELD: (N_("cheques handed in"), "clock", "text2"),
+    MemberStatus.PARTLY: (N_("{amount} left"), "clock", "warn"),
+    MemberStatus.DUE: (N_("{amount} to come"), "clock", "info"),
+    MemberStatus.LATE: (N_("{amount} left"), "alert", "bad"),
+    MemberStatus.NOT_CALLED: (N_("not requested"), "clock", "text2"),
+    MemberStatus.TO_RENEW: (N_("{amount} expected"), "clock", "text2"),
+    MemberStatus.NEXT_SEASON: (N_("nothing to pay"), "minus", "text2"),
+    MemberStatus.EXEMPT: (N_("nothing to pay"), "checkcircle", "text2"),
+    MemberStatus.PROSPECT: (N_("has not asked to join"), "minus", "text2"),
+    MemberStatus.CANDIDATE: (N_("after the board’s decision"), "clock", "text2"),
+}
+# The column is titled with the running year, so these name their own year and give no amount.
+_COMING_DUES: Mapping[MemberStatus, tuple[str, str, str]] = {
+    MemberStatus.NOT_CALLED: (N_("paid for {year}"), "checkcircle", "text"),
+    MemberStatus.DUE: (N_("to pay for {year}"), "clock", "info"),
+    MemberStatus.PARTLY: (N_("to pay for {year}"), "clock", "warn"),
+    MemberStatus.LATE: (N_("to pay for {year}"), "alert", "bad"),
+}
+
+ROLE_TONES: Mapping[ContactRoleKind, str] = {
+    ContactRoleKind.REPRESENTATIVE: "accent",
+    ContactRoleKind.ALTERNATE: "info",
+    ContactRoleKind.INVOICING: "neutral",
+    ContactRoleKind.CONVOCATIONS: "neutral",
+    ContactRoleKind.COMMUNICATION: "neutral",
+}
+
+
+def format_member_status(status: MemberStatus) -> str:
+    return _(STATUS_LABELS[status])
+
+
+def format_status_cell(status: MemberStatus) -> str:
+    """Format the status column, leaving it to the dues column to say that no dues were called."""
+    return _(STATE_LABELS[State.ACTIVE]) if status is MemberStatus.NOT_CALLED else format_member_status(status)
+
+
+def get_dues_cell_style(row: MemberRow) -> tuple[str, str, str]:
+    """Return the ``(text template, icon name, tone)`` of a member's cell in the dues column."""
+    if row.coming_year and row.status in _COMING_DUES:
+        return _COMING_DUES[row.status]
+    return _DUES.get(row.status) or (
+        _DUES[MemberStatus.LATE]
+        if row.balance > 0
+        else _PAID
+        if row.status is MemberStatus.UP_TO_DATE
+        else ("", "", "text")
+    )
+
+
+def format_dues_cell(row: MemberRow, currency: str) -> str:
+    """Format the amount that a member still owes, or the amount called once it is paid.
+
+    The column is titled with one year, so an amount that includes other years is marked as a total (DUES-04).
+    """
+    if row.coming_year and row.status in _COMING_DUES:
+        return _(_COMING_DUES[row.status][0], year=row.coming_year)
+    if row.status is MemberStatus.TO_RENEW:
+        return _(_DUES[row.status][0], amount=locale_formatting.format_money(row.renewal, currency))
+    template = (
+        N_("{amount} in total")
+        if row.owes_other_years and row.status is not MemberStatus.DUE
+        else get_dues_cell_style(row)[0]
+    )
+    return (
+        _(
+            template,
+            amount=locale_formatting.format_money(row.called if template == _PAID[0] else row.balance, currency),
+        )
+        if template
+        else ""
+    )
+
+
+def dues_sort_key(row: MemberRow) -> tuple[Decimal, Decimal]:
+    """Return a key that sorts members by amount owed, then by amount called."""
+    return row.balance, row.called
+
+
+def format_city(row: MemberRow) -> str:
+    """Format a member's town with its département code, as in « Clairvent (63) »."""
+    if row.city and row.departement:
+        return f"{row.city}{locale_formatting.NO_BREAK}({row.departement})"
+    return row.city or row.departement
+
+
+def member_number_sort_key(row: MemberRow) -> str | None:
+    """Return a key that sorts numeric member numbers by value, then other numbers, then missing ones."""
+    number = row.number
+    return number.zfill(16) if number.isdecimal() else f"~{number}" if number else None
+
+
+def format_departement(code: str) -> str:
+    """Return the name of a département, such as « Puy-de-Dôme ». A New Caledonian province is unchanged."""
+    return departement_name(code)
+
+
+def format_job_count(count: int) -> str:
+    """Format a number of jobs, as in « 2 891 emplois représentés »."""
+    return ngettext(
+        "{count} job represented", "{count} jobs represented", count, shown=locale_formatting.format_number(count)
+    )
+
+
+def format_member_count(count: int) -> str:
+    """Format a number of members, as in « 184 adhérents »."""
+    return ngettext("{count} member", "{count} members", count, shown=locale_formatting.format_number(count))
+
+
+def format_employee_count(count: int) -> str:
+    """Format a number of employees, as in « 22 salariés »."""
+    return ngettext("{count} employee", "{count} employees", count, shown=locale_formatting.format_number(count))

@@ -1,0 +1,133 @@
+"""Resolve concurrent edits of a member record, field by field."""
+
+from __future__ import annotations
+
+from datetime import date
+from typing import TYPE_CHECKING, Any
+
+from PySide6.QtCore import QSize, Signal
+from PySide6.QtWidgets import QButtonGroup, QGridLayout, QRadioButton, QWidget
+
+from secretariat.core import locale_formatting
+from secretariat.core.i18n import _, ngettext
+from secretariat.features.members.rules.field_definitions import LOCATION_FACTS
+from secretariat.features.members.rules.members import CHANNEL_LABELS, Channel
+from secretariat.features.members.text import format_discount
+from secretariat.features.members_tab.ui.form_value_conversion import build_member_form_values
+from secretariat.features.members_tab.ui.page_base import BaseMembersPage
+from secretariat.ui.dialogs.base import ModalDialog
+from secretariat.ui.widgets.basic_controls import label
+from secretariat.ui.widgets.layout_containers import Panel, ScrollColumn
+
+if TYPE_CHECKING:
+    from secretariat.features.members_tab.ui.editor import MemberEditor
+    from secretariat.features.members_tab.ui.page_data import MemberEditorData
+
+
+class ConcurrentMemberEdits:
+    """Compare what the user typed with what a colleague saved; ``conflicts`` are the keys that need a choice."""
+
+    def __init__(self, editor: MemberEditor, fresh: MemberEditorData) -> None:
+        original = build_member_form_values(editor.data)
+        self.typed = editor.form.values()
+        self.stored = build_member_form_values(fresh)
+        different = [key for key, value in self.typed.items() if self.stored.get(key, value) != value]
+        mine = {key for key in different if self.typed[key] != original.get(key)}
+        self._theirs = {key for key in different if self.stored[key] != original.get(key)}
+        disputed = mine & self._theirs
+        if mine.intersection(LOCATION_FACTS) and self._theirs.intersection(LOCATION_FACTS):
+            disputed.update(LOCATION_FACTS)  # the halves of two addresses may not make one
+        self.conflicts = [key for key in different if key in disputed]
+
+    def merge(self) -> dict[str, Any]:
+        """Return the typed values with the colleague's changes over them."""
+        return self.typed | {key: self.stored[key] for key in self._theirs}
+
+
+class MemberConflictDialog(ModalDialog):
+    """Let the user choose between the stored and the typed value of each conflicting field.
+
+    ``resolved`` emits the values to save, by field key. Cancel returns to the form with its input intact.
+    """
+
+    resolved = Signal(object)
+
+    def __init__(self, page: BaseMembersPage, editor: MemberEditor, fresh: MemberEditorData) -> None:
+        super().__init__(
+            page,
+            _("This record changed while you were editing it"),
+            _("Choose the value to keep for each field that you both changed."),
+            size=QSize(760, 480),
+        )
+        self._page = page
+        self._edits = ConcurrentMemberEdits(editor, fresh)
+        titles = {key: field.title.text() for key, field in editor.form.fields.items()}
+        self.keys = self._edits.conflicts
+        self._choices: dict[str, QButtonGroup] = {}
+        grid_widget = QWidget()
+        grid = QGridLayout(grid_widget)
+        grid.setContentsMargins(0, 0, 0, 0)
+        grid.setHorizontalSpacing(16)
+        grid.setVerticalSpacing(10)
+        grid.setColumnStretch(1, 1)
+        grid.setColumnStretch(2, 1)
+        for index, text in enumerate((_("Field"), _("Saved value"), _("Your value"))):
+            grid.addWidget(label(text, "small"), 0, index)
+        for line, key in enumerate(self.keys, start=1):
+            self._add_line(grid, line, key, titles[key])
+        holder = Panel("surface", margins=(0, 0, 8, 0))
+        holder.add(grid_widget, None)
+        self.body.addWidget(ScrollColumn(holder), 1)
+        self.add_button(_("Go back to the form"), on=self.reject)
+        self.add_button(
+            ngettext("Save with this choice", "Save with these choices", len(self.keys)),
+            "primary",
+            icon="check",
+            on=self.resolve,
+        )
+
+    def _add_line(self, grid: QGridLayout, line: int, key: str, title: str) -> None:
+        grid.addWidget(label(title, "medium"), line, 0)
+        group = QButtonGroup(self)
+        for index, value in enumerate((self._edits.stored[key], self._edits.typed[key])):
+            choice = QRadioButton(self._format_value(key, value))
+            source_label = (_("Saved value"), _("Your value"))[index]
+            choice.setAccessibleName(f"{title}, {source_label}: {choice.text()}")
+            group.addButton(choice, index)
+            grid.addWidget(choice, line, index + 1)
+        group.button(1).setChecked(True)
+        self._choices[key] = group
+
+    def choose(self, key: str, *, mine: bool) -> None:
+        """Select the user's value (``mine``) or the stored value for a conflicting field."""
+        self._choices[key].button(int(mine)).setChecked(True)
+
+    def resolve(self) -> None:
+        """Close the dialog and emit the merged values, with the selected one for each conflict."""
+        values = self._edits.merge()
+        for key, choice in self._choices.items():
+            values[key] = self._edits.typed[key] if choice.checkedId() == 1 else self._edits.stored[key]
+        self.accept()
+        self.resolved.emit(values)
+
+    def _format_value(self, key: str, value: Any) -> str:
+        setting = self._page.setting
+        if key == "category_id":
+            value = next((category.name for category in setting.categories if category.id == value), "")
+        elif key == "activity_ids":
+            value = tuple(name for id_, name in setting.activities.items() if id_ in value)
+        elif key == "discount":
+            value = format_discount(value, setting.currency, setting.season)
+        elif key == "college_id":
+            value = next((college.name for college in setting.colleges if college.id == value), "")
+        elif key in ("parent_id", "housemate_id", "guardian") and isinstance(value, int):
+            rows = self._page.model.rows
+            value = ({row.guardian_id: row.guardian for row in rows} | {row.id: row.name for row in rows}).get(value)
+        if isinstance(value, Channel):
+            value = _(CHANNEL_LABELS[value])
+        elif isinstance(value, date):
+            value = locale_formatting.format_short_date(value)
+        elif isinstance(value, tuple):
+            value = ", ".join(value)
+        text = " ".join(str(value if value is not None else "").split())
+        return (text[:60] or locale_formatting.NOTHING).replace("&", "&&")

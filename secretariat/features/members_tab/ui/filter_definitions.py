@@ -1,0 +1,218 @@
+"""Define the filters of the member list and their choices."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterable
+from dataclasses import dataclass
+from functools import cached_property
+from typing import Any
+
+from secretariat.core.i18n import _, pgettext
+from secretariat.core.locale_formatting import NOTHING
+from secretariat.core.postcode_lookup import departement_label
+from secretariat.core.text_normalization import normalize
+from secretariat.features.members.rules.field_definitions import OrganisationField
+from secretariat.features.members.rules.filter_criteria import Criterion, CriterionOperator
+from secretariat.features.members.rules.members import CHANNEL_LABELS, get_category_title
+from secretariat.features.members_tab.member_display_status import STATUS_LABELS
+from secretariat.features.members_tab.member_filter_evaluation import (
+    ACTIVITY,
+    ALL,
+    CANDIDATES,
+    FORMER,
+    LATE,
+    NOT_RENEWED,
+    UNPAID,
+    UP_TO_DATE,
+    MemberFilterField,
+    build_filter_fields,
+    list_member_groups,
+    to_criterion_value,
+)
+from secretariat.features.members_tab.rows import MemberRow
+from secretariat.features.members_tab.ui.page_data import MemberPageSettings
+from secretariat.features.members_tab.ui.table_columns import iter_optional_columns
+from secretariat.ui.widgets.table_column import TableColumn
+
+STATES = (ALL, UP_TO_DATE, LATE, UNPAID, NOT_RENEWED, CANDIDATES, FORMER)
+
+_HEADCOUNT = "headcount"
+_HEADCOUNT_RANGES = ((0, 9), (10, 25), (26, 50), (51, 250), (251, None))
+_MAX_CHOICES = 30
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class MemberFilterChoice:
+    """Hold one choice of a filter: its label and the criteria that rows must match."""
+
+    value: str
+    text: str
+    criteria: tuple[Criterion, ...]
+
+
+@dataclass(frozen=True, kw_only=True)
+class FieldFilter:
+    """Describe a filter on one field. Its choices are computed from the rows on first access."""
+
+    key: str
+    title: str
+    find: Callable[[], Iterable[MemberFilterChoice]]
+
+    @cached_property
+    def choices(self) -> tuple[MemberFilterChoice, ...]:
+        return tuple(self.find())
+
+    def choice(self, value: str) -> MemberFilterChoice | None:
+        return next((choice for choice in self.choices if choice.value == value), None)
+
+
+def format_state_chip(state: str) -> str:
+    """Return the translated label of a state filter chip."""
+    return {
+        ALL: pgettext("members", "All"),
+        UP_TO_DATE: _("Nothing overdue"),
+        LATE: _("Late"),
+        UNPAID: _("With a debt"),  # of any season, unlike « Pas payé » in the list of dues
+        NOT_RENEWED: _("To renew"),
+        CANDIDATES: _("Candidates"),
+        FORMER: pgettext("members", "Former"),
+    }[state]
+
+
+def build_state_predicate(state: str) -> Callable[[MemberRow], bool]:
+    """Return the row predicate of a state chip. « Tous » excludes only former members."""
+    if state == ALL:
+        return lambda row: not row.has_left
+    return lambda row: state in list_member_groups(row)
+
+
+def count_states(rows: Iterable[MemberRow]) -> dict[str, int]:
+    """Count the members of each state chip. The ``ALL`` count excludes former members."""
+    counts = dict.fromkeys(STATES, 0)
+    for row in rows:
+        for state in list_member_groups(row):
+            counts[state] += 1
+        counts[ALL] += not row.has_left
+    return counts
+
+
+def build_field_filters(rows: Iterable[MemberRow], setting: MemberPageSettings) -> dict[str, FieldFilter]:
+    """Build all field filters by key, with the choices that are relevant to ``rows``."""
+    all_rows = tuple(rows)
+    subject_by_key = build_filter_fields(setting.extra_fields)
+    has_organisations = setting.member_kind.has_organisations
+
+    def used_values(key: str) -> set[Any]:
+        return set(map(subject_by_key[key].get_value, all_rows))
+
+    def build_filter(key: str, get_options: Callable[[], Iterable[tuple[Any, str]]]) -> FieldFilter:
+        return FieldFilter(
+            key=key,
+            title=get_category_title(setting.member_kind) if key == "category" else subject_by_key[key].title,
+            find=lambda: (_build_equality_choice(key, *option) for option in get_options()),
+        )
+
+    def used_groups(key: str, candidates: Iterable[Any]) -> list[tuple[int, str]]:
+        used_ids = used_values(key)
+        return [(group.id, group.name) for group in candidates if group.id in used_ids]
+
+    def list_activities() -> Iterable[tuple[int, str]]:
+        """List the activities on offer, then those that have ended but are still on a record."""
+        names = dict(setting.activities)
+        for row in all_rows:
+            names.update(row.activities)
+        return names.items()
+
+    filters = (
+        build_filter(
+            "departement",
+            lambda: ((code, departement_label(code)) for code in sorted(used_values("departement") - {""})),
+        ),
+        build_filter("college", lambda: used_groups("college", setting.colleges)),
+        build_filter("category", lambda: used_groups("category", setting.categories)),
+        build_filter(ACTIVITY, list_activities),
+        build_filter(
+            "status",
+            lambda: (
+                (status, _(label))
+                for status, label in STATUS_LABELS.items()
+                if any(row.status is status and not row.has_left for row in all_rows)
+            ),
+        ),
+        build_filter("channel", lambda: ((channel, _(label)) for channel, label in CHANNEL_LABELS.items())),
+        build_filter(
+            "domain",
+            lambda: (
+                (name, name)
+                for name in sorted({domain for row in all_rows for domain in row.domains}, key=str.casefold)
+            ),
+        ),
+        FieldFilter(
+            key=_HEADCOUNT,
+            title=_("Headcount"),
+            find=lambda: (
+                *(_build_headcount_choice(low, high) for low, high in _HEADCOUNT_RANGES),
+                MemberFilterChoice(
+                    value="none", text=_("Not known"), criteria=(Criterion(_HEADCOUNT, CriterionOperator.EMPTY),)
+                ),
+            ),
+        ),
+        build_filter(
+            "missing",
+            lambda: (
+                ("email", _("Without e-mail")),
+                ("address", _("Without address")),
+                ("phone", _("Without phone")),
+                *(
+                    (("representative", _("Without representative")), ("founded_on", _("Without founding date")))
+                    if has_organisations
+                    else ()
+                ),
+            ),
+        ),
+        *(
+            _build_column_filter(column, subject_by_key[column.key], all_rows)
+            for column in iter_optional_columns(setting.extra_fields)
+        ),
+    )
+    filter_by_key = {field_filter.key: field_filter for field_filter in filters}
+    if has_organisations:
+        return filter_by_key
+    custom_keys = (f"extra.{field.name}" for field in setting.custom_fields)
+    hidden_keys = {
+        "status",
+        *OrganisationField,
+        *(column.key for column in iter_optional_columns(setting.extra_fields)),
+    }
+    other_keys = (key for key in reversed(filter_by_key) if key not in hidden_keys)
+    return {key: filter_by_key[key] for key in (ACTIVITY, *custom_keys, "category", *other_keys)}
+
+
+def _build_column_filter(column: TableColumn, subject: MemberFilterField, rows: Iterable[MemberRow]) -> FieldFilter:
+    """Build a filter on the distinct texts of a column. It has no choices if there is only one, or too many."""
+
+    def choice(text: str, value: str) -> MemberFilterChoice:
+        criterion = Criterion(subject.key, CriterionOperator.IS if text else CriterionOperator.EMPTY, value)
+        return MemberFilterChoice(value=text or NOTHING, text=text or _("Not filled in"), criteria=(criterion,))
+
+    def find() -> Iterable[MemberFilterChoice]:
+        value_by_text: dict[str, str] = {}
+        for row in rows:
+            value_by_text[column.text(row)] = to_criterion_value(subject.get_value(row))
+            if len(value_by_text) > _MAX_CHOICES:
+                return ()
+        texts = sorted(value_by_text, key=lambda text: (not text, normalize(text))) if len(value_by_text) > 1 else ()
+        return (choice(text, value_by_text[text]) for text in texts)
+
+    return FieldFilter(key=column.key, title=column.title(), find=find)
+
+
+def _build_equality_choice(key: str, value: Any, text: str) -> MemberFilterChoice:
+    return MemberFilterChoice(value=str(value), text=text, criteria=(Criterion(key, CriterionOperator.IS, str(value)),))
+
+
+def _build_headcount_choice(low: int, high: int | None) -> MemberFilterChoice:
+    bounds = ((CriterionOperator.AT_LEAST, low), (CriterionOperator.AT_MOST, high))
+    criteria = tuple(Criterion(_HEADCOUNT, test, str(bound)) for test, bound in bounds if bound is not None)
+    text = _("{low} and more", low=low) if high is None else _("{low} to {high}", low=low, high=high)
+    return MemberFilterChoice(value=f"{low}-{high or ''}", text=text, criteria=criteria)

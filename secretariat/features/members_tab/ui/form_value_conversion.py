@@ -1,0 +1,220 @@
+"""Convert member records to form values, and form values to service commands."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from datetime import date
+from typing import Any
+
+from secretariat.core.errors import ValidationError
+from secretariat.core.i18n import _
+from secretariat.features.members.commands import (
+    AddMember,
+    EditMember,
+    NewAddress,
+    NewConsent,
+    NewContact,
+    NewGuardian,
+    SetHeadcount,
+)
+from secretariat.features.members.rules.extra_fields import ExtraKind, convert_extra_to_cell
+from secretariat.features.members.rules.field_definitions import ADDRESS_FACTS, MEMBERSHIP_FACTS, PARTY_FACTS
+from secretariat.features.members.rules.members import DEFAULT_CONSENT_TEXTS, AddressKind, ContactRoleKind, PartyKind
+from secretariat.features.members.rules.name_parsing import split_full_name
+from secretariat.features.members_tab.ui.page_data import MemberEditorData
+
+_CHILD_ROW_FIELDS = ("domains", "former_names", "activity_ids", "discount")
+# Fields that the form shows exactly as stored; the others need a conversion.
+_PLAIN_FIELDS = frozenset((*PARTY_FACTS, *MEMBERSHIP_FACTS, *_CHILD_ROW_FIELDS)) - {"departement", "extra"}
+_EXTRA_PREFIX = "extra."
+_ADDRESS_KINDS = (AddressKind.POSTAL, AddressKind.BILLING)
+
+
+def build_member_form_values(data: MemberEditorData) -> dict[str, Any]:
+    """Return the form values of an existing member, by field key."""
+    detail = data.detail
+    assert detail is not None
+    membership = detail.membership
+    values: dict[str, Any] = {name: getattr(detail, name) for name in _PLAIN_FIELDS if hasattr(detail, name)}
+    if membership is not None:
+        values |= {name: getattr(membership, name) for name in MEMBERSHIP_FACTS}
+    values["country"] = "" if detail.country in ("", "FR") else detail.country
+    values["departement"] = detail.departement if detail.is_departement_manual else ""
+    values["activity_ids"] = tuple(sorted(detail.activity_ids))
+    values["housemate_id"] = detail.household[0].party_id if detail.household else None
+    values["guardian"] = detail.guardian.party_id if detail.guardian else None
+    latest = detail.headcounts[0] if detail.headcounts else None
+    values["headcount"] = latest.count if latest else None
+    values["headcount_on"] = latest.counted_on if latest else None
+    for field in data.setting.extra_fields:
+        is_date = field.kind is ExtraKind.DATE
+        stored = detail.extra.get(field.name, None if is_date else "")
+        values[f"{_EXTRA_PREFIX}{field.name}"] = convert_extra_to_cell(stored) if is_date else stored
+    address_by_kind = {address.kind: address for address in detail.addresses}
+    for kind in _ADDRESS_KINDS:
+        for part in ADDRESS_FACTS:
+            value = getattr(address_by_kind[kind], part) if kind in address_by_kind else ""
+            values[f"{kind.value}_{part}"] = "" if part == "country" and value == "FR" else value
+    return values
+
+
+def build_new_member_values(data: MemberEditorData, name: str = "") -> dict[str, Any]:
+    """Return the initial form values of a new member. ``name`` is split into first and last name at its last space."""
+    first, _space, last = name.rpartition(" ")
+    categories = data.setting.categories
+    return {
+        "name": name,
+        "first_name": first,
+        "last_name": last,
+        "headcount_on": data.setting.today,
+        "joined_on": data.setting.today,
+        "category_id": categories[0].id if categories else None,
+    }
+
+
+def build_add_member_command(data: MemberEditorData, values: Mapping[str, Any]) -> AddMember:
+    """Build the command that creates a member from the form values.
+
+    Raises ``ValidationError`` with errors keyed by form field.
+    """
+    contacts = []
+    keys = []
+    for prefix, role in (("rep_", ContactRoleKind.REPRESENTATIVE), ("alt_", ContactRoleKind.ALTERNATE)):
+        parts = {key.removeprefix(prefix): value for key, value in values.items() if key.startswith(prefix)}
+        if any(value for key, value in parts.items() if key != "civility"):
+            contacts.append(NewContact(**parts, roles=(role,), since=values.get("joined_on")))
+            keys.append(prefix)
+    addresses = tuple(address for address in _build_addresses(values) if address.street or address.city or address.name)
+    today = data.setting.today
+    consents = tuple(
+        NewConsent(purpose=purpose, given_on=today, wording=_(consent_text))
+        for purpose, consent_text in DEFAULT_CONSENT_TEXTS.items()
+        if values.get(purpose)
+    )
+    plain_values = {name: values[name] for name in _PLAIN_FIELDS if name in values}
+    plain_values["country"] = plain_values.get("country") or "FR"
+    headcount_values = (
+        {"headcount": values["headcount"], "headcount_on": values["headcount_on"] or today}
+        if values.get("headcount") is not None
+        else {}
+    )
+    try:
+        return AddMember(
+            kind=data.kind,
+            territory=data.setting.territory,
+            departement=values.get("departement", ""),
+            state=values["state"],
+            contacts=tuple(contacts),
+            addresses=addresses,
+            consents=consents,
+            extra=_merge_extra_values({}, values),
+            housemate_id=values.get("housemate_id"),
+            guardian=_build_guardian(data, values),
+            **plain_values,
+            **headcount_values,
+        )
+    except ValidationError as validation_error:
+        raise _map_errors_to_form_keys(validation_error, keys, [address.kind for address in addresses]) from None
+
+
+def build_edit_member_command(data: MemberEditorData, values: Mapping[str, Any]) -> EditMember:
+    """Build the command that saves the form values which differ from the stored member.
+
+    Raises ``ValidationError`` with errors keyed by form field.
+    """
+    detail = data.detail
+    assert detail is not None
+    before = build_member_form_values(data)
+    values = {**before, **values}  # the fields that the form leaves out keep their values
+    changed = {name: values[name] for name in _PLAIN_FIELDS if name in values and values[name] != before.get(name)}
+    if "country" in changed:
+        changed["country"] = changed["country"] or "FR"
+    if values.get("departement", "") != before["departement"]:
+        changed["departement"] = values["departement"]
+    if values["housemate_id"] != before["housemate_id"]:
+        changed["housemate_id"] = values["housemate_id"]
+    if values["guardian"] != before["guardian"]:
+        changed["guardian"] = _build_guardian(data, values)
+    extra = _merge_extra_values(detail.extra, values)
+    if extra != detail.extra:
+        changed["extra"] = extra
+    parts = [f"{kind.value}_{part}" for kind in _ADDRESS_KINDS for part in ADDRESS_FACTS]
+    if any(values.get(part) != before[part] for part in parts):
+        changed["addresses"] = _build_addresses(values)
+    membership = detail.membership
+    version = membership.version if membership is not None and set(changed) & {*MEMBERSHIP_FACTS} else None
+    try:
+        return EditMember(
+            party_id=detail.id,
+            version=detail.version,
+            membership_version=version,
+            territory=data.setting.territory,
+            **changed,
+        )
+    except ValidationError as validation_error:
+        raise _map_errors_to_form_keys(validation_error, [], list(_ADDRESS_KINDS)) from None
+
+
+def build_headcount_command(data: MemberEditorData, values: Mapping[str, Any]) -> SetHeadcount | None:
+    """Build the command that records the form's headcount.
+
+    Return None for a new member, a person, or an empty or unchanged headcount.
+    """
+    detail = data.detail
+    count = values.get("headcount")
+    if detail is None or count is None or detail.kind is PartyKind.PERSON:
+        return None
+    day = values.get("headcount_on") or data.setting.today
+    latest = detail.headcounts[0] if detail.headcounts else None
+    if latest is not None and latest.count == count and latest.counted_on == day:
+        return None
+    return SetHeadcount(party_id=detail.id, count=count, counted_on=day)
+
+
+def _build_guardian(data: MemberEditorData, values: Mapping[str, Any]) -> int | NewGuardian | None:
+    """Return the chosen guardian's party id, a new person if the field holds an unknown name, or None."""
+    guardian: int | str | None = values.get("guardian")
+    if not isinstance(guardian, str):
+        return guardian
+    _civility, first_name, last_name, _function = split_full_name(guardian)
+    return NewGuardian(
+        first_name=first_name,
+        last_name=last_name or guardian,
+        email=values["guardian_email"],
+        phone=values["guardian_phone"],
+        territory=data.setting.territory,
+    )
+
+
+def _build_addresses(values: Mapping[str, Any]) -> tuple[NewAddress, ...]:
+    addresses = []
+    for kind in _ADDRESS_KINDS:
+        parts = {part: values.get(f"{kind.value}_{part}", "") for part in ADDRESS_FACTS}
+        parts["country"] = parts["country"] or "FR"
+        addresses.append(NewAddress(kind=kind, **parts))
+    return tuple(addresses)
+
+
+def _merge_extra_values(before: Mapping[str, Any], values: Mapping[str, Any]) -> dict[str, Any]:
+    """Return the extra field values to store. Values that the form does not show are kept."""
+    typed = {key.removeprefix(_EXTRA_PREFIX): value for key, value in values.items() if key.startswith(_EXTRA_PREFIX)}
+    filled = {name: value for name, value in typed.items() if value is not None and value != ""}
+    return {name: value for name, value in before.items() if name not in typed} | {
+        name: value.isoformat() if isinstance(value, date) else value for name, value in filled.items()
+    }
+
+
+def _map_errors_to_form_keys(
+    validation_error: ValidationError, contacts: list[str], addresses: list[AddressKind]
+) -> ValidationError:
+    """Rename nested error keys to form keys, for example ``contacts.0.email`` to ``rep_email``."""
+    errors = {}
+    for key, error in validation_error.errors.items():
+        part, _dot, rest = key.partition(".")
+        if part in ("contacts", "addresses") and rest:
+            index, _dot, name = rest.partition(".")
+            prefix = contacts[int(index)] if part == "contacts" else f"{addresses[int(index)].value}_"
+            errors[prefix + name] = error
+        else:
+            errors[key] = error
+    return ValidationError(errors)

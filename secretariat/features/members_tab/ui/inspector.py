@@ -1,0 +1,528 @@
+"""Show one member beside the list: identity, contact details, contacts, dues and history."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Sequence
+from functools import cached_property, partial
+
+from PySide6.QtCore import QEvent, QObject, QPoint, Qt, Signal
+from PySide6.QtGui import QGuiApplication, QKeyEvent
+from PySide6.QtWidgets import QBoxLayout, QSizePolicy, QWidget
+
+from secretariat.core import locale_formatting
+from secretariat.core.i18n import _, pgettext
+from secretariat.core.roles import Permission
+from secretariat.core.routes import Route
+from secretariat.features.members.routes import CustomFieldsRoute
+from secretariat.features.members.rows import ContactRow, MemberDetail
+from secretariat.features.members.rules.age import is_minor
+from secretariat.features.members.rules.members import PartyKind
+from secretariat.features.members.text import format_discount
+from secretariat.features.members_tab.member_display_status import UNPAID_STATUSES
+from secretariat.features.members_tab.rows import AttendedRow, FullMemberRecord, MemberOverview, MemberTimelineEntry
+from secretariat.features.members_tab.ui import cell_values
+from secretariat.features.members_tab.ui.inspector_parts import (
+    CustomFieldValuesPanel,
+    MemberDraftList,
+    MemberHeader,
+    PhoneSuggestionPanel,
+    PinnedNoteBox,
+    add_delivery_status,
+    build_attendance_entry,
+    build_contact_entry,
+    build_due_entry,
+    build_history_entry,
+    build_message_entry,
+    build_relative_entries,
+    select_recent_history,
+)
+from secretariat.features.members_tab.ui.page_data import MemberPageSettings, build_default_page_settings
+from secretariat.features.members_tab.ui.timeline import MemberTimelinePane
+from secretariat.features.tasks.ui.shared.note_composer import NoteComposer
+from secretariat.features.tasks.ui.shared.task_list import TaskList, open_task_editor
+from secretariat.hookspecs.members_tab import MEMBER_RECORD_SECTIONS, MemberRecordSection
+from secretariat.ui import theme
+from secretariat.ui.context import UiContext
+from secretariat.ui.indicator_painting import PillSpec
+from secretariat.ui.live_query import LiveQuery
+from secretariat.ui.page_base import Page
+from secretariat.ui.permissions import needs
+from secretariat.ui.theme import set_prop
+from secretariat.ui.widgets.basic_controls import (
+    button,
+    column,
+    divider_line,
+    fill_layout,
+    icon_button,
+    label,
+    row,
+    with_accessible_name,
+    wrap_layout,
+)
+from secretariat.ui.widgets.inspector_items import EntryList, FactButton, ListEntry, PillFlow
+from secretariat.ui.widgets.layout_containers import Inspector, SidePanelSection
+
+WIDTH = 376
+WIDE_WIDTH = 440
+_UNLIMITED_SIZE = 16_777_215
+# below this height the journal's strip is hidden
+_LEFT_COLUMN_WIDTH = 332
+_LOW_HEIGHT = 520
+_DUES_SHOWN = 3
+_ATTENDED_SHOWN = 4
+_DOMAINS_SHOWN = 3
+_MESSAGES_SHOWN = 4
+_TASKS_SHOWN = 6
+
+
+class MemberInspector(Inspector):
+    """Show a member and emit signals for the page to act on. ``set_record`` updates the widgets in place.
+
+    When enlarged, the sections move to the left, and the note composer and full history fill the right.
+    """
+
+    edit_requested = Signal()
+    email_requested = Signal()
+    address_clicked = Signal()
+    payment_requested = Signal()
+    paid_requested = Signal()
+    relative_requested = Signal(object)  # a party id
+    menu_requested = Signal(QPoint)
+    contact_requested = Signal(object)
+    add_contact_requested = Signal()
+    occasion_requested = Signal(object)
+    message_requested = Signal(object)
+    all_messages_requested = Signal()
+    line_requested = Signal(object)
+    save_phone_requested = Signal()
+    back_requested = Signal()
+    journal_created = Signal(object)
+    copied = Signal(str)
+
+    def __init__(self, page: Page) -> None:
+        super().__init__(WIDTH)
+        self._page = page
+        self.is_large = False
+        self.panel.head.setContentsMargins(12, 2, 12, 2)
+        self.record: FullMemberRecord | None = None
+        self.setting: MemberPageSettings = build_default_page_settings(page.context.member_kind)
+        self._contacts: tuple[ContactRow, ...] = ()
+        self._relative_ids: list[int] = []
+        self._attended: tuple[AttendedRow, ...] = ()
+        self._latest: Sequence[MemberTimelineEntry] = ()
+        self._narrow_only_sections: list[QWidget] = []  # replaced by the journal when enlarged
+        self._build_identity()
+        self._build_contact_details()
+        self._build_people()
+        self._build_activity_sections()
+        self.panel.body.add(None)
+        self._build_columns()
+
+    # Building
+
+    def _add_section(self, section: SidePanelSection) -> QWidget:
+        """Add a section with its separator line, and return the widget that holds both."""
+        part = wrap_layout(column(divider_line(), section, spacing=0))
+        self.panel.add_section(part, rule=False)
+        return part
+
+    def _build_identity(self) -> None:
+        self.edit = button(
+            _("Edit"), icon="edit", on=self.edit_requested.emit, compact=True, tip="F2", needs=Permission.COMMON
+        )
+        self.email = button(
+            pgettext("mail", "Write"), icon="mail", on=self.email_requested.emit, compact=True, needs=Permission.COMMON
+        )
+        self.payment = button(
+            _("Payment"), icon="euro", on=self.payment_requested.emit, compact=True, needs=Permission.MONEY
+        )
+        self.paid = button(
+            _("Has paid"), icon="euro", on=self.paid_requested.emit, compact=True, needs=Permission.MONEY
+        )
+        self.paid.hide()
+        self.more = icon_button("more", _("More actions"), on=self._open_menu, kind="secondary", compact=True)
+        self.identity = MemberHeader(self.edit, self.email, self.payment, self.paid, self.more)
+        self.name = self.identity.name
+        self.unfinished = MemberDraftList()
+        self.pinned_box = PinnedNoteBox(self._page)
+        self.phone = PhoneSuggestionPanel(self.save_phone_requested.emit)
+        self._first = wrap_layout(column(self.unfinished, self.pinned_box, self.phone, margins=(16, 0, 16, 10)))
+        self.tasks = TaskList(self._page, most=_TASKS_SHOWN)
+        self._to_do = SidePanelSection(_("To do"), link=_("Add"), icon="plus", on_link=self._add_task)
+        self._to_do.add(self.tasks)
+        self._to_do.content.setContentsMargins(16, 0, 16, 10)
+        self.panel.body.add(self.identity, self._first, self._to_do)
+        self._to_do.hide()
+        self.pinned_box.hide()
+
+    def _build_columns(self) -> None:
+        self.composer = NoteComposer(self._page.context)
+        self._band = column(spacing=0)
+        self._composer_row = row(self.composer)
+        self._rule = divider_line()
+        self._right = column(self._composer_row, spacing=8)
+        self._columns_layout = QBoxLayout(QBoxLayout.Direction.TopToBottom)
+        panel_layout = self.panel.layout()
+        assert isinstance(panel_layout, QBoxLayout)
+        panel_layout.removeWidget(self.panel.scroller)
+        panel_layout.insertLayout(1, self._band)
+        panel_layout.insertLayout(2, self._columns_layout, 1)
+        fill_layout(self._columns_layout, (self.panel.scroller, 1), self._rule, self._right)
+        self._under_band = divider_line()
+        self._band.addWidget(self._under_band)
+        self._under_band.hide()
+        with_accessible_name(self.panel, _("Record of the member")).setFocusPolicy(Qt.FocusPolicy.ClickFocus)
+        self.panel.installEventFilter(self)
+
+    @cached_property
+    def journal(self) -> MemberTimelinePane:
+        """Return the history pane, which is built when the inspector is first enlarged."""
+        pane = MemberTimelinePane()
+        self._right.addWidget(pane, 1)
+        self.journal_created.emit(pane)
+        return pane
+
+    def _build_contact_details(self) -> None:
+        self._address = FactButton("pin")
+        self._phone = FactButton("phone")
+        self._website = FactButton("globe")
+        self._mobile = FactButton("phone")
+        self._mail = FactButton("mail")
+        self._identifier = FactButton("building")
+        self._represents = FactButton("people")
+        for fact in (self._address, self._phone, self._mobile, self.identity.phone, self._identifier, self._website):
+            fact.clicked.connect(self._build_copy_handler(fact))
+        self._mail.clicked.connect(lambda _checked=False: self.address_clicked.emit())
+        self._birth_date = FactButton("calendar")
+        self._birth_date.clicked.connect(self._build_copy_handler(self._birth_date))
+        section = SidePanelSection(_("Contact details"))
+        self._no_details = label(_("No address, phone or e-mail yet."), "small")
+        self._phone.setSizePolicy(QSizePolicy.Policy.Minimum, QSizePolicy.Policy.Fixed)
+        self._phone_website_row = row(self._phone, (self._website, 1), spacing=20)
+        section.content.setSpacing(4)
+        section.add(
+            self._address,
+            self._phone_website_row,
+            self._mobile,
+            self._mail,
+            self._birth_date,
+            self._identifier,
+            self._represents,
+            self._no_details,
+        )
+        self._add_section(section)
+
+    def _build_people(self) -> None:
+        self._people = EntryList()
+        self._no_contact = label(_("Nobody yet."), "small")
+        contacts = SidePanelSection(
+            _("Contacts"), link=_("Add"), icon="plus", on_link=self.add_contact_requested.emit, needs=Permission.COMMON
+        )
+        contacts.add(self._people, self._no_contact)
+        self.contacts_section = self._add_section(contacts)
+        self.relatives = EntryList()
+        family = SidePanelSection(_("Family"))
+        self.no_guardian = button(
+            _("Name the legal guardian…"), "link", compact=True, on=self.edit_requested.emit, needs=Permission.COMMON
+        )
+        family.add(self.relatives, row(self.no_guardian, None))
+        self._family_section = self._add_section(family)
+        self.fields = CustomFieldValuesPanel()
+        fields = SidePanelSection(
+            _("Custom fields"), link=_("Choose"), on_link=lambda: self._page.context.go_to(CustomFieldsRoute())
+        )
+        fields.add(self.fields)
+        self.history = EntryList()
+        self._no_history = label(_("Nothing yet."), "small")
+        history = SidePanelSection(_("History"), link=_("See all"), on_link=self.enlarge_requested.emit)
+        history.add(self.history, self._no_history)
+        if self.setting.member_kind.has_organisations:
+            self._narrow_only_sections.append(self._add_section(history))
+            self._fields_part = self._add_section(fields)
+        else:
+            self._fields_part = self._add_section(fields)
+            self._narrow_only_sections.append(self._add_section(history))
+        self._domains = PillFlow()
+        domains = SidePanelSection(_("Domains of competence"))
+        domains.add(self._domains)
+        self._domains_section = self._add_section(domains)
+
+    def _build_activity_sections(self) -> None:
+        self._dues = EntryList(4)
+        self._no_due = label(_("No dues requested yet."), "small")
+        dues = SidePanelSection(
+            _("Dues"), link=_("Payment"), on_link=self.payment_requested.emit, needs=Permission.MONEY
+        )
+        self.discount = label("", "small", wrap=True)
+        dues.add(self.discount, self._dues, self._no_due)
+        self._add_section(dues)
+        self.feature_sections = [
+            FeatureSection(self, self._page.context, section)
+            for section in MEMBER_RECORD_SECTIONS.enabled(self._page.context.features)
+        ]
+        for section in self.feature_sections:
+            self.panel.add_section(section, rule=False)
+        self._occasions = EntryList()
+        self._no_occasion = label(_("No event or meeting yet."), "small")
+        self._messages = EntryList()
+        self._no_message = label(_("No mail sent yet."), "small")
+        self.all_messages_button = button(_("See all"), "link", on=self.all_messages_requested.emit, compact=True)
+        mail = SidePanelSection(_("Mail"), link=_("Write…"), icon="edit", on_link=self.email_requested.emit)
+        mail.add(self._messages, self._no_message, row(self.all_messages_button, None))
+        self._narrow_only_sections.append(self._add_section(mail))
+        occasions = SidePanelSection(_("Meetings and events"))
+        occasions.add(self._occasions, self._no_occasion)
+        self._narrow_only_sections.append(self._add_section(occasions))
+
+    # Showing
+
+    def set_large(self, is_large: bool) -> None:
+        """Switch between the narrow side panel and the two-column layout with the full history."""
+        self.is_large = is_large
+        (self._band if is_large else self.panel.body.content).insertWidget(0, self.identity)
+        self.identity.lower()  # make it the first sibling: screen readers follow that order
+        self.identity.set_large(is_large)
+        self._columns_layout.setDirection(
+            QBoxLayout.Direction.LeftToRight if is_large else QBoxLayout.Direction.TopToBottom
+        )
+        self._columns_layout.setStretch(0, int(not is_large))
+        self._columns_layout.setStretch(2, int(is_large))
+        set_prop(self._rule, line="v" if is_large else "h")
+        self._rule.setMaximumSize(*((1, _UNLIMITED_SIZE) if is_large else (_UNLIMITED_SIZE, 1)))
+        self.panel.scroller.setMinimumWidth(theme.current().px(_LEFT_COLUMN_WIDTH) if is_large else 0)
+        self.panel.scroller.setMaximumWidth(theme.current().px(_LEFT_COLUMN_WIDTH) if is_large else _UNLIMITED_SIZE)
+        self.panel.body.content.setContentsMargins(0, 12 * is_large, 0, 0)
+        self._right.setContentsMargins(*(12 * is_large,) * 4)
+        self._composer_row.setContentsMargins(6 * is_large, 0, 6 * is_large, 0)
+        self._phone_website_row.setDirection(
+            QBoxLayout.Direction.TopToBottom if is_large else QBoxLayout.Direction.LeftToRight
+        )
+        self._phone_website_row.setSpacing(4 if is_large else 20)
+        self.composer.set_large(is_large)
+        self.journal.set_compact(self.height() < theme.current().px(_LOW_HEIGHT))
+        for part in (self._under_band, self._to_do, self.journal):
+            part.setVisible(is_large)
+        for section in self._narrow_only_sections:
+            section.setVisible(not is_large)
+        if self.record is not None:
+            self.set_record(self.record, self.setting)
+
+    def set_record(self, record: FullMemberRecord, setting: MemberPageSettings) -> None:
+        """Show a member, keeping the scroll position."""
+        member = record.overview
+        detail = record.overview.detail
+        today = setting.today
+        if self.record is None or self.record.overview.detail.id != detail.id:
+            self.tasks.reset()
+            self.pinned_box.tasks.reset()
+        self.record = record
+        self.setting = setting
+        self._contacts = tuple(contact for contact in detail.contacts if contact.is_present(today))
+        self.composer.set_party(detail.id, detail.name, is_archived=detail.is_archived)
+        self.composer.set_contacts(self._contacts)
+        self.identity.photo.set_photo(record.photo)
+        self.identity.set_member(member, setting, is_large=self.is_large)
+        has_to_pay = member.dues_status.standing in UNPAID_STATUSES or bool(member.dues_status.renewal)
+        can_settle = has_to_pay and not setting.member_kind.has_organisations
+        self.paid.setVisible(can_settle)
+        self.payment.setVisible(not can_settle)
+        self.pinned_box.set_record(record, today, is_large=self.is_large)
+        self.phone.set_suggestion(record.new_phone if self.composer.is_writable else None)
+        self._show_contact_details(member)
+        self.contacts_section.setVisible(detail.kind is PartyKind.ORGANISATION)
+        self._people.set_entries([build_contact_entry(contact, today) for contact in self._contacts])
+        for index, entry_widget in enumerate(self._people.lines()):
+            _connect_click_once(entry_widget, self._build_contact_handler(index))
+        self._no_contact.setVisible(not self._contacts)
+        self._show_relatives(detail)
+        field_texts = detail.format_extra_fields(setting.extra_fields)
+        self.fields.set_values(field_texts)
+        self._fields_part.setVisible(self.is_large or bool(field_texts))
+        self._show_domains(detail)
+        self._dues.set_entries([build_due_entry(due, setting) for due in member.dues[:_DUES_SHOWN]])
+        for entry_widget in self._dues.lines():
+            _connect_click_once(entry_widget, self.payment_requested.emit)
+        self._no_due.setVisible(not member.dues)
+        discount = format_discount(detail.discount, setting.currency, setting.season)
+        self.discount.setText(_("{name}: {value}", name=_("Discount"), value=discount))
+        self.discount.setVisible(bool(discount))
+        for section in self.feature_sections:
+            section.show_party(detail.id)
+        if self.is_large:
+            self.tasks.set_tasks(record.tasks)
+            self.journal.view.lines.year_start_month = self._page.context.year_start_month
+            self.journal.set_journal(
+                detail.id, add_delivery_status(record.journal, setting), today, is_open=self.composer.is_writable
+            )
+        else:
+            self._show_recent_activity(record)
+
+    def _show_relatives(self, detail: MemberDetail) -> None:
+        entries = build_relative_entries(detail)
+        self._relative_ids = list(entries)
+        self.relatives.set_entries(list(entries.values()))
+        for index, entry_widget in enumerate(self.relatives.lines()):
+            _connect_click_once(entry_widget, partial(self._on_relative_clicked, index))
+        lacks_guardian = detail.guardian is None and is_minor(detail.born_on, self.setting.today)
+        self.no_guardian.setVisible(lacks_guardian)
+        self._family_section.setVisible(self.setting.member_kind.has_persons and (bool(entries) or lacks_guardian))
+
+    def _show_recent_activity(self, record: FullMemberRecord) -> None:
+        member = record.overview
+        today = self.setting.today
+        self._latest = add_delivery_status(select_recent_history(record), self.setting)
+        self.history.set_entries([build_history_entry(journal_line, today) for journal_line in self._latest])
+        for index, entry_widget in enumerate(self.history.lines()):
+            _connect_click_once(entry_widget, partial(self._on_history_line_clicked, index))
+        self._no_history.setVisible(not self._latest)
+        self._messages.set_entries(
+            [build_message_entry(message, self.setting) for message in member.messages[:_MESSAGES_SHOWN]]
+        )
+        for index, entry_widget in enumerate(self._messages.lines()):
+            _connect_click_once(entry_widget, partial(self._on_message_clicked, index))
+        self._no_message.setVisible(not member.messages)
+        self.all_messages_button.setVisible(len(member.messages) > _MESSAGES_SHOWN)
+        self._attended = member.attended[:_ATTENDED_SHOWN]
+        self._occasions.set_entries(
+            [build_attendance_entry(attendance, member.detail.name, today) for attendance in self._attended]
+        )
+        for index, entry_widget in enumerate(self._occasions.lines()):
+            _connect_click_once(entry_widget, self._build_occasion_handler(index))
+        self._no_occasion.setVisible(not self._attended)
+
+    def _show_contact_details(self, member: MemberOverview) -> None:
+        detail = member.detail
+        copy = _("Click to copy")
+        street = ", ".join(part for part in (detail.building, detail.street, detail.locality) if part)
+        town = f"{detail.postcode} {detail.city}".strip()
+        departement = cell_values.format_departement(detail.departement) if detail.departement else ""
+        second = " · ".join(part for part in (town, departement) if part)
+        self._address.set_fact(street or second, second if street else "", hint=copy)
+        phone = detail.phone or detail.mobile
+        self._show_phone(locale_formatting.format_phone(phone) if phone else "")
+        mobile = locale_formatting.format_phone(detail.mobile) if detail.mobile not in ("", phone) else ""
+        self._mobile.set_fact(mobile, hint=copy)
+        self._website.set_fact(detail.website.removeprefix("https://").removeprefix("http://").rstrip("/"), hint=copy)
+        self._mail.set_fact(detail.email, hint=_("Click to write"))
+        born_on = locale_formatting.format_short_date(detail.born_on) if detail.born_on else ""
+        self._birth_date.set_fact(born_on and _("Date of birth: {date}", date=born_on), hint=copy)
+        identifier = ""
+        if detail.siret:
+            identifier = f"SIRET{locale_formatting.NO_BREAK}{locale_formatting.format_siret(detail.siret)}"
+        elif detail.ridet:
+            identifier = f"RIDET{locale_formatting.NO_BREAK}{locale_formatting.format_ridet(detail.ridet)}"
+        jobs = (
+            cell_values.format_employee_count(member.headcount)
+            if member.headcount is not None and not self.is_large
+            else ""
+        )
+        self._identifier.set_fact("  ·  ".join(part for part in (identifier, jobs) if part), hint=copy)
+        represented = ", ".join(contact.name for contact in detail.represents if contact.is_present(self.setting.today))
+        self._represents.set_fact(represented, hint=copy)
+        self._no_details.setVisible(not (street or second or phone or detail.website or detail.email or identifier))
+
+    def _show_phone(self, number: str) -> None:
+        """Show the phone number in the contact details, or in the header if the panel is too short for them."""
+        is_above = self.panel.height() < theme.current().px(_LOW_HEIGHT) and not self.is_large
+        for fact, is_shown in ((self.identity.phone, is_above), (self._phone, not is_above)):
+            fact.set_fact(number if is_shown else "", hint=_("Click to copy"))
+
+    def _show_domains(self, detail: MemberDetail) -> None:
+        pills = [PillSpec(text=name) for name in detail.domains[:_DOMAINS_SHOWN]]
+        rest = detail.domains[_DOMAINS_SHOWN:]
+        if rest:
+            pills.append(PillSpec(text=f"+{locale_formatting.NO_BREAK}{len(rest)}"))
+        self._domains.set_pills(pills)
+        self._domains.setToolTip(", ".join(detail.domains))
+        self._domains_section.setVisible(bool(pills) and self.setting.member_kind.has_organisations)
+
+    # Event handlers
+
+    def _build_copy_handler(self, fact: FactButton) -> Callable[[], None]:
+        def copy() -> None:
+            text = fact.accessibleName()
+            QGuiApplication.clipboard().setText(text)
+            self.copied.emit(text)
+
+        return copy
+
+    def _build_contact_handler(self, index: int) -> Callable[[], None]:
+        return lambda: self.contact_requested.emit(self._contacts[index]) if index < len(self._contacts) else None
+
+    def _build_occasion_handler(self, index: int) -> Callable[[], None]:
+        return lambda: self.occasion_requested.emit(self._attended[index]) if index < len(self._attended) else None
+
+    def _on_relative_clicked(self, index: int) -> None:
+        self.relative_requested.emit(self._relative_ids[index])
+
+    def _on_message_clicked(self, index: int) -> None:
+        if self.record is not None:
+            self.message_requested.emit(self.record.overview.messages[index])
+
+    def _on_history_line_clicked(self, index: int) -> None:
+        self.line_requested.emit(self._latest[index])
+
+    @needs(Permission.COMMON)
+    def _add_task(self) -> None:
+        if self.record is not None:
+            open_task_editor(self._page, party=(self.record.overview.detail.id, self.record.overview.detail.name))
+
+    def eventFilter(self, _panel: QObject, event: QEvent) -> bool:
+        """Handle the panel's resizing and unhandled keys: Escape goes back, arrows select another member."""
+        if event.type() == QEvent.Type.Resize and self.is_large:
+            self.journal.set_compact(self.panel.height() < theme.current().px(_LOW_HEIGHT))
+        elif event.type() == QEvent.Type.Resize:
+            self._show_phone(self._phone.text() or self.identity.phone.text())
+        if event.type() != QEvent.Type.KeyPress or not isinstance(event, QKeyEvent):
+            return False
+        is_typing = self.composer.isAncestorOf(self.window().focusWidget() or self)
+        if event.key() == Qt.Key.Key_Escape and (self.is_large or is_typing):
+            self.back_requested.emit()
+        elif event.key() in (Qt.Key.Key_Up, Qt.Key.Key_Down) and self.panel.hasFocus():
+            (self.previous_requested if event.key() == Qt.Key.Key_Up else self.next_requested).emit()
+        else:
+            return False
+        return True
+
+    def _open_menu(self) -> None:
+        self.menu_requested.emit(self.more.mapToGlobal(QPoint(0, self.more.height() + 4)))
+
+
+class FeatureSection(QWidget):
+    """Show the entries that another feature has about a member, if any."""
+
+    def __init__(self, record: QWidget, context: UiContext, section: MemberRecordSection) -> None:
+        super().__init__()
+        self._context = context
+        self._load = section.load
+        self.party_id = 0
+        self._routes: Sequence[Route] = ()
+        self.entries = EntryList()
+        body = SidePanelSection(_(section.title))
+        body.add(self.entries)
+        self.setLayout(column(divider_line(), body, spacing=0))
+        self._live = LiveQuery(record, context)  # owned by the record, because this widget is hidden while empty
+        self.hide()
+
+    def show_party(self, party_id: int) -> None:
+        if party_id != self.party_id:
+            self.party_id = party_id
+            self.entries.set_entries(())
+            self._live.set_query(lambda app: self._load(app, party_id), self._show_entries)
+
+    def _show_entries(self, entries: Sequence[tuple[ListEntry, Route]]) -> None:
+        self._routes = [route for _entry, route in entries]
+        self.entries.set_entries([entry for entry, _route in entries])
+        for index, line in enumerate(self.entries.lines()):
+            _connect_click_once(line, partial(self._open, index))
+        self.setVisible(bool(entries))
+
+    def _open(self, index: int) -> None:
+        self._context.go_to(self._routes[index])
+
+
+def _connect_click_once(line: QWidget, call: Callable[[], object]) -> None:
+    """Connect the click of a reused line only once, since the callback looks up the current record."""
+    if not line.property("answers"):
+        line.setProperty("answers", True)
+        line.clicked.connect(lambda _checked=False: call())  # type: ignore[attr-defined]

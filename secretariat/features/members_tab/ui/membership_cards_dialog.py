@@ -1,0 +1,190 @@
+"""Provide the dialog that prints membership cards, one per member or per contact."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from dataclasses import replace
+from datetime import timedelta
+from pathlib import Path
+from typing import BinaryIO, NamedTuple
+
+from PySide6.QtWidgets import QCheckBox, QWidget
+
+from secretariat.application import Application
+from secretariat.core.i18n import N_, _, ngettext
+from secretariat.core.locale_formatting import format_date
+from secretariat.core.progress import Progress
+from secretariat.core.roles import Permission
+from secretariat.features.association.rules import MembershipYearKind
+from secretariat.features.members.cards_service import build_card_issuer, build_membership_card
+from secretariat.features.members.membership_card_pdf import write_cards
+from secretariat.features.members.rows import CardsDraft
+from secretariat.features.members.ui.shared.label_printing_dialog_base import (
+    MAX_PREVIEW_CELLS,
+    LabelPlacement,
+    LabelSheetDialog,
+)
+from secretariat.features.members_tab.member_display_status import MemberStatus
+from secretariat.ui.actions import act
+from secretariat.ui.context import UiContext
+from secretariat.ui.permissions import restrict
+from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
+from secretariat.ui.widgets.validated_form_grid import FormWidget
+
+_DEFAULT_CARD_SHEET = "C32011"
+
+_EXPIRY_WARNING_DELAY = timedelta(days=60)
+_FIELD_CHOICES = ("first_field", "second_field")
+
+
+class _LoadedCards(NamedTuple):
+    draft: CardsDraft
+    late_ids: set[int]
+    years: list[tuple[int | None, str]]
+
+
+class MembershipCardsDialog(LabelSheetDialog):
+    """Print the cards of this year or the next, and show how many members get none.
+
+    If ``are_ticked``, each member of ``party_ids`` gets a card; otherwise only those enrolled, if anybody is.
+    """
+
+    help_page = "cartes"
+    file_name = N_("Membership cards {date}")
+
+    def __init__(
+        self,
+        window: QWidget | None,
+        context: UiContext,
+        party_ids: Sequence[int] | None = None,
+        *,
+        are_ticked: bool = True,
+    ) -> None:
+        super().__init__(
+            window,
+            context,
+            title=_("Membership cards"),
+            default_format=_DEFAULT_CARD_SHEET,
+            is_cards=True,
+            subtitle=_("The square code on each card can be scanned to check members in. Using it is optional."),
+        )
+        self._party_ids = None if party_ids is None else tuple(party_ids)
+        self._are_ticked = are_ticked
+        self.draft: CardsDraft | None = None
+
+    def add_options(self, form: FormWidget) -> None:
+        """Add the options for the year, one card per contact, members with late dues and the printed fields."""
+        form.add("year", _("Year"), ComboField([(None, "")]), 12).hide()
+        if self.context.member_kind.has_organisations:
+            form.add_checkbox("with_contacts", _("For whom"), text=_("One card per contact"), span=12)
+        form.add("no_late", _("Late with their dues"), QCheckBox(), 12).hide()
+        for key, title in zip(_FIELD_CHOICES, (_("Add to the card"), _("Also add")), strict=True):
+            choice = ComboField([(None, "")])
+            form.add(key, title, choice, 6).hide()
+            restrict(Permission.COMMON, choice)
+
+    def on_option_changed(self, key: str) -> None:
+        """Reload the cards when the year, the holders or the printed fields change."""
+        if key in ("year", "with_contacts", "no_late"):
+            self.load()
+        elif key in _FIELD_CHOICES:
+            cards = self._app.cards
+            keys = [value for value in map(self.form.value, _FIELD_CHOICES) if value]
+            act(
+                self.context, lambda _progress: cards.choose_fields(keys), on_done=lambda _none: self.load(), owner=self
+            )
+        else:
+            super().on_option_changed(key)
+
+    @property
+    def _app(self) -> Application:
+        return self.context.opened
+
+    def load(self) -> None:
+        """Load the cards that match the chosen options, in the background."""
+        app = self._app
+        listed_ids = self._party_ids
+        ticked_ids = listed_ids if self._are_ticked else None
+        year = self.form.value("year")
+        with_contacts = bool(self.form.values().get("with_contacts"))
+        no_late = bool(self.form.value("no_late"))
+
+        def read(_progress: Progress) -> _LoadedCards:
+            draft = app.cards.draft(year=year, party_ids=ticked_ids, listed_ids=listed_ids, with_contacts=with_contacts)
+            late = {row.id for row in app.overview.rows() if row.status is MemberStatus.LATE}
+            late &= {card.party_id for card in draft.cards}
+            if no_late:
+                draft = replace(draft, cards=tuple(card for card in draft.cards if card.party_id not in late))
+            current = app.association.period()
+            years: list[tuple[int | None, str]] = [(None, current.label)]
+            if draft.association.year_kind is not MembershipYearKind.ROLLING:
+                coming = app.association.period(current.ends_on + timedelta(days=1))
+                years.append((coming.year, coming.label))
+            return _LoadedCards(draft, late, years)
+
+        act(self.context, read, on_done=self._on_loaded, owner=self)
+
+    def _on_loaded(self, loaded: _LoadedCards) -> None:
+        draft = loaded.draft
+        if self.draft is None:
+            self._set_options("year", loaded.years)
+            for key in _FIELD_CHOICES:
+                self._set_options(key, [(None, _("Nothing")), *draft.field_titles.items()])
+            self.form.set_values(dict(zip(_FIELD_CHOICES, draft.field_keys, strict=False)))
+        self.draft = draft
+        self.set_season(draft.year_label)
+        self._update_late_checkbox(len(loaded.late_ids))
+        count = len(draft.cards)
+        excluded_count = len(set(self._party_ids or ()) - {card.party_id for card in draft.cards} - loaded.late_ids)
+        if self._are_ticked:
+            left_out = ngettext(
+                "{count} selected member gets no card, because the membership is not active.",
+                "{count} selected members get no card, because their membership is not active.",
+                excluded_count,
+            )
+        else:
+            left_out = ngettext(
+                "{count} member of the list gets no card, not being active or enrolled for {year}.",
+                "{count} members of the list get no card, not being active or enrolled for {year}.",
+                excluded_count,
+                year=draft.year_label,
+            )
+        summary = ngettext(
+            "{count} card, valid for {year}", "{count} cards, valid for {year}", count, year=draft.year_label
+        )
+        if draft.cards and (until := draft.cards[0].valid_until) - self.context.today() < _EXPIRY_WARNING_DELAY:
+            summary += ". " + _("They expire on {date}.", date=format_date(until))
+        self.set_ready(
+            count, today=draft.year_label, summary=summary, left_out=left_out, missing=("",) * excluded_count
+        )
+
+    def _update_late_checkbox(self, count: int) -> None:
+        field = self.form.fields["no_late"]
+        field.setVisible(count > 0)
+        assert isinstance(field.control, QCheckBox)
+        field.control.setText(ngettext("No card for {count} member", "No card for {count} members", count))
+
+    def _set_options(self, key: str, options: Sequence[tuple[object, str]]) -> None:
+        """Fill a drop-down list, and show it only if it offers a choice."""
+        field = self.form.fields[key]
+        field.setVisible(len(options) > 1)
+        assert isinstance(field.control, ComboField)
+        field.control.set_options(options)
+
+    def write_sheets(
+        self, target: Path | BinaryIO, placement: LabelPlacement, progress: Progress | None, *, is_preview: bool
+    ) -> int:
+        """Write the membership cards as a PDF, only the first ones for a preview."""
+        draft = self.draft
+        assert draft is not None
+        rows = draft.cards[:MAX_PREVIEW_CELLS] if is_preview else draft.cards
+        return write_cards(
+            target,
+            build_card_issuer(draft),
+            [build_membership_card(draft, row) for row in rows],
+            sheet=placement.sheet,
+            start_cell=placement.start_cell,
+            offset_mm=placement.offset_mm,
+            outlines=placement.outlines,
+            progress=progress,
+        )

@@ -1,0 +1,132 @@
+"""Show the consequences of a merge or unmerge, and the choice between two dues of the same year."""
+
+from __future__ import annotations
+
+from collections.abc import Collection
+
+from PySide6.QtCore import Qt
+from PySide6.QtWidgets import QLabel, QRadioButton, QSizePolicy, QWidget
+
+from secretariat.core.i18n import _, ngettext
+from secretariat.core.locale_formatting import format_money
+from secretariat.features.ledger.rules.kinds import ZERO
+from secretariat.features.merge.rows import DuplicateDues, MergeEffect, MergePreview
+from secretariat.ui import theme
+from secretariat.ui.widgets.basic_controls import ThemedIcon, button, column, label, row
+from secretariat.ui.widgets.layout_containers import Panel
+
+_MAX_ROWS = 30
+# pixels; the indent is the width of a radio button
+_NAME_WIDTH = 140
+_INDENT = 26
+_TOP = Qt.AlignmentFlag.AlignTop
+
+
+def build_wrapped_label(text: str, role: str) -> QLabel:
+    """Build a word-wrapped label that is only as tall as its text needs."""
+    widget = label(text, role, wrap=True)
+    widget.setSizePolicy(QSizePolicy.Policy.Preferred, QSizePolicy.Policy.Preferred)
+    widget.setWordWrap(True)
+    return widget
+
+
+class ConsequenceLine(QWidget):
+    """Show one consequence, with an expandable list of the affected rows."""
+
+    def __init__(self, consequence: MergeEffect) -> None:
+        super().__init__()
+        detail = [build_wrapped_label(consequence.detail, "small")] if consequence.detail else []
+        labels = column(build_wrapped_label(consequence.title, "medium"), *detail, spacing=0)
+        line = row(
+            (ThemedIcon(consequence.icon, "warn" if consequence.icon == "alert" else "text2"), _TOP),
+            (labels, 1),
+            spacing=10,
+        )
+        self.setLayout(line)
+        if consequence.rows:
+            hidden_count = len(consequence.rows) - _MAX_ROWS
+            more = [ngettext("and {count} more", "and {count} more", hidden_count)] if hidden_count > 0 else []
+            self.rows = build_wrapped_label("\n".join((*consequence.rows[:_MAX_ROWS], *more)), "small")
+            self.rows.setContentsMargins(0, 4, 0, 0)
+            self.rows.hide()
+            labels.addWidget(self.rows)
+            self.unfold = button(_("See"), "link", compact=True, on=self._toggle_rows)
+            self.unfold.setAccessibleDescription(consequence.title)
+            line.addWidget(self.unfold, 0, _TOP)
+
+    def _toggle_rows(self) -> None:
+        self.rows.setVisible(self.rows.isHidden())
+        self.unfold.setText(_("See") if self.rows.isHidden() else _("Hide"))
+
+
+class DuplicateDueBox(Panel):
+    """Ask which of two dues of the same year to keep, and explain what happens to the other.
+
+    ``is_chosen`` becomes true once the user chooses. Until then the default depends on the kept record.
+    """
+
+    def __init__(self, duplicate: DuplicateDues, comparison: MergePreview, chosen: Collection[int]) -> None:
+        super().__init__("soft", margins=(12, 10, 12, 10), spacing=6)
+        self._duplicate = duplicate
+        self._currency = comparison.currency
+        self.is_chosen = any(due.id in chosen for due in duplicate.calls)
+        one, other = (format_money(due.amount, comparison.currency) for due in duplicate.calls)
+        if one == other:
+            title = _("Two dues requests of {amount} for {year}", amount=one, year=duplicate.year)
+        else:
+            title = _("Two dues requests for {year}: {one} and {other}", one=one, other=other, year=duplicate.year)
+        self.add(row((ThemedIcon("alert", "warn"), _TOP), (build_wrapped_label(title, "strong"), 1)))
+        self.choices: dict[int, QRadioButton] = {}
+        for call, amount, card in zip(
+            duplicate.calls, (one, other), (comparison.kept, comparison.absorbed), strict=True
+        ):
+            name = self.fontMetrics().elidedText(
+                card.name, Qt.TextElideMode.ElideMiddle, theme.current().px(_NAME_WIDTH)
+            )
+            caption = " · ".join(filter(None, (card.number and _("No. {number}", number=card.number), call.reference)))
+            choice = self.choices[call.id] = QRadioButton(f"{amount} · {name}".replace("&", "&&"), self)
+            choice.setAccessibleName(f"{amount} · {card.name} · {caption}")
+            choice.setChecked(call is duplicate.pick_due_to_keep(chosen)[0])
+            below = label(caption, "small")
+            below.setIndent(theme.current().px(_INDENT))
+            self.add(column(choice, below, spacing=0))
+        self.explanation = build_wrapped_label("", "small")
+        self.add(self.explanation)
+        for choice in self.choices.values():
+            choice.clicked.connect(self._on_chosen)
+            choice.toggled.connect(lambda is_on: self._on_chosen() if is_on else None)  # for the arrow keys
+        self._update_explanation()
+
+    @property
+    def kept_due_id(self) -> int:
+        """Return the id of the due selected to be kept."""
+        return next(id_ for id_, radio in self.choices.items() if radio.isChecked())
+
+    def _on_chosen(self) -> None:
+        self.is_chosen = True
+        self._update_explanation()
+
+    def _update_explanation(self) -> None:
+        kept_due, other = self._duplicate.pick_due_to_keep({self.kept_due_id})
+        if other.invoice:
+            parts = [
+                _(
+                    "The other request will be cancelled. A credit note will cancel its invoice {number}.",
+                    number=other.invoice,
+                )
+            ]
+        else:
+            parts = [_("This request is kept. The other will be cancelled.")]
+        moved = min(other.paid, max(kept_due.amount - kept_due.paid, ZERO))
+        if moved:
+            parts.append(
+                _(
+                    "The {amount} already received will move to this request.",
+                    amount=format_money(moved, self._currency),
+                )
+            )
+        if credit := other.paid - moved:
+            parts.append(
+                _("The {amount} overpaid will be kept as credit.", amount=format_money(credit, self._currency))
+            )
+        self.explanation.setText(" ".join(parts))

@@ -1,0 +1,555 @@
+"""Provide the members page (« Adhérents »): search, view, create and edit members."""
+
+from __future__ import annotations
+
+from functools import partial
+from typing import Any
+
+from PySide6.QtCore import QObject, Qt
+from PySide6.QtGui import QKeySequence, QShortcut
+from PySide6.QtWidgets import QMenu, QSizePolicy, QWidget
+
+from secretariat.core import locale_formatting
+from secretariat.core.i18n import _, ngettext
+from secretariat.core.progress import Progress
+from secretariat.core.roles import Permission
+from secretariat.core.routes import (
+    EventRoute,
+    MemberRoute,
+    MembersRoute,
+    NewMemberRoute,
+    Route,
+    SavedListRoute,
+    UndatedMembersRoute,
+)
+from secretariat.features.dues.rows.season_list import SeasonTotalsCalculator
+from secretariat.features.mail.rows import MessageRow
+from secretariat.features.meetings.routes import MeetingRoute
+from secretariat.features.members.routes import ActivityMembersRoute
+from secretariat.features.members_tab.member_filter_evaluation import ALL, CANDIDATES, FORMER, get_member_group
+from secretariat.features.members_tab.routes import (
+    ApplicantsRoute,
+    DuplicatesRoute,
+    ImportPhotosRoute,
+    MessageListedMembersRoute,
+    NewSavedListRoute,
+    PrintCardsRoute,
+    PrintLabelsRoute,
+    UnmergeRoute,
+    UnreachableMembersRoute,
+)
+from secretariat.features.members_tab.rows import AttendedRow, FullMemberRecord, GatheringKind, MemberRow
+from secretariat.features.members_tab.ui.filter_controller import MemberFilterController
+from secretariat.features.members_tab.ui.filter_definitions import build_state_predicate, count_states
+from secretariat.features.members_tab.ui.inspector_parts import DraftAction
+from secretariat.features.members_tab.ui.list_totals_text import (
+    format_member_totals,
+    format_print_summary,
+    format_visible_member_count,
+)
+from secretariat.features.members_tab.ui.member_actions import MemberActions
+from secretariat.features.members_tab.ui.notes_controller import MemberNotesController
+from secretariat.features.members_tab.ui.page_base import BaseMembersPage
+from secretariat.features.members_tab.ui.page_data import MembersPageData, load_members_page
+from secretariat.features.members_tab.ui.photo_actions import MemberPhotoController
+from secretariat.features.members_tab.ui.side_panel import MembersPageLayout
+from secretariat.features.tasks.ui.shared.task_list import open_task_editor
+from secretariat.ui.actions import act
+from secretariat.ui.context import UiContext
+from secretariat.ui.debounce import make_debounce_timer
+from secretariat.ui.live_query import LiveQuery
+from secretariat.ui.page_base import SearchInput
+from secretariat.ui.permissions import needs
+from secretariat.ui.widgets.basic_controls import button, column, divider_line, make_stack
+from secretariat.ui.widgets.layout_containers import EmptyState, make_centred_panel
+from secretariat.ui.widgets.list_footer import BulkActionBar, ListFooterStack, StatusFooter
+from secretariat.ui.widgets.table_model import LARGE_TABLE_ROWS
+
+
+class MemberFooterController(QObject):
+    """Keep the counts of the state chips and of the footer up to date."""
+
+    def __init__(self, page: MembersPage) -> None:
+        super().__init__(page)
+        self.page = page
+        self.saved_at = ""
+        self._last_request_id = 0  # only the result of the latest count is shown
+        self._calculate: SeasonTotalsCalculator | None = None
+        self._live_totals = LiveQuery(page, page.context)
+
+    def load_totals(self) -> None:
+        """Load the running season's amounts, in a query of their own so that a long list does not wait for them."""
+        self._live_totals.set_query(lambda app: app.overview.totals_calculator(), self._on_totals_loaded)
+
+    def _on_totals_loaded(self, calculate: SeasonTotalsCalculator) -> None:
+        self._calculate = calculate
+        self.update_counts()
+
+    def update_counts(self) -> None:
+        """Recount the members for the chips and the footer, in the background for a long list."""
+        page = self.page
+        rows = page.model.rows
+        visible_rows = page.view.shown_rows()
+        matching_rows = page.model.matching_rows(ignoring="state")
+        calculate = None if page.editing.is_open else self._calculate
+        is_compact = page.page_layout.is_compact
+        is_filtered = page.filtering.is_archived or bool(page.filtering.collect_active_criteria())
+        kind = page.setting.member_kind
+        saved_at = "" if is_compact else self.saved_at
+        self._last_request_id += 1
+        request_id = self._last_request_id
+
+        def count(_progress: Progress | None = None) -> tuple[dict[str, int], tuple[str, ...]]:
+            # Unfiltered, the totals are those of the other screens, which include what former members still owe.
+            party_ids = frozenset(row.id for row in visible_rows) if is_filtered else None
+            totals = calculate(party_ids) if calculate else None
+            total_texts = () if is_compact else format_member_totals(visible_rows, totals, kind)
+            return count_states(matching_rows), (format_visible_member_count(rows, visible_rows), *total_texts)
+
+        def show_counts(result: tuple[dict[str, int], tuple[str, ...]]) -> None:
+            if request_id == self._last_request_id:
+                page.toolbar.set_counts(result[0])
+                page.footer.set_texts(*result[1], right=_("Saved at {time}", time=saved_at) if saved_at else "")
+
+        if len(rows) > LARGE_TABLE_ROWS:
+            act(page.context, count, on_done=show_counts, lane="files", owner=self)
+        else:
+            show_counts(count())
+
+    def show_selection_count(self, count: int) -> None:
+        """Show the number of selected members. From two on, the bulk bar replaces the counts."""
+        page = self.page
+        text = ngettext(
+            "{count} member selected", "{count} members selected", count, shown=locale_formatting.format_number(count)
+        )
+        page.foot.set_selected(count, text)
+        if count > 1:
+            rows = page.view.selected_rows()
+            totals = self._calculate(frozenset(row.id for row in rows)) if self._calculate else None
+            totals_text = " · ".join(format_member_totals(rows, totals, page.setting.member_kind))
+            page.bulk.count.setToolTip(totals_text)
+            page.bulk.count.setAccessibleDescription(totals_text)
+
+    def deselect(self) -> None:
+        """Reduce the selection to the current row."""
+        view = self.page.view
+        row = view.currentIndex().row()
+        view.clearSelection()
+        if row >= 0:
+            view.selectRow(row)
+        view.setFocus()
+
+
+def update_members_empty_state(page: MembersPage) -> None:
+    """Explain why the member list is empty and offer actions to fill it."""
+    if not page.model.rows and not page.filtering.is_archived:
+        page.empty.set_texts(_("No members yet"), _("Import your member list, or add the first member by hand."))
+        page.empty.set_actions(
+            [
+                button(_("Import a file…"), "primary", icon="upload", on=page.actions_.import_file),
+                button(_("Add a member"), icon="plus", on=page.new_record),
+            ]
+        )
+        return
+    typed = page.toolbar.search.text().strip()
+    state = page.toolbar.chips.current()
+    filters_text = page.filtering.format_active_filters()
+    title = _("No member found for “{text}”", text=typed) if typed else _("No members in this list")
+    former = sum(1 for row in page.model.matching_rows(ignoring="state") if get_member_group(row) == FORMER)
+    if filters_text:
+        text = filters_text
+    elif former and state == ALL:
+        text = ngettext("{count} former member matches.", "{count} former members match.", former)
+    else:
+        text = _("Check the spelling, or type less.")
+    page.empty.set_texts(title, text)
+    names = (name for row in page.model.filtered_rows() for name in (row.name, row.representative))
+    page.empty.suggest_similar_names(typed, names, page.toolbar.search.setText)
+    actions = [button(_("Remove the filters"), "primary" if not typed else "secondary", on=page.filtering.clear)]
+    if former and state == ALL:
+        actions.append(button(_("See the former members"), on=lambda: page.toolbar.chips.choose(FORMER)))
+    if typed:
+        actions.append(
+            button(
+                _("Create “{name}”", name=typed[:30]),
+                icon="plus",
+                on=lambda: page.editing.open_new(name=typed),
+                needs=Permission.COMMON,
+            )
+        )
+    page.empty.set_actions(actions)
+
+
+def list_member_drafts(page: MembersPage) -> list[DraftAction]:
+    """Return the displayed member's unsaved drafts as ``(label, callback that resumes it)``."""
+    if page.member is None:
+        return []
+    detail = page.member.detail
+    actions = page.actions_
+    draft_names = page.context.drafts.names()
+    drafts: dict[str, DraftAction] = {
+        f"member:{detail.id}": (_("Draft: changes to the record"), page.edit_record),
+        f"contact:new:{detail.id}": (_("Draft: new contact"), actions.add_contact),
+        f"payment:{detail.id}": (_("Draft: payment"), actions.record_payment),
+        f"state:{detail.id}": (_("Draft: status change"), actions.change_state),
+        f"readmission:{detail.id}": (_("Draft: readmission"), actions.readmit),
+        f"task:new:{detail.id}": (_("Draft: task"), partial(open_task_editor, page, party=(detail.id, detail.name))),
+        f"headcount:{detail.id}": (_("Draft: headcount"), actions.record_headcount),
+    }
+    for contact in detail.contacts:
+        drafts[f"contact:{contact.id}"] = _("Draft: {name}", name=contact.name), partial(actions.edit_contact, contact)
+    return [draft for name, draft in drafts.items() if name in draft_names]
+
+
+_FOLLOW_MS = 80
+_COUNT_MS = 60
+
+
+class MembersPage(BaseMembersPage):
+    """Show the filterable member table on the left, and the inspector or the editor on the right."""
+
+    def __init__(self, context: UiContext) -> None:
+        super().__init__(context)
+        self._is_loaded = False
+        self.page_layout = MembersPageLayout(self)
+        self.editing = self.page_layout.editing
+        self.note_actions = MemberNotesController(self, self.page_layout)
+        self.photo_actions = MemberPhotoController(self)
+        self.filtering = MemberFilterController(self)
+        self.actions_ = MemberActions(self, self.filtering, self.note_actions)
+        self.footer_controller = MemberFooterController(self)
+        self._build_list()
+        self._fill_header()
+        self.setLayout(column(self.header, self.toolbar, (self.split, 1), spacing=0))
+        self._record_timer = make_debounce_timer(self, _FOLLOW_MS, self.load_current_record)
+        self._count_timer = make_debounce_timer(self, _COUNT_MS, self.footer_controller.update_counts)
+        self._live_record = LiveQuery(self.right, context)
+        self.page_layout.restore()
+        self._connect()
+        self.load_members()
+
+    def _fill_header(self) -> None:
+        if not self.setting.member_kind.has_organisations:
+            self.header.add_actions(button(_("Cards…"), icon="card", on=lambda: self.go_to(PrintCardsRoute())))
+        self.header.add_actions(button(_("Import…"), icon="upload", tip="Ctrl+I", on=self.actions_.import_file))
+        self.header.add_main_action(
+            button(_("New member"), "primary", icon="plus", tip="Ctrl+N", on=self.new_record, needs=Permission.COMMON)
+        )
+
+    def _build_list(self) -> None:
+        self.model.set_filter("state", build_state_predicate(ALL))
+        self.view.notes = lambda rows: (
+            self.filtering.format_active_filters(self.toolbar.search.text().strip()),
+            *format_print_summary(rows, self.setting.member_kind),
+        )
+        self.footer = StatusFooter()
+        self.bulk = BulkActionBar(self.actions_.build_bulk_bar_actions(), self.actions_.fill_selection_menu)
+        self.foot = ListFooterStack(self.footer, self.bulk)
+        self.foot.setSizePolicy(QSizePolicy.Policy.Ignored, QSizePolicy.Policy.Fixed)
+        self.empty = EmptyState("people", "", tone="accent")
+        self.lists = make_stack(self.view, make_centred_panel(self.empty))
+        self.left.setProperty("panel", "surface")
+        self.left.setAttribute(Qt.WidgetAttribute.WA_StyledBackground)
+        self.left.setLayout(column((self.lists, 1), divider_line(), self.foot, spacing=0))
+
+    def _connect(self) -> None:
+        toolbar = self.toolbar
+        view = self.view
+        inspector = self.inspector
+        actions = self.actions_
+        filtering = self.filtering
+        toolbar.search.searched.connect(filtering.search)
+        toolbar.search.list_focus_requested.connect(view.setFocus)
+        toolbar.state_chosen.connect(filtering.choose_state)
+        toolbar.field_chosen.connect(filtering.set_field_filter)
+        toolbar.cleared.connect(filtering.clear)
+        toolbar.list_dropped.connect(filtering.clear_criteria)
+        toolbar.lists_requested.connect(filtering.add_saved_list_actions)
+        toolbar.archived_requested.connect(filtering.show_archived)
+        toolbar.columns_requested.connect(view.show_columns_menu)
+        toolbar.reminders_requested.connect(self._remind_listed_members)
+        toolbar.departure_requested.connect(lambda: actions.mark_as_left(view.selected_rows() or self.current_rows()))
+        self.model.shown_changed.connect(self._on_visible_rows_changed)
+        view.current_changed.connect(self._on_current_row_changed)
+        view.selection_count.connect(self.footer_controller.show_selection_count)
+        view.activated_row.connect(lambda _row: self.page_layout.open_or_enlarge_panel())
+        view.clicked.connect(lambda _index: self.page_layout.reopen_hidden_panel())
+        view.edit_requested.connect(lambda _row: self.edit_record())
+        view.remove_requested.connect(actions.archive)
+        scope = Qt.ShortcutContext
+        for part, context in ((view, scope.WidgetShortcut), (self.empty, scope.WindowShortcut)):
+            paste = QShortcut(QKeySequence("Ctrl+V"), part, context=context, autoRepeat=False)
+            paste.activated.connect(actions.paste_list)
+        view.menu_requested.connect(actions.show_menu)
+        view.columns_changed.connect(self.page_layout.on_columns_changed)
+        self.bulk.clear_requested.connect(self.footer_controller.deselect)
+        inspector.previous_requested.connect(lambda: view.step(-1))
+        inspector.next_requested.connect(lambda: view.step(1))
+        inspector.enlarge_requested.connect(self.page_layout.toggle_enlarged)
+        inspector.back_requested.connect(self._return_to_list)
+        inspector.closed.connect(self.page_layout.close_panel)
+        inspector.edit_requested.connect(self.edit_record)
+        inspector.email_requested.connect(lambda: actions.write_to(self.current_rows()))
+        inspector.address_clicked.connect(lambda: actions.write_to(self.current_rows(), by_email=True))
+        inspector.payment_requested.connect(actions.record_payment)
+        inspector.paid_requested.connect(lambda: actions.mark_paid(self.current_rows()))
+        inspector.relative_requested.connect(actions.open_relative)
+        inspector.menu_requested.connect(lambda position: actions.show_menu(position, self.current_rows()))
+        inspector.add_contact_requested.connect(actions.add_contact)
+        inspector.contact_requested.connect(actions.edit_contact)
+        inspector.occasion_requested.connect(self._open_occasion)
+        inspector.message_requested.connect(self._open_message)
+        inspector.all_messages_requested.connect(self._show_all_messages)
+        inspector.copied.connect(lambda text: self.context.notify(_("Copied: {text}", text=text)))
+        self.page_layout.compact_changed.connect(self.footer_controller.update_counts)
+        self.split.layout_changed.connect(self.page_layout.update_layout)
+        self.context.feed.changed.connect(self._on_data_changed)
+
+    # Page interface, called by the main window
+
+    def activate(self) -> None:
+        """Focus the list, or the inspector if it covers the list. Do nothing while the editor is open."""
+        if not self.editing.is_open:
+            (self.inspector.panel if self.left.isHidden() else self.view).setFocus()
+
+    def search_field(self) -> SearchInput:
+        """Return the history's search if the enlarged inspector has the focus, otherwise the toolbar's."""
+        is_within = self.left.isHidden() or self.inspector.isAncestorOf(self.focusWidget() or self)
+        return self.inspector.journal if self.inspector.is_large and is_within else self.toolbar.search
+
+    def note_call(self) -> bool:
+        return self.note_actions.start_note()
+
+    def focus_areas(self) -> list[QWidget]:
+        """Return the widgets that F6 cycles through."""
+        widgets: list[QWidget] = [
+            self.header,
+            self.toolbar,
+            self.view if self.lists.currentIndex() == 0 else self.empty,
+        ]
+        if self.split.is_panel_shown:
+            widgets.append(self.right)
+        return widgets
+
+    @needs(Permission.COMMON)
+    def new_record(self) -> None:
+        self.editing.open_new()
+
+    @needs(Permission.COMMON)
+    def edit_record(self) -> None:
+        """Edit the focused note or task, otherwise the current member."""
+        row = self.view.current_row()
+        if row is not None and not self.note_actions.edit_focused_item():
+            self.editing.open_edit(row.id)
+
+    def build_current_record_menu(self) -> tuple[str, QMenu] | None:
+        """Return the current member's name and menu, or None without one or while editing."""
+        row = self.view.current_row()
+        return None if row is None or self.editing.is_open else (row.name, self.actions_.build_menu((row,)))
+
+    def export_records(self) -> None:
+        self.actions_.export_records(self.view.shown_rows())
+
+    def go_to(self, route: Route) -> None:
+        """Show the member, apply the filter or start the action that the route names."""
+        if not isinstance(route, MemberRoute):
+            self.page_layout.set_large(False)
+        match route:
+            case MemberRoute(party_id):
+                self.inspector.composer.warn_of_unsaved_note(party_id)
+                self.show_record(party_id)
+                self.note_actions.go_to(route)
+            case NewMemberRoute():
+                self.editing.open_prefilled(route)
+            case ActivityMembersRoute(activity_id):
+                self.live.call_when_loaded(lambda: self.filtering.show_activity(activity_id))
+            case ApplicantsRoute():
+                self.live.call_when_loaded(lambda: self.toolbar.chips.choose(CANDIDATES))
+            case UnreachableMembersRoute():
+                self.live.call_when_loaded(lambda: self.filtering.set_field_filter("missing", "address"))
+            case UndatedMembersRoute():
+                self.live.call_when_loaded(lambda: self.filtering.set_field_filter("missing", "founded_on"))
+            case PrintCardsRoute():
+                self.live.call_when_loaded(self._make_cards)
+            case ImportPhotosRoute():
+                self.photo_actions.import_folder()
+            case PrintLabelsRoute():
+                self.live.call_when_loaded(lambda: self.actions_.make_labels(self._selected_or_visible_rows()))
+            case MessageListedMembersRoute():
+                self.live.call_when_loaded(lambda: self.actions_.write_to(self._selected_or_visible_rows()))
+            case DuplicatesRoute() | UnmergeRoute() | SavedListRoute() | NewSavedListRoute():
+                self.live.call_when_loaded(lambda: self.actions_.go_to(route))
+            case MembersRoute():
+                self.live.call_when_loaded(self.filtering.clear)
+
+    def _remind_listed_members(self) -> None:
+        self.actions_.remind([row for row in self.model.matching_rows(ignoring="state") if row.is_unpaid])
+
+    def _make_cards(self) -> None:
+        self.actions_.make_cards(self._selected_or_visible_rows(), are_ticked=len(self.view.selected_rows()) > 1)
+
+    def _selected_or_visible_rows(self) -> tuple[MemberRow, ...]:
+        """Return the selected members if there are several, otherwise all visible ones."""
+        ticked = self.view.selected_rows()
+        return ticked if len(ticked) > 1 else self.view.shown_rows()
+
+    def show_record(self, record_id: int) -> None:
+        if (current := self.view.current_row()) is not None and current.id != record_id:
+            self.inspector.panel.scroller.verticalScrollBar().setValue(0)
+        if not self._is_loaded:
+            self._wanted_id = record_id
+            return
+        if self.view.select_id(record_id):
+            self.page_layout.open_panel_on_current_row()
+            return
+        self.filtering.clear()
+        row = next((member for member in self.model.rows if member.id == record_id), None)
+        if row is None and (ward := next((row for row in self.model.rows if row.guardian_id == record_id), None)):
+            self.show_record(ward.id)  # a guardian who is no member appears on the child's record
+            return
+        if row is None:
+            self._wanted_id = record_id
+            self.load_members()
+            return
+        if not self.view.select_id(record_id):
+            self.toolbar.chips.choose(FORMER)
+            self.view.select_id(record_id)
+        self.page_layout.open_panel_on_current_row()
+
+    def on_escape(self) -> None:
+        """Handle Escape: dismiss the first of editor, enlarged inspector, search, selection and panel."""
+        if self.editing.is_open:
+            self.editing.close_keeping()
+        elif self.inspector.is_large:
+            self._return_to_list()
+        elif self.toolbar.search.text():
+            self.toolbar.search.clear()
+        elif len(self.view.selected_rows()) > 1:
+            self.footer_controller.deselect()
+        elif self.split.is_panel_shown:
+            self.page_layout.hide_panel_temporarily()
+
+    def _return_to_list(self) -> None:
+        if self.inspector.is_large:
+            self.page_layout.toggle_enlarged()
+        else:
+            self.view.setFocus()
+
+    def save_state(self) -> None:
+        """Save the state of the columns and the panel in the workstation's settings."""
+        self.page_layout.save()
+
+    # Loading
+
+    def load_members(self) -> None:
+        self.live.set_query(partial(load_members_page, archived=self.filtering.is_archived), self._on_members_loaded)
+        self.footer_controller.load_totals()
+
+    def _on_members_loaded(self, data: MembersPageData) -> None:
+        first = not self._is_loaded
+        self._is_loaded = True
+        self.setting = data.setting
+        self.page_layout.update_custom_field_columns()
+        with self.note_actions.follow_merges(data.survivors):
+            self.model.replace(data.rows)
+        self.toolbar.set_territory(data.setting.territory)
+        self.filtering.refresh_filters(data.rows)
+        self.page_layout.update_layout(keeps_panel=not first)
+        wanted = data.survivors.get(self._wanted_id or 0, self._wanted_id)
+        self._wanted_id = None
+        if wanted is not None and (
+            self.filtering.is_archived or any(wanted in (row.id, row.guardian_id) for row in data.rows)
+        ):
+            self.show_record(wanted)  # leaves the archive view if necessary
+        elif wanted is not None:
+            self.context.notify(_("This record is not in the list of members."), kind="refused")
+        elif first and data.rows and self.view.current_row() is None and self.model.rowCount():
+            self.view.selectRow(0)
+        else:
+            current = self.view.current_row()
+            if current is not None and (self.member is None or self.member.detail.id != current.id):
+                self._record_timer.start()
+        self.show_pending_drafts()
+        self._on_visible_rows_changed()
+        if first and self.view.isVisible() and not self.inspector.isAncestorOf(self.window().focusWidget()):
+            self.view.setFocus()
+
+    def _on_data_changed(self, changes: Any) -> None:
+        if self.context.app is not None and changes.workstation == self.app.store.workstation:
+            self.footer_controller.saved_at = locale_formatting.format_time(
+                self.context.to_local_time(self.app.clock.now()).time()
+            )
+            self.refresh_counts()
+
+    def _on_current_row_changed(self, row: MemberRow | None) -> None:
+        self._update_position()
+        if row is None:
+            self.inspector.composer.set_party(None)
+            self._record_timer.stop()
+        else:
+            self.inspector.composer.set_party(row.id, row.name, is_archived=self.filtering.is_archived)
+            self.note_actions.apply_pending_route()
+            self._record_timer.start()
+
+    def load_current_record(self) -> None:
+        self._record_timer.stop()
+        row = self.view.current_row()
+        if row is None:
+            return
+        wanted = row.id
+        self._live_record.set_query(
+            lambda app: app.overview.load_record(wanted), self._on_record_loaded, on_refused=_ignore_error
+        )
+
+    def _on_record_loaded(self, record: FullMemberRecord) -> None:
+        row = self.view.current_row()
+        member = record.overview
+        if row is None or row.id != member.detail.id:
+            return
+        self.member = member
+        self.inspector.set_record(record, self.setting)
+        self.show_pending_drafts()
+        self._update_position()
+        self.note_actions.apply_pending_route(record)
+
+    # Display
+
+    def _on_visible_rows_changed(self) -> None:
+        has_rows = self.model.rowCount() > 0
+        self.lists.setCurrentIndex(0 if has_rows or not self._is_loaded else 1)
+        if not has_rows and self._is_loaded:
+            update_members_empty_state(self)
+        self._update_position()
+        self._count_timer.start()
+
+    def _update_position(self) -> None:
+        index = self.view.currentIndex().row()
+        has_current = index >= 0 and self.model.rowCount() > 0
+        self.inspector.set_position(index + 1 if has_current else 0, self.model.shown_count() if has_current else 0)
+
+    # Called by the page's controllers and dialogs
+
+    def show_pending_drafts(self) -> None:
+        """List the displayed member's unsaved drafts in the inspector."""
+        self.inspector.unfinished.set_drafts(list_member_drafts(self))
+
+    def refresh_counts(self) -> None:
+        self._count_timer.start()
+
+    def _open_message(self, message: MessageRow) -> None:
+        from secretariat.features.mail.ui.shared.message_dialogs import open_sent_message
+
+        open_sent_message(self, self.context, message)
+
+    def _show_all_messages(self) -> None:
+        if self.member is not None:
+            from secretariat.features.mail.ui.shared.message_dialogs import open_member_messages
+
+            open_member_messages(self, self.context, self.member.detail.id, self.member.detail.name)
+
+    def _open_occasion(self, row: AttendedRow) -> None:
+        self.context.go_to(EventRoute(row.id) if row.occasion is GatheringKind.EVENT else MeetingRoute(row.id))
+
+
+def _ignore_error(_error: object) -> None:
+    """Ignore the error of a record deleted meanwhile: the list refreshes by itself."""

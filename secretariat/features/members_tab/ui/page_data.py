@@ -1,0 +1,176 @@
+"""Load the data of the members page and editor, outside the GUI thread."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from dataclasses import dataclass, field, replace
+from datetime import date
+
+from secretariat.application import Application
+from secretariat.core.errors import UserError
+from secretariat.core.i18n import _
+from secretariat.core.locale_formatting import format_money
+from secretariat.core.member_kind import MemberKind
+from secretariat.features.association.rows import AssociationDetail
+from secretariat.features.association.rules import Territory
+from secretariat.features.association.rules.enums import MembershipYearKind
+from secretariat.features.association.rules.statutory_dates import MembershipPeriod, compute_membership_period
+from secretariat.features.dues.rows.dues import ScaleRow
+from secretariat.features.dues.rules.scale_brackets import find_scale_line, format_bracket
+from secretariat.features.members.rows import CategoryRow, CollegeRow, DomainRow, MemberDetail, SavedListRow
+from secretariat.features.members.rules.extra_fields import PROGRAM_FIELDS, ExtraField
+from secretariat.features.members.rules.members import PartyKind
+from secretariat.features.members_tab.member_filter_evaluation import load_date_fields
+from secretariat.features.members_tab.rows import MemberRow
+from secretariat.hookspecs.members_tab import MemberDateField
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class MemberPageSettings:
+    """Hold the association settings that member screens need. ``season`` is the current membership year."""
+
+    member_kind: MemberKind = MemberKind.BOTH
+    currency: str = "EUR"
+    territory: Territory = Territory.METROPOLE
+    season: MembershipPeriod
+    today: date
+    time_zone: str = "Europe/Paris"
+    categories: tuple[CategoryRow, ...] = ()
+    colleges: tuple[CollegeRow, ...] = ()
+    domains: tuple[DomainRow, ...] = ()
+    activities: Mapping[int, str] = field(default_factory=dict)  # names by id, without those that have ended
+    has_discounts: bool = False
+    extra_fields: tuple[ExtraField, ...] = PROGRAM_FIELDS
+    lists: tuple[SavedListRow, ...] = ()
+    date_fields: tuple[MemberDateField, ...] = ()  # loaded for the list only
+
+    @property
+    def custom_fields(self) -> tuple[ExtraField, ...]:
+        """Return the extra fields that the association added."""
+        return self.extra_fields[len(PROGRAM_FIELDS) :]
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class MembersPageData:
+    """Hold the data of the members page. ``survivors`` maps the ids of merged records to the kept ones."""
+
+    rows: tuple[MemberRow, ...]
+    setting: MemberPageSettings
+    survivors: dict[int, int]
+
+
+def build_default_page_settings(member_kind: MemberKind = MemberKind.BOTH) -> MemberPageSettings:
+    """Return placeholder settings, used until the members page has loaded."""
+    today = date.today()
+    season = compute_membership_period(MembershipYearKind.CIVIL, 1, today)
+    return MemberPageSettings(member_kind=member_kind, season=season, today=today)
+
+
+def load_members_page(app: Application, *, archived: bool = False) -> MembersPageData:
+    """Load the current or archived members and the page settings. Do not call from the GUI thread.
+
+    First applies the scheduled state changes that have come due, which is a write that cannot be undone.
+    """
+    app.members.apply_scheduled_states()  # the window may have been open since yesterday
+    association = app.association.detail()
+    rows = app.overview.rows(archived=archived)
+    setting = replace(load_member_page_settings(app, association), date_fields=load_date_fields(app))
+    return MembersPageData(rows=rows, setting=setting, survivors=app.members.survivors())
+
+
+def load_member_page_settings(app: Application, association: AssociationDetail) -> MemberPageSettings:
+    """Load the association settings that member screens need. Do not call from the GUI thread."""
+    today = app.clock.today(association.time_zone)
+    period = app.association.period(today)
+    return MemberPageSettings(
+        member_kind=association.member_kind,
+        currency=association.currency,
+        territory=association.territory,
+        season=period,
+        today=today,
+        time_zone=association.time_zone,
+        categories=app.members.categories(),
+        colleges=app.members.colleges(),
+        domains=app.members.domains(),
+        activities=_load_offered_activities(app, period.year),
+        has_discounts=app.members.has_discounts(),
+        extra_fields=app.members.extra_fields(),
+        lists=app.members.saved_lists(),
+    )
+
+
+def _load_offered_activities(app: Application, year: int) -> dict[int, str]:
+    """Load the names by id of the activities of a season and of the next, which a record also prepares."""
+    activities = (*app.dues.activities(year), *app.dues.activities(year + 1))
+    return {activity.activity_id: activity.name for activity in activities if activity.activity_id is not None}
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class MemberEditorData:
+    """Hold the data of the member editor.
+
+    ``detail`` is None for a new member, who would get ``next_number``. ``scale`` is the dues scale in force, or a later
+    one for which dues were already called.
+    """
+
+    setting: MemberPageSettings
+    kind: PartyKind = PartyKind.ORGANISATION
+    detail: MemberDetail | None = None
+    next_number: str = ""
+    scale: ScaleRow | None = None
+    is_prospect: bool = False  # typed during a phone call: the caller's fields come first
+
+    @property
+    def is_new(self) -> bool:
+        return self.detail is None
+
+    @property
+    def draft_name(self) -> str:
+        """Return the name under which the editor's unsaved input is kept."""
+        return f"member:new:{self.kind.value}" if self.detail is None else f"member:{self.detail.id}"
+
+
+def load_member_editor_data(
+    app: Application, party_id: int | None, kind: PartyKind = PartyKind.ORGANISATION
+) -> MemberEditorData:
+    """Load the editor's data for a member, or for a new one of ``kind`` if ``party_id`` is None.
+
+    Do not call from the GUI thread. Raises a not-found error for an unknown member.
+    """
+    setting = load_member_page_settings(app, app.association.detail())
+    detail = None if party_id is None else app.members.member(party_id)
+    scales = sorted(app.dues.scale_detail().scales, key=lambda scale: scale.effective_on)
+    in_force = [scale for scale in scales if scale.effective_on <= setting.today or scale.years]
+    return MemberEditorData(
+        setting=setting,
+        kind=kind if detail is None else detail.kind,
+        detail=detail,
+        next_number=app.members.next_number() if detail is None else "",
+        scale=in_force[-1] if in_force else None,
+    )
+
+
+def format_dues_hint(data: MemberEditorData, category_id: int | None, headcount: int | None) -> str:
+    """Format the dues for a category and a headcount, or return "" if the scale gives no amount.
+
+    Example: « Tranche 26 à 50 : 900,00 € ».
+    """
+    category = next((candidate for candidate in data.setting.categories if candidate.id == category_id), None)
+    if data.scale is None or category is None or category.is_honorary:
+        return ""
+    lines = [line for line in data.scale.lines if line.category_id == category.id]
+    try:
+        scale_line = find_scale_line(lines, headcount, category.name)
+    except UserError:
+        return ""
+    amount = format_money(scale_line.amount, data.setting.currency)
+    if scale_line.is_flat:
+        return _("Dues: {amount}", amount=amount)
+    if scale_line.to_headcount is not None:
+        return _(
+            "Bracket {low} to {high}: {amount}",
+            low=scale_line.from_headcount,
+            high=scale_line.to_headcount,
+            amount=amount,
+        )
+    return _("Bracket {bracket}: {amount}", bracket=format_bracket(scale_line.bracket), amount=amount)

@@ -1,0 +1,389 @@
+"""Define the columns of the members table: the default ones, then a hidden one per other field."""
+
+from __future__ import annotations
+
+import math
+from collections.abc import Callable, Iterator, Sequence
+from dataclasses import replace
+from functools import lru_cache
+from operator import itemgetter
+from typing import Any
+
+from secretariat.core import locale_formatting
+from secretariat.core.i18n import _, pgettext
+from secretariat.core.text_normalization import normalize
+from secretariat.features.members.importing.existing_member_values import format_field_value
+from secretariat.features.members.importing.importable_fields import BY_KEY
+from secretariat.features.members.rules.extra_fields import (
+    ExtraField,
+    ExtraKind,
+    convert_extra_to_cell,
+    format_extra_value,
+)
+from secretariat.features.members.rules.field_definitions import OrganisationField
+from secretariat.features.members.rules.members import CHANNEL_LABELS, PARTY_KIND_LABELS, get_category_title
+from secretariat.features.members.text import format_discount
+from secretariat.features.members_tab.member_display_status import format_payment_status
+from secretariat.features.members_tab.rows import OTHER_FIELDS, MemberRow
+from secretariat.features.members_tab.ui import cell_values
+from secretariat.features.members_tab.ui.page_data import MemberPageSettings
+from secretariat.ui.widgets.table_column import TableColumn, checkbox_column
+
+# Shown on a wide window unless the user chose otherwise.
+WIDE_COLUMNS = ("email", "college")
+
+
+# « Ville (dépt) » is two columns in a file, so that it can be read back.
+_CITY = (
+    TableColumn(key="city", title=lambda: _("City")),
+    TableColumn(key="departement", title=lambda: _("Département")),
+)
+
+
+def build_member_columns(setting: Callable[[], MemberPageSettings]) -> tuple[TableColumn, ...]:
+    """Build all columns of the members table.
+
+    ``setting`` returns the current kind of members, currency, year and extra fields.
+    """
+    columns = _build_general_columns(setting)
+    if setting().member_kind.has_persons:
+        columns += (
+            TableColumn(key="household", title=lambda: _("Household"), kind="muted", width=180, is_hidden=True),
+            TableColumn(key="guardian", title=lambda: _("Legal guardian"), kind="muted", width=150, is_hidden=True),
+        )
+    columns += tuple(_iter_dues_option_columns(setting))
+    return columns if setting().member_kind.has_organisations else _adapt_columns_to_persons(columns, setting)
+
+
+def _iter_dues_option_columns(setting: Callable[[], MemberPageSettings]) -> Iterator[TableColumn]:
+    """Yield the hidden columns of activities and discounts, if the association has any."""
+    if setting().activities:
+        yield TableColumn(
+            key="activities",
+            title=lambda: _("Activities"),
+            text=lambda row: ", ".join(row.activities.values()),
+            kind="muted",
+            width=160,
+            is_hidden=True,
+        )
+    if setting().has_discounts:
+        yield TableColumn(
+            key="discount",
+            title=lambda: _("Discount"),
+            text=lambda row: format_discount(row.discount, setting().currency, setting().season),
+            kind="muted",
+            width=160,
+            is_hidden=True,
+        )
+
+
+def _adapt_columns_to_persons(
+    columns: Sequence[TableColumn], setting: Callable[[], MemberPageSettings]
+) -> tuple[TableColumn, ...]:
+    """Show names, phone, e-mail, rate, dues and custom fields. Hide the rest, and drop what describes organisations."""
+    general = {column.key: column for column in columns if column.key not in (*OrganisationField, "called")}
+    shown = (
+        general["tick"],
+        replace(
+            general["name"],
+            title=lambda: _("Name"),
+            text=lambda row: row.last_name or row.name,
+            width=128,
+            min_width=104,
+            max_width=200,
+            stretch=1,
+        ),
+        TableColumn(
+            key="first_name",
+            title=lambda: _("First name"),
+            width=104,
+            min_width=88,
+            max_width=180,
+            stretch=1,
+            is_brief=True,
+        ),
+        replace(
+            general["phone"],
+            text=lambda row: locale_formatting.format_phone(row.phone_or_mobile) if row.phone_or_mobile else "",
+        ),
+        replace(general["email"], width=210, min_width=140, max_width=320, stretch=3),
+        replace(
+            general["category"],
+            title=lambda: get_category_title(setting().member_kind),
+            width=88,
+            min_width=76,
+            max_width=180,
+            stretch=1,
+        ),
+        replace(
+            general["status"],
+            key="dues",
+            title=lambda: pgettext("one year", "Dues"),
+            text=lambda row: format_payment_status(
+                row.status, row.balance, setting().currency, row.household_balance, row.renewal
+            ),
+            sort=lambda row: (row.is_unpaid, row.balance, row.status, row.renewal or 0),
+            width=208,
+        ),
+        *(
+            replace(general[f"extra.{field.name}"], width=96, min_width=80, max_width=220, stretch=1)
+            for field in setting().custom_fields
+        ),
+    )
+    shown_keys = {column.key for column in shown}
+    return (
+        *(replace(column, is_hidden=False) for column in shown),
+        *(replace(column, is_hidden=True, is_brief=False) for key, column in general.items() if key not in shown_keys),
+    )
+
+
+def _build_general_columns(setting: Callable[[], MemberPageSettings]) -> tuple[TableColumn, ...]:
+
+    def money_formatter(name: str) -> Callable[[MemberRow], str]:
+        return lambda row: (
+            locale_formatting.format_money(getattr(row, name), setting().currency) if getattr(row, name) else ""
+        )
+
+    return (
+        checkbox_column(),
+        TableColumn(
+            key="number",
+            title=lambda: _("No."),
+            kind="muted",
+            width=58,
+            is_brief=True,
+            sort=cell_values.member_number_sort_key,
+        ),
+        TableColumn(
+            key="name",
+            title=lambda: pgettext("column", "Organisation"),
+            kind="strong",
+            width=214,
+            min_width=150,
+            max_width=320,
+            stretch=6,
+            sort=lambda row: row.sort_key,
+            tip=lambda row: row.name,
+            is_brief=True,
+        ),
+        TableColumn(
+            key="representative",
+            title=lambda: pgettext("column", "Representative"),
+            width=138,
+            stretch=1,
+            min_width=96,
+            sort_text=_last_name_sort_key,
+        ),
+        TableColumn(
+            key="email", title=lambda: _("E-mail"), kind="muted", width=230, stretch=2, min_width=120, is_hidden=True
+        ),
+        TableColumn(
+            key="city",
+            title=lambda: _("Town (dept)"),
+            text=cell_values.format_city,
+            kind="muted",
+            width=136,
+            stretch=1,
+            min_width=96,
+            sort=lambda row: _normalize_cached(row.city) or None,
+            written=_CITY,
+            is_brief=True,
+        ),
+        TableColumn(
+            key="headcount",
+            title=lambda: _("Headcount"),
+            kind="number",
+            width=68,
+            text=lambda row: "" if row.headcount is None else locale_formatting.format_number(row.headcount),
+            value=lambda row: row.headcount,
+        ),
+        TableColumn(key="college", title=lambda: _("College"), kind="muted", width=130, is_hidden=True),
+        TableColumn(
+            key="status",
+            title=lambda: _("Status"),
+            text=lambda row: cell_values.format_status_cell(row.status),
+            kind="pill",
+            width=132,
+            tone=lambda row: cell_values.STATUS_STYLES[row.status][0],
+            sign=lambda row: cell_values.STATUS_STYLES[row.status][1],
+            is_brief=True,
+        ),
+        TableColumn(
+            key="dues",
+            title=lambda: pgettext("column", "Dues {year}", year=setting().season.label),
+            kind="icon_text",
+            width=170,
+            text=lambda row: cell_values.format_dues_cell(row, setting().currency),
+            sign=lambda row: cell_values.get_dues_cell_style(row)[1],
+            tone=lambda row: cell_values.get_dues_cell_style(row)[2],
+            sort=cell_values.dues_sort_key,
+        ),
+        TableColumn(key="short_name", title=lambda: _("Short name"), width=110, is_hidden=True),
+        TableColumn(
+            key="kind",
+            title=lambda: _("Kind"),
+            text=lambda row: _(PARTY_KIND_LABELS[row.kind]),
+            kind="muted",
+            width=104,
+            is_hidden=True,
+        ),
+        TableColumn(key="legal_form", title=lambda: _("Legal form"), kind="muted", width=104, is_hidden=True),
+        TableColumn(
+            key="siret",
+            title=lambda: "SIRET",
+            text=lambda row: locale_formatting.format_siret(row.siret),
+            kind="muted",
+            value=lambda row: row.siret,
+            width=150,
+            is_hidden=True,
+        ),
+        TableColumn(
+            key="ridet",
+            title=lambda: "RIDET",
+            text=lambda row: locale_formatting.format_ridet(row.ridet),
+            kind="muted",
+            value=lambda row: row.ridet,
+            width=120,
+            is_hidden=True,
+        ),
+        TableColumn(
+            key="phone",
+            title=lambda: _("Phone"),
+            text=lambda row: locale_formatting.format_phone(row.phone) if row.phone else "",
+            kind="muted",
+            width=122,
+            is_hidden=True,
+        ),
+        TableColumn(key="postcode", title=lambda: _("Postcode"), kind="muted", width=92, is_hidden=True),
+        TableColumn(
+            key="departement",
+            title=lambda: setting().territory.area_title,
+            kind="muted",
+            width=140,
+            is_hidden=True,
+            text=lambda row: cell_values.format_departement(row.departement) if row.departement else "",
+            sort=lambda row: row.departement or None,
+        ),
+        TableColumn(key="category", title=lambda: _("Category"), kind="muted", width=140, is_hidden=True),
+        TableColumn(
+            key="domains",
+            title=lambda: _("Domains"),
+            text=lambda row: ", ".join(row.domains),
+            kind="muted",
+            width=200,
+            is_hidden=True,
+        ),
+        TableColumn(
+            key="channel",
+            title=lambda: _("Written to by"),
+            text=lambda row: _(CHANNEL_LABELS[row.channel]),
+            kind="muted",
+            width=100,
+            is_hidden=True,
+        ),
+        TableColumn(
+            key="joined_on",
+            title=lambda: _("Joined on"),
+            kind="muted",
+            width=104,
+            is_hidden=True,
+            text=lambda row: locale_formatting.format_short_date(row.joined_on) if row.joined_on else "",
+            value=lambda row: row.joined_on,
+        ),
+        TableColumn(
+            key="left_on",
+            title=lambda: _("Left on"),
+            kind="muted",
+            width=104,
+            is_hidden=True,
+            text=lambda row: locale_formatting.format_short_date(row.left_on) if row.left_on else "",
+            value=lambda row: row.left_on,
+        ),
+        TableColumn(
+            key="called",
+            title=lambda: _("Requested"),
+            text=money_formatter("own_called"),
+            kind="amount",
+            width=104,
+            is_hidden=True,
+            value=lambda row: row.own_called,
+        ),
+        TableColumn(
+            key="paid",
+            title=lambda: _("Paid"),
+            text=money_formatter("own_paid"),
+            kind="amount",
+            width=104,
+            is_hidden=True,
+            value=lambda row: row.own_paid,
+        ),
+        TableColumn(
+            key="balance",
+            title=lambda: _("Owed"),
+            text=money_formatter("own_balance"),
+            kind="amount",
+            width=104,
+            is_hidden=True,
+            value=lambda row: row.own_balance,
+        ),
+        *iter_optional_columns(setting().extra_fields),
+    )
+
+
+def iter_optional_columns(extra_fields: Sequence[ExtraField]) -> Iterator[TableColumn]:
+    """Yield a hidden column for each secondary member field, then for each extra field."""
+    for index, name in enumerate(OTHER_FIELDS):
+        yield _build_secondary_column(name, itemgetter(index))
+    yield from map(_build_extra_column, extra_fields)
+
+
+def _build_secondary_column(name: str, get_value: Callable[[Any], Any]) -> TableColumn:
+    return TableColumn(
+        key=name,
+        title=lambda: BY_KEY[name].label,
+        kind="muted",
+        width=140,
+        is_hidden=True,
+        text=lambda row: format_field_value(name, get_value(row.others)),
+        value=lambda row: get_value(row.others) or None,
+    )
+
+
+def _build_extra_column(field: ExtraField) -> TableColumn:
+    """Build the column of an extra field. Text values, which imports may leave, sort after numbers."""
+
+    def value(row: MemberRow) -> Any:
+        return row.extra.get(field.name)
+
+    def sort_key(row: MemberRow) -> tuple[float, str] | None:
+        raw_value = value(row)
+        return (
+            None
+            if raw_value is None
+            else (raw_value, "")
+            if isinstance(raw_value, int | float)
+            else (math.inf, normalize(raw_value))
+        )
+
+    return TableColumn(
+        key=f"extra.{field.name}",
+        title=lambda: field.title,
+        width=140,
+        is_hidden=True,
+        kind="number" if field.kind is ExtraKind.NUMBER else "muted",
+        text=lambda row: "" if value(row) is None else format_extra_value(value(row)),
+        value=lambda row: convert_extra_to_cell(value(row)),
+        sort=sort_key,
+    )
+
+
+@lru_cache(maxsize=65_536)
+def _normalize_cached(text: str) -> str:
+    """Normalize a town name. Cached because the same towns occur many times."""
+    return normalize(text)
+
+
+def _last_name_sort_key(name: str) -> str | None:
+    """Return a key that sorts a full name by its last word, the family name."""
+    first, _space, last = name.rpartition(" ")
+    return normalize(f"{last} {first}") or None

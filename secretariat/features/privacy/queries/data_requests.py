@@ -1,0 +1,29 @@
+"""Load GDPR requests and retention periods."""
+
+from __future__ import annotations
+
+from sqlalchemy import select
+from sqlalchemy.orm import Session
+
+from secretariat.core.field_copying import copy_fields
+from secretariat.features.privacy.models import DataRequest, Retention
+from secretariat.features.privacy.rows import DataRequestRow
+from secretariat.features.privacy.rules.data_rights import DEFAULT_RETENTION_YEARS, RetentionCategory
+
+
+def load_data_requests(session: Session, *, only_open: bool = False) -> tuple[DataRequestRow, ...]:
+    """Load the GDPR requests: open ones by deadline, then answered ones, newest first."""
+    query = select(DataRequest).where(DataRequest.answered_on.is_(None)) if only_open else select(DataRequest)
+    rows = [copy_fields(DataRequestRow, request, person_id=request.party_id) for request in session.scalars(query)]
+    waiting = sorted(
+        (request for request in rows if request.answered_on is None), key=lambda request: (request.due_on, request.id)
+    )
+    answered = sorted(
+        (request for request in rows if request.answered_on), key=lambda request: (request.received_on, request.id)
+    )
+    return (*waiting, *reversed(answered))
+
+
+def load_retention_years(session: Session) -> dict[RetentionCategory, int]:
+    """Load the retention period in years of each category of people, with defaults filled in."""
+    return DEFAULT_RETENTION_YEARS | {row.tie: row.years for row in session.scalars(select(Retention))}

@@ -1,0 +1,203 @@
+"""Show what an erasure removes and keeps, and ask to confirm it."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Sequence
+from datetime import date
+from functools import partial
+from typing import Any
+
+from PySide6.QtCore import QSize, Qt
+from PySide6.QtWidgets import QCheckBox, QWidget
+
+from secretariat.core.errors import UserError
+from secretariat.core.i18n import _
+from secretariat.core.locale_formatting import format_list
+from secretariat.core.progress import Progress
+from secretariat.features.privacy.rows import DataSubjectRow, ErasurePlan, ErasureResult
+from secretariat.features.privacy.rules.personal_traces import collect_strings
+from secretariat.features.privacy.text import describe_erasure_plan
+from secretariat.ui.actions import act
+from secretariat.ui.context import UiContext
+from secretariat.ui.dialogs.base import ModalDialog
+from secretariat.ui.widgets.basic_controls import button, clear_layout, column, label, show_added_widgets, wrap_layout
+from secretariat.ui.widgets.layout_containers import Panel, ScrollColumn
+from secretariat.ui.widgets.notice_bar import ResultStrip
+
+_MAX_LISTED_NAMES = 6
+
+
+class ErasureDialog(ModalDialog):
+    """Load and show the erasure plan, and anonymise the people on explicit confirmation."""
+
+    def __init__(
+        self, parent: QWidget, context: UiContext, people: Sequence[DataSubjectRow], then: Callable[[], Any]
+    ) -> None:
+        names = [person.name for person in people]
+        title = (
+            _("Anonymise {name}?", name=names[0])
+            if len(names) == 1
+            else _("Anonymise {count} people?", count=len(names))
+        )
+        name_list = (
+            format_list(names) if len(names) <= _MAX_LISTED_NAMES else ", ".join((*names[:_MAX_LISTED_NAMES], "…"))
+        )
+        super().__init__(parent, title, name_list if len(names) > 1 else "", size=QSize(720, 560))
+        self._context = context
+        self._then = then
+        self._ids = [person.id for person in people]
+        self.strip = ResultStrip("info", _("Looking through the file"))
+        self.plan_panel = Panel("surface", margins=(0, 0, 8, 0), spacing=12)
+        self.documents = QCheckBox(_("Remove these documents too"), self)
+        self.documents.hide()
+        self.firm_details = QCheckBox(_("These are personal: erase them too"), self)
+        self.firm_details.hide()
+        self.body.addWidget(self.strip)
+        self.body.addWidget(ScrollColumn(self.plan_panel), 1)
+        self.cancel = self.add_button(_("Cancel"), on=self.reject, is_default=True)
+        self.erase = self.add_button(_("Erase permanently"), "danger", icon="trash", on=self._erase)
+        self.erase.setEnabled(False)
+        # Away from « Effacer définitivement », which a second click would otherwise reach.
+        self.remove_contacts = button(_("Remove and anonymise…"), on=self._remove_contacts)
+        self.body.insertWidget(1, self.remove_contacts, 0, Qt.AlignmentFlag.AlignLeft)
+        self.remove_contacts.hide()
+        self._contact_ids: Sequence[int] = ()
+        self.cancel.setFocus()
+        self._load_plan()
+
+    def _remove_contacts(self) -> None:
+        """Take the people off their organisations' records, which can be undone, then show what would be erased."""
+        members = self._context.opened.members
+
+        def remove(_progress: Progress) -> None:
+            for contact_id in self._contact_ids:
+                members.remove_contact(contact_id)
+
+        self.cancel.setFocus()
+        self.remove_contacts.hide()
+        act(self._context, remove, on_done=lambda _result: self._load_plan(), on_refused=self._show_error, owner=self)
+
+    def _load_plan(self) -> None:
+        context = self._context
+        app = context.opened
+
+        def load_plan(progress: Progress) -> tuple[ErasurePlan, list[date]]:
+            return app.privacy.plan_erasure(self._ids, progress), app.backup_manager.backup_dates()
+
+        job = act(context, load_plan, on_done=self._show_plan, on_refused=self._show_error, lane="files", owner=self)
+        self.rejected.connect(job.cancel)
+
+    def _show_plan(self, result: tuple[ErasurePlan, list[date]]) -> None:
+        plan, backups = result
+        clear_layout(self.plan_panel.content)
+        self._contact_ids = plan.contact_ids
+        self.remove_contacts.setVisible(bool(plan.contact_ids))
+        self.erase.setVisible(not plan.obstacles)
+        if plan.obstacles:
+            self.strip.set_result("warn", _("Anonymising is not possible yet"))
+            self.plan_panel.add(*(label(obstacle, wrap=True) for obstacle in plan.obstacles), None)
+            self.cancel.setText(_("Close"))
+        else:
+            reminder = (
+                _("If you owe this person an answer, send it first. The address will be erased.")
+                if len(self._ids) == 1
+                else ""
+            )
+            self.strip.set_result("warn", _("This cannot be undone."), reminder)
+            parts = describe_erasure_plan(plan, backups, is_server=self._context.opened.store.is_server)
+            if plan.firm_details:
+                title = _("Contact details that stay on the organisation’s record")
+                self.plan_panel.add(_build_section(title, list(plan.firm_details)), self.firm_details)
+                self.firm_details.show()
+            if plan.documents:
+                title = _("Kept documents that mention this name")
+                self.plan_panel.add(_build_section(title, plan.documents), self.documents)
+                self.documents.show()
+            self.plan_panel.add(*(_build_section(*section) for section in parts), None)
+            self.erase.setEnabled(True)
+        show_added_widgets(self.plan_panel.layout())  # type: ignore[arg-type]
+
+    def _erase(self) -> None:
+        context = self._context
+        app = self._context.opened
+        work = partial(
+            app.anonymise,
+            self._ids,
+            with_documents=self.documents.isChecked(),
+            with_firm_details=self.firm_details.isChecked(),
+        )
+        self.erase.setEnabled(False)
+        job = act(
+            context,
+            lambda progress: work(progress=progress),
+            on_done=self._on_erased,
+            on_refused=self._show_error,
+            title=_("Erasing"),
+            owner=self,
+        )
+        self.cancel.setEnabled(False)
+        job.ended.connect(self._enable_buttons)
+
+    def reject(self) -> None:
+        """Close the dialog, except during erasure, which is cancelled from the progress bar."""
+        if self.cancel.isEnabled():
+            super().reject()
+
+    def _enable_buttons(self) -> None:
+        self.cancel.setEnabled(True)
+        self.erase.setEnabled(True)
+
+    def _show_error(self, error: UserError) -> None:
+        self.strip.set_result("bad", str(error))
+
+    def _on_erased(self, erased: ErasureResult) -> None:
+        context = self._context
+        # unsaved drafts on this workstation may mention the people too
+        for name in context.drafts.names():
+            if any(map(erased.traces.find_matches, collect_strings(context.drafts.get(name)))):
+                context.drafts.discard(name)
+        self.accept()
+        self._then()
+        if not erased.is_wiped:
+            _offer_wipe_retry(context)
+
+
+def _offer_wipe_retry(context: UiContext) -> None:
+    def retry() -> None:
+        app = context.opened
+        act(
+            context,
+            lambda _progress: app.privacy.wipe(),
+            title=_("Erasing"),
+            on_done=lambda is_done: (
+                context.notify(_("The traces of the erased data were removed"))
+                if is_done
+                else _offer_wipe_retry(context)
+            ),
+        )
+
+    if (rights := context.opened.store.login_rights) is not None and not rights.is_owner:
+        message = _(
+            "The data are erased, but only the login “{owner}” can clean the server of their remains."
+            " Ask its holder to run “secretariat privacy wipe”.",
+            owner=rights.owner,
+        )
+        context.notify(message, kind="warning")
+        return
+    message = _("The data is erased, but traces remain in the file. Close the other windows in which it is open.")
+    context.notify(message, kind="warning", action=_("Try again"), on_action=retry)
+
+
+def _build_section(title: str, sentences: Sequence[str]) -> QWidget:
+    return wrap_layout(
+        column(label(title, "strong"), *(label(sentence, "muted", wrap=True) for sentence in sentences), spacing=3)
+    )
+
+
+def open_erasure_dialog(
+    parent: QWidget, context: UiContext, people: Sequence[DataSubjectRow], then: Callable[[], Any] = lambda: None
+) -> ErasureDialog:
+    """Open the dialog that confirms anonymising these people; ``then`` runs after the erasure."""
+    dialog = ErasureDialog(parent, context, people, then)
+    dialog.open()
+    return dialog

@@ -1,0 +1,374 @@
+"""Load a year's report: drafts are recomputed, frozen versions are read from storage."""
+
+from __future__ import annotations
+
+from dataclasses import fields, replace
+from datetime import UTC, date, datetime, time
+from zoneinfo import ZoneInfo
+
+from sqlalchemy import func, select
+from sqlalchemy.orm import Session
+
+from secretariat.core.date_parsing import add_months
+from secretariat.core.errors import NotFoundError, UserError
+from secretariat.core.i18n import N_, _
+from secretariat.features.association.queries import (
+    load_association,
+    load_enabled_features,
+    load_member_kind,
+    load_time_zone,
+    load_year_starting_in,
+)
+from secretariat.features.association.rules import MeetingKind, Territory
+from secretariat.features.dues.models import Campaign
+from secretariat.features.events.models import Event
+from secretariat.features.ledger.rules.periods import DAY, AccountingPeriod
+from secretariat.features.meetings.models import Meeting, MeetingAgendaItem, MeetingDocument
+from secretariat.features.meetings.rules.agenda_subjects import AgendaSubject, guess_subject, parse_report_year
+from secretariat.features.meetings.rules.electoral_roll import ENDED_MEETING_STATES
+from secretariat.features.members.models import Membership, Party
+from secretariat.features.members.queries.membership_history_completeness import load_member_coverage
+from secretariat.features.reports.indicators import get_all_indicators, get_indicator_key, list_indicators
+from secretariat.features.reports.models import ReportFigure, ReportText, ReportVersion
+from secretariat.features.reports.queries.counted_records import load_year_span
+from secretariat.features.reports.queries.figure_builders import ReportContext
+from secretariat.features.reports.queries.figures import compute_report_figures
+from secretariat.features.reports.rows import AnnualReport, CardSentence, IndicatorFigure, ReportAssembly, ReportDetail
+from secretariat.features.reports.rules import CARDS_WITH_SENTENCE, FINANCIAL_TOTALS, FigureSourceLine, ReportCard
+from secretariat.features.reports.text import format_report_version_name, format_report_year, suggest_card_sentence
+
+REPORT_MEETING_KINDS = (MeetingKind.ORDINARY, MeetingKind.MIXED)
+_YEARS_OFFERED = 6
+
+
+def to_association_date(session: Session, moment: datetime) -> date:
+    """Convert an instant to a date in the association's time zone."""
+    return moment.astimezone(ZoneInfo(load_time_zone(session))).date()
+
+
+def find_association_year(session: Session, day: date) -> int:
+    """Return the starting year of the association year that contains a date."""
+    return day.year - (day < load_year_span(session, day.year).first_on)
+
+
+def load_report_versions(session: Session, year: int) -> list[ReportVersion]:
+    """Load a year's report versions, oldest first; only the last can be a draft.
+
+    The list is empty until the report is edited or frozen.
+    """
+    return list(session.scalars(select(ReportVersion).where(ReportVersion.year == year).order_by(ReportVersion.number)))
+
+
+def is_frozen_full_year(version: ReportVersion) -> bool:
+    """Return whether a report version is frozen and covers its whole year."""
+    return (
+        version.first_on is not None and version.last_on == AccountingPeriod.from_months(version.first_on, 12).last_on
+    )
+
+
+def find_official_version(session: Session, year: int) -> ReportVersion | None:
+    """Return a year's last approved full-year version, else the last frozen one, or None."""
+    frozen = [version for version in load_report_versions(session, year) if is_frozen_full_year(version)]
+    chosen = [version for version in frozen if version.approved_on is not None] or frozen
+    return chosen[-1] if chosen else None
+
+
+def load_elapsed_span(session: Session, year: int, today: date) -> AccountingPeriod:
+    """Return the span of an association year up to today. Raises ``UserError`` if it has not begun."""
+    span = load_year_span(session, year)
+    if today < span.first_on:
+        raise UserError(
+            N_("{year} has not started. Choose this year or an earlier one."), year=format_report_year(span.first_on)
+        )
+    return AccountingPeriod(span.first_on, min(span.last_on, today))
+
+
+def compute_report(
+    session: Session, now: datetime, year: int, compared_year: int | None = None, version: ReportVersion | None = None
+) -> tuple[AnnualReport, dict[str, tuple[FigureSourceLine, ...]]]:
+    """Compute a year's report from current data; return it with each figure's source lines.
+
+    A frozen ``version`` supplies the dates; a draft supplies its typed sentences.
+    """
+    if version is not None and version.first_on and version.last_on:
+        span = AccountingPeriod(version.first_on, version.last_on)
+        compared_year = version.compared_year
+    else:
+        span = load_elapsed_span(session, year, to_association_date(session, now))
+    compared_year = year - 1 if compared_year is None else compared_year
+    if compared_year >= year:
+        message = N_("Choose a year before {year} for the comparison.")
+        raise UserError(message, year=format_report_year(span.first_on))
+    context = ReportContext(session, now, counts_managers=bool(version and version.counts_managers))
+    figures, lines = compute_report_figures(context, span, _shift_years_back(span, year - compared_year))
+    persons = {f"firm:{id_}" for id_ in context.parties if context.is_person(id_) or id_ in context.unpublished_ids}
+    report = _build_report(session, year, span, compared_year, figures, version, persons & lines.keys())
+    sentences = {
+        card: CardSentence(suggest_card_sentence(report, card))
+        for card in ReportCard
+        if card in CARDS_WITH_SENTENCE and report.get_card_figures(card)
+    }
+    if version is not None and version.frozen_at is None:
+        sentences |= _load_sentences(session, version)
+    return replace(report, sentences=sentences), lines
+
+
+def load_frozen_report(session: Session, version: ReportVersion) -> AnnualReport:
+    """Load the stored figures and sentences of a frozen version, with people's current names.
+
+    The figures of a feature that is no longer installed stay stored but are left out, since their unit is unknown.
+    """
+    assert version.frozen_at and version.first_on and version.last_on and version.compared_year  # noqa: PT018
+    query = select(*(getattr(ReportFigure, field.name) for field in fields(IndicatorFigure)))
+    rows = session.execute(query.where(ReportFigure.report_id == version.id).order_by(ReportFigure.id))
+    figures = [IndicatorFigure(**row._mapping) for row in rows if get_indicator_key(row.key) in get_all_indicators()]
+    persons = {figure.key for figure in figures if figure.indicator.card is ReportCard.FIRMS and not figure.name}
+    if persons:
+        names = {f"firm:{id_}": name for id_, name in session.execute(select(Party.id, Party.name))}
+        deleted_label = _("Record since deleted")
+        figures = [
+            replace(figure, name=names.get(figure.key, deleted_label)) if figure.key in persons else figure
+            for figure in figures
+        ]
+    span = AccountingPeriod(version.first_on, version.last_on)
+    report = _build_report(session, version.year, span, version.compared_year, tuple(figures), version, persons)
+    return replace(
+        report, sentences=_load_sentences(session, version), frozen_on=to_association_date(session, version.frozen_at)
+    )
+
+
+def load_report(
+    session: Session, now: datetime, year: int, compared_year: int | None = None, number: int | None = None
+) -> AnnualReport:
+    """Load version ``number`` (default: the latest) of a year's report.
+
+    Raises ``NotFoundError`` for an unknown version, or ``UserError`` for an invalid year.
+    """
+    version = _pick_version(session, load_report_versions(session, year), year, number)
+    if version is not None and version.frozen_at is not None:
+        return load_frozen_report(session, version)
+    return compute_report(session, now, year, compared_year, version)[0]
+
+
+def find_report_version(session: Session, report: AnnualReport) -> ReportVersion | None:
+    """Return the stored version that a report was loaded from, or None if nothing is stored for its year."""
+    return _pick_version(session, load_report_versions(session, report.year), report.year, report.number)
+
+
+def load_report_detail(
+    session: Session, now: datetime, year: int | None, compared_year: int | None = None, number: int | None = None
+) -> ReportDetail:
+    """Load a report with its source lines, versions and changes since freezing, for its page.
+
+    ``year`` defaults to the year currently being reported on.
+    """
+    today = to_association_date(session, now)
+    assembly = find_next_report_assembly(session, today)
+    year = find_reporting_year(session, today) if year is None else year
+    versions = load_report_versions(session, year)
+    version = _pick_version(session, versions, year, number)
+    recomputed, lines = compute_report(session, now, year, compared_year, version)
+    displayed = load_frozen_report(session, version) if version is not None and version.frozen_at else recomputed
+    displayed_values, current_values = (
+        {figure.key: (figure.value, figure.whole or 0) for figure in source.figures}
+        for source in (displayed, recomputed)
+    )
+    counted_keys = frozenset(list_indicators(load_enabled_features(session), load_member_kind(session)))
+    return ReportDetail(
+        report=displayed,
+        today=recomputed,
+        lines=lines,
+        counted_keys=counted_keys,
+        changed=tuple(
+            key
+            for key in displayed_values | current_values
+            if get_indicator_key(key) in counted_keys
+            and (key in displayed_values or key not in FINANCIAL_TOTALS)
+            and displayed_values.get(key, (0, 0)) != current_values.get(key, (0, 0))
+        ),
+        years=_list_selectable_years(session, year, today),
+        versions=tuple(
+            (stored.number, stored.frozen_at and to_association_date(session, stored.frozen_at)) for stored in versions
+        )
+        or ((1, None),),
+        assembly=assembly if assembly is not None and assembly.year == year else None,
+    )
+
+
+def find_reporting_year(session: Session, today: date) -> int:
+    """Return the year to report on: the coming assembly's, else last year for the first six months."""
+    this_year = find_association_year(session, today)
+    if (assembly := find_next_report_assembly(session, today)) is not None and assembly.year <= this_year:
+        return assembly.year
+    if _find_first_offered_year(session, this_year) == this_year:
+        return this_year
+    return this_year - (today < add_months(load_year_span(session, this_year).first_on, 6))
+
+
+def find_meeting_report_year(session: Session, meeting: Meeting, item: MeetingAgendaItem | None = None) -> int:
+    """Return the year that an assembly, or one agenda ``item``, reports on.
+
+    Uses the year named on the agenda, else that of the attached report, else the last completed year.
+    """
+    ended = find_association_year(session, meeting.held_on) - 1
+    query = select(MeetingAgendaItem).where(
+        MeetingAgendaItem.meeting_id == meeting.id, MeetingAgendaItem.subject == AgendaSubject.ACTIVITY
+    )
+    items = [item] if item else session.scalars(query).all()
+    began_on = load_year_span(session, ended).first_on
+    if named_years := [year for agenda_item in items if (year := parse_report_year(agenda_item.title, began_on))]:
+        return max(named_years)
+    joined = find_attached_version(session, meeting)
+    return joined.year if joined is not None else ended
+
+
+def find_attached_version(session: Session, meeting: Meeting, year: int | None = None) -> ReportVersion | None:
+    """Return the report version attached to an assembly or its first call, optionally for one year."""
+    ids = [meeting.id, *filter(None, [meeting.first_meeting_id])]
+    query = select(ReportVersion).where(ReportVersion.meeting_id.in_(ids))
+    query = query if year is None else query.where(ReportVersion.year == year)
+    return session.scalar(query.order_by(ReportVersion.meeting_id.desc()).limit(1))
+
+
+def find_report_document(session: Session, meeting_id: int) -> MeetingDocument | None:
+    """Return a meeting's activity report document, whether expected or attached, or None."""
+    query = select(MeetingDocument).where(MeetingDocument.meeting_id == meeting_id).order_by(MeetingDocument.position)
+    return next(
+        (document for document in session.scalars(query) if guess_subject(document.title) is AgendaSubject.ACTIVITY),
+        None,
+    )
+
+
+def is_version_file(document: MeetingDocument | None, version: ReportVersion) -> bool:
+    """Return whether a meeting's document holds the PDF of a frozen report version."""
+    if document is None or not document.digest or version.first_on is None:
+        return False
+    return document.file_name == f"{format_report_version_name(version.first_on, version.number)}.pdf"
+
+
+def find_next_report_assembly(session: Session, today: date) -> ReportAssembly | None:
+    """Return the next ordinary or mixed assembly with the status of its report, or None."""
+    query = select(Meeting).where(Meeting.kind.in_(REPORT_MEETING_KINDS), Meeting.state.not_in(ENDED_MEETING_STATES))
+    meeting = session.scalar(query.where(Meeting.held_on >= today).order_by(Meeting.held_on, Meeting.id).limit(1))
+    return None if meeting is None else load_report_assembly(session, meeting)
+
+
+def load_report_assembly(session: Session, meeting: Meeting) -> ReportAssembly:
+    """Return the year that a meeting reports on and whether that report is attached."""
+    year = find_meeting_report_year(session, meeting)
+    version = find_attached_version(session, meeting, year)
+    document = find_report_document(session, meeting.id)
+    attached = document.file_name if document is not None and document.digest else ""
+    is_generated = version is not None and is_version_file(document, version)
+    return ReportAssembly(
+        id=meeting.id,
+        held_on=meeting.held_on,
+        year=year,
+        is_joined=is_generated and version is not None and version.assembly_on == meeting.held_on,
+        other_file="" if is_generated else attached,
+    )
+
+
+def _shift_years_back(span: AccountingPeriod, years: int) -> AccountingPeriod:
+    """Shift a span back by whole years; a span ending on a month's last day still does."""
+    ends_a_month = (span.last_on + DAY).day == 1
+    last = add_months(span.last_on + DAY, -12 * years) - DAY if ends_a_month else add_months(span.last_on, -12 * years)
+    return AccountingPeriod(add_months(span.first_on, -12 * years), last)
+
+
+def _pick_version(
+    session: Session, versions: list[ReportVersion], year: int, number: int | None
+) -> ReportVersion | None:
+    if number is None or (number == 1 and not versions):
+        return versions[-1] if versions else None
+    if not 1 <= number <= len(versions):
+        raise NotFoundError(
+            N_("The report of {year} has no version {number}."),
+            year=load_year_starting_in(session, year).label,
+            number=number,
+        )
+    return versions[number - 1]
+
+
+def _build_report(
+    session: Session,
+    year: int,
+    span: AccountingPeriod,
+    compared_year: int,
+    figures: tuple[IndicatorFigure, ...],
+    version: ReportVersion | None,
+    persons: set[str],
+) -> AnnualReport:
+    association = load_association(session)
+    copied_fields = {field.name for field in fields(AnnualReport) if hasattr(version, field.name)} - {
+        "year",
+        "compared_year",
+    }
+    return AnnualReport(
+        year=year,
+        label=format_report_year(span.first_on),
+        span=span,
+        is_whole=span == AccountingPeriod.from_months(span.first_on, 12),
+        compared_year=compared_year,
+        compared_label=format_report_year(span.first_on.replace(year=compared_year)),
+        currency=association.currency,
+        has_provinces=association.territory is Territory.CALEDONIE,
+        member_kind=association.member_kind,
+        figures=figures,
+        restated=_find_restated_figures(session, _shift_years_back(span, year - compared_year), figures),
+        persons=frozenset(persons),
+        **{name: getattr(version, name) for name in copied_fields},
+    )
+
+
+def _find_restated_figures(
+    session: Session, compared: AccountingPeriod, figures: tuple[IndicatorFigure, ...]
+) -> tuple[IndicatorFigure, ...]:
+    version = find_official_version(session, compared.first_on.year)
+    if version is None or (version.first_on, version.last_on) != tuple(compared):
+        return ()
+    before = {
+        figure.key: figure.before
+        for figure in figures
+        if figure.indicator.card is ReportCard.HEAD and figure.before is not None
+    }
+    query = select(ReportFigure).where(ReportFigure.report_id == version.id, ReportFigure.key.in_(before))
+    frozen = session.scalars(query.order_by(ReportFigure.id))
+    return tuple(
+        IndicatorFigure(key=record.key, value=record.value, whole=record.whole)
+        for record in frozen
+        if record.value != before[record.key]
+    )
+
+
+def _load_sentences(session: Session, version: ReportVersion) -> dict[ReportCard, CardSentence]:
+    records = session.scalars(select(ReportText).where(ReportText.report_id == version.id))
+    return {record.card: CardSentence(record.text, record.is_typed) for record in records}
+
+
+def _find_first_offered_year(session: Session, this_year: int) -> int:
+    """Return the earliest year with a report or an event, and six years at least.
+
+    An association of persons is offered only the years of which the file knows something.
+    """
+    years = [this_year, session.scalar(select(func.min(ReportVersion.year)))]
+    if (first_event := session.scalar(select(func.min(Event.starts_at)))) is not None:
+        years.append(find_association_year(session, to_association_date(session, first_event)))
+    if load_member_kind(session).has_organisations:
+        years.append(this_year - _YEARS_OFFERED + 1)
+    else:
+        year_end = datetime.combine(load_year_span(session, this_year).last_on, time(12), UTC)
+        days = (
+            load_member_coverage(session, year_end).entered_on,
+            session.scalar(select(func.min(Membership.left_on))),
+            session.scalar(select(func.min(Meeting.held_on))),
+        )
+        years += (find_association_year(session, day) for day in days if day)
+        years.append(session.scalar(select(func.min(Campaign.year))))
+    return min(filter(None, years))
+
+
+def _list_selectable_years(session: Session, shown_year: int, today: date) -> tuple[tuple[int, str], ...]:
+    this_year = find_association_year(session, today)
+    first = min(_find_first_offered_year(session, this_year), shown_year - load_member_kind(session).has_organisations)
+    return tuple((year, load_year_starting_in(session, year).label) for year in range(this_year, first - 1, -1))

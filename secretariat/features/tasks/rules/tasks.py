@@ -1,0 +1,92 @@
+"""Define the kinds of notes and the states and terms of tasks, look up assignees, and format due dates."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from dataclasses import dataclass
+from datetime import date
+
+from secretariat.core.i18n import N_, TextChoices, _
+from secretariat.core.locale_formatting import (
+    format_day_month,
+    format_long_date,
+    format_short_day_month,
+    format_weekday,
+)
+from secretariat.core.text_normalization import is_same_name, name_key
+
+# characters
+MAX_NOTE_LENGTH = 20_000
+MAX_TASK_LENGTH = 200
+
+
+class NoteKind(TextChoices):
+    """Kind of interaction that a note records."""
+
+    CALL = "call", N_("Phone call")
+    NOTE = "note", N_("Note")
+    APPOINTMENT = "appointment", N_("Appointment")
+    EMAIL = "email", N_("E-mail")
+
+
+EDITABLE_NOTE_KINDS = (NoteKind.CALL, NoteKind.NOTE, NoteKind.APPOINTMENT)
+"""Kinds that the user types; an e-mail cannot be edited."""
+NOTE_KIND_STYLES = {
+    NoteKind.CALL: ("phone", "warn"),
+    NoteKind.NOTE: ("note", "neutral"),
+    NoteKind.APPOINTMENT: ("calendar", "info"),
+    NoteKind.EMAIL: ("mail", "accent"),
+}
+"""Icon name and colour tone of each kind."""
+
+
+class TaskState(TextChoices):
+    TO_DO = "to_do", N_("To do")
+    IN_PROGRESS = "in_progress", N_("In progress")
+    DONE = "done", N_("Done")
+    DROPPED = "dropped", N_("Dropped")
+
+
+class TaskTerm(TextChoices):
+    SHORT = "short", N_("Short term")
+    MEDIUM = "medium", N_("Medium term")
+    LONG = "long", N_("Long term")
+
+
+@dataclass(frozen=True, slots=True)
+class ParsedTask:
+    """Hold a task extracted from a text, with its due date if one was given."""
+
+    text: str
+    due_on: date | None = None
+
+
+def find_colleague(typed: str, colleagues: Sequence[str]) -> str:
+    """Return the only colleague with this full name or first name, or an empty string."""
+    full_matches = [name for name in colleagues if typed and is_same_name(typed, name)]
+    matches = full_matches or [
+        name for name in colleagues if typed and name_key(name.partition(" ")[0]) == name_key(typed)
+    ]
+    return matches[0] if len(matches) == 1 else ""
+
+
+def format_task_preview(task: ParsedTask, today: date) -> str:
+    """Describe a task about to be created: « À faire jeudi 3 juin : rappeler Julien Marchand »."""
+    text = task.text[:1].lower() + task.text[1:]
+    day = task.due_on
+    if day is None:
+        return _("To do: {task}", task=text)
+    date_text = f"{format_weekday(day)} {format_day_month(day)}" if day.year == today.year else format_long_date(day)
+    return _("To do on {day}: {task}", day=date_text, task=text)
+
+
+def format_task_due_date(day: date | None, today: date) -> str:
+    """Format a due date relative to today, or return an empty string for None.
+
+    Gives « hier », « aujourd’hui », « demain », the weekday within the coming week, otherwise « 18 juin ».
+    """
+    if day is None:
+        return ""
+    ahead = (day - today).days
+    relative_names = {-1: _("yesterday"), 0: _("today"), 1: _("tomorrow")}
+    return relative_names.get(ahead) or (format_weekday(day) if 0 < ahead < 7 else format_short_day_month(day, today))

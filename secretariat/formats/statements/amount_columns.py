@@ -1,0 +1,107 @@
+"""Read the amount columns of a statement and check them against its running balance."""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from collections.abc import Sequence
+from datetime import date
+from itertools import pairwise
+from typing import NamedTuple
+
+from secretariat.formats.statements.cell_parsing import parse_amount_cell
+
+
+class AmountColumn(NamedTuple):
+    """Describe an amount column by its position, decimal mark and direction.
+
+    Direction ``out`` makes amounts negative, ``less`` negates them, and any other keeps their sign.
+    """
+
+    position: int
+    mark: str
+    direction: str = ""
+
+    def read(self, cells: Sequence[str]) -> int | None:
+        """Return a row's signed amount in hundredths: 0 for an empty cell, None if unreadable."""
+        amount = (
+            parse_amount_cell(cells[self.position], self.mark)
+            if self.position < len(cells) and cells[self.position]
+            else 0
+        )
+        if amount is None:
+            return None
+        return -abs(amount) if self.direction == "out" else -amount if self.direction == "less" else amount
+
+
+AmountColumns = Sequence[AmountColumn]
+
+
+class NumericColumn(NamedTuple):
+    """Hold the parsed amounts of a column, one per row."""
+
+    position: int
+    mark: str
+    values: list[int | None]
+
+    def as_amount_column(self, direction: str = "") -> AmountColumn:
+        return AmountColumn(self.position, self.mark, direction)
+
+    def as_fee_column(self) -> AmountColumn:
+        """Return this column as fees to deduct, whichever sign the file uses for them."""
+        return self.as_amount_column(
+            "less" if sum((value > 0) - (value < 0) for value in self.values if value) >= 0 else ""
+        )
+
+
+def sum_amount_columns(columns: AmountColumns, cells: Sequence[str]) -> int | None:
+    """Return the sum of a row's amount columns in hundredths; None if a cell is unreadable."""
+    amounts = [column.read(cells) for column in columns]
+    return None if None in amounts else sum(value or 0 for value in amounts)
+
+
+def are_debit_credit_pair(first: NumericColumn, second: NumericColumn) -> bool:
+    """Return whether each row fills exactly one of two columns, and both columns are used."""
+    both = list(zip(first.values, second.values, strict=True))
+    is_split = first.position != second.position and all(bool(a) != bool(b) for a, b in both)
+    return is_split and any(first.values) and any(second.values)
+
+
+def score_running_balance(balances: Sequence[int | None], amounts: Sequence[int | None], min_steps: int) -> float:
+    """Return the share of balances that equal the previous balance plus the amount.
+
+    Negative if the newest row is first; 0 if below 80 % or with fewer than ``min_steps`` comparisons.
+    """
+    steps = [
+        (after - before, next_amount, -amount)
+        for before, after, amount, next_amount in zip(balances, balances[1:], amounts, amounts[1:], strict=False)
+        if before is not None and after is not None and amount and next_amount
+    ]
+    if len(steps) < min_steps:
+        return 0
+    match_counts = [sum(1 for step in steps if step[0] == step[direction]) for direction in (1, 2)]
+    return (
+        0
+        if max(match_counts) * 5 < len(steps) * 4
+        else (match_counts[0] if match_counts[0] >= match_counts[1] else -match_counts[1]) / len(steps)
+    )
+
+
+def do_balances_contradict(
+    days: Sequence[date | None], balances: Sequence[int | None], amounts: Sequence[int | None]
+) -> bool:
+    """Return whether, on some date, no balance follows from a balance of the previous date.
+
+    Row order is ignored. A constant balance is that of the download date and contradicts nothing.
+    """
+    balances_by_date: defaultdict[date, set[int]] = defaultdict(set)
+    sums: defaultdict[date, int] = defaultdict(int)
+    for day, balance, move in zip(days, balances, amounts, strict=True):
+        if day is not None:
+            sums[day] += move or 0
+            balances_by_date[day] |= set() if balance is None else {balance}
+    return len(set(balances) - {None}) > 1 and any(
+        balances_by_date[before]
+        and balances_by_date[day]
+        and balances_by_date[day].isdisjoint(previous + sums[day] for previous in balances_by_date[before])
+        for before, day in pairwise(sorted(balances_by_date))
+    )

@@ -1,0 +1,1 @@
+"""Parse the command line and run the commands that features register."""

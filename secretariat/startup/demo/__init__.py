@@ -1,0 +1,1 @@
+"""Build the demonstration associations through the same services as real ones."""

@@ -1,0 +1,118 @@
+"""Build the demonstration association through the real services. The result is deterministic for a date."""
+
+from __future__ import annotations
+
+from datetime import date
+from pathlib import Path
+from random import Random
+from typing import TYPE_CHECKING
+
+from secretariat.core.errors import UserError
+from secretariat.core.i18n import N_, _
+from secretariat.core.progress import Progress
+from secretariat.db.backup import delete_backups
+from secretariat.db.file_checks import check_database_file, check_file_not_open
+from secretariat.db.raw_sqlite import raw_connection
+from secretariat.demo.association_profiles import BOARD_RESERVE_COUNT, PROFILES, DemoProfile
+from secretariat.demo.context import DemoContext
+from secretariat.hookspecs.demo import DEMO_STEPS
+
+if TYPE_CHECKING:
+    from secretariat.application import Application
+
+SEED = 1901
+CLUB_PROFILE = "club"
+
+
+class NotADemonstrationError(UserError):
+    """Raised when the file to replace holds real data."""
+
+
+def remove_old_demo(file: Path) -> None:
+    """Delete an existing demonstration file. Raises ``UserError``, deleting nothing, for a real association."""
+    if not file.exists():
+        return
+    check_database_file(file)
+    is_demonstration, _last_meeting = _inspect_file(file)
+    if not is_demonstration:
+        raise NotADemonstrationError(
+            N_("“{name}” holds a real association: the demonstration will not replace it. Choose another name."),
+            name=file.name,
+        )
+    check_file_not_open(file)
+    delete_backups(file)
+    for suffix in ("", "-wal", "-shm"):
+        Path(f"{file}{suffix}").unlink(missing_ok=True)
+
+
+def check_demo_member_count(profile: str, members: int | None) -> None:
+    """Raise ``UserError`` if there are too few members to fill the profile's past and present board."""
+    if members and profile == CLUB_PROFILE:
+        raise UserError(N_("The demonstration club has a fixed size. Leave out --members."))
+    if members and members < (minimum := PROFILES[profile].board + BOARD_RESERVE_COUNT):
+        raise UserError(N_("The demonstration needs at least {count} members."), count=minimum)
+
+
+def is_demo_reusable(file: Path, today: date) -> bool:
+    """Return whether the file holds a finished demonstration with a meeting still to come."""
+    if not file.exists():
+        return False
+    check_database_file(file)
+    is_demonstration, last_meeting = _inspect_file(file)
+    return is_demonstration and last_meeting >= today.isoformat()
+
+
+def _inspect_file(file: Path) -> tuple[bool, str]:
+    """Return whether the file may be replaced, and the ISO date of its last meeting (or "").
+
+    A file without an association is the remnant of an interrupted build, and may be replaced.
+    """
+    with raw_connection(file) as connection:
+        if connection.execute("SELECT 1 FROM sqlite_schema WHERE name = 'association'").fetchone() is None:
+            return True, ""
+        row = connection.execute("SELECT is_demonstration FROM association").fetchone()
+        (last_meeting,) = connection.execute("SELECT max(held_on) FROM meeting").fetchone()
+    return row is None or bool(row[0]), last_meeting or ""
+
+
+def build_demo(
+    app: Application, progress: Progress | None = None, *, profile: str = "metropole", members: int | None = None
+) -> None:
+    """Fill an empty database with the demonstration association. This cannot be undone.
+
+    Args:
+        profile: ``club``, or the territory of a business cluster: ``metropole`` or ``caledonie``.
+        members: Overrides a cluster's member count; part of the history is then omitted.
+    """
+    progress = progress or Progress()
+    progress.update(0, 1, _("Preparing the demonstration"))
+    if profile == CLUB_PROFILE:
+        from secretariat.startup.demo.club import build_club_demo
+
+        build_club_demo(app, Random(SEED), progress)
+    else:
+        _build_cluster_demo(app, PROFILES[profile], members, progress)
+    app.store.make_history_permanent()
+
+
+def _build_cluster_demo(app: Application, demo_profile: DemoProfile, members: int | None, progress: Progress) -> None:
+    steps = DEMO_STEPS.all()
+    done = 0
+
+    def report_progress(*_step_progress: object) -> None:
+        progress.update(done, len(steps), _("Preparing the demonstration"))
+
+    demo = DemoContext(
+        app=app,
+        profile=demo_profile,
+        today=app.clock.today(demo_profile.time_zone),
+        random=Random(SEED),
+        progress=Progress(report_progress),  # a step's own count would move the bar back
+        member_count=members or demo_profile.members,
+        is_full=members is None,
+    )
+    for step in steps:
+        report_progress()
+        step(demo)
+        done += 1
+    report_progress()

@@ -1,0 +1,383 @@
+"""Build the demonstration of a walking club: about 60 people, with families and a September season."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from dataclasses import dataclass, field, replace
+from datetime import date, time, timedelta
+from decimal import Decimal
+from functools import partial
+from itertools import cycle
+from random import Random
+from typing import TYPE_CHECKING, Any
+
+from secretariat.core.locale_formatting import format_short_date
+from secretariat.core.member_kind import MemberKind
+from secretariat.core.progress import Progress
+from secretariat.core.text_normalization import normalize
+from secretariat.demo import sample_names
+from secretariat.demo.schedule import compute_next_assembly_date
+from secretariat.features.association.commands import CreateAssociation, SetStatute
+from secretariat.features.association.rules import MeetingKind, MembershipPeriod, MembershipYearKind
+from secretariat.features.association.rules.statutes_in_force import SINCE_ALWAYS
+from secretariat.features.committees.commands import NameOfficers
+from secretariat.features.committees.rules import MandateFunction
+from secretariat.features.dues.commands import CallDues, RecordPayment, SaveScale
+from secretariat.features.dues.rules.scale_brackets import ScaleLineRow
+from secretariat.features.events.commands.events import BulkEvent, EventFields
+from secretariat.features.events.rules.events import EventKind
+from secretariat.features.ledger.demo import create_demo_book
+from secretariat.features.ledger.rules.kinds import PaymentMethod
+from secretariat.features.meetings.commands import SaveMeeting
+from secretariat.features.meetings.demo.simulation import SECRETARY, LiveMeetingSimulator
+from secretariat.features.meetings.demo.statutes import iter_customary_statutes
+from secretariat.features.meetings.live_meeting.commands import OpenLiveMeeting
+from secretariat.features.meetings.rules.states import AttendanceStatus
+from secretariat.features.meetings.voting.commands import SaveCandidate, SaveElection
+from secretariat.features.members.commands import (
+    ChangeState,
+    NewGuardian,
+    NewMemberData,
+    SaveCategory,
+    SaveCustomField,
+)
+from secretariat.features.members.rules.extra_fields import ExtraKind
+from secretariat.features.members.rules.field_definitions import LOCATION_FACTS
+from secretariat.features.members.rules.members import PartyKind, State
+from secretariat.features.reports.demo import write_demo_report
+from secretariat.features.tasks.commands import SaveTask
+
+if TYPE_CHECKING:
+    from secretariat.application import Application
+
+_ADULT = "Adulte"
+_YOUTH = "Jeune"
+_FAMILY = "Famille"
+_RATES = ((_ADULT, 35), (_YOUTH, 15), (_FAMILY, 60))
+_LEVELS = ("Balade", "Randonnée", "Marche sportive")
+_TOWNS = (("79510", "Coulon"), ("79510", "Coulon"), ("79460", "Magné"), ("79000", "Niort"))
+_HALL: dict[str, Any] = dict(zip(LOCATION_FACTS, ("2, place de la Coutume", "79510", "Coulon"), strict=True))
+_WALKS = ("Les conches du marais", "Le chemin de halage", "La forêt de Chizé", "Le tour de Magné", "Les bords de Sèvre")
+_OFFICERS = (
+    (MandateFunction.PRESIDENT, "Mme", "Hélène", "Barreau"),
+    (MandateFunction.TREASURER, "M.", "Marc", "Texier"),
+    (MandateFunction.SECRETARY, "Mme", "Camille", "Morel"),
+)
+# Each household: its rate, its family name, then (civility, first name, age) for each person, adults first.
+_HOUSEHOLDS = (
+    (_FAMILY, "Aubert", ("Mme", "Claire", 42), ("M.", "Thomas", 44), ("Mme", "Zoé", 12), ("M.", "Hugo", 9)),
+    (_FAMILY, "Khelifi", ("Mme", "Nadia", 47), ("M.", "Karim", 49), ("Mme", "Inès", 17)),
+    (_FAMILY, "Perrot", ("Mme", "Élodie", 38), ("M.", "Mathis", 11)),
+    (_FAMILY, "Chauvet", ("Mme", "Monique", 68), ("M.", "Gérard", 71)),
+    (_FAMILY, "Drouet", ("Mme", "Annie", 64), ("M.", "Michel", 66)),
+    (_FAMILY, "Le Goff", ("Mme", "Maud", 55), ("M.", "Loïc", 57)),
+    (_FAMILY, "Ferrand", ("Mme", "Odile", 73), ("M.", "Bernard", 74)),
+    (_FAMILY, "Picard", ("Mme", "Sophie", 45), ("M.", "Julien", 46), ("Mme", "Léa", 14)),
+)
+_BUREAU_NOTES = (
+    "## 1. Programme des sorties\n\nLes animateurs proposent une sortie toutes les trois semaines.\n\n"
+    "**✓ Décision\u00a0:** avancer le départ à 9 h toute l’année.\n\n"
+    "## 2. Trousses de secours\n\nLes deux trousses sont incomplètes.\n\n"
+    "**→ À faire\u00a0:** Marc complète les trousses de secours, avant le {due}.",
+    "## 1. Balisage\n\nDeux panneaux manquent sur le chemin de halage.\n\n"
+    "**→ À faire\u00a0:** Hélène écrit à la mairie, avant le {due}.\n\n"
+    "## 2. Formation des animateurs\n\n**✓ Décision\u00a0:** payer le stage de deux animateurs, 180 €.",
+    "## 1. Cotisations\n\nQuelques adhérents n’ont pas encore réglé leur cotisation.\n\n"
+    "## 2. Repas de fin de saison\n\nDeux formules sont possibles\u00a0:\n\n- un pique-nique\n- un traiteur\n\n"
+    "**→ À faire\u00a0:** Camille demande un devis au traiteur, avant le {due}.",
+)
+_LONE_CHILD = ("M.", "Samuel", "Vasseur", 15)  # his guardian is no member
+_SINGLE_COUNT = 38
+_NEWCOMER_COUNT = 6
+_LEAVER_COUNT = 2
+_PRESIDENT_WORD = (
+    "Chères marcheuses, chers marcheurs,\n\n"
+    "Sous le soleil ou sous la pluie, nous nous sommes retrouvés un dimanche sur trois place de l’Église. Ce qui me "
+    "réjouit le plus, c’est de voir les enfants marcher à côté de leurs grands-parents.\n\n"
+    "Merci à celles et ceux qui reconnaissent les parcours, et à la commune de Coulon qui nous prête la salle des "
+    "fêtes.\n\nHélène Barreau"
+)
+_REPORT_CHAPTERS = (
+    (
+        "Marcher à son rythme",
+        "Chaque sortie propose trois allures\u00a0: balade, randonnée et marche sportive. Les groupes partent ensemble "
+        "et se retrouvent à l’arrivée. Les familles et les personnes qui reprennent une activité nous rejoignent ainsi "
+        "plus facilement.",
+    ),
+    (
+        "Nos projets",
+        "- Former deux accompagnateurs aux premiers secours.\n- Organiser un week-end de marche sur l’île de Ré.",
+    ),
+)
+
+
+def build_club_demo(app: Application, random: Random, progress: Progress) -> None:
+    """Fill an empty database with the club, its last two seasons and its coming general assembly."""
+    app.association.create_association(
+        CreateAssociation(
+            name="Les Marcheurs du Marais",
+            tagline="Club de randonnée pour tous les âges",
+            member_kind=MemberKind.PERSONS,
+            year_kind=MembershipYearKind.FIXED,
+            year_start_month=9,
+            rna="W791000001",
+            email="contact@marcheurs-du-marais.example",
+            phone="+33536490001",
+            iban="FR7699999000010001234567809",
+            bic="AAAAFRPPXXX",
+            is_demonstration=True,
+            **_HALL,
+        )
+    )
+    season = app.association.period()
+    club = _ClubBuilder(app, random, app.today, season, app.association.period(season.starts_on - timedelta(days=1)))
+    steps: tuple[Callable[[], None], ...] = (
+        club.add_members,
+        club.add_dues,
+        partial(create_demo_book, app, is_club=True),
+        club.add_events,
+        club.add_assemblies,
+        club.add_bureau_meetings,
+        club.add_tasks,
+        club.add_report,
+    )
+    for done, step in enumerate(steps):
+        progress.update(done, len(steps))
+        step()
+
+
+@dataclass
+class _ClubBuilder:
+    app: Application
+    random: Random
+    today: date
+    season: MembershipPeriod
+    last_season: MembershipPeriod
+    categories: dict[str, int] = field(default_factory=dict)
+    members: dict[int, NewMemberData] = field(default_factory=dict)  # by party id, the officers first
+    leaver_ids: list[int] = field(default_factory=list)
+
+    def add_members(self) -> None:
+        service = self.app.members
+        for position, (name, _amount) in enumerate(_RATES):
+            category = SaveCategory(name=name, position=position, is_per_household=name == _FAMILY)
+            self.categories[name] = service.save_category(category)
+        service.save_custom_field(SaveCustomField(name="Niveau", kind=ExtraKind.CHOICE, choices=_LEVELS))
+
+        taken = {_LONE_CHILD[2], *(officer[3] for officer in _OFFICERS), *(household[1] for household in _HOUSEHOLDS)}
+        last_names = [name for name in sample_names.LAST_NAMES if name not in taken][:_SINGLE_COUNT]
+        singles = [(*first, last) for first, last in zip(cycle(sample_names.FIRST_NAMES), last_names)]
+        names = [officer[1:] for officer in _OFFICERS] + singles
+        people = [self._build_member(_ADULT, *name, self.random.randint(28, 78)) for name in names]
+        for index in range(len(people) - _NEWCOMER_COUNT, len(people)):
+            people[index] = replace(people[index], joined_on=self._pick_early_day(self.season))
+        for index in (5, 14, 23):  # they get their letters by post
+            people[index] = replace(people[index], email="")
+        single_ids = self._save_members(people)
+        self.leaver_ids = single_ids[10 : 10 + _LEAVER_COUNT]
+        offices = tuple((officer[0], party_id) for officer, party_id in zip(_OFFICERS, single_ids, strict=False))
+        self.app.committees.name_officers(NameOfficers(officers=offices))
+
+        for rate, last_name, *persons in _HOUSEHOLDS:
+            head, *others = (self._build_member(rate, title, first, last_name, age) for title, first, age in persons)
+            shared: dict[str, Any] = {key: getattr(head, key) for key in (*LOCATION_FACTS, "joined_on")}
+            party_ids = self._save_members([head, *(replace(person, email="", **shared) for person in others)])
+            service.group_into_household(party_ids)
+            for party_id, (_civility, _first_name, age) in zip(party_ids, persons, strict=True):
+                if age < 18:
+                    service.set_guardian(party_id, party_ids[0])
+
+        (child_id,) = self._save_members([replace(self._build_member(_YOUTH, *_LONE_CHILD), email="")])
+        guardian = NewGuardian(first_name="Céline", last_name=_LONE_CHILD[2], email="celine.vasseur@example.org")
+        service.set_guardian(child_id, guardian)
+
+    def _build_member(self, rate: str, civility: str, first_name: str, last_name: str, age: int) -> NewMemberData:
+        random = self.random
+        postcode, city = random.choice(_TOWNS)
+        mailbox = ".".join("".join(filter(str.isalpha, normalize(name))) for name in (first_name, last_name))
+        return NewMemberData(
+            kind=PartyKind.PERSON,
+            civility=civility,
+            first_name=first_name,
+            last_name=last_name,
+            born_on=self.today - timedelta(days=round(365.25 * age) + random.randint(20, 340)),
+            email=f"{mailbox}@example.org",
+            mobile=f"+3363998{random.randint(0, 9999):04d}" if age >= 18 else "",  # numbers reserved for fiction
+            street=f"{random.randint(1, 48)}, {random.choice(sample_names.STREETS[:-1])}",
+            postcode=postcode,
+            city=city,
+            category_id=self.categories[rate],
+            joined_on=date(self.last_season.year - random.randint(1, 4), 9, random.randint(5, 28)),
+            extra={"Niveau": random.choice(_LEVELS)},
+        )
+
+    def _save_members(self, members: list[NewMemberData]) -> list[int]:
+        party_ids = self.app.members.add_members_in_bulk(members)
+        self.members.update(zip(party_ids, members, strict=True))
+        return party_ids
+
+    def _pick_early_day(self, season: MembershipPeriod) -> date:
+        """Pick a day in a season's first weeks, when people join and pay, but not after today."""
+        return min(season.starts_on + timedelta(days=self.random.randint(4, 45)), self.today)
+
+    def add_dues(self) -> None:
+        """Record last season as fully paid; in this one two members have left and about one in seven still owes."""
+        dues = self.app.dues
+        last = self.last_season
+        lines = tuple(ScaleLineRow(category_id=self.categories[name], amount=Decimal(price)) for name, price in _RATES)
+        scale_id = dues.save_scale(SaveScale(name=f"Tarifs {last.label}", effective_on=last.starts_on, lines=lines))
+        dues.call_dues(
+            CallDues(
+                year=last.year,
+                label=last.label,
+                starts_on=last.starts_on,
+                ends_on=last.ends_on,
+                called_on=last.starts_on,
+                due_on=last.starts_on + timedelta(days=60),
+                scale_id=scale_id,
+            )
+        )
+        self._record_payments(last, unpaid_share=0)
+        for party_id in self.leaver_ids:
+            self.app.members.change_state(ChangeState(party_id=party_id, state=State.RESIGNED, since=last.ends_on))
+        self._record_payments(self.season, unpaid_share=0.15)
+
+    def _record_payments(self, season: MembershipPeriod, unpaid_share: float) -> None:
+        officer_ids = list(self.members)[: len(_OFFICERS)]
+        payments = []
+        for due in self.app.dues.campaign_detail(season.year).rows:
+            if due.balance <= 0 or (due.party_id not in officer_ids and self.random.random() < unpaid_share):
+                continue
+            method = self.random.choice((PaymentMethod.CHEQUE, PaymentMethod.TRANSFER, PaymentMethod.CASH))
+            payments.append(
+                RecordPayment(
+                    party_id=due.party_id,
+                    paid_on=max(self._pick_early_day(season), self.members[due.party_id].joined_on or date.min),
+                    amount=due.balance,
+                    method=method,
+                    allocation={due.id: due.balance},
+                )
+            )
+        self.app.dues.record_payments(sorted(payments, key=lambda payment: payment.paid_on))
+
+    def add_events(self) -> None:
+        """Plan a walk every third Sunday and a meal in June, and tick who came to those that are past."""
+        events = []
+        walks = cycle(_WALKS)
+        for season in (self.last_season, self.season):
+            first_sunday = season.starts_on + timedelta(days=13 - season.starts_on.weekday())
+            for weeks in range(0, 40, 3):
+                events.append(_build_event(next(walks), EventKind.OUTING, first_sunday + timedelta(weeks=weeks), 9))
+            meal_on = first_sunday + timedelta(weeks=41, days=-1)
+            events.append(_build_event("Repas de fin de saison", EventKind.PARTY, meal_on, 19))
+        for event_id, event in zip(self.app.events.add_events_in_bulk(events), events, strict=True):
+            day = event.details.starts_on
+            if day < self.today:
+                present_ids = set(self.random.sample(self._list_member_ids(day), k=self.random.randint(14, 26)))
+                rows = [row for row in self.app.events.attendance_list(event_id) if row.person_id in present_ids]
+                self.app.events.save_attendance(event_id, [replace(row, is_present=True) for row in rows])
+
+    def _list_member_ids(self, on: date) -> list[int]:
+        return [party_id for party_id, member in self.members.items() if (member.joined_on or on) <= on]
+
+    def add_assemblies(self) -> None:
+        """Hold last year's general assembly with its minutes, and prepare the next one."""
+        app = self.app
+        for rule in iter_customary_statutes(SINCE_ALWAYS):
+            if rule.name == "minutes_approved":  # rare in a club
+                continue
+            if rule.meeting_kind is MeetingKind.ORDINARY and "remote" not in rule.name:
+                app.association.set_statute(rule)
+        quorum = SetStatute(meeting_kind=MeetingKind.ORDINARY, name="quorum", value="1/4")
+        app.association.set_statute(replace(quorum, article="art. 9"))
+
+        coming_on = compute_next_assembly_date(self.today) + timedelta(days=1)
+        held_on = coming_on - timedelta(weeks=52)
+        president_id = next(iter(self.members))
+        if held_on.month in (9, 10):  # too few members have paid by then to make a quorum
+            held_on += timedelta(weeks=9)
+        president = " ".join(_OFFICERS[0][2:])
+        assembly = SaveMeeting(
+            kind=MeetingKind.ORDINARY,
+            held_on=held_on,
+            starts=time(19),
+            ends=time(21),
+            room="Salle des fêtes",
+            with_typical_agenda=True,
+            **_HALL,
+        )
+        meeting_id = app.meetings.save_meeting(assembly)
+        for item in app.meetings.detail(meeting_id).agenda:
+            if item.title.startswith(("Élection", "Approbation du procès-verbal")):  # no seat was vacant that year
+                app.meetings.remove_agenda_item(item.id)
+        meeting = LiveMeetingSimulator(app=app, meeting_id=meeting_id, held_on=held_on, zone=app.zone)
+        resolution_ids = app.voting.create_resolutions_from_agenda(meeting_id)
+        app.meetings.convene(meeting_id, on=held_on - timedelta(days=21))
+        voter_ids = [entry.party_id for entry in app.meetings.roll(meeting_id).entries if entry.may_vote]
+        officer_ids = [party_id for party_id in list(self.members)[: len(_OFFICERS)] if party_id in voter_ids]
+        meeting.check_in(list(dict.fromkeys([*officer_ids, *voter_ids[::2]])), meeting.time_at(18, 45))
+        chair_id = president_id if president_id in officer_ids else None
+        opening = meeting.time_at(19, 5)
+        app.live_meeting.open_meeting(
+            OpenLiveMeeting(
+                meeting_id=meeting_id, chair_id=chair_id, chaired_by=president, secretary=SECRETARY, at=opening
+            )
+        )
+        for rank, resolution_id in enumerate(resolution_ids, start=1):
+            meeting.vote(resolution_id, opening + timedelta(minutes=10 * rank), abstentions=rank % 3 // 2)
+        app.live_meeting.close_meeting(meeting_id, meeting.time_at(20, 50))
+        meeting.write_minutes(president)
+        app.minute_book.finish(meeting_id, held_on + timedelta(days=7), place=app.association.detail().city)
+        self._add_election(app.meetings.save_meeting(replace(assembly, held_on=coming_on)))
+
+    def _add_election(self, meeting_id: int) -> None:
+        """Put the officers up for re-election."""
+        voting = self.app.voting
+        agenda = self.app.meetings.detail(meeting_id).agenda
+        item_id = next(item.id for item in agenda if item.title.startswith("Élection"))
+        election_id = voting.save_election(
+            SaveElection(
+                meeting_id=meeting_id,
+                body_id=self.app.committees.committees()[0].id,
+                seats=len(_OFFICERS),
+                agenda_item_id=item_id,
+            )
+        )
+        for person_id in list(self.members)[: len(_OFFICERS)]:
+            voting.save_candidate(SaveCandidate(election_id=election_id, person_id=person_id, received_on=self.today))
+
+    def add_bureau_meetings(self) -> None:
+        """Write the notes of the last three monthly meetings; the latest is still a draft."""
+        service = self.app.short_minutes
+        for weeks, text in zip((9, 5, 1), _BUREAU_NOTES, strict=True):
+            day = self.today - timedelta(weeks=weeks, days=(self.today.weekday() - 1) % 7)
+            proposed = service.propose(on=day).content
+            people = list(proposed.people)
+            if weeks == 5:
+                people[1] = replace(people[1], presence=AttendanceStatus.EXCUSED)
+            content = replace(
+                proposed,
+                starts=time(18, 30),
+                place="Maison des associations",
+                people=tuple(people),
+                followed=tuple(replace(task, is_done=True) for task in proposed.followed),
+                text=text.format(due=format_short_date(day + timedelta(weeks=3))),
+            )
+            meeting_id = service.save(None, proposed, content).meeting_id
+            if meeting_id is not None and weeks > 1:
+                service.finish(meeting_id)
+
+    def add_tasks(self) -> None:
+        for text, days in (("Réserver la salle pour le repas de juin", 12), ("Renouveler l’assurance du club", 25)):
+            self.app.notes.save_task(SaveTask(text=text, due_on=self.today + timedelta(days=days)))
+
+    def add_report(self) -> None:
+        write_demo_report(self.app, self.app.reports.reporting_year(), _PRESIDENT_WORD, _REPORT_CHAPTERS)
+
+
+def _build_event(title: str, kind: EventKind, day: date, hour: int) -> BulkEvent:
+    place = "Salle des fêtes" if kind is EventKind.PARTY else "Départ place de l’Église"
+    details = EventFields(
+        title=title, kind=kind, starts_on=day, starts=time(hour), ends_on=day, ends=time(hour + 3), place=place
+    )
+    return BulkEvent(details=details)

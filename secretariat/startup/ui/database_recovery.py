@@ -1,0 +1,176 @@
+"""Help the user with a file that is damaged, altered or missing: repair it, or go on from a backup."""
+
+from __future__ import annotations
+
+from datetime import UTC, datetime
+from functools import partial
+from pathlib import Path
+from typing import TYPE_CHECKING, Any
+
+from PySide6.QtCore import QObject
+
+from secretariat.core import locale_formatting
+from secretariat.core.encryption import KeyRequiredError
+from secretariat.core.errors import SecretariatError
+from secretariat.core.file_names import find_unused_path
+from secretariat.core.i18n import _, ngettext
+from secretariat.core.progress import Progress
+from secretariat.ui.actions import act
+from secretariat.ui.widgets.basic_controls import button
+from secretariat.ui.widgets.notice_bar import ResultStrip
+
+if TYPE_CHECKING:
+    from secretariat.db.repair import RepairResult
+
+
+def offer_repair(window: Any, file: Path) -> None:
+    """Ask whether to repair a damaged file, then repair and open it. The damaged file is kept beside it."""
+    text = _(
+        "Readable data will be recovered, and the rest will come from the last good backup. A copy of the damaged "
+        "file will be kept."
+    )
+    title = _("“{name}” is damaged. Repair it?", name=file.name)
+    if not window.context.ask(window, title, text, verb=_("Repair"), safe=_("Change nothing"), is_final=False):
+        return
+    app = window.context.app
+    is_open = app is not None and app.store.file == file
+    if is_open:
+        window.leave_association()
+
+    def work(_progress: Progress, is_retry: bool = False) -> RepairResult | SecretariatError:
+        from secretariat.db.repair import repair_file
+
+        if is_open and not is_retry:
+            app.close_without_backup()
+        try:
+            return repair_file(file, now=window.context.to_local_time(datetime.now(UTC)))
+        except SecretariatError as error:
+            return error
+
+    def on_done(repaired: RepairResult | SecretariatError) -> None:
+        if isinstance(repaired, KeyRequiredError) and window.ask_key(repaired, file.name):
+            act(window.context, partial(work, is_retry=True), on_done=on_done, title=_("Repairing"), owner=window)
+            return
+        if isinstance(repaired, SecretariatError):
+            message = str(repaired)
+            is_certain = False
+        else:
+            message = format_repair_summary(repaired)
+            is_certain = not (repaired.lost or repaired.unsure)
+
+        def notify_result() -> None:
+            shared = window.context.app and window.context.app.shared_folder
+            is_replaced = shared and not shared.link.is_repaired and not isinstance(repaired, SecretariatError)
+            addition = _("The file was then replaced by the sound copy in the shared folder.") if is_replaced else ""
+            window.context.notify(f"{message} {addition}".strip(), kind="done" if is_certain else "warning")
+
+        if is_open or not isinstance(repaired, SecretariatError):
+            window.open_target(str(file)).ended.connect(notify_result)
+        else:
+            notify_result()
+
+    act(window.context, work, on_done=on_done, title=_("Repairing"), owner=window)
+
+
+def format_repair_summary(repaired: RepairResult) -> str:
+    """Describe a repair: the rows recovered, taken from a backup, lost and unconfirmed."""
+    from secretariat.application.repair_loss_summary import format_repair_losses
+
+    parts = [
+        ngettext(
+            "File repaired: {count} row recovered",
+            "File repaired: {count} rows recovered",
+            repaired.read,
+            shown=locale_formatting.format_number(repaired.read),
+        )
+    ]
+    if repaired.copied_at is not None:
+        day = locale_formatting.format_long_date(repaired.copied_at.date())
+        parts.append(
+            _("{count} taken from the backup of {day}", count=locale_formatting.format_number(repaired.copied), day=day)
+        )
+    text = f"{', '.join(parts)}. {format_repair_losses(repaired)}".strip()
+    if not repaired.unsure:
+        return text
+    unsure = _(
+        "Of these rows, {count} could not be verified and may contain errors. Check your important data.",
+        count=locale_formatting.format_number(repaired.unsure),
+    )
+    return f"{text} {unsure}"
+
+
+class AlteredFileBanner(QObject):
+    """Show a warning banner with a repair button while an altered file is open."""
+
+    def __init__(self, window: Any) -> None:
+        self.strip = ResultStrip(
+            "warn",
+            _("This file is damaged, or another program changed it."),
+            _("It will not be backed up until it is repaired. Older backups are kept."),
+        )
+        super().__init__(self.strip)
+        self._window = window
+        self._file = Path(window.context.app.store.target)
+        self.repair_button = button(_("Repair…"), "secondary", compact=True, on=self.repair)
+        self.strip.add_action(self.repair_button)
+        window.show_banner(self.strip)
+
+    def repair(self) -> None:
+        """Ask for confirmation, then repair the file and reopen it."""
+        offer_repair(self._window, self._file)
+
+    def dismiss(self) -> None:
+        """Remove the banner when the association is closed or replaced."""
+        self.strip.hide()
+        self.strip.deleteLater()
+
+
+def report_missing_file(window: Any, file: Path) -> None:
+    """Warn that the last opened file is missing, and offer its newest intact backup once one is found."""
+    message = _("“{name}” was moved or deleted. Put it back or reconnect its disk, then try again.", name=file.name)
+    window.context.notify(message, kind="warning")
+
+    def work(_progress: Progress) -> Path | None:
+        from secretariat.db.backup import find_intact_backup
+
+        newest = find_intact_backup(file)
+        return newest.path if newest is not None else None
+
+    def offer_backup(backup: Path | None) -> None:
+        if backup is not None:
+            open_backup = partial(window.open_target, str(backup))
+            window.context.notify(message, kind="warning", action=_("See the last backup"), on_action=open_backup)
+
+    act(window.context, work, on_done=offer_backup, owner=window).hide_progress()
+
+
+def adopt_backup(window: Any, source: Path) -> None:
+    """Make a copy of the database the working file.
+
+    An automatic backup is left untouched and restored to a new file in the documents folder.
+    """
+
+    def work(_progress: Progress) -> Path:
+        from secretariat.db.backup import is_backup
+        from secretariat.db.backup_restore import stage_backup
+        from secretariat.db.seen_actions import accept_replacement
+        from secretariat.startup.ui.unsafe_database_location_banner import get_default_database_folder
+
+        if not is_backup(source):
+            accept_replacement(source)
+            return source
+        file = find_unused_path(
+            get_default_database_folder() / f"{source.parent.name.rpartition('-')[0]}{source.suffix}"
+        )
+        stage_backup(source, file)
+        accept_replacement(file)
+        return file
+
+    def on_done(file: Path) -> None:
+        window.settings.remember_file(str(file))
+        message = _("You work in {file} from now on.", file=file)
+        numbering_warning = _("Note that payment and member numbers assigned since this backup will be reused.")
+        notify = partial(window.context.notify, f"{message} {numbering_warning}", kind="warning")
+        window.open_target(str(file)).finished.connect(lambda _opened: notify())
+
+    act(window.context, work, on_done=on_done, title=_("Restoring"), owner=window)

@@ -1,0 +1,308 @@
+"""Show the start page, which offers to create an association, open one, or try a demonstration."""
+
+from __future__ import annotations
+
+import os
+from collections.abc import Callable
+from pathlib import Path
+from typing import Any
+
+from PySide6.QtCore import QPointF, QRectF, QSize, Qt, QTimer, Signal
+from PySide6.QtGui import QKeyEvent, QKeySequence, QPainter, QPaintEvent, QPen, QResizeEvent, QShortcut, QShowEvent
+from PySide6.QtWidgets import (
+    QAbstractButton,
+    QFrame,
+    QHBoxLayout,
+    QPushButton,
+    QSizePolicy,
+    QWidget,
+)
+
+from secretariat.core.i18n import _, get_language, list_languages
+from secretariat.core.server_address import ServerAddress, format_recent_target
+from secretariat.startup.ui.loading_page import HEADER_HEIGHT
+from secretariat.startup.ui.window_header import AppLogo
+from secretariat.ui import theme
+from secretariat.ui.context import UiContext
+from secretariat.ui.page_base import Page
+from secretariat.ui.widgets.ampersand_safe_controls import PlainMenu
+from secretariat.ui.widgets.basic_controls import (
+    IconTile,
+    KeyCap,
+    ThemedIcon,
+    button,
+    column,
+    divider_line,
+    label,
+    row,
+    set_layout_spacing,
+)
+from secretariat.ui.widgets.layout_containers import Panel, ScrollColumn
+
+_RECENT_COUNT = 3
+_CARD_SIZE = QSize(328, 272)
+_NARROWEST_CARD = 244
+_MIN_WIDTH_FOR_SHORTCUT = 310
+_MIN_HEIGHT_FOR_DRAWING = 620
+
+
+class WelcomePage(Page):
+    """Show three choice cards, the recent files, the language menu and help. Each choice emits a signal."""
+
+    create_requested = Signal()
+    open_requested = Signal()
+    demonstration_requested = Signal(str)  # name of the profile
+    server_requested = Signal()
+    file_requested = Signal(str)
+    language_requested = Signal(str)
+    help_requested = Signal()
+
+    def __init__(self, context: UiContext, parent: QWidget | None = None) -> None:
+        super().__init__(parent)
+        self.context = context
+        self.setProperty("panel", "window")
+        self.setAttribute(Qt.WidgetAttribute.WA_StyledBackground)
+        self.setLayout(
+            column(self._build_header(), divider_line(), (ScrollColumn(self._build_content()), 1), spacing=0)
+        )
+        for key, card in (("Ctrl+N", self.create_card), ("Ctrl+D", self.demonstration_card)):
+            QShortcut(QKeySequence(key), self).activated.connect(card.click)
+
+    def _build_header(self) -> QFrame:
+        head = QFrame()
+        head.setProperty("panel", "surface")
+        head.setFixedHeight(HEADER_HEIGHT)
+        self.language = button(list_languages()[get_language()], "quiet", icon="globe")
+        self.language.setAccessibleDescription(_("Language of the program"))
+        menu = PlainMenu(self.language)
+        for code, name in list_languages().items():
+            action = menu.addAction(name)
+            action.setCheckable(True)
+            action.setChecked(code == get_language())
+            action.triggered.connect(lambda _checked=False, code=code: self.language_requested.emit(code))
+        self.language.setMenu(menu)
+        self.help = button(_("Help"), "quiet", icon="info", on=self.help_requested.emit, tip="F1")
+        self.server_link = button(_("Connect to a server…"), "quiet", on=self.server_requested.emit)
+        bar = row(AppLogo(), 6, label("Secrétariat", "strong"), None, self.server_link, self.language, self.help)
+        set_layout_spacing(bar, 16, 0, 16, 0, spacing=8)
+        head.setLayout(bar)
+        return head
+
+    def _build_content(self) -> QWidget:
+        middle = Panel("window", margins=(32, 8, 32, 8), spacing=0)
+        centre = Qt.AlignmentFlag.AlignHCenter
+        title = label(_("Welcome to Secrétariat"), "hero", wrap=True)
+        sentence = label(_("Manage your members, dues, events, meetings and minutes."), "lead", wrap=True)
+        for text_label in (title, sentence):
+            text_label.setAlignment(centre)
+        middle.add(None)
+        self.drawing = WelcomeIllustration()
+        middle.add((self.drawing, centre), title, 6, sentence, 20, self._build_cards(), 16)
+        recent = self._build_recent_files()
+        if recent is not None:
+            middle.add(recent, 12)
+        privacy_note = label(_("Your data stays on this computer. There is no account to create."), "muted")
+        middle.add(row(None, ThemedIcon("lock", "text2", 16), privacy_note, None), None)
+        return middle
+
+    def _build_cards(self) -> QHBoxLayout:
+        self.create_card = WelcomeChoiceCard(
+            "building",
+            "accent",
+            _("Create my association"),
+            _("Enter its name and its rates, then import your list of members."),
+            _("Create my association"),
+            "Ctrl+N",
+            self.create_requested.emit,
+            is_primary=True,
+        )
+        self.open_card = WelcomeChoiceCard(
+            "folder",
+            "neutral",
+            _("Open an existing association"),
+            _("Open a Secrétariat file, a backup or an Excel list of members."),
+            _("Open…"),
+            "Ctrl+O",
+            self.open_requested.emit,
+        )
+        self.demonstration_card = WelcomeChoiceCard(
+            "compass",
+            "ok",
+            _("Try a demonstration"),
+            _("The data is invented. You can change it without risk."),
+            _("A club"),
+            "Ctrl+D",
+            lambda: self.demonstration_requested.emit("club"),
+        )
+        self.cluster_button = button(_("A business network"), on=lambda: self.demonstration_requested.emit("metropole"))
+        self.demonstration_card.add_choice(self.cluster_button)
+        return row(None, self.create_card, self.open_card, self.demonstration_card, None, spacing=24)
+
+    def _build_recent_files(self) -> QWidget | None:
+        settings = self.context.settings
+        files = [file for file in getattr(settings, "recent_files", ()) if "://" in file or os.path.exists(file)]
+        if not files:
+            return None
+        holder = QWidget()
+        line_ = row(None, label(_("Recent:"), "small"), spacing=8)
+        for file in files[:_RECENT_COUNT]:
+            line_.addWidget(self._build_recent_button(file))
+        line_.addStretch(1)
+        holder.setLayout(line_)
+        return holder
+
+    def _build_recent_button(self, file: str) -> QPushButton:
+        name = ServerAddress.parse(file).label if "://" in file else Path(file).stem
+        place = format_recent_target(file)
+        file_button = button(
+            _truncate(name), "secondary", icon="file", tip=place, on=lambda: self.file_requested.emit(file)
+        )
+        file_button.setAccessibleName(_("Open {name}", name=name))
+        file_button.setAccessibleDescription(place)
+        return file_button
+
+    def showEvent(self, event: QShowEvent) -> None:
+        """Focus the card that creates an association."""
+        super().showEvent(event)
+        QTimer.singleShot(0, self, self.create_card.setFocus)
+
+    def resizeEvent(self, event: QResizeEvent) -> None:
+        """Hide the illustration when the page is too short."""
+        super().resizeEvent(event)
+        # In a low window the three choices matter more than the drawing.
+        self.drawing.setVisible(self.height() >= theme.current().px(_MIN_HEIGHT_FOR_DRAWING))
+
+    def focus_areas(self) -> list[QWidget]:
+        """Return the widgets that F6 cycles through."""
+        return [self.create_card, self.language]
+
+
+class WelcomeChoiceCard(QAbstractButton):
+    """Offer one way to start. A click anywhere on the card, Enter or Space activates it."""
+
+    def __init__(
+        self,
+        icon: str,
+        tone: str,
+        title: str,
+        text: str,
+        verb: str,
+        key: str,
+        on: Callable[[], Any],
+        *,
+        is_primary: bool = False,
+    ) -> None:
+        super().__init__()
+        self.setFocusPolicy(Qt.FocusPolicy.StrongFocus)
+        self.setAttribute(Qt.WidgetAttribute.WA_Hover)
+        self.setAccessibleName(title)
+        self.setAccessibleDescription(text)
+        self.clicked.connect(lambda _checked=False: on())
+        self.verb = button(verb, "primary" if is_primary else "secondary", on=on)
+        self.verb.setFocusPolicy(Qt.FocusPolicy.NoFocus)
+        self._cap = KeyCap(key)
+        labels = [label(title, "sub", wrap=True), label(text, "muted", wrap=True)]
+        for text_label in labels:
+            text_label.setSizePolicy(QSizePolicy.Policy.Preferred, QSizePolicy.Policy.Preferred)
+            text_label.setAttribute(Qt.WidgetAttribute.WA_TransparentForMouseEvents)
+        tile = IconTile(icon, tone, 48)
+        tile.setAttribute(Qt.WidgetAttribute.WA_TransparentForMouseEvents)
+        self._choices = column(row(self.verb, None, self._cap))
+        self.setLayout(column(tile, 12, labels[0], 8, labels[1], None, self._choices, spacing=0, margins=(24,)))
+        self.setSizePolicy(QSizePolicy.Policy.Expanding, QSizePolicy.Policy.Fixed)
+        self.setMaximumWidth(_CARD_SIZE.width())
+        self._update_minimum_height()
+        theme.current().changed.connect(self._update_minimum_height)
+
+    def add_choice(self, choice: QPushButton) -> None:
+        """Add a second button below the card's own."""
+        self._choices.addLayout(row(choice, None))
+
+    def _update_minimum_height(self) -> None:
+        # A layout of wrapped labels computes its own height, so only a minimum can make the card taller.
+        self.setMinimumHeight(theme.current().px(_CARD_SIZE.height()))
+
+    def sizeHint(self) -> QSize:
+        return QSize(_CARD_SIZE.width(), theme.current().px(_CARD_SIZE.height()))
+
+    def minimumSizeHint(self) -> QSize:
+        return QSize(max(_NARROWEST_CARD, self.verb.sizeHint().width() + 48), self.sizeHint().height())
+
+    def paintEvent(self, event: QPaintEvent) -> None:
+        """Paint the card's background and border, highlighted on hover and focus."""
+        current_theme = theme.current()
+        painter = QPainter(self)
+        painter.setRenderHint(QPainter.RenderHint.Antialiasing)
+        width = 2 if self.hasFocus() else 1
+        painter.setPen(QPen(current_theme.color("focus" if self.hasFocus() else "border"), width))
+        painter.setBrush(current_theme.color("hover" if self.underMouse() else "surface"))
+        half = width / 2
+        painter.drawRoundedRect(self.rect().toRectF().adjusted(half, half, -half, -half), 8, 8)
+        painter.end()
+
+    def keyPressEvent(self, event: QKeyEvent) -> None:
+        """Click the card, or its focused button, on Enter."""
+        if event.key() in (Qt.Key.Key_Return, Qt.Key.Key_Enter):
+            focused = self.focusWidget()
+            (focused if isinstance(focused, QPushButton) and focused.hasFocus() else self).click()
+        else:
+            super().keyPressEvent(event)
+
+    def resizeEvent(self, event: QResizeEvent) -> None:
+        """Hide the shortcut hint when the card is too narrow."""
+        super().resizeEvent(event)
+        self._cap.setVisible(self.width() >= theme.current().px(_MIN_WIDTH_FOR_SHORTCUT))
+
+
+class WelcomeIllustration(QWidget):
+    """Paint a decoration of three pages with a tick on the middle one."""
+
+    def __init__(self, parent: QWidget | None = None) -> None:
+        super().__init__(parent)
+        self.setFixedSize(240, 132)
+
+    def paintEvent(self, event: QPaintEvent) -> None:
+        """Paint three fanned-out pages and a check mark."""
+        painter = QPainter(self)
+        painter.setRenderHint(QPainter.RenderHint.Antialiasing)
+        self._draw_page(painter, QPointF(75, 63), -9, "ok_fill")
+        self._draw_page(painter, QPointF(165, 63), 9, "")
+        self._draw_page(painter, QPointF(120, 55), 0, "accent")
+        painter.setPen(Qt.PenStyle.NoPen)
+        painter.setBrush(theme.current().color("ok_fill"))
+        painter.drawEllipse(QPointF(150, 94), 15, 15)
+        painter.setPen(_make_round_pen("surface", 2))
+        painter.drawPolyline([QPointF(144, 94.5), QPointF(148, 98.5), QPointF(156, 90)])
+        painter.end()
+
+    def _draw_page(self, painter: QPainter, centre: QPointF, angle: float, token: str) -> None:
+        current_theme = theme.current()
+        is_front = angle == 0
+        width, height = (92, 107) if is_front else (76, 98)
+        painter.save()
+        painter.translate(centre)
+        painter.rotate(angle)
+        painter.setPen(QPen(current_theme.color("border_strong"), 1.5))
+        painter.setBrush(current_theme.color("surface"))
+        painter.drawRoundedRect(QRectF(-width / 2, -height / 2, width, height), 6, 6)
+        left = -width / 2 + 12
+        top = -height / 2 + (17 if is_front else 15)
+        if token:
+            painter.setPen(_make_round_pen(token, 4))
+            painter.drawLine(QPointF(left, top), QPointF(left + 22, top))
+        painter.setPen(_make_round_pen("border_strong", 1.5))
+        for index in range(4 if is_front else 5):
+            end = width / 2 - (11 if index % 2 == 0 else 27)
+            painter.drawLine(QPointF(left, top + 12 + 10 * index), QPointF(end, top + 12 + 10 * index))
+        painter.restore()
+
+
+def _make_round_pen(token: str, width: float) -> QPen:
+    pen = QPen(theme.current().color(token), width)
+    pen.setCapStyle(Qt.PenCapStyle.RoundCap)
+    pen.setJoinStyle(Qt.PenJoinStyle.RoundJoin)
+    return pen
+
+
+def _truncate(name: str, limit: int = 28) -> str:
+    return name if len(name) <= limit else f"{name[: limit - 1]}…"

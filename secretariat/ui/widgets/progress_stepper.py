@@ -1,0 +1,182 @@
+"""Show the progress steps of a long task."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from dataclasses import dataclass
+from typing import Literal
+
+from PySide6.QtCore import QPointF, QRect, QRectF, QSize, Qt, Signal
+from PySide6.QtGui import QFocusEvent, QFontMetrics, QKeyEvent, QMouseEvent, QPainter, QPaintEvent, QPen
+from PySide6.QtWidgets import QSizePolicy, QWidget
+
+from secretariat.core.i18n import _
+from secretariat.ui import indicator_painting, theme
+
+StepState = Literal["done", "current", "later"]
+# In pixels: offset of a step's name, gap after it, and the step width needed to show its detail.
+_NAME_AT = 34
+_NAME_GAP = 14
+_DETAILED_FROM = 130
+_DETAIL_AROUND = 40
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class ProgressStep:
+    """Describe one step: its name, a detail line, and whether it is done, current or upcoming."""
+
+    key: str
+    name: str
+    detail: str = ""
+    state: StepState = "later"
+
+
+class ProgressStepper(QWidget):
+    """Show steps as numbered discs joined by lines. ``chosen`` emits a step's key on click or Enter."""
+
+    chosen = Signal(str)
+
+    def __init__(self, steps: Sequence[ProgressStep] = (), parent: QWidget | None = None) -> None:
+        super().__init__(parent)
+        self._steps: tuple[ProgressStep, ...] = ()
+        self._focus_index = 0
+        self.setFocusPolicy(Qt.FocusPolicy.StrongFocus)
+        self.setSizePolicy(QSizePolicy.Policy.Expanding, QSizePolicy.Policy.Fixed)
+        self.setCursor(Qt.CursorShape.PointingHandCursor)
+        self.set_steps(steps)
+
+    def set_steps(self, steps: Sequence[ProgressStep]) -> None:
+        """Replace the steps shown, and move the keyboard focus to the current one."""
+        self._steps = tuple(steps)
+        self._focus_index = next((index for index, step in enumerate(steps) if step.state == "current"), 0)
+        state_labels = {"done": _("done"), "current": _("current step"), "later": _("upcoming")}
+        self.setAccessibleName(_("Steps"))
+        self.setAccessibleDescription(
+            "; ".join(", ".join(filter(None, (s.name, state_labels[s.state], s.detail))) for s in self._steps)
+        )
+        self.updateGeometry()
+        self.update()
+
+    def sizeHint(self) -> QSize:
+        look = theme.current()
+        return QSize(110 * max(1, len(self._steps)), look.px(46))
+
+    def minimumSizeHint(self) -> QSize:
+        return QSize(96 * max(1, len(self._steps)), self.sizeHint().height())
+
+    def paintEvent(self, event: QPaintEvent) -> None:
+        """Paint the steps, with their details if the width allows."""
+        look = theme.current()
+        painter = QPainter(self)
+        painter.setRenderHint(QPainter.RenderHint.Antialiasing)
+        lefts = self._compute_offsets()
+        shows_detail = len(self._steps) * _DETAILED_FROM <= self.width()
+        for index, step in enumerate(self._steps):
+            self._paint_step(painter, index, step, look, lefts, shows_detail)
+        painter.end()
+
+    def _paint_step(
+        self,
+        painter: QPainter,
+        index: int,
+        step: ProgressStep,
+        look: theme.Theme,
+        lefts: tuple[int, ...],
+        shows_detail: bool,
+    ) -> None:
+        left = lefts[index]
+        after = lefts[index + 1]
+        disc = QRectF(left + 2, 2, 24, 24)
+        pen_text = {"done": "on_accent", "current": "on_accent", "later": "text2"}[step.state]
+        if step.state == "later":
+            painter.setBrush(Qt.BrushStyle.NoBrush)
+            painter.setPen(QPen(look.color("border_strong"), 1))
+            painter.drawEllipse(disc.adjusted(0.5, 0.5, -0.5, -0.5))
+        else:
+            painter.setPen(Qt.PenStyle.NoPen)
+            painter.setBrush(look.color("ok_fill" if step.state == "done" else "accent"))
+            painter.drawEllipse(disc)
+        if step.state == "done":
+            indicator_painting.draw_sign(painter, "done", disc.center(), look.color("surface"))
+        else:
+            painter.setPen(look.color(pen_text))
+            painter.setFont(look.font("small", 600))
+            painter.drawText(disc, int(Qt.AlignmentFlag.AlignCenter), str(index + 1))
+        if self.hasFocus() and index == self._focus_index:
+            painter.setBrush(Qt.BrushStyle.NoBrush)
+            painter.setPen(QPen(look.color("focus"), 2))
+            painter.drawEllipse(disc.adjusted(-1, -1, 1, 1))
+        font = look.font("bodym")
+        name_width = QFontMetrics(font).horizontalAdvance(step.name)
+        text_left = left + _NAME_AT
+        painter.setFont(font)
+        painter.setPen(look.color("text" if step.state != "later" else "text2"))
+        painter.drawText(QRect(text_left, 2, name_width + 4, 24), int(Qt.AlignmentFlag.AlignVCenter), step.name)
+        is_alone = not shows_detail and step.state == "current" and self.height() >= self.sizeHint().height()
+        if (shows_detail or is_alone) and step.detail:
+            small = look.font("small")
+            painter.setFont(small)
+            painter.setPen(look.color("accent_text" if step.state == "current" else "text2"))
+            text_width = after - left - _DETAIL_AROUND
+            detail_left = text_left
+            if is_alone:  # a narrow rail shows only the current step's detail, on the whole line
+                text_width = min(self.width(), QFontMetrics(small).horizontalAdvance(step.detail) + 2)
+                detail_left = min(text_left, self.width() - text_width)
+            elided = QFontMetrics(small).elidedText(step.detail, Qt.TextElideMode.ElideRight, text_width)
+            painter.drawText(
+                QRect(detail_left, 26, text_width, look.px(18)), int(Qt.AlignmentFlag.AlignVCenter), elided
+            )
+        start = text_left + name_width + 8
+        end = after - 6
+        if index < len(self._steps) - 1 and end - start > 8:
+            if step.state == "done":
+                painter.setPen(QPen(look.color("ok_fill"), 2))
+            else:
+                painter.setPen(QPen(look.color("border_strong"), 1, Qt.PenStyle.DotLine))
+            painter.drawLine(QPointF(start, 14.5), QPointF(end, 14.5))
+
+    def mousePressEvent(self, event: QMouseEvent) -> None:
+        """Emit ``chosen`` for the clicked step."""
+        x = int(event.position().x())
+        index = next((index for index, after in enumerate(self._compute_offsets()[1:]) if x < after), len(self._steps))
+        if index < len(self._steps):
+            self._focus_index = index
+            self.update()
+            self.chosen.emit(self._steps[index].key)
+
+    def keyPressEvent(self, event: QKeyEvent) -> None:
+        """Move between steps on Left and Right, and choose one on Enter or Space."""
+        by = {Qt.Key.Key_Left: -1, Qt.Key.Key_Right: 1}.get(Qt.Key(event.key()))
+        if by is not None and self._steps:
+            self._focus_index = (self._focus_index + by) % len(self._steps)
+            self.update()
+        elif event.key() in (Qt.Key.Key_Return, Qt.Key.Key_Enter, Qt.Key.Key_Space) and self._steps:
+            self.chosen.emit(self._steps[self._focus_index].key)
+        else:
+            super().keyPressEvent(event)
+
+    def focusInEvent(self, event: QFocusEvent) -> None:
+        self.update()
+
+    def focusOutEvent(self, event: QFocusEvent) -> None:
+        self.update()
+
+    def _compute_offsets(self) -> tuple[int, ...]:
+        """Return each step's x offset, then the end. Widths are equal unless a text needs more."""
+        count = max(1, len(self._steps))
+        metrics = QFontMetrics(theme.current().font("bodym"))
+        needed = [_NAME_AT + metrics.horizontalAdvance(step.name) + _NAME_GAP for step in self._steps]
+        small = QFontMetrics(theme.current().font("small"))
+        detailed_widths = [
+            max(name, _DETAIL_AROUND + small.horizontalAdvance(step.detail) + 2)
+            for name, step in zip(needed, self._steps, strict=True)
+        ]
+        if count * _DETAILED_FROM <= self.width() >= sum(detailed_widths):
+            needed = detailed_widths
+        if not needed or max(needed) <= self.width() // count:
+            return tuple(index * (self.width() // count) for index in range(count + 1))
+        spare = max(0, self.width() - sum(needed)) // count
+        lefts = [0]
+        for width in needed:
+            lefts.append(lefts[-1] + width + spare)
+        return tuple(lefts)

@@ -1,0 +1,317 @@
+"""Exports show what the screen shows, and whole records come back without loss."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from dataclasses import replace
+from datetime import date
+from pathlib import Path
+
+import pytest
+
+from secretariat.application import Application
+from secretariat.core.clock import FixedClock
+from secretariat.core.errors import UserError
+from secretariat.db.store import Store
+from secretariat.features.association.commands import CreateAssociation
+from secretariat.features.members.commands import (
+    AddMember,
+    EditMember,
+    NewAddress,
+    NewContact,
+    SaveCategory,
+    SaveCollege,
+)
+from secretariat.features.members.models import Consent
+from secretariat.features.members.rules.members import AddressKind, Channel, ContactRoleKind, PartyKind, State
+from secretariat.features.members_tab.member_export import ExportColumn
+from secretariat.formats.table_reader import read_table
+from secretariat.formats.vcards import read_vcards
+from tests.helpers.services.import_files import counts, create_association, csv_file
+from tests.helpers.tables import dump_tables
+
+pytestmark = pytest.mark.slow  # imports of whole files
+
+
+@pytest.fixture
+def other(tmp_path: Path, clock: FixedClock) -> Iterator[Application]:
+    """Create a second, empty association."""
+    application = Application(Store.create(tmp_path / "other.secretariat", clock=clock, actor="A", workstation="s"))
+    application.association.create_association(CreateAssociation(name="L'autre"))
+    yield application
+    application.close()
+
+
+def _fill(app: Application) -> None:
+    category = create_association(app).members.save_category(SaveCategory(name="Entreprises"))
+    honorary = app.members.save_category(SaveCategory(name="Honneur", is_honorary=True))
+    college = app.members.save_college(SaveCollege(name="Fondateurs"))
+    parent = app.members.add_member(
+        AddMember(
+            name="Tonnelier",
+            short_name="TNL",
+            legal_form="SAS",
+            siret="12345678200010",
+            vat_number="FR11123456782",
+            ape="6201Z",
+            founded_on=date(1998, 4, 2),
+            email="contact@tonnelier.fr",
+            phone="05 45 00 00 01",
+            website="tonnelier.fr",
+            building="Bâtiment B",
+            street="5 bis, rue de l'Église",
+            locality="BP 12",
+            postcode="16000",
+            city="Angoulême",
+            iban="FR7630006000011234567890189",
+            headcount=42,
+            headcount_on=date(2026, 12, 31),
+            number="0012",
+            category_id=category,
+            college_id=college,
+            joined_on=date(2020, 1, 15),
+            admitted_by="CA du 12/01/2020",
+            admitted_on=date(2020, 1, 12),
+            born_on=date(1970, 5, 1),
+            nationality="Française",
+            channel=Channel.PAPER,
+            domains=("Bois", "Conseil, formation"),
+            notes="Première ligne\nDeuxième ligne",
+            extra={"Taille": "M"},
+            contacts=(
+                NewContact(
+                    civility="Mme",
+                    first_name="Claire",
+                    last_name="Aubert",
+                    function="Gérante",
+                    email="claire@tonnelier.fr",
+                    phone="05 45 00 00 02",
+                    mobile="06 12 34 56 78",
+                    roles=(ContactRoleKind.REPRESENTATIVE, ContactRoleKind.CONVOCATIONS),
+                    since=date(2021, 3, 1),
+                    born_on=date(1970, 5, 1),
+                    profession="Tonnelière",
+                    nationality="Française",
+                ),
+                NewContact(first_name="Max", last_name="Roux"),
+            ),
+            addresses=(
+                NewAddress(
+                    kind=AddressKind.BILLING,
+                    name="Comptabilité",
+                    street="1 quai Nord",
+                    postcode="17000",
+                    city="La Rochelle",
+                ),
+            ),
+        )
+    )
+    app.members.add_member(AddMember(name="Filiale", category_id=category, parent_id=parent, departement="79"))
+    app.members.add_member(
+        AddMember(
+            kind=PartyKind.PERSON,
+            first_name="Jean",
+            last_name="Le Goff",
+            category_id=honorary,
+            joined_on=date(2010, 1, 1),
+            left_on=date(2024, 6, 30),
+            state=State.RESIGNED,
+            phone="+687 26 12 34",
+            born_on=date(1951, 8, 30),
+            profession="Marin-pêcheur",
+            nationality="Française",
+        )
+    )
+    app.members.add_member(AddMember(name="=Formule & Cie", category_id=category, postcode="01000", city="Bourg"))
+
+
+@pytest.mark.parametrize("suffix", [".csv", ".xlsx", ".ods"])
+def test_an_export_imported_elsewhere_exports_the_same(
+    app: Application, other: Application, tmp_path: Path, suffix: str
+) -> None:
+    _fill(app)
+    first = tmp_path / f"un{suffix}"
+    second = tmp_path / f"deux{suffix}"
+    assert app.overview.export_members(first).count == 4
+    report = other.imports.import_file(first)
+    assert (counts(report), report.warnings, report.notes) == ({"new": 4}, 0, ())
+    other.overview.export_members(second)
+    mine = read_table(first)
+    theirs = read_table(second)
+    assert mine.headers == theirs.headers
+    assert [row.cells for row in mine.rows] == [row.cells for row in theirs.rows]
+    assert counts(app.imports.import_file(first)) == {"unchanged": 4}
+
+
+def test_contact_cards_bring_the_whole_record_back(app: Application, other: Application, tmp_path: Path) -> None:
+    _fill(app)
+    app.overview.export_members(tmp_path / "un.vcf")
+    assert counts(other.imports.import_file(tmp_path / "un.vcf")) == {"new": 4}
+    for application, name in ((app, "un.csv"), (other, "deux.csv")):
+        application.overview.export_members(tmp_path / name)
+    assert (tmp_path / "un.csv").read_bytes() == (tmp_path / "deux.csv").read_bytes()
+
+
+@pytest.mark.parametrize("suffix", [".csv", ".xlsx", ".ods", ".vcf"])
+def test_all_the_contacts_of_an_organisation_come_back(
+    app: Application, other: Application, tmp_path: Path, suffix: str
+) -> None:
+    _fill(app)
+    people = [NewContact(first_name=f"Paul{at}", last_name=f"Nom{at}", email=f"p{at}@exemple.fr") for at in range(12)]
+    category = app.members.categories()[0].id
+    app.members.add_member(AddMember(name="Équipe nombreuse", category_id=category, contacts=tuple(people)))
+    target = tmp_path / f"un{suffix}"
+    app.overview.export_members(target, search="equipe nombreuse")
+    other.imports.import_file(target)
+    (row,) = other.overview.rows()
+    assert {contact.email for contact in other.members.member(row.id).contacts} == {contact.email for contact in people}
+
+
+def test_an_export_says_what_a_cell_of_excel_does_not_hold(app: Application, tmp_path: Path) -> None:
+    _fill(app)
+    category = app.members.categories()[0].id
+    app.members.add_member(AddMember(name="Roman", category_id=category, notes="x" * 40_000))
+    (note,) = app.overview.export_members(tmp_path / "un.xlsx").notes
+    assert note.startswith("Le champ «\u00a0Notes\u00a0» de Roman est trop long")
+    assert app.overview.export_members(tmp_path / "un.csv").notes == ()
+
+
+def test_what_the_prefecture_asks_of_persons_comes_back(app: Application, other: Application, tmp_path: Path) -> None:
+    _fill(app)
+    app.overview.export_members(tmp_path / "un.csv")
+    other.imports.import_file(tmp_path / "un.csv")
+    rows = {row.name: row.id for row in other.overview.rows()}
+    sailor = other.members.member(rows["Jean Le Goff"])
+    assert (sailor.born_on, sailor.profession, sailor.nationality) == (date(1951, 8, 30), "Marin-pêcheur", "Française")
+    claire = next(
+        contact for contact in other.members.member(rows["Tonnelier"]).contacts if contact.first_name == "Claire"
+    )
+    assert (claire.born_on, claire.profession, claire.function) == (date(1970, 5, 1), "Tonnelière", "Gérante")
+    header = (tmp_path / "un.csv").read_text("utf-8-sig").splitlines()[0]
+    assert "Contact 1 – profession" in header
+    (tmp_path / "maj.csv").write_text(
+        "Nom de l'organisation;Contact 1 – prénom;Contact 1 – nom;Contact 1 – profession\n"
+        "Tonnelier;Claire;Aubert;Luthière\n",
+        "utf-8",
+    )
+    other.imports.import_file(tmp_path / "maj.csv")
+    claire = next(
+        contact for contact in other.members.member(rows["Tonnelier"]).contacts if contact.first_name == "Claire"
+    )
+    assert claire.profession == "Luthière"
+
+
+def test_french_excel_opens_the_csv_as_it_is(app: Application, tmp_path: Path) -> None:
+    _fill(app)
+    app.overview.export_members(tmp_path / "export.csv")
+    data = (tmp_path / "export.csv").read_bytes()
+    assert data.startswith(b"\xef\xbb\xbf")
+    first, *_lines = data.decode("utf-8-sig").split("\r\n")
+    assert first.startswith("Numéro d’adhérent;Organisme ou personne;Nom de l’organisme;")
+    assert "'=Formule & Cie" in data.decode("utf-8-sig")
+
+
+def test_an_export_is_ready_for_a_mail_merge_of_firms_and_people_alike(app: Application, tmp_path: Path) -> None:
+    rows = [
+        ("Société", "Civilité", "Prénom", "Nom", "Adresse", "CP", "Ville"),
+        ("Alpha", "Mme", "Claire", "Aubert", "1 rue Haute", "79000", "Niort"),
+        ("", "M.", "Luc", "Roux", "2 rue Basse", "64000", "Pau"),
+    ]
+    create_association(app).imports.import_file(csv_file(tmp_path / "a.csv", rows))
+    app.overview.export_members(tmp_path / "un.xlsx")
+    table = read_table(tmp_path / "un.xlsx")
+    assert table.headers[-2:] == ("Publipostage appel", "Publipostage adresse")
+    assert [(row.cells[-2], row.cells[-1].splitlines()) for row in table.rows] == [
+        ("Madame", ["Alpha", "Mme Claire AUBERT", "1 RUE HAUTE", "79000 NIORT"]),
+        ("Monsieur", ["M. Luc ROUX", "2 RUE BASSE", "64000 PAU"]),
+    ]
+
+
+def test_an_export_keeps_what_was_searched(app: Application, tmp_path: Path) -> None:
+    _fill(app)
+    assert app.overview.export_members(tmp_path / "export.csv", search="angouleme tonn").count == 1
+
+
+def test_records_that_were_put_away_are_exported_when_they_are_asked_for(app: Application, tmp_path: Path) -> None:
+    _fill(app)
+    row = app.overview.rows()[0]
+    app.members.archive_members([row.id])
+    assert app.overview.export_members(tmp_path / "export.csv", only={row.id}).count == 1
+
+
+def test_an_export_holds_the_shown_columns_of_the_shown_rows_in_their_order(app: Application, tmp_path: Path) -> None:
+    _fill(app)
+    rows = sorted(app.overview.rows(), key=lambda row: row.name, reverse=True)[:2]
+    columns = (
+        ExportColumn(title="Nom", value=lambda row: row.name),
+        ExportColumn(title="Effectif", value=lambda row: row.headcount),
+    )
+    assert app.overview.export_rows(tmp_path / "vue.csv", columns, rows) == 2
+    table = read_table(tmp_path / "vue.csv")
+    assert (table.headers, [row.cells for row in table.rows]) == (
+        ("Nom", "Effectif"),
+        [("Tonnelier", "42"), ("Jean Le Goff", "")],
+    )
+
+
+def test_contact_cards_name_persons_and_the_contacts_of_organisations(app: Application, tmp_path: Path) -> None:
+    _fill(app)
+    app.overview.export_members(tmp_path / "contacts.vcf")
+    cards = read_vcards((tmp_path / "contacts.vcf").read_bytes())
+    assert {(card.full_name, card.organization) for card in cards} == {
+        ("Claire Aubert", "Tonnelier"),
+        ("Max Roux", "Tonnelier"),
+        ("Jean Le Goff", ""),
+        ("Filiale", "Filiale"),
+        ("=Formule & Cie", "=Formule & Cie"),
+    }
+    silent = next(card for card in cards if card.full_name == "Max Roux")
+    assert (silent.emails, silent.telephones) == ((), ())  # the organisation's own would come back as his
+    report = app.imports.import_file(tmp_path / "contacts.vcf")
+    assert (report.new, report.changed, report.refused) == (0, 0, 0)
+
+
+def test_an_unknown_ending_is_refused_and_nothing_changes(app: Application, tmp_path: Path) -> None:
+    _fill(app)
+    before = dump_tables(app.store)
+    with pytest.raises(UserError, match=r"export\.doc.*\.vcf"):
+        app.overview.export_members(tmp_path / "export.doc")
+    assert dump_tables(app.store) == before
+    assert not (tmp_path / "export.doc").exists()
+
+
+@pytest.mark.parametrize("suffix", [".csv", ".xlsx", ".vcf"])
+def test_who_asked_for_no_letter_gets_none_from_the_next_file(
+    app: Application, other: Application, tmp_path: Path, suffix: str
+) -> None:
+    _fill(app)
+    row = app.overview.rows()[0]
+    with app.store.write("Consents") as unit:
+        unit.add(
+            Consent(
+                party_id=row.id,
+                purpose="newsletter",
+                wording="Par téléphone : à 9 h",
+                given_on=date(2026, 1, 12),
+                withdrawn_on=date(2026, 4, 3),
+            )
+        )
+        unit.add(Consent(party_id=row.id, purpose="publication", given_on=date(2026, 1, 12)))
+    app.overview.export_members(tmp_path / f"un{suffix}")
+    other.imports.import_file(tmp_path / f"un{suffix}")
+    original, reimported = (
+        application.members.member(application.overview.rows()[0].id).consents for application in (app, other)
+    )
+    assert [replace(consent, id=0) for consent in reimported] == [replace(contact, id=0) for contact in original]
+
+
+@pytest.mark.parametrize("suffix", [".csv", ".xlsx", ".vcf"])
+def test_former_names_go_to_the_next_file(app: Application, other: Application, tmp_path: Path, suffix: str) -> None:
+    _fill(app)
+    record = app.members.member(app.overview.rows()[0].id)
+    names = ("Roy, Petit & Fils", "Atelier ; Cie")
+    app.members.edit_member(EditMember(party_id=record.id, version=record.version, former_names=names))
+    app.overview.export_members(tmp_path / f"un{suffix}")
+    for _twice in range(2):
+        other.imports.import_file(tmp_path / f"un{suffix}")
+    assert other.members.member(other.overview.rows()[0].id).former_names == names

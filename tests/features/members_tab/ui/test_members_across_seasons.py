@@ -1,0 +1,167 @@
+"""Test the members tab of a club from one season to the next."""
+
+from collections.abc import Iterator
+from datetime import UTC, datetime
+
+import pytest
+from PySide6.QtWidgets import QApplication
+
+from secretariat.application import Application
+from secretariat.core.member_kind import MemberKind
+from secretariat.core.questions import ActionQuestion
+from secretariat.features.ledger.rules.kinds import PaymentMethod
+from secretariat.features.members.commands import AddMember, BulkChange
+from secretariat.features.members.rules.members import PartyKind, State
+from secretariat.features.members_tab.member_filter_evaluation import NOT_RENEWED
+from secretariat.features.members_tab.ui.page import MembersPage
+from secretariat.ui.background_jobs import JobRunner
+from secretariat.ui.context import UiContext
+from secretariat.ui.theme import Theme
+from tests.helpers.club import create_club
+from tests.helpers.ui.page_setup import make_settle, recording_context, show_page
+
+
+class Club:
+    """Drive a choir: Ava has paid 25 €, Annie and Michel 65 € together, Zoé owes 40 €, Paul is free."""
+
+    def __init__(self, context: UiContext) -> None:
+        self.app = context.opened
+        self.rates = create_club(self.app)
+        self.ids: dict[str, int] = {}
+        for name, rate in {
+            "Annie": "Couple",
+            "Ava": "Réduit",
+            "Michel": "Couple",
+            "Paul": "Gratuit",
+            "Zoé": "Normal",
+        }.items():
+            member = AddMember(kind=PartyKind.PERSON, last_name=name, category_id=self.rates[rate])
+            self.ids[name] = self.app.members.add_member(member)
+        self.app.members.group_into_household([self.ids["Annie"], self.ids["Michel"]])
+        self.app.dues.mark_paid([self.ids["Ava"], self.ids["Annie"]], PaymentMethod.CHEQUE, self.app.today)
+        self.questions: list[str] = []
+        self.answer: bool | None = False
+        context.member_kind = MemberKind.PERSONS
+        context.choose = self._choose
+        self.page = MembersPage(context)
+        self.wait = make_settle(context.runner)
+
+    def _choose(self, _parent: object, question: ActionQuestion) -> bool | None:
+        self.questions.append(question.text)
+        return self.answer
+
+    def open_in_september(self, year: int) -> None:
+        self.app.clock.instant = datetime(year, 9, 20, 10, tzinfo=UTC)
+        self.page.load_members()
+        self.wait()
+        self.page.footer_controller.update_counts()
+
+    def edit(self, name: str, key: str, value: object) -> None:
+        self.page.editing.open_edit(self.ids[name])
+        self.wait()
+        self.page.editing.editor.form.fields[key].control.set_value(value)
+        self.page.editing.editor.submit()
+        self.wait()
+
+    def read_statuses(self) -> dict[str, str]:
+        column = next(column for column in self.page.model.columns if column.key == "dues")
+        return {row.name: " ".join(column.text(row).split()) for row in self.page.view.shown_rows()}
+
+    def submit_dialog(self) -> None:
+        self.wait()
+        QApplication.activeModalWidget().submit()
+        self.wait()
+
+
+@pytest.fixture
+def context(app: Application, app_theme: Theme) -> Iterator[UiContext]:
+    yield from recording_context(app, JobRunner(), app_theme, [])
+
+
+@pytest.fixture
+def club(context: UiContext) -> Iterator[Club]:
+    club = Club(context)
+    for _page in show_page(club.page, club.wait):
+        yield club
+
+
+def test_a_new_rate_after_payment_is_announced_and_waits_for_next_season(club: Club) -> None:
+    club.edit("Ava", "category_id", club.rates["Normal"])
+    [question] = club.questions
+    assert "40,00" in question
+    assert club.read_statuses()["Ava"] == "Payé"
+    club.open_in_september(2027)
+    assert club.read_statuses()["Ava"] == "À renouveler (40,00 €)"
+
+
+def test_cancelling_the_question_keeps_the_form_which_can_then_change_this_season(club: Club) -> None:
+    club.answer = None
+    club.edit("Ava", "category_id", club.rates["Normal"])
+    assert club.app.members.member(club.ids["Ava"]).membership.category == "Réduit"
+    club.answer = True
+    club.page.editing.editor.submit()
+    club.wait()
+    assert club.read_statuses()["Ava"] == "Doit 15,00 €"
+
+
+def test_leaving_a_household_that_has_paid_asks_and_makes_no_debt(club: Club) -> None:
+    club.edit("Michel", "housemate_id", None)
+    assert len(club.questions) == 1
+    assert club.app.members.member(club.ids["Michel"]).household == ()
+    assert club.read_statuses()["Michel"] == club.read_statuses()["Annie"] == "Payé"
+
+
+def test_a_discount_given_to_ticked_members_is_kept_next_season(club: Club) -> None:
+    club.page.view.selectAll()
+    club.page.actions_.set_discount(club.page.view.selected_rows())
+    dialog = QApplication.activeModalWidget()
+    dialog.form.fields["discount"].control.number.setText("10")
+    club.submit_dialog()
+    assert len(club.questions) == 1
+    club.open_in_september(2027)
+    assert club.read_statuses() == {
+        "Annie": "À renouveler (58,50 €)",
+        "Ava": "À renouveler (22,50 €)",
+        "Michel": "À renouveler (58,50 €)",
+        "Paul": "À renouveler",
+        "Zoé": "Doit 36,00 €, à renouveler",
+    }
+
+
+def test_debtors_and_free_members_stay_to_renew_until_they_pay_or_leave(club: Club) -> None:
+    page = club.page
+    club.open_in_september(2028)
+    page.toolbar.chips.choose(NOT_RENEWED)
+    assert list(club.read_statuses()) == list(club.ids)
+    page.show_record(club.ids["Ava"])
+    page.load_current_record()
+    club.wait()
+    assert page.inspector.paid.isVisible()
+    page.inspector.paid.click()
+    club.submit_dialog()
+    assert list(club.read_statuses()) == ["Annie", "Michel", "Paul", "Zoé"]
+    page.view.selectAll()
+    page.footer_controller.update_counts()
+    assert page.toolbar.departure.isVisible()
+    page.toolbar.departure.click()
+    club.submit_dialog()
+    assert club.read_statuses() == {}
+    assert {row.name: row.balance for row in page.model.rows if row.balance} == {"Zoé": 40}
+
+
+def test_ticked_members_are_enrolled_again_with_their_household(club: Club) -> None:
+    club.open_in_september(2027)
+    club.page.actions_.enrol([row for row in club.page.model.rows if row.name in ("Ava", "Michel")])
+    club.submit_dialog()
+    assert [row.name for row in club.page.model.rows if row.is_to_renew] == ["Paul", "Zoé"]
+    assert club.read_statuses()["Annie"] == "Le foyer doit 65,00 €"
+
+
+def test_the_footer_keeps_earlier_debts_and_expected_renewals_out_of_what_is_owed(club: Club) -> None:
+    club.open_in_september(2027)
+    club.app.dues.enrol([club.ids["Ava"]])
+    club.app.members.bulk_change(BulkChange(party_ids=(club.ids["Zoé"],), state=State.RESIGNED, since=club.app.today))
+    club.wait()
+    club.page.footer_controller.update_counts()
+    footer = " ".join(club.page.footer.left.text().split())
+    assert footer == "4 adhérents · 25,00 € dus · 40,00 € d’anciens impayés · 65,00 € à renouveler"

@@ -1,0 +1,134 @@
+"""Labels and cards on the sheets that lie in the printer."""
+
+# ruff: noqa: F811  (fixtures are asked for by name)
+
+from __future__ import annotations
+
+import io
+from collections.abc import Callable
+from datetime import date
+from pathlib import Path
+from typing import Any
+
+import pytest
+from PySide6.QtCore import Qt
+from PySide6.QtTest import QTest
+from PySide6.QtWidgets import QCheckBox
+
+from secretariat.features.members.address_label_pdf import AddressLabel, write_labels
+from secretariat.features.members.commands import SaveCustomField
+from secretariat.features.members.ui.shared.label_printing_dialog_base import LabelSheetDialog
+from secretariat.features.members_tab.member_display_status import MemberStatus
+from secretariat.features.members_tab.ui.address_labels_dialog import AddressLabelsDialog
+from secretariat.features.members_tab.ui.membership_cards_dialog import MembershipCardsDialog
+from secretariat.features.members_tab.ui.page import MembersPage
+from secretariat.pdf.label_sheet_geometry import LABEL_SHEETS
+from tests.helpers.ui.members_sample import app, page, settle  # noqa: F401
+
+OPEN: dict[str, Callable[[MembersPage], LabelSheetDialog]] = {
+    "labels": lambda page: AddressLabelsDialog(page, page.view.shown_rows()[:30]).begin(),
+    "cards": lambda page: MembershipCardsDialog(page, page.context).begin(),
+}
+
+
+@pytest.mark.parametrize("kind", OPEN)
+def test_the_printer_is_measured_once(
+    page: MembersPage, qtbot: Any, monkeypatch: pytest.MonkeyPatch, tmp_path: Path, kind: str
+) -> None:
+    """MEMBERS-14: sheet, shift and next free cell are there the next time."""
+    monkeypatch.setattr(page.context, "ask_save", lambda *_given: tmp_path / "sheets.pdf")
+    dialog = OPEN[kind](page)
+    settle(page, qtbot)
+    other = [ref for ref, sheet in LABEL_SHEETS.items() if sheet.is_cards == (kind == "cards")][-1]
+    dialog.form.set_values({"sheet": other, "start_cell": 2, "right": 1.5, "down": -0.5})
+    count = dialog._count
+    dialog.save_pdf()
+    settle(page, qtbot)
+    again = OPEN[kind](page)
+    settle(page, qtbot)
+    placing = again.build_placement()
+    assert placing is not None
+    assert (placing.sheet, placing.offset_mm) == (other, (1.5, -0.5))
+    assert placing.start_cell == (1 + count) % LABEL_SHEETS[other].cell_count + 1
+    again.reject()
+    settle(page, qtbot)
+
+
+@pytest.mark.parametrize("kind", OPEN)
+def test_the_preview_says_how_many_sheets_will_be_printed(page: MembersPage, qtbot: Any, kind: str) -> None:
+    """MEMBERS-15"""
+    dialog = OPEN[kind](page)
+    settle(page, qtbot)
+    sheet_count = -(-dialog._count // LABEL_SHEETS[dialog.form.value("sheet")].cell_count)
+    assert sheet_count > 1
+    assert dialog.preview.position_label.text().endswith(str(sheet_count))
+    assert dialog.page_count_label.text().startswith(str(sheet_count))
+    dialog.preview.show_pdf(_first_page(), total_pages=6)
+    settle(page, qtbot)
+    assert dialog.preview.position_label.text().endswith("6"), "of many members only the first sheets are drawn"
+    dialog.reject()
+    settle(page, qtbot)
+
+
+def choose_next_option(dialog: MembershipCardsDialog, key: str) -> None:
+    field = dialog.form.fields[key]
+    assert field.isVisible()
+    field.control.setFocus()
+    QTest.keyClick(field.control, Qt.Key.Key_Down)
+
+
+def test_ticked_members_get_next_years_cards_on_a_new_sheet(
+    page: MembersPage, qtbot: Any, monkeypatch: pytest.MonkeyPatch, tmp_path: Path
+) -> None:
+    monkeypatch.setattr(page.context, "ask_save", lambda *_given: tmp_path / "sheets.pdf")
+    ticked_ids = [card.party_id for card in page.app.cards.draft().cards[:5]]
+    dialog = MembershipCardsDialog(page, page.context, ticked_ids).begin()
+    settle(page, qtbot)
+    dialog.save_pdf()
+    settle(page, qtbot)
+    dialog = MembershipCardsDialog(page, page.context, ticked_ids).begin()
+    settle(page, qtbot)
+    assert dialog.form.value("start_cell") == 6
+    choose_next_option(dialog, "year")
+    settle(page, qtbot)
+    assert dialog.form.value("start_cell") == 1
+    assert dialog.draft is not None
+    assert [card.party_id for card in dialog.draft.cards] == ticked_ids
+    assert {card.valid_until for card in dialog.draft.cards} == {date(page.app.today.year + 1, 12, 31)}
+    dialog.reject()
+
+
+def test_chosen_field_is_kept_and_offsets_appear_on_request(page: MembersPage, qtbot: Any) -> None:
+    page.app.members.save_custom_field(SaveCustomField(name="Licence"))
+    dialog = MembershipCardsDialog(page, page.context, [page.view.shown_rows()[0].id]).begin()
+    settle(page, qtbot)
+    choose_next_option(dialog, "first_field")
+    settle(page, qtbot)
+    assert dialog.draft is not None
+    assert dialog.draft.field_keys == (dialog.form.value("first_field"),)
+    assert not dialog.form.fields["right"].isVisible()
+    dialog.align_button.click()
+    assert dialog.form.fields["right"].isVisible()
+    dialog.reject()
+
+
+def test_whoever_is_late_with_the_dues_can_be_left_without_a_card(page: MembersPage, qtbot: Any) -> None:
+    late = {row.id for row in page.model.rows if row.status is MemberStatus.LATE}
+    dialog = MembershipCardsDialog(page, page.context).begin()
+    settle(page, qtbot)
+    assert dialog.draft is not None
+    assert late & {card.party_id for card in dialog.draft.cards}
+    box = dialog.form.fields["no_late"].control
+    assert isinstance(box, QCheckBox)
+    assert str(len(late)) in box.text()
+    box.click()
+    settle(page, qtbot)
+    assert not late & {card.party_id for card in dialog.draft.cards}
+    dialog.reject()
+    settle(page, qtbot)
+
+
+def _first_page() -> bytes:
+    buffer = io.BytesIO()
+    write_labels(buffer, [AddressLabel(lines=("Cobalt", "79000 NIORT"))], author="", sheet="L7160")
+    return buffer.getvalue()

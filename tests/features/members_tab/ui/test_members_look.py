@@ -1,0 +1,111 @@
+"""The members' screens looked at as a careful tester would: names for what takes the focus, no text cut off."""
+
+# ruff: noqa: F811  (fixtures are asked for by name)
+
+from __future__ import annotations
+
+from dataclasses import replace
+from typing import Any
+
+import pytest
+from PySide6.QtCore import Qt
+from PySide6.QtWidgets import QWidget
+
+from secretariat.features.members_tab.member_display_status import MemberStatus
+from secretariat.features.members_tab.ui.address_labels_dialog import AddressLabelsDialog
+from secretariat.features.members_tab.ui.bulk_edit_dialogs import BulkEditDialog
+from secretariat.features.members_tab.ui.contact_dialog import open_contact_dialog
+from secretariat.features.members_tab.ui.membership_cards_dialog import MembershipCardsDialog
+from secretariat.features.members_tab.ui.page import MembersPage
+from secretariat.features.members_tab.ui.state_dialogs import open_state_change_dialog
+from secretariat.features.members_tab.ui.table_columns import build_member_columns
+from secretariat.ui.theme import Theme
+from tests.helpers.ui.layout_checks import assert_accessible, assert_no_cut_text
+from tests.helpers.ui.members_sample import app, page, settle  # noqa: F401
+
+# The page is what the window leaves below its header.
+SIZES = [(1366, 719), (1366, 639), (900, 451)]
+
+
+def assert_good(widget: QWidget) -> None:
+    assert_accessible(widget)
+    assert_no_cut_text(widget, allow_elided=True)
+
+
+@pytest.mark.parametrize("scheme", ["light", "dark"])
+@pytest.mark.parametrize("size", SIZES)
+def test_the_list_and_the_inspector_are_whole(
+    page: MembersPage, app_theme: Theme, qtbot: Any, size: tuple[int, int], scheme: str
+) -> None:
+    app_theme.choose(scheme=scheme)
+    page.resize(*size)
+    page.page_layout.open_panel()
+    settle(page, qtbot)
+    assert_good(page)
+    page.view.selectAll()
+    settle(page, qtbot)
+    assert_good(page)
+
+
+@pytest.mark.parametrize("scheme", ["light", "dark"])
+@pytest.mark.parametrize("size", SIZES)
+@pytest.mark.parametrize("is_new", [True, False])
+def test_the_editor_is_whole(
+    page: MembersPage, app_theme: Theme, qtbot: Any, size: tuple[int, int], scheme: str, is_new: bool
+) -> None:
+    app_theme.choose(scheme=scheme)
+    page.resize(*size)
+    if is_new:
+        page.new_record()
+    else:
+        page.edit_record()
+    settle(page, qtbot)
+    editor = page.editing.editor
+    assert editor is not None
+    assert_good(page)
+    if is_new:
+        editor.submit()
+        settle(page, qtbot)
+        assert_good(page)
+
+
+def test_larger_text_cuts_nothing(page: MembersPage, app_theme: Theme, qtbot: Any) -> None:
+    app_theme.choose(text_size=125)
+    page.new_record()
+    settle(page, qtbot)
+    assert_good(page)
+
+
+def test_the_dialogs_are_whole(page: MembersPage, qtbot: Any) -> None:
+    rows = page.view.shown_rows()[:3]
+    row = rows[0]
+    for make in (
+        lambda: BulkEditDialog(page, rows, "category_id").begin(),
+        lambda: open_contact_dialog(page, row.id, row.name, None),
+        lambda: open_state_change_dialog(page, row),
+        lambda: AddressLabelsDialog(page, rows).begin(),
+        lambda: MembershipCardsDialog(page, page.context, [row.id for row in rows]).begin(),
+    ):
+        dialog = make()
+        assert dialog is not None
+        settle(page, qtbot)
+        assert_good(dialog)
+        dialog.reject()
+        settle(page, qtbot)
+
+
+def test_the_status_is_said_in_words(page: MembersPage) -> None:
+    """A state is colour, sign and word, and the screen reader hears the word."""
+    column = next(at for at, column in enumerate(page.model.columns) if column.key == "status")
+    accessible_text = page.model.index(0, column).data(Qt.ItemDataRole.AccessibleTextRole)
+    assert accessible_text.split(" ", 1)[1]
+
+
+def test_f6_goes_from_toolbar_to_list_to_panel(page: MembersPage) -> None:
+    assert page.focus_areas() == [page.header, page.toolbar, page.view, page.right]
+
+
+def test_the_list_says_once_that_no_dues_were_called(page: MembersPage) -> None:
+    row = replace(page.model.rows[0], status=MemberStatus.NOT_CALLED)
+    columns = {column.key: column for column in build_member_columns(lambda: page.setting)}
+    assert [columns[key].text(row) for key in ("status", "dues")] == ["Actif", "non demandée"]

@@ -1,0 +1,331 @@
+"""Test the member list, form and record of an association of persons."""
+
+from __future__ import annotations
+
+import csv
+from datetime import date
+from decimal import Decimal
+from pathlib import Path
+from typing import Any
+
+import pytest
+from PySide6.QtGui import QAction
+from PySide6.QtWidgets import QAbstractButton, QLabel
+from pytestqt.qtbot import QtBot
+
+from secretariat import bootstrap
+from secretariat.core.routes import MemberRoute, MembersRoute
+from secretariat.core.workstation_settings import Settings
+from secretariat.db.idempotency import RetryableOperation
+from secretariat.features.dues.rules.rates import PricedActivity
+from secretariat.features.ledger.rules.kinds import PaymentMethod
+from secretariat.features.members.commands import (
+    AddMember,
+    BulkChange,
+    EditMember,
+    NewAddress,
+    NewGuardian,
+    SaveCustomField,
+)
+from secretariat.features.members.routes import ActivityMembersRoute
+from secretariat.features.members.rules.discounts import Discount
+from secretariat.features.members.rules.members import AddressKind, PartyKind
+from secretariat.features.members_tab.rows import MemberRow
+from secretariat.features.members_tab.ui.bulk_edit_dialogs import BulkEditDialog
+from secretariat.features.members_tab.ui.edit_conflict_dialog import MemberConflictDialog
+from secretariat.features.members_tab.ui.page import MembersPage
+from secretariat.startup.ui.main_window import MainWindow
+from secretariat.ui.dialogs.form import FormDialog
+from tests.helpers.club import create_club, give_discount
+from tests.helpers.ui.menus import list_entries
+from tests.helpers.ui.windows import home, settle, window  # noqa: F401
+
+COMPANY_WORDS = (
+    "organis", "représent", "effectif", "emploi", "siret", "raison sociale", "salarié", "collège", "réseau", "prospect",
+    "entreprise", "siège", "factur", "appels d", "domaine", "catégorie",
+)  # fmt: skip
+
+
+@pytest.fixture
+def club(window: MainWindow, home: Path) -> MembersPage:  # noqa: F811
+    """Return the members page of a choir with three adults, and a child whose guardian is no member."""
+    app = bootstrap.new_association(home / "club.secretariat", Settings(actor="Catherine Bertin"))
+    rates = create_club(app)
+    app.members.save_custom_field(SaveCustomField(name="Pupitre"))
+
+    def add(first_name: str, last_name: str, **values: Any) -> None:
+        names = {"first_name": first_name, "last_name": last_name}
+        app.members.add_member(AddMember(kind=PartyKind.PERSON, category_id=rates["Normal"], **names, **values))
+
+    billing = NewAddress(kind=AddressKind.BILLING, street="1 rue Haute", city="Niort")
+    address = {"street": "4 rue des Lilas", "postcode": "79000", "city": "Niort"}
+    add("Annie", "Duval", extra={"Pupitre": "Alto"}, addresses=(billing,), domains=("Chant",), **address)
+    add("Michel", "Duval", extra={"Pupitre": "Basse"}, mobile="06 39 98 00 01")
+    add("Zoé", "Petit")
+    guardian = NewGuardian(first_name="Sophie", last_name="Martin", email="sophie@example.org")
+    add("Hugo", "Chevalier", born_on=date(app.today.year - 12, 1, 1), guardian=guardian)
+    app.store.close()
+    window.open_target(str(home / "club.secretariat"))
+    settle(window)
+    window.context.go_to(MembersRoute())
+    settle(window)
+    page = window.current_page()
+    assert isinstance(page, MembersPage)
+    return page
+
+
+def wait(page: MembersPage) -> None:
+    settle(page.window())
+
+
+def find_row(page: MembersPage, first_name: str) -> MemberRow:
+    return next(row for row in page.model.rows if row.first_name == first_name)
+
+
+def list_first_names(page: MembersPage) -> list[str]:
+    return [row.first_name for row in page.view.shown_rows()]
+
+
+def open_form(page: MembersPage, first_name: str = "") -> Any:
+    page.editing.open_edit(find_row(page, first_name).id) if first_name else page.new_record()
+    wait(page)
+    return page.editing.editor
+
+
+def fill(editor: Any, **texts: str) -> None:
+    for key, text in texts.items():
+        assert editor.form.fields[key].isVisible(), key
+        editor.form.focus(key)
+        editor.form.fields[key].control.setText(text)
+        editor.form.changed.emit(key)
+
+
+def find_dialog(page: MembersPage, kind: type) -> Any:
+    return next(dialog for dialog in page.window().findChildren(kind) if dialog.isVisible())
+
+
+@pytest.mark.smoke
+def test_the_list_shows_persons_with_their_custom_fields_and_no_company_word(club: MembersPage) -> None:
+    titles = [column.title() for column in club.view.shown_columns()]
+    assert titles == ["Nom", "Prénom", "Téléphone", "E-mail", "Tarif", "Cotisation", "Pupitre"]
+    assert club.view.horizontalScrollBar().maximum() == 0
+    assert list_first_names(club) == ["Hugo", "Annie", "Michel", "Zoé"], "a guardian is no member"
+    rows = club.model.rows
+    menus = (club.actions_.build_menu(rows[:1]), club.actions_.build_menu(rows), club.toolbar.build_chip_menu(""))
+    texts = [action.text() for menu in menus for action in list_entries(menu)]
+    texts += [column.title() for column in club.model.columns]
+    texts += [subject.title for subject in club.filtering.subjects.values()]
+    texts += club.view.notes(rows)
+    open_form(club, "Annie").form.show_more()
+    texts += [
+        widget.text() for kind in (QLabel, QAbstractButton) for widget in club.findChildren(kind) if widget.isVisible()
+    ]
+    assert [text for text in texts if any(word in text.lower() for word in COMPANY_WORDS)] == []
+
+
+def test_a_child_with_household_and_new_guardian_fits_the_screen_and_is_one_undo_step(club: MembersPage) -> None:
+    editor = open_form(club)
+    assert not editor.form.fields["guardian"].isVisible()
+    fill(editor, first_name="Léa", last_name="Duval", born_on=f"01/01/{club.setting.today.year - 9}")
+    fill(editor, housemate_id="Annie Duval", guardian="Paul Roux", guardian_email="paul@example.org")
+    wait(club)
+    assert editor.scroller.verticalScrollBar().maximum() == 0
+    editor.submit()
+    wait(club)
+    detail = club.app.members.member(find_row(club, "Léa").id)
+    assert (detail.street, [person.name for person in detail.household]) == ("4 rue des Lilas", ["Annie Duval"])
+    assert (detail.guardian.last_name, detail.guardian.email, detail.guardian.is_member) == (
+        "Roux",
+        "paul@example.org",
+        False,
+    )
+    club.app.undo()
+    wait(club)
+    assert len(club.model.rows) == 4
+    assert club.app.members.member(find_row(club, "Annie").id).household == ()
+
+
+def test_editing_leaves_a_household_and_keeps_the_fields_that_the_form_lacks(club: MembersPage) -> None:
+    annie = find_row(club, "Annie")
+    club.app.members.group_into_household([annie.id, find_row(club, "Michel").id])
+    wait(club)
+    editor = open_form(club, "Annie")
+    fill(editor, housemate_id="", **{"extra.Pupitre": "Soprano"})
+    editor.submit()
+    wait(club)
+    detail = club.app.members.member(annie.id)
+    assert (detail.household, detail.extra) == ((), {"Pupitre": "Soprano"})
+    assert (detail.addresses[0].street, detail.domains) == ("1 rue Haute", ("Chant",))
+
+
+def test_a_guardian_who_is_no_member_is_found_and_edited_from_the_child(club: MembersPage) -> None:
+    hugo = find_row(club, "Hugo")
+    assert MemberRoute(hugo.id) in [answer.route for answer in club.app.search.find("sophie martin").results]
+    club.show_record(find_row(club, "Annie").id)
+    club.go_to(MemberRoute(hugo.guardian_id))
+    club.load_current_record()
+    wait(club)
+    club.inspector.relatives.lines()[0].click()
+    wait(club)
+    dialog = find_dialog(club, FormDialog)
+    fill(dialog, email="s.martin@example.org")
+    dialog.submit()
+    wait(club)
+    assert club.app.members.member(hugo.id).guardian.email == "s.martin@example.org"
+
+
+def test_a_custom_field_is_filtered_and_changed_in_bulk(club: MembersPage) -> None:
+    choices = {choice.text: choice.value for choice in club.toolbar.filters["extra.Pupitre"].choices}
+    club.filtering.set_field_filter("extra.Pupitre", choices["Alto"])
+    assert list_first_names(club) == ["Annie"]
+    club.filtering.set_field_filter("extra.Pupitre", list(choices.values())[-1])
+    assert list_first_names(club) == ["Hugo", "Zoé"], "the last choice lists those without a value"
+    club.view.selectAll()
+    club.actions_.change_custom_field()
+    dialog = find_dialog(club, BulkEditDialog)
+    dialog.form.set_values({"custom_field": "Pupitre", "extra.Pupitre": "Ténor"})
+    dialog.refresh_preview()
+    wait(club)
+    dialog.submit()
+    wait(club)
+    assert [row.extra["Pupitre"] for row in club.model.rows] == ["Ténor", "Alto", "Basse", "Ténor"]
+
+
+def test_those_who_have_not_paid_are_filtered_and_leave_in_one_step_without_debt(club: MembersPage) -> None:
+    club.app.dues.mark_paid(
+        [find_row(club, name).id for name in ("Annie", "Zoé")], PaymentMethod.CHEQUE, club.app.today
+    )
+    wait(club)
+    club.toolbar.chips.choose("unpaid")
+    assert list_first_names(club) == ["Hugo", "Michel"]
+    club.actions_.mark_as_left(club.view.shown_rows())
+    find_dialog(club, FormDialog).submit()
+    wait(club)
+    assert [(row.first_name, row.balance) for row in club.model.rows if row.has_left] == [("Hugo", 0), ("Michel", 0)]
+    club.app.undo()
+    wait(club)
+    assert list_first_names(club) == ["Hugo", "Michel"]
+
+
+def test_the_footer_counts_the_dues_of_a_household_once(club: MembersPage) -> None:
+    ids = tuple(find_row(club, name).id for name in ("Annie", "Michel"))
+    couple = next(category for category in club.setting.categories if category.name == "Couple")
+    club.app.members.group_into_household(ids)
+    club.app.members.bulk_change(BulkChange(party_ids=ids, category_id=couple.id))
+    wait(club)
+    for search, owed in (("", "145,00"), ("duval", "65,00"), ("michel", "65,00")):
+        club.toolbar.search.setText(search)
+        club.footer_controller.update_counts()
+        assert club.footer.left.text().split(" · ")[1].startswith(owed)
+
+
+def test_the_export_names_household_and_guardian_and_has_no_company_column(club: MembersPage, tmp_path: Path) -> None:
+    club.app.members.group_into_household([find_row(club, name).id for name in ("Annie", "Michel")])
+    club.app.overview.export_members(
+        tmp_path / "members.csv", only=[find_row(club, name).id for name in ("Hugo", "Michel")]
+    )
+    with (tmp_path / "members.csv").open(encoding="utf-8-sig") as file:
+        lines = {line["Prénom"]: line for line in csv.DictReader(file, delimiter=";")}
+    assert (lines["Hugo"]["Responsable légal"], lines["Michel"]["Foyer"]) == (
+        "Sophie Martin",
+        "Annie Duval, Michel Duval",
+    )
+    assert [header for header in lines["Hugo"] if any(word in header.lower() for word in COMPANY_WORDS)] == []
+
+
+def test_an_adult_housemate_is_proposed_as_guardian(club: MembersPage) -> None:
+    editor = open_form(club)
+    fill(editor, housemate_id="Annie Duval")
+    assert editor.form.value("guardian") is None
+    fill(editor, born_on=f"01/01/{club.setting.today.year - 9}")
+    assert editor.form.value("guardian") == find_row(club, "Annie").id
+
+
+def add_activities(page: MembersPage) -> tuple[int, ...]:
+    page.app.dues.save_activities([PricedActivity(name=name, amount=Decimal(100)) for name in ("Piano", "Solfège")])
+    wait(page)
+    return tuple(page.setting.activities)
+
+
+def test_a_club_without_activities_or_discounts_sees_neither(club: MembersPage) -> None:
+    assert not club.toolbar.fields["activity"].isVisible()
+    assert {"activities", "discount"}.isdisjoint(column.key for column in club.model.columns)
+    form = open_form(club, "Annie").form
+    assert "activity_ids" not in form.fields
+    assert not form.fields["discount"].isVisible()
+
+
+def test_activities_and_a_mistyped_discount_survive_in_a_draft_and_are_saved(club: MembersPage, qtbot: QtBot) -> None:
+    piano, _theory = add_activities(club)
+    editor = open_form(club, "Zoé")
+    editor.form.fields["activity_ids"].control.boxes[piano].click()
+    editor.form.focus("discount")
+    qtbot.keyClicks(editor.form.fields["discount"].control.number, "150")
+    editor.submit()
+    assert editor.form.invalid_keys() == ("discount",)
+    editor.close_keeping()
+    editor = open_form(club, "Zoé")
+    discount = editor.form.fields["discount"].control
+    assert discount.isVisible()
+    discount.number.backspace()
+    editor.submit()
+    wait(club)
+    zoe = find_row(club, "Zoé")
+    assert (zoe.activities, zoe.discount) == ({piano: "Piano"}, Discount(percent=15))
+
+
+def test_a_discount_given_elsewhere_during_an_edit_is_shown_as_a_conflict(club: MembersPage) -> None:
+    editor = open_form(club, "Zoé")
+    editor.form.fields["discount"].control.set_value(Discount(percent=15))
+    with RetryableOperation(device="Autre poste").activate():
+        give_discount(club.app, find_row(club, "Zoé").id, Discount(percent=50))
+    editor.submit()
+    wait(club)
+    dialog = find_dialog(club, MemberConflictDialog)
+    assert dialog.keys == ["discount"]
+    dialog.resolve()
+    wait(club)
+    assert find_row(club, "Zoé").discount == Discount(percent=15)
+
+
+def test_an_activity_given_to_ticked_members_is_a_group_to_search_filter_and_print(club: MembersPage) -> None:
+    piano, _theory = add_activities(club)
+    club.filtering.search("duval")
+    club.view.selectAll()
+    next(action for action in club.bulk.findChildren(QAction) if "activité" in action.text()).trigger()
+    dialog = find_dialog(club, BulkEditDialog)
+    dialog.form.set_values({"add_activity_ids": piano})
+    dialog.refresh_preview()
+    wait(club)
+    dialog.submit()
+    wait(club)
+    club.filtering.search("piano")
+    assert list_first_names(club) == ["Annie", "Michel"]
+    club.go_to(ActivityMembersRoute(piano))
+    wait(club)
+    assert list_first_names(club) == ["Annie", "Michel"]
+    assert "Piano" in club.view.notes(club.view.shown_rows())[0]
+
+
+@pytest.mark.parametrize(
+    ("key", "typed", "conflicts"), [("email", "zoe@example.org", []), ("street", "9 rue Neuve", ["street", "city"])]
+)
+def test_concurrent_edits_of_different_fields_ask_only_within_the_address(
+    club: MembersPage, key: str, typed: str, conflicts: list[str]
+) -> None:
+    members = club.app.members
+    zoe = members.member(find_row(club, "Zoé").id)
+    editor = open_form(club, "Zoé")
+    editor.form.fields[key].control.setText(typed)
+    with RetryableOperation(device="Autre poste").activate():
+        members.edit_member(EditMember(party_id=zoe.id, version=zoe.version, city="Ailleurs"))
+    editor.submit()
+    wait(club)
+    if conflicts:
+        dialog = find_dialog(club, MemberConflictDialog)
+        assert dialog.keys == conflicts
+        dialog.choose("city", mine=False)
+        dialog.resolve()
+        wait(club)
+    saved = members.member(zoe.id)
+    assert (getattr(saved, key), saved.city, club.editing.is_open) == (typed, "Ailleurs", False)

@@ -1,0 +1,168 @@
+"""What the panel beside the list of members tells at once."""
+
+# ruff: noqa: F811  (fixtures are asked for by name)
+
+from __future__ import annotations
+
+from dataclasses import replace
+from datetime import timedelta
+from typing import Any
+
+from PySide6.QtWidgets import QApplication, QPushButton
+
+from secretariat.core.i18n import _
+from secretariat.core.locale_formatting import format_money, format_short_date
+from secretariat.features.members.commands import EditMember, SaveCustomField
+from secretariat.features.members.rules.members import PartyKind, State
+from secretariat.features.members_tab.ui.page import MembersPage
+from secretariat.features.members_tab.ui.state_dialogs import open_state_change_dialog
+from secretariat.ui.dialogs.form import FormDialog
+from secretariat.ui.widgets.elided_label import ElidedLabel
+from tests.helpers.ui.members_sample import app, page, settle  # noqa: F401
+from tests.helpers.ui.simulated_user import SimulatedUser
+
+
+def edit(page: MembersPage, qtbot: Any, **changes: Any) -> None:
+    """Change the member that is shown."""
+    row = page.view.current_row()
+    detail = page.app.members.member(row.id)
+    page.app.members.edit_member(EditMember(party_id=row.id, version=detail.version, **changes))
+    settle(page, qtbot)
+
+
+def test_notes_stand_beside_the_list(page: MembersPage, qtbot: Any) -> None:
+    """MEMBERS-05: what was noted, and the custom fields."""
+    page.app.members.save_custom_field(SaveCustomField(name="Remarque du trésorier"))
+    settle(page, qtbot)
+    page.view.selectRow(1)  # no note of it is pinned
+    box = page.inspector.pinned_box
+    fields = page.inspector.fields
+    edit(page, qtbot, notes="Ne veut plus de courrier papier", extra={"Remarque du trésorier": "liquidation ?"})
+    assert (box.note.isVisible(), box.note.first.text()) == (True, "Ne veut plus de courrier papier")
+    shown = [label.whole_text() for label in fields.findChildren(ElidedLabel) if label.isVisible()]
+    assert shown == ["Remarque du trésorier", "liquidation ?"]
+    assert not box.expand_button.isVisible()
+    edit(page, qtbot, notes="\n".join(f"Appel du {day} mars" for day in range(1, 20)))
+    assert "19 mars" not in box.note.first.text()
+    box.expand_button.click()
+    assert "19 mars" in box.note.first.text()
+    edit(page, qtbot, notes="", extra={})
+    assert not box.isVisible()
+    assert not fields.isVisible()
+
+
+def test_the_category_that_decides_the_dues_is_shown(page: MembersPage, qtbot: Any) -> None:
+    """MEMBERS-13"""
+    row = page.view.current_row()
+    other = next(category for category in page.app.members.categories() if category.id != row.category_id)
+    edit(page, qtbot, category_id=other.id)
+    assert other.name in page.inspector.identity.pills.accessibleName()
+
+
+def test_a_click_shows_the_member_again_after_escape(page: MembersPage, qtbot: Any, hands: SimulatedUser) -> None:
+    """MEMBERS-12"""
+    page.on_escape()
+    assert not page.split.is_panel_shown
+    page.load_members()
+    settle(page, qtbot)
+    assert not page.split.is_panel_shown, "another answer of the file does not bring it back"
+    line = page.view.visualRect(page.model.index(3, 2)).center()
+    hands.click(page.view.viewport(), line)
+    assert page.split.is_panel_shown
+    assert page.inspector.name.text() == page.view.shown_rows()[3].name
+    page.inspector.closed.emit()
+    hands.click(page.view.viewport(), line)
+    assert not page.split.is_panel_shown, "who closed it with the cross wants the room"
+
+
+def test_a_death_is_said_and_what_is_owed_is_asked(page: MembersPage, qtbot: Any) -> None:
+    """MEMBERS-06"""
+    owing = next(row for row in page.view.shown_rows() if row.balance > 0)
+    page.view.select_id(owing.id)
+    settle(page, qtbot)
+    dialog = open_state_change_dialog(page, replace(owing, kind=PartyKind.PERSON))
+    offered = [dialog.form.fields["state"].control.itemText(at) for at in range(6)]
+    assert _("Deceased") in offered
+    assert _("Dissolved") not in offered
+    question = dialog.form.fields["cancels_dues"]
+    assert question.isHidden()
+    dialog.form.fields["state"].control.set_value(State.DECEASED)
+    assert not question.isHidden()
+    assert format_money(owing.balance, "EUR") in question.control.text()
+    question.control.setChecked(True)
+    dialog.submit()
+    settle(page, qtbot)
+    assert next(row for row in page.app.overview.rows() if row.id == owing.id).balance == 0
+
+
+def test_a_departure_to_come_is_shown_and_can_be_taken_back(page: MembersPage, qtbot: Any) -> None:
+    """MEMBERS-03"""
+    row = page.view.current_row()
+    last_day = page.setting.today + timedelta(days=20)
+    for state, is_shown in ((State.RESIGNED, True), (State.ACTIVE, False)):
+        dialog = open_state_change_dialog(page, row)
+        dialog.form.set_values({"state": state, "since": last_day})
+        dialog.submit()
+        settle(page, qtbot)
+        assert (format_short_date(last_day) in page.inspector.identity.pills.accessibleName()) is is_shown
+        assert page.app.members.member(row.id).membership.state is State.ACTIVE
+
+
+def test_the_card_leads_back_to_a_headcount_that_was_typed(page: MembersPage, qtbot: Any, hands: SimulatedUser) -> None:
+    page.actions_.record_headcount()
+    hands.wait()
+    hands.type("37")
+    hands.press("Esc")
+    ((text, line),) = drafts_offered(page).items()
+    assert "nombre de salariés" in text
+    line.click()
+    hands.wait()
+    dialog = QApplication.activeModalWidget()
+    assert isinstance(dialog, FormDialog)
+    assert dialog.form.value("count") == 37
+    dialog.submit()
+    settle(page, qtbot)
+    assert not drafts_offered(page)
+
+
+def drafts_offered(page: MembersPage) -> dict[str, Any]:
+    """Return the panel's visible draft buttons by accessible description."""
+    lines = page.inspector.unfinished.findChildren(QPushButton)
+    return {line.accessibleDescription(): line for line in lines if line.isVisible()}
+
+
+def test_the_card_offers_what_was_typed_for_the_member_and_not_recorded(
+    page: MembersPage, qtbot: Any, hands: SimulatedUser
+) -> None:
+    """A draft that nobody sees is lost: after Échap, and after a crash, the card leads back to it."""
+    assert not drafts_offered(page)
+    page.edit_record()
+    settle(page, qtbot)
+    editor = page.editing.editor
+    assert editor is not None
+    editor.form.focus("street")
+    hands.wait()
+    hands.type("Cour du Moulin")
+    hands.press("Esc")
+    assert len(drafts_offered(page)) == 1
+    page.view.selectRow(2)
+    settle(page, qtbot)
+    assert not drafts_offered(page), "it is the draft of another member"
+    page.view.selectRow(0)
+    settle(page, qtbot)
+    hands.click(*drafts_offered(page).values())
+    settle(page, qtbot)
+    editor = page.editing.editor
+    assert editor is not None
+    assert "Cour du Moulin" in editor.form.value("street")
+    editor.discard_and_close()
+    assert not drafts_offered(page)
+
+
+def test_the_card_offers_the_payment_and_the_contact_that_were_begun(page: MembersPage, qtbot: Any) -> None:
+    row = page.view.current_row()
+    page.context.drafts.save(f"payment:{row.id}", {"amount": "100"})
+    page.context.drafts.save(f"contact:new:{row.id}", {"last_name": "Gaillard"})
+    page.load_members()
+    settle(page, qtbot)
+    assert list(drafts_offered(page)) == ["Brouillon\u00a0: nouveau contact", "Brouillon\u00a0: paiement"]

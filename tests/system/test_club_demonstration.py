@@ -1,0 +1,29 @@
+"""Check that the demonstration club is believable on any day of the year."""
+
+from __future__ import annotations
+
+from datetime import UTC, datetime
+from pathlib import Path
+
+import pytest
+
+from secretariat.application import Application
+from secretariat.core.clock import FixedClock
+from secretariat.db.store import Store
+from secretariat.features.association.rules import ASSEMBLIES
+from secretariat.startup.demo.build import build_demo
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("day", ["2027-02-28", "2027-06-20", "2027-08-25", "2027-09-01", "2027-09-20"])
+def test_the_club_has_sixty_members_a_few_debts_and_a_coming_assembly(tmp_path: Path, day: str) -> None:
+    now = datetime.fromisoformat(f"{day} 10:00").replace(tzinfo=UTC)
+    app = Application(Store.create(tmp_path / "club.secretariat", clock=FixedClock(now)))
+    try:
+        build_demo(app, profile="club")
+        assert len(app.members.active_ids()) == 60
+        assert 0 < len(app.dues.debts()) < 15
+        assemblies = [meeting for meeting in app.meetings.meetings() if meeting.kind in ASSEMBLIES]
+        assert sorted(meeting.held_on > app.today for meeting in assemblies) == [False, True]
+    finally:
+        app.store.close()

@@ -1,0 +1,116 @@
+"""Tables, fields and actions are named where they are declared: no source lists their names once more."""
+
+from __future__ import annotations
+
+import ast
+import inspect
+import re
+from collections import defaultdict
+from collections.abc import Iterator
+from dataclasses import fields, is_dataclass
+
+import pytest
+
+import secretariat.application  # noqa: F401 (declares every table)
+from secretariat.db.migrate import get_migrations_folder
+from secretariat.db.model_base import Base
+from secretariat.db.unit_of_work import WriteUnit
+from secretariat.features.members.importing.importable_fields import FIELDS
+from secretariat.hookspecs.window import MENU_ENTRIES
+from secretariat.startup.ui import main_window
+from tests.helpers.discovery import (
+    find_calls,
+    parse_module,
+    read_sources,
+    resolve,
+)
+
+COLUMNS = {column.name for table in Base.metadata.tables.values() for column in table.columns}
+MENU_ACTIONS = re.findall(r'(?:MenuAction|anytime)\(\s*"(\w+)"', inspect.getsource(main_window))
+# From how many names on they are a list: two fields are a pair (« phone or mobile »).
+DECLARED = (
+    (2, {*Base.metadata.tables}),
+    (2, {*MENU_ACTIONS, *(entry.name for entry in MENU_ENTRIES.all())}),
+    (3, COLUMNS | {field.key for field in FIELDS}),
+)
+
+
+def _side_by_side(node: ast.AST) -> list[ast.expr | None]:
+    if isinstance(node, (ast.Tuple, ast.List, ast.Set)):
+        return [*node.elts]
+    if isinstance(node, ast.Dict):
+        return node.keys
+    if isinstance(node, ast.Call) and getattr(node.func, "id", "") not in ("Table", "Index", "UniqueConstraint"):
+        return [*node.args]
+    return []
+
+
+def _lists(source: str) -> Iterator[int]:
+    """Yield the line numbers of collections that consist mostly of declared names.
+
+    Dicts inside functions count as data rows and are skipped, unless they are used directly for a lookup.
+    """
+    nodes = [*ast.walk(ast.parse(source))]
+    functions = [node for node in nodes if isinstance(node, (ast.FunctionDef, ast.Lambda))]
+    rows = {child for function in functions for child in ast.walk(function) if isinstance(child, ast.Dict)}
+    rows -= {node.value for node in nodes if isinstance(node, (ast.Subscript, ast.Attribute))}
+    for node in nodes:
+        elements = [] if node in rows else _side_by_side(node)
+        texts = {child.value for child in elements if isinstance(child, ast.Constant) and isinstance(child.value, str)}
+        if any(len(texts & names) >= max(least, len(texts) / 2) for least, names in DECLARED):
+            yield getattr(node, "lineno", 0)
+
+
+def test_no_source_lists_tables_fields_or_actions_that_are_declared_elsewhere() -> None:
+    """A new one is then added in one place: take the others from ``columns``, ``fields()`` or a mark beside them."""
+    assert all(names for _least, names in DECLARED)
+    wrong = [
+        f"{module}:{line}"
+        for module, source in read_sources().items()
+        if get_migrations_folder().name not in module.split(".")  # a schema written out
+        and module != "secretariat.importing.member_lists"  # rules about some fields, which a library cannot import
+        for line in _lists(source)
+    ]
+    assert not wrong, wrong
+
+
+@pytest.mark.parametrize(
+    ("source", "is_list"),
+    [
+        ("PLACE = ('street', 'postcode', 'city')", True),
+        ("def f(row):\n return [getattr(row, name) for name in {'street', 'postcode', 'city', 'room'}]", True),
+        ("SHOWN = {'phone': phone, 'siret': siret, 'iban': iban}", True),
+        ("def f(key):\n return {'phone': phone, 'siret': siret, 'iban': iban}[key]", True),
+        ("def f(key):\n return {'phone': phone, 'siret': siret, 'iban': iban}.get(key)", True),
+        ("unit.changed(Event, 'starts_at', 'place', 'city')", True),
+        ("OWNED = ('party_address', 'headcount')", True),
+        ("MENU = ('undo', 'redo')", True),
+        ("def f(row):\n return {'street': row.street, 'postcode': row.postcode, 'city': row.city}", False),
+        ("REACHED = ('phone', 'mobile')", False),
+        ("Index('ix_party', 'street', 'postcode', 'city')", False),
+    ],
+)
+def test_what_a_list_of_declared_names_is(source: str, is_list: bool) -> None:
+    assert any(_lists(source)) == is_list
+
+
+def test_every_field_of_a_request_is_a_column_of_its_row_or_is_read_by_the_action() -> None:
+    """One that is called otherwise would be typed, accepted, and never written."""
+    used_names = defaultdict(set)
+    for call in find_calls(WriteUnit.save):
+        model = resolve(call.module, call.node.args[0]) if call.node.args else None
+        if not hasattr(model, "__table__"):  # a method of the same name on another class
+            continue
+        parameter = ast.unparse(call.node.args[2])
+        if parameter not in call.parameter_types:  # a command nested in the one that the action takes
+            parameter = next(name for name, annotation in call.parameter_types.items() if is_dataclass(annotation))
+        used_names[call.caller, call.parameter_types[parameter]] |= {
+            column.name for column in model.__table__.columns
+        } | {
+            node.attr
+            for node in ast.walk(parse_module(call.module))
+            if isinstance(node, ast.Attribute) and getattr(node.value, "id", None) == parameter
+        }
+    assert len(used_names) > 15
+    for (action, command), names in used_names.items():
+        assert {field.name for field in fields(command)} <= names, action

@@ -1,0 +1,399 @@
+"""STORE-01: the file that is open is opened by SQLite only, whoever names it and wherever."""
+
+from __future__ import annotations
+
+import ast
+import shutil
+import sys
+from collections.abc import Callable, Iterator
+from contextlib import suppress
+from importlib import import_module
+from pathlib import Path
+
+import pytest
+
+import secretariat.bootstrap
+import secretariat.core.atomic_write
+import secretariat.core.catalogues
+import secretariat.core.draft_storage
+import secretariat.core.error_trace
+import secretariat.core.i18n
+import secretariat.core.key_storage
+import secretariat.core.lock_preserving_file_reads
+import secretariat.core.logging_setup
+import secretariat.core.postcode_lookup
+import secretariat.core.resources
+import secretariat.core.sandbox
+import secretariat.core.search_query
+import secretariat.core.tempfiles
+import secretariat.core.unsafe_locations
+import secretariat.core.untrusted_files
+import secretariat.core.user_guide
+import secretariat.core.workstation_settings
+import secretariat.db.action_log
+import secretariat.db.backup
+import secretariat.db.backup_restore
+import secretariat.db.checksum
+import secretariat.db.engines
+import secretariat.db.kept_versions
+import secretariat.db.key_history
+import secretariat.db.private_copy
+import secretariat.db.replaced_file_detection
+import secretariat.db.shared_folder
+import secretariat.db.verified_copy
+import secretariat.db.writer_note
+import secretariat.features.accounts_tab.ui.transactions_list
+import secretariat.features.association.default_letter_texts
+import secretariat.features.charters.signatory_export
+import secretariat.features.charters.ui.page
+import secretariat.features.closing.documents
+import secretariat.features.closing.service
+import secretariat.features.dashboard.handover
+import secretariat.features.evoting.service
+import secretariat.features.evoting.ui.export_import_dialog
+import secretariat.features.grants.service
+import secretariat.features.grants.ui.dossier_dialog
+import secretariat.features.invoices.service
+import secretariat.features.mail.sender
+import secretariat.features.mail.ui.shared.composer_page
+import secretariat.features.mail.ui.shared.message_dialogs
+import secretariat.features.meetings.minute_book.queries
+import secretariat.features.meetings.minute_book.service.generate_official_documents
+import secretariat.features.meetings.ui.meeting_actions
+import secretariat.features.members_tab.ui.notes_controller
+import secretariat.features.mobile_checkin.web_page
+import secretariat.features.privacy.access_request
+import secretariat.features.search.ui.open_document
+import secretariat.formats.eml_writer
+import secretariat.formats.icalendar_writer
+import secretariat.formats.table_writer
+import secretariat.formats.vcards
+import secretariat.formats.workbook_writer
+import secretariat.net.microsoft_sign_in
+import secretariat.pdf.archive_metadata
+import secretariat.pdf.atomic_file_output
+import secretariat.pdf.enclosures
+import secretariat.startup.selftest
+import secretariat.startup.ui.about_dialog
+import secretariat.startup.ui.protection
+import secretariat.ui.design_tokens
+import secretariat.ui.dialogs.file_chooser
+import secretariat.ui.dialogs.problem_report_dialog
+import secretariat.ui.pdf_output
+import secretariat.ui.theme
+from secretariat.application import Application
+from secretariat.core.atomic_write import write_atomically
+from secretariat.core.errors import InfrastructureError, SecretariatError, UserError
+from secretariat.core.lock_preserving_file_reads import check_not_database, is_database, read_user_file
+from secretariat.db.backup import export_database_copy
+from secretariat.db.backup_restore import restore_backup
+from secretariat.db.file_checks import check_database_file, passes_integrity_check
+from secretariat.db.store import Store
+from secretariat.db.verified_copy import copy_database
+from secretariat.features.association.commands import CreateAssociation
+from secretariat.features.association.models import Association
+from secretariat.features.mail.mail_merge import read_mail_attachment
+from secretariat.features.members.models import Category
+from secretariat.formats.table_reader import read_table
+from secretariat.startup.demo.build import remove_old_demo
+from tests.helpers.discovery import (
+    read_sources,
+)
+from tests.helpers.external_reader import count_entries_externally, holds_file_locks
+
+pytestmark = pytest.mark.slow  # damaged, encrypted or shared files
+
+# Who opens files by itself, and why none of them can be an association: all others use ``read_chosen``.
+OPENERS = {
+    secretariat.features.mail.sender: "the numbers of what left this seat, in its own folder",
+    secretariat.features.association.default_letter_texts: "the texts of the program",
+    secretariat.core.sandbox: "the lines between two processes",
+    secretariat.core.catalogues: "the catalogues of the program",
+    secretariat.core.lock_preserving_file_reads: "what it has found to be no database",
+    secretariat.core.postcode_lookup: "the communes of the program",
+    secretariat.core.i18n: "the catalogues of the program",
+    secretariat.core.tempfiles: "the notes of the seat",
+    secretariat.core.logging_setup: "the logs of the seat",
+    secretariat.core.unsafe_locations: "the list of file systems",
+    secretariat.core.workstation_settings: "the settings of the seat",
+    secretariat.features.closing.documents: "workbooks that were just written",
+    secretariat.features.closing.service: "a new file, made by replacing",
+    secretariat.pdf.enclosures: "letters that were just printed",
+    secretariat.pdf.archive_metadata: "the colours of the program",
+    secretariat.pdf.atomic_file_output: "a new file, made by replacing",
+    secretariat.features.invoices.service: "a paper that was sent, written anew",
+    secretariat.formats.icalendar_writer: "a new file, made by replacing",
+    secretariat.formats.eml_writer: "a new file, made by replacing",
+    secretariat.formats.workbook_writer: "a new file, made by replacing",
+    secretariat.formats.vcards: "a new file, made by replacing",
+    secretariat.formats.table_writer: "a new file, made by replacing",
+    secretariat.features.meetings.minute_book.queries: "the fingerprint log",
+    secretariat.features.meetings.minute_book.service.generate_official_documents: "new files, made by replacing",
+    secretariat.features.charters.signatory_export: "a new file, made by replacing",
+    secretariat.features.privacy.access_request: "a new file, made by replacing",
+    secretariat.core.search_query: "the synonyms of the program",
+    secretariat.startup.selftest: "files of its own",
+    secretariat.db.backup: "the notes beside backups",
+    secretariat.db.action_log: "the logs of the actions seen on this computer",
+    secretariat.db.kept_versions: "the list of acknowledged actions",
+    secretariat.db.key_history: "the list of the keys that a file has had",
+    secretariat.db.private_copy: "a file that this process has not opened",
+    secretariat.db.replaced_file_detection: "a WAL, on which SQLite holds no lock",
+    secretariat.db.writer_note: "the note beside the file",
+    secretariat.db.verified_copy: "a file that does not exist yet",
+    secretariat.features.mobile_checkin.web_page: "the page of the door, and the colours of the program",
+    secretariat.db.engines: "a file that does not exist yet",
+    secretariat.db.backup_restore: "a file that nobody has open",
+    secretariat.db.checksum: "a new copy; the file itself only in another process",
+    secretariat.features.grants.service: "a new file, made by replacing",
+    secretariat.features.evoting.service: "a new file of voters, put in its place when it is whole",
+    secretariat.core.draft_storage: "the drafts of the seat",
+    secretariat.startup.ui.about_dialog: "the licences",
+    secretariat.core.error_trace: "the logs of this computer",
+    secretariat.core.atomic_write: "a temporary file that it has just created",
+    secretariat.ui.dialogs.problem_report_dialog: "a new file, made by replacing",
+    secretariat.core.user_guide: "the guide of the program",
+    secretariat.db.shared_folder: "the shared copy, which SQLite never opens, its notes and a new copy",
+    secretariat.bootstrap: "no file: it starts the sharing of a folder",
+    secretariat.net.microsoft_sign_in: "the encrypted tokens of this computer",
+    secretariat.core.key_storage: "the wrapped keys of this computer",
+    secretariat.core.untrusted_files: "a new file, made by replacing, and its mark",
+    secretariat.features.dashboard.handover: "a new file, made by replacing",
+    secretariat.startup.ui.protection: "a new file, made by replacing",
+    secretariat.core.resources: "the icons of the program",
+    secretariat.features.mail.ui.shared.composer_page: "letters that were just written",
+    secretariat.features.mail.ui.shared.message_dialogs: "a file that went with a message",
+    secretariat.features.meetings.ui.meeting_actions: "a new copy of a document",
+    secretariat.features.members_tab.ui.notes_controller: "a new copy of a file of a record",
+    secretariat.features.evoting.ui.export_import_dialog: "a new copy of a file of votes",
+    secretariat.features.accounts_tab.ui.transactions_list: "a new copy of a receipt",
+    secretariat.features.charters.ui.page: "a new copy of a proof or a document",
+    secretariat.ui.pdf_output: "a PDF that was just written",
+    secretariat.features.search.ui.open_document: "a new copy of a document",
+    secretariat.ui.design_tokens: "the colours and the style of the program",
+    secretariat.features.grants.ui.dossier_dialog: "a new copy of a document of a subsidy",
+    secretariat.ui.theme: "drawings of the program",
+}
+READING = {"read_bytes", "read_text", "write_bytes", "write_text"}
+COPYING = {"copy", "copy2", "copyfile", "copyfileobj", "copytree", "move"}
+# Qt's own ways; QFileDialog reads every file it lists unless it is told not to.
+OF_QT = {"QFile", "QFileDialog", "QFileIconProvider", "QFileSystemModel", "QSaveFile", "QSqlDatabase"}
+
+
+def _opens(node: ast.AST) -> bool:
+    if not isinstance(node, ast.Call):
+        return False
+    called = node.func
+    if isinstance(called, ast.Name):
+        return called.id == "open"
+    if not isinstance(called, ast.Attribute):
+        return False
+    if isinstance(called.value, ast.Name) and called.value.id in {"shutil", "os", "io"}:
+        return called.attr in COPYING | {"open"}
+    if called.attr == "open":  # that of a dialog takes nothing, and Store.open is ours
+        is_ours = isinstance(called.value, ast.Name) and called.value.id[:1].isupper()
+        return not is_ours and (
+            bool(node.keywords) or any(isinstance(argument, ast.Constant) for argument in node.args)
+        )
+    return called.attr in READING
+
+
+def test_nobody_opens_files_by_a_way_of_his_own() -> None:
+    """STORE-01."""
+    openers = set()
+    dialogs = set()
+    for name, source in read_sources().items():
+        tree = ast.parse(source)
+        if any(map(_opens, ast.walk(tree))):
+            openers.add(import_module(name))
+        if any(isinstance(node, ast.Name) and node.id in OF_QT for node in ast.walk(tree)):
+            dialogs.add(import_module(name))
+    assert secretariat.core.lock_preserving_file_reads in openers
+    assert openers <= set(OPENERS), "read a chosen file with read_chosen, or say here why it is no association"
+    assert dialogs == {secretariat.ui.dialogs.file_chooser}
+
+
+@pytest.fixture(scope="session")
+def example(tmp_path_factory: pytest.TempPathFactory) -> Path:
+    """Create a minimal association flagged as a demo."""
+    file = tmp_path_factory.mktemp("example") / "example.secretariat"
+    store = Store.create(file)
+    with store.write("Created") as unit:
+        unit.add(Association(name="Amis du lien", is_demonstration=True))
+    store.close()
+    return file
+
+
+@pytest.fixture
+def live(example: Path, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[tuple[Store, Path]]:
+    """Open a copy of the example, write to it, and yield the store and path."""
+    monkeypatch.setenv("SECRETARIAT_HOME", str(tmp_path / "seat"))
+    file = Path(shutil.copy(example, tmp_path / "open.secretariat"))
+    store = Store.open(file)
+    _add(store, "Avant")
+    yield store, file
+    store.close()
+
+
+def _add(store: Store, name: str) -> None:
+    with store.write("Added") as unit:
+        unit.add(Category(name=name))
+
+
+def _write_over(file: Path) -> None:
+    with write_atomically(file) as partial:
+        partial.write_text("a list")
+
+
+GESTURES: dict[str, Callable[[Path], object]] = {
+    "opened again": check_database_file,
+    "opened in a second window": lambda file: Store.open(file).close(),
+    "looked at": lambda file: Store.open(file, read_only=True).close(),
+    "checked": passes_integrity_check,
+    "chosen as a list to import": read_table,
+    "chosen as an attachment or an image": lambda file: read_user_file(file, 1),
+    "joined to a message": read_mail_attachment,
+    "its journal chosen": lambda file: read_user_file(Path(f"{file}-shm"), 1),
+    "chosen as the name of a document": check_not_database,
+    "written over by a document": _write_over,
+    "written over by a demonstration": remove_old_demo,
+    "copied": lambda file: copy_database(file, file.with_name("copy.secretariat")),
+    "copied over itself": lambda file: export_database_copy(file, file),
+    "restored from itself": lambda file: restore_backup(file, file, now=_now()),
+    "replaced by a backup": lambda file: restore_backup(_copy(file), file, now=_now()),
+}
+
+
+def _now() -> object:
+    from datetime import datetime
+
+    return datetime(2027, 6, 1)
+
+
+def _copy(file: Path) -> Path:
+    copy = file.with_name("copy.secretariat")
+    copy_database(file, copy)
+    return copy
+
+
+@pytest.mark.parametrize("gesture", GESTURES.values(), ids=GESTURES)
+def test_no_gesture_on_the_open_file_takes_its_locks(
+    live: tuple[Store, Path], gesture: Callable[[Path], object]
+) -> None:
+    """STORE-01."""
+    store, file = live
+    with suppress(SecretariatError):
+        gesture(file)
+    assert holds_file_locks(file)
+    _add(store, "Après")
+    assert {"Avant", "Après"} <= _names(file)
+
+
+def _names(file: Path) -> set[str]:
+    store = Store.open(file, read_only=True)
+    with store.read() as unit:
+        names = {row.name for row in unit.session.query(Category)}
+    store.close()
+    return names
+
+
+@pytest.mark.skipif(sys.platform == "win32", reason="Windows keeps a journal that is open in its place")
+def test_what_is_recorded_after_another_program_took_the_journal_is_kept(live: tuple[Store, Path]) -> None:
+    """STORE-01."""
+    store, file = live
+    with file.open("rb"):  # what no part of the program does any more
+        pass
+    assert not holds_file_locks(file)
+    _add(store, "Après")
+    assert holds_file_locks(file)
+    assert {"Avant", "Après"} <= _names(file)
+    assert store.check_integrity() == "ok"
+
+
+@pytest.mark.skipif(sys.platform == "win32", reason="Windows keeps a journal that is open in its place")
+def test_what_is_being_recorded_when_the_journal_is_taken_is_kept(live: tuple[Store, Path]) -> None:
+    """STORE-01."""
+    store, file = live
+    with file.open("rb"):
+        pass
+    with store.write("Added") as unit:
+        unit.add(Category(name="Pendant"))
+        count_entries_externally(file)
+    assert count_entries_externally(file)
+    _add(store, "Après")
+    assert {"Avant", "Pendant", "Après"} <= _names(file)
+
+
+@pytest.mark.skipif(sys.platform == "win32", reason="Windows does not replace a file that is open")
+def test_nothing_is_recorded_in_a_file_whose_place_was_taken(live: tuple[Store, Path]) -> None:
+    """STORE-01."""
+    store, file = live
+    other = _copy(file)
+    other.replace(file)
+    with pytest.raises(InfrastructureError, match=r"a été remplacé"):
+        _add(store, "Perdue")
+
+
+@pytest.mark.skipif(sys.platform == "win32", reason="Windows does not replace a file that is open")
+def test_an_older_copy_put_over_the_open_file_takes_nothing_however_often_one_tries_again(
+    live: tuple[Store, Path],
+) -> None:
+    store, file = live
+    other = _copy(file)
+    _add(store, "Après")
+    other.replace(file)
+    before = file.read_bytes()
+    retried: tuple[Callable[[], object], ...] = (
+        lambda: None,
+        lambda: store.poll(),
+        store.engine.dispose,  # its connections are opened anew
+        lambda: store.poll(),
+        lambda: Path(f"{file}-wal").unlink(missing_ok=True),
+        lambda: store.poll(),
+    )
+    for between in retried:
+        with suppress(InfrastructureError):
+            between()
+        with pytest.raises(InfrastructureError, match=r"a été remplacé"):
+            _add(store, "Perdue")
+    store.close()
+    assert file.read_bytes() == before
+    again = Store.open(file)
+    _add(again, "De nouveau")
+    again.close()
+    assert _names(file) == {"Avant", "De nouveau"}
+
+
+def test_only_databases_are_taken_for_one(tmp_path: Path, live: tuple[Store, Path]) -> None:
+    contents = {"empty": b"", "short": b"a", "list": b"Nom;Ville\n" * 900, "zeros": bytes(9000), "folder": None}
+    for name, content in contents.items():
+        if content is None:
+            (tmp_path / name).mkdir()
+        else:
+            (tmp_path / name).write_bytes(content)
+        assert not is_database(tmp_path / name), name
+    assert not is_database(tmp_path / "nowhere")
+    assert is_database(live[1])
+    with pytest.raises(UserError):
+        read_user_file(live[1], 1)
+
+
+def test_a_stop_while_the_journal_was_brought_over_is_no_damage(tmp_path: Path) -> None:
+    """The file alone says that it has pages which only the journal holds."""
+    app = Application(Store.create(tmp_path / "amis.secretariat"))
+    app.association.create_association(CreateAssociation(name="Amis"))
+    stopped = tmp_path / "stopped"
+    stopped.mkdir()
+    for path in tmp_path.glob("amis.secretariat*"):
+        if not path.name.endswith("-shm"):
+            shutil.copy(path, stopped / path.name)
+    file = stopped / "amis.secretariat"
+    assert Path(f"{file}-wal").stat().st_size, "the last writing stands in the journal"
+    header = bytearray(file.read_bytes())
+    header[28:32] = (10_000).to_bytes(4, "big")
+    header[92:96] = header[24:28]
+    file.write_bytes(header)
+    app.store.close()
+    again = Store.open(file)
+    assert again.check_integrity() == "ok"
+    again.close()

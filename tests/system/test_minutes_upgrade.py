@@ -1,0 +1,72 @@
+"""Minutes of a file in which they were submitted, approved and only then signed."""
+
+from __future__ import annotations
+
+from datetime import date
+from pathlib import Path
+
+import pytest
+
+from secretariat.application import Application
+from secretariat.db.raw_sqlite import raw_connection
+from secretariat.db.store import Store
+from secretariat.db.undo import NothingToUndoError
+from secretariat.features.association.commands import CreateAssociation
+from secretariat.features.meetings.rules.states import MinutesState
+from tests.helpers.revisions import create_at_revision
+
+pytestmark = pytest.mark.slow  # upgrades of old files
+
+_MEETING = """
+    INSERT INTO meeting (id, version, reference, body_id, kind, title, held_on, starts, time_zone, room, street,
+        postcode, city, video_link, rank, convened_by, candidacy_text, state, minutes_state)
+    VALUES (:id, 1, :id, 1, 'board', 'Conseil', :day, '12:00:00.000000', 'Europe/Paris', '', '', '', '', '', 1, '', '',
+        'closed', :state)
+"""
+_MINUTES = """
+    INSERT INTO minutes (version, meeting_id, body, chaired_by, secretary, saved_at, approved_on, signed_on)
+    VALUES (1, :id, 'Texte', 'A', 'B', '2020-06-01 12:00:00.000000', :approved, :signed)
+"""
+_STEP = """
+    INSERT INTO journal_entry (id, at, actor, seat, kind, message, message_values, is_undoable)
+    VALUES (1, '2020-06-01 12:00:00.000000', 'A', 's', 'do', 'Minutes of “{title}”: {state}', '{}', 1)
+"""
+
+
+def test_minutes_between_two_former_states_go_on_from_a_sensible_one(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    file = tmp_path / "old.secretariat"
+    create_at_revision("0023", file, tmp_path, monkeypatch)
+    monkeypatch.undo()
+    former = (("submitted", None, None), ("approved", "2020-06-01", None), ("signed", "2020-06-01", "2020-06-02"))
+    with raw_connection(file, mode="rw") as connection:
+        connection.execute("INSERT INTO body (id, version, kind, name, position) VALUES (1, 1, 'board', 'Conseil', 0)")
+        for number, (state, approved, signed) in enumerate(former, start=1):
+            values = {"id": number, "day": f"2020-0{number}-01", "state": state, "approved": approved, "signed": signed}
+            connection.execute(_MEETING, values)
+            connection.execute(_MINUTES, values)
+        connection.execute(_STEP)
+        connection.commit()
+    app = Application(Store.open(file, workstation="s"))
+    try:
+        with pytest.raises(NothingToUndoError, match="date d’avant la mise à jour"):
+            app.undo()
+        copy, minutes = app.take_upgrade_notice()
+        assert copy.endswith(str(next(tmp_path.glob("old-avant-*"))))
+        assert "brouillons" in minutes
+        assert app.take_upgrade_notice() == []
+        app.association.create_association(CreateAssociation(name="Arvenne Numérique"))
+        draft = MinutesState.DRAFT
+        approved = MinutesState.APPROVED
+        assert [app.minute_book.approval(meeting_id).state for meeting_id in (1, 2, 3)] == [draft, draft, approved]
+        with pytest.raises(NothingToUndoError, match="date d’avant la mise à jour"):
+            app.undo(1)
+        for meeting_id in (1, 2):
+            app.minute_book.finish(meeting_id)
+        assert [app.minute_book.approval(meeting_id).approved_on for meeting_id in (1, 2)] == [None, date(2020, 6, 1)]
+        app.minute_book.finish(3)
+        assert [document.signed_on for document in app.minute_book.approval(3).documents] == [date(2020, 6, 2)]
+        assert app.minute_book.verify() is None
+    finally:
+        app.close_without_backup()

@@ -1,0 +1,137 @@
+"""Check that person and organisation names are compared only through ``core/text_normalization.py``."""
+
+from __future__ import annotations
+
+import re
+from collections import Counter
+from importlib import import_module
+
+import pytest
+import secretariat.features.dues.cli.headcounts
+
+import secretariat.core.text_normalization
+import secretariat.features.bank.cli
+import secretariat.features.dues.cli.dues
+import secretariat.features.dues.cli.enrolments
+import secretariat.features.dues.service.activities
+import secretariat.features.dues.service.member_list_enrolments
+import secretariat.features.dues.service.rates
+import secretariat.features.events.rules.participant_import.table_parser
+import secretariat.features.evoting.rules.import_context
+import secretariat.features.members.importing.dues_options
+import secretariat.features.members.importing.importer
+import secretariat.features.members.importing.member_builder
+import secretariat.features.members.mutations.bulk_insert
+import secretariat.features.members.mutations.edit_member
+import secretariat.features.members.service.bulk_changes
+import secretariat.features.members.service.categories
+import secretariat.features.members_tab.cli
+import secretariat.features.members_tab.ui.import_columns_step
+import secretariat.features.newsletter.service
+import secretariat.formats.workbook_reader
+import secretariat.formats.workbook_writer
+from secretariat.core.text_normalization import (
+    NamesakeGroups,
+    collapse_spaces,
+    is_name_prefix,
+    is_named_in,
+    is_same_name,
+    normalize,
+    split_words,
+)
+from secretariat.features.meetings.live_meeting.rules import MeetingOfficers
+from secretariat.features.meetings.ui.live_meeting.opening_discussion_closing_cards import complete_name
+from secretariat.features.tasks.rules.tasks import find_colleague
+from tests.helpers.discovery import (
+    read_sources,
+)
+
+_FOLD = normalize.__name__
+_SQUEEZE = collapse_spaces.__name__
+_WORDS = split_words.__name__
+_NAME = r"[\w.]*(?:name|payer|partners|assignee|author|signer|secretary|representative|_by|organi[sz]ation)\b"
+_FOLDED = rf"(?:\b{_FOLD}\((?:{_SQUEEZE}\()?{_NAME}\)+|\b{_NAME}\.(?:casefold|lower)\(\))"
+ON_THE_SPOT = re.compile(
+    rf"{_FOLDED}(?: [!=]= | in | not in |: |\])|(?:[!=]= |\.get\(|\.pop\(| in \(){_FOLDED}|map\({_FOLD}, {_NAME}"
+    rf"|(?:set\(|\{{\*){_WORDS}\({_NAME}|sorted\(\w*(?:words|{_WORDS})\(\w+\)\)"
+)
+# How many lines of each file may.
+ALLOWED = {
+    # Names of domains, categories, activities, fields, lists, scales, accounts, tariffs and sheets.
+    secretariat.features.bank.cli: 1,
+    secretariat.features.members_tab.cli: 3,
+    secretariat.features.dues.cli.dues: 1,
+    secretariat.features.dues.cli.enrolments: 3,
+    secretariat.features.dues.service.activities: 2,
+    secretariat.features.dues.service.member_list_enrolments: 2,
+    secretariat.features.members.importing.dues_options: 2,
+    secretariat.features.dues.service.rates: 3,
+    secretariat.features.members.importing.importer: 1,
+    secretariat.features.dues.cli.headcounts: 1,
+    secretariat.features.events.rules.participant_import.table_parser: 1,
+    secretariat.formats.workbook_reader: 1,  # the name of a sheet
+    secretariat.formats.workbook_writer: 1,
+    secretariat.features.members.mutations.edit_member: 1,
+    secretariat.features.members.mutations.bulk_insert: 2,
+    secretariat.features.members.service.bulk_changes: 3,
+    secretariat.features.members.service.categories: 4,
+    secretariat.features.newsletter.service: 1,
+    secretariat.features.members_tab.ui.import_columns_step: 1,
+    secretariat.features.members.importing.member_builder: 1,  # words that stand in the place of a name
+    secretariat.features.evoting.rules.import_context: 1,  # an exact name, or the user is asked
+}
+
+
+def test_no_name_is_compared_in_a_way_of_its_own() -> None:
+    counts = Counter(
+        import_module(module)
+        for module, source in read_sources().items()
+        for line in source.splitlines()
+        if any(hint in line for hint in (_FOLD, _WORDS, "casefold", "lower", "words(")) and ON_THE_SPOT.search(line)
+    )
+    assert dict(counts) == ALLOWED
+
+
+@pytest.mark.parametrize(
+    ("one", "other", "is_same"),
+    [
+        ("Maëlle Le Bihan", "Maelle Lebihan", True),
+        ("Yann Le Bihan", "LEBIHAN, Yann", True),
+        ("Awa N’Diaye", "NDIAYE Awa", True),
+        ("Jean-Paul Roy", "Roy Jean Paul", True),
+        ("Élise Martin", "Lise Martine", False),
+        ("Awa N’Diaye", "Ali Ndiaye", False),
+    ],
+)
+def test_every_way_to_ask_gives_the_same_answer(one: str, other: str, is_same: bool) -> None:
+    for typed, name in ((one, other), (other, one)):
+        namesakes = NamesakeGroups[str]()
+        namesakes[name].append(name)
+        before, after = (
+            MeetingOfficers(chair_id=None, chaired_by=spelling, secretary=spelling) for spelling in (name, typed)
+        )
+        answers = [
+            is_same_name(typed, name),
+            namesakes[typed] == [name],
+            is_named_in(name, f"Rappeler {typed} jeudi"),
+            find_colleague(typed, [name]) == name,
+            complete_name(typed, [name]) == name,
+            not before.is_chair_replaced_by(after),
+            not before.is_secretary_replaced_by(after),
+        ]
+        assert answers == [is_same] * len(answers)
+
+
+def test_a_name_is_begun_at_any_of_its_words() -> None:
+    assert [
+        prefix for prefix in ("legof", "le g", "gof", "egoff", "-") if not is_name_prefix(prefix, "Gaël Le Goff")
+    ] == [
+        "egoff",
+        "-",
+    ]
+    assert complete_name("ndiaye", ["Awa N’Diaye", "Gaël Le Goff"]) == "Awa N’Diaye"
+
+
+def test_a_long_pasted_text_is_told_from_a_name_without_rotating_it(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.delattr(secretariat.core.text_normalization, "list_name_rotations")
+    assert not is_same_name("mot " * 5000, "Hugo Guérin")

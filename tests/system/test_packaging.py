@@ -1,0 +1,122 @@
+"""What the Windows program is built from is pinned, agrees with the rest of the project and is complete."""
+
+from __future__ import annotations
+
+import json
+import re
+import tomllib
+from pathlib import Path
+
+import pytest
+from packaging.markers import default_environment
+from packaging.requirements import Requirement
+from packaging.utils import canonicalize_name
+from packaging.version import Version
+
+from secretariat.startup.selftest import OLDEST_PYTHON, OLDEST_SQLITE
+
+ROOT = Path(__file__).resolve().parents[2]
+LOCK = ROOT / "packaging" / "windows.lock"
+WINDOWS = {
+    **default_environment(),
+    "sys_platform": "win32",
+    "platform_system": "Windows",
+    "os_name": "nt",
+    "python_version": "3.13",
+    "python_full_version": "3.13.15",
+}
+# Of the development extra, what checks the source, builds the guide or starts a server: done on Linux only.
+LINUX_ONLY = {
+    "authlib",
+    "check-jsonschema",
+    "grimp",
+    "import-linter",
+    "mkdocs",
+    "mypy",
+    "oidc-provider-mock",
+    "ruff",
+    "typst",
+}
+
+
+def _locked() -> dict[str, str]:
+    lines = [line for line in LOCK.read_text("utf-8").splitlines() if line and not line.startswith("#")]
+    matches = [re.fullmatch(r"([\w.-]+)==(\S+) --hash=sha256:[0-9a-f]{64}", line) for line in lines]
+    assert all(matches), "each line of the lock is one version with one hash"
+    return {match[1]: match[2] for match in matches if match}
+
+
+def _for_windows(lines: list[str]) -> dict[str, Requirement]:
+    wanted = [Requirement(line) for line in lines if line.strip() and not line.startswith("#")]
+    return {
+        canonicalize_name(requirement.name): requirement
+        for requirement in wanted
+        if requirement.marker is None or requirement.marker.evaluate(WINDOWS)
+    }
+
+
+def test_the_lock_for_windows_agrees_with_the_versions_that_were_tried() -> None:
+    tried = _for_windows((ROOT / "constraints.txt").read_text("utf-8").splitlines())
+    wrong = {
+        name: (version, str(tried[name].specifier))
+        for name, version in _locked().items()
+        if name in tried and not tried[name].specifier.contains(version)
+    }
+    assert not wrong
+
+
+def test_the_lock_for_windows_holds_all_that_the_project_asks_for() -> None:
+    project = tomllib.loads((ROOT / "pyproject.toml").read_text("utf-8"))["project"]
+    extras = project["optional-dependencies"]
+    asked = _for_windows([*project["dependencies"], *extras["postgresql"], *extras["dev"]])
+    locked = _locked()
+    for name, requirement in asked.items():
+        if name not in LINUX_ONLY | {"secretariat"}:
+            assert requirement.specifier.contains(locked[name]), name
+    assert {"pip", "pyinstaller", "psycopg-binary", "shiboken6", "tzdata"} <= set(locked)
+
+
+def test_the_locked_runtime_is_recent_and_its_hashes_are_enforced(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.syspath_prepend(str(ROOT / "packaging"))
+    from runtime import check_hashes, read_lock
+
+    records = {}
+    for package, digest in read_lock().items():
+        name, version, build = package.split("=")
+        records[name] = {"name": name, "version": version, "build": build, "sha256": digest}
+    assert Version(records["python"]["version"]).release >= OLDEST_PYTHON
+    assert Version(records["libsqlite"]["version"]).release >= OLDEST_SQLITE
+    records["openssl"]["sha256"] = "0" * 64
+    (tmp_path / "conda-meta").mkdir()
+    for name, record in records.items():
+        (tmp_path / "conda-meta" / f"{name}.json").write_text(json.dumps(record))
+    with pytest.raises(SystemExit, match=r"lock: openssl=\S+$"):
+        check_hashes(tmp_path)
+
+
+def test_a_release_gets_the_client_id_of_the_repository(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.syspath_prepend(str(ROOT / "packaging"))
+    from client_id import ACCOUNTS, fill_in
+
+    source = ACCOUNTS.read_text("utf-8")
+    client_id = "0a1b2c3d-0000-4000-8000-00000000000f"
+    assert f'\nDEFAULT_CLIENT_ID = "{client_id}"\n' in fill_in(source, f"{client_id.upper()}\n")
+    with pytest.raises(ValueError, match="badly formed"):
+        fill_in(source, "secret")
+
+
+def test_the_vat_numbers_of_every_member_state_are_in_the_built_program(monkeypatch: pytest.MonkeyPatch) -> None:
+    from stdnum.eu import vat
+
+    monkeypatch.syspath_prepend(str(ROOT / "packaging"))
+    from bundled import VAT_COUNTRIES
+
+    assert set(VAT_COUNTRIES) == vat.MEMBER_STATES - {"xi"} | {"gb"}
+
+
+def test_the_windows_version_has_three_numbers() -> None:
+    from secretariat import __version__
+
+    assert re.fullmatch(r"\d+\.\d+\.\d+", __version__), "the installer and the version resource need them"
