@@ -133,7 +133,7 @@ class _RetryableAction:
         if isinstance(error, ReopenRequiredError):
             verb = _("Reopen the file")
 
-            def call():
+            def call() -> None:
                 return context.go_to(ReopenFileRoute())
 
         context.notify(str(error), kind="warning", action=verb if context.app is self._app else "", on_action=call)
