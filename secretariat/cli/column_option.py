@@ -2,14 +2,14 @@
 
 from __future__ import annotations
 
+from argparse import ArgumentParser
 from collections.abc import Iterable
-from typing import Any
 
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_, _
 
 
-def add_map_option(parser: Any, fields: str) -> None:
+def add_map_option(parser: ArgumentParser, fields: str) -> None:
     """Add ``--map`` to a command; ``fields`` lists the keys for its help."""
     help_text = _("say what a column holds, by its title or number: {fields}", fields=fields)
     parser.add_argument("--map", action="append", default=[], metavar="HEADER=field", dest="mapping", help=help_text)

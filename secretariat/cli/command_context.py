@@ -10,7 +10,7 @@ from collections.abc import Callable
 from contextlib import closing, suppress
 from dataclasses import dataclass, field
 from pathlib import Path
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING
 
 from secretariat.cli.console import echo_error
 from secretariat.core.credentials import save_password
@@ -19,6 +19,7 @@ from secretariat.core.i18n import N_, _
 from secretariat.core.lock_preserving_file_reads import check_not_database
 from secretariat.core.questions import ActionQuestion, answering
 from secretariat.core.workstation_settings import Settings
+from secretariat.hookspecs.cli import Subparsers
 
 if TYPE_CHECKING:
     from secretariat.application import Application
@@ -139,6 +140,9 @@ class CommandContext:
             self._opened.pop().close()
 
 
+CommandHandler = Callable[[CommandContext, argparse.Namespace], None]
+
+
 def unlock_on_terminal(error: KeyRequiredError) -> bool:
     """Take a missing key from the keyring or ask for its password, and return True; False without a terminal."""
     from secretariat.core import key_storage
@@ -181,16 +185,17 @@ def _warn_of_missing_actions(app: Application) -> None:
         echo_error(f"{text.format_authors(others)}. {text.format_colleague_advice()}")
 
 
-def add_command_group(commands: Any, name: str, help_text: str) -> Any:
+def add_command_group(commands: Subparsers, name: str, help_text: str) -> Subparsers:
     """Register a command that has subcommands, unless another feature already did, and return its subparsers."""
     if name not in commands.choices:
         parser = commands.add_parser(name, help=help_text)
         parser.set_defaults(subcommands=parser.add_subparsers(dest="action", required=True))
-    return commands.choices[name].get_default("subcommands")
+    subcommands: Subparsers = commands.choices[name].get_default("subcommands")
+    return subcommands
 
 
 def add_command(
-    commands: Any, name: str, run: Any, help_text: str, *, has_json: bool = False
+    commands: Subparsers, name: str, run: CommandHandler, help_text: str, *, has_json: bool = False
 ) -> argparse.ArgumentParser:
     """Register a command and return its parser.
 
@@ -198,7 +203,7 @@ def add_command(
         run: Handler called with the context and the parsed arguments.
         has_json: Whether to add a ``--json`` option.
     """
-    parser: argparse.ArgumentParser = commands.add_parser(name, help=help_text)
+    parser = commands.add_parser(name, help=help_text)
     parser.set_defaults(run=run)
     if has_json:
         parser.add_argument("--json", action="store_true")

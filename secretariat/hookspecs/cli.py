@@ -2,11 +2,15 @@
 
 from __future__ import annotations
 
+import argparse
 from collections.abc import Callable
 from dataclasses import dataclass
-from typing import Any
+from typing import TypeAlias
 
 from secretariat.core.registry import Hook
+
+# Quoted because the class is generic only for type checkers. argparse gives it no public name.
+Subparsers: TypeAlias = "argparse._SubParsersAction[argparse.ArgumentParser]"
 
 
 @dataclass(frozen=True, slots=True)
@@ -14,7 +18,7 @@ class CliCommands:
     """Declare top-level commands. ``add`` receives argparse's subparsers, and is called only if one is needed."""
 
     names: tuple[str, ...]
-    add: Callable[[Any], None]
+    add: Callable[[Subparsers], None]
 
 
 CLI_COMMANDS: Hook[CliCommands] = Hook()

@@ -2,17 +2,18 @@
 
 from __future__ import annotations
 
+from argparse import Namespace
 from dataclasses import replace
-from typing import Any
 
 from secretariat.cli.command_context import CommandContext, add_command, add_command_group
 from secretariat.cli.console import echo, echo_json, echo_table
 from secretariat.core.i18n import _
 from secretariat.core.registry import list_optional_features
 from secretariat.core.roles import Role
+from secretariat.hookspecs.cli import Subparsers
 
 
-def add_commands(commands: Any) -> None:
+def add_commands(commands: Subparsers) -> None:
     """Register the commands that switch the optional features, and those that manage the users."""
     features = add_command_group(commands, "features", _("list the optional features, switch one on or off"))
     add_command(features, "list", list_features, _("list the optional features and their state"), has_json=True)
@@ -34,7 +35,7 @@ def add_commands(commands: Any) -> None:
             parser.add_argument("role", choices=[role.value for role in Role])
 
 
-def list_users(context: CommandContext, arguments: Any) -> None:
+def list_users(context: CommandContext, arguments: Namespace) -> None:
     users = context.app.users.list_users()
     current = context.app.users.current
     if arguments.json:
@@ -48,7 +49,7 @@ def list_users(context: CommandContext, arguments: Any) -> None:
     )
 
 
-def save_user(context: CommandContext, arguments: Any) -> None:
+def save_user(context: CommandContext, arguments: Namespace) -> None:
     """Add a user or change a role, and print the result."""
     from secretariat.features.association.user_accounts import SaveUserAccount
 
@@ -60,18 +61,18 @@ def save_user(context: CommandContext, arguments: Any) -> None:
     echo(_("{name} has the role “{role}”.", name=command.name, role=_(command.role.label)))
 
 
-def remove_user(context: CommandContext, arguments: Any) -> None:
+def remove_user(context: CommandContext, arguments: Namespace) -> None:
     user = context.app.users.find(arguments.name)
     context.app.users.remove(user.id)
     echo(_("User removed: {name}", name=user.name))
 
 
-def choose_user(context: CommandContext, arguments: Any) -> None:
+def choose_user(context: CommandContext, arguments: Namespace) -> None:
     context.app.users.identify(arguments.name)
     echo(_("You are {name}", name=context.app.store.actor))
 
 
-def list_features(context: CommandContext, arguments: Any) -> None:
+def list_features(context: CommandContext, arguments: Namespace) -> None:
     """Print each optional feature with its state."""
     enabled = context.app.enabled_features
     features = list_optional_features()
@@ -92,7 +93,7 @@ def list_features(context: CommandContext, arguments: Any) -> None:
     )
 
 
-def switch_feature(context: CommandContext, arguments: Any) -> None:
+def switch_feature(context: CommandContext, arguments: Namespace) -> None:
     """Switch a feature on or off, and print its new state."""
     is_enabled = arguments.action == "on"
     feature = next(feature for feature in list_optional_features() if feature.switch_name == arguments.name)

@@ -4,13 +4,13 @@ from __future__ import annotations
 
 from collections.abc import Iterable
 from types import ModuleType
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING
 
 from secretariat.core.i18n import N_
 from secretariat.core.routes import FeatureSettingsRoute
 from secretariat.features.association import FEATURE
 from secretariat.features.association.routes import IdentitySettingsRoute, SignatoriesRoute, UsersRoute
-from secretariat.hookspecs.cli import CLI_COMMANDS, CliCommands
+from secretariat.hookspecs.cli import CLI_COMMANDS, CliCommands, Subparsers
 from secretariat.hookspecs.database import COMMIT_VALIDATORS, MODELS
 from secretariat.hookspecs.demo import DEMO_STEPS
 from secretariat.hookspecs.palette import PALETTE_COMMANDS, PaletteCommand
@@ -50,7 +50,7 @@ def _validate_commit(unit: WriteUnit) -> None:
     update_server_rights(unit)
 
 
-def _add_commands(commands: Any) -> None:
+def _add_commands(commands: Subparsers) -> None:
     from secretariat.features.association import cli
 
     cli.add_commands(commands)

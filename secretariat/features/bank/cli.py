@@ -2,9 +2,10 @@
 
 from __future__ import annotations
 
+from argparse import Namespace
 from decimal import Decimal
 from pathlib import Path
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING
 
 from secretariat.cli.column_option import add_map_option, parse_map_option
 from secretariat.cli.command_context import (
@@ -47,6 +48,7 @@ from secretariat.features.bank.text import (
 )
 from secretariat.features.dues.cli.dues import find_due_by_reference
 from secretariat.features.ledger.rules.kinds import AccountKind, CategoryKey
+from secretariat.hookspecs.cli import Subparsers
 
 if TYPE_CHECKING:
     from secretariat.application import Application
@@ -62,7 +64,7 @@ _HEADINGS = {
 }
 
 
-def add_matching_commands(bank: Any) -> None:
+def add_matching_commands(bank: Subparsers) -> None:
     """Register the reconciliation subcommands under ``bank``."""
     add_command(
         bank, "waiting", list_unmatched_lines, _("list the unmatched lines and their suggestions"), has_json=True
@@ -97,7 +99,7 @@ def add_matching_commands(bank: Any) -> None:
     list_parser.add_argument("--year", type=parse_year_argument, metavar="Y")
 
 
-def list_unmatched_lines(context: CommandContext, arguments: Any) -> None:
+def list_unmatched_lines(context: CommandContext, arguments: Namespace) -> None:
     """Print the bank lines still to be matched, with their ranked proposals."""
     rows = _get_service(context.app).unmatched_lines()
     if arguments.json:
@@ -119,7 +121,7 @@ def list_unmatched_lines(context: CommandContext, arguments: Any) -> None:
     echo(_format_unmatched_count(len(rows)))
 
 
-def accept_certain_matches(context: CommandContext, arguments: Any) -> None:
+def accept_certain_matches(context: CommandContext, arguments: Namespace) -> None:
     """Match all bank lines that have a certain proposal, in one undoable step."""
     app = context.app
     rows = _get_service(app).unmatched_lines()
@@ -136,7 +138,7 @@ def accept_certain_matches(context: CommandContext, arguments: Any) -> None:
         )
 
 
-def match_bank_line(context: CommandContext, arguments: Any) -> None:
+def match_bank_line(context: CommandContext, arguments: Namespace) -> None:
     """Match a bank line with one of its proposals, or with the dues named by ``--dues``.
 
     Any remainder becomes credit of the last due's member, unless ``--rest`` gives a heading.
@@ -165,7 +167,7 @@ def match_bank_line(context: CommandContext, arguments: Any) -> None:
     _record_match(context, arguments, row, *shares)
 
 
-def classify_bank_line(context: CommandContext, arguments: Any) -> None:
+def classify_bank_line(context: CommandContext, arguments: Namespace) -> None:
     """Put a bank line in a category, or record it as a transfer."""
     row = _find_unmatched_line(context.app, arguments.line)
     _record_match(
@@ -207,13 +209,13 @@ def _build_share(
     return attribute_to_payer(build_category_share(amount, counterpart, label), row.proposals)
 
 
-def ignore_bank_line(context: CommandContext, arguments: Any) -> None:
+def ignore_bank_line(context: CommandContext, arguments: Namespace) -> None:
     """Mark an unmatched bank line as ignored."""
     row = _find_unmatched_line(context.app, arguments.line)
     _record_match(context, arguments, row, BankLineShare(MatchKind.IGNORED, row.line.amount))
 
 
-def reopen_bank_line(context: CommandContext, arguments: Any) -> None:
+def reopen_bank_line(context: CommandContext, arguments: Namespace) -> None:
     """Remove a bank line's match so that the line can be matched again."""
     _get_service(context.app).unmatch(arguments.line)
     if arguments.json:
@@ -222,7 +224,7 @@ def reopen_bank_line(context: CommandContext, arguments: Any) -> None:
         echo(_("Bank line unmatched"))
 
 
-def list_matched_lines(context: CommandContext, arguments: Any) -> None:
+def list_matched_lines(context: CommandContext, arguments: Namespace) -> None:
     """Print the bank lines that were matched, classified or ignored."""
     rows = _get_service(context.app).matched_lines(arguments.year)
     if arguments.json:
@@ -255,7 +257,9 @@ def _find_unmatched_line(app: Application, line_id: int) -> ReconciliationLineRo
     return line
 
 
-def _record_match(context: CommandContext, arguments: Any, row: ReconciliationLineRow, *shares: BankLineShare) -> None:
+def _record_match(
+    context: CommandContext, arguments: Namespace, row: ReconciliationLineRow, *shares: BankLineShare
+) -> None:
     _get_service(context.app).match([MatchLine(line_id=row.id, shares=shares)])
     if arguments.json:
         echo_json(_serialize_line(row) | {"shares": _serialize_shares(shares)})
@@ -298,7 +302,7 @@ def _serialize_proposal(proposal: BankMatchProposal, row: ReconciliationLineRow)
     }
 
 
-def add_commands(commands: Any) -> None:
+def add_commands(commands: Subparsers) -> None:
     """Register the ``bank`` subcommands, including those that match lines."""
     bank = add_command_group(commands, "bank", _("import and reconcile bank statements"))
     import_help = _("import statements: CSV, OFX, CFONB, CAMT, HelloAsso")
@@ -331,7 +335,7 @@ def add_commands(commands: Any) -> None:
     add_matching_commands(bank)
 
 
-def import_statements(context: CommandContext, arguments: Any) -> None:
+def import_statements(context: CommandContext, arguments: Namespace) -> None:
     """Import bank statement files, each as one undoable action.
 
     A file that fails does not stop the others, but the exit code is then 1.
@@ -406,7 +410,7 @@ def _echo_statement(statement: StatementImportResult) -> None:
         echo_error(_("  Line {line} could not be read: “{cell}”.", line=line, cell=cell))
 
 
-def list_bank_lines(context: CommandContext, arguments: Any) -> None:
+def list_bank_lines(context: CommandContext, arguments: Namespace) -> None:
     """Print the bank statement lines, optionally of one account or year."""
     rows = _get_service(context.app).lines(_find_account_id(context.app, arguments.account), arguments.year)
     if arguments.json:
@@ -427,7 +431,7 @@ def list_bank_lines(context: CommandContext, arguments: Any) -> None:
     )
 
 
-def check_statements(context: CommandContext, arguments: Any) -> None:
+def check_statements(context: CommandContext, arguments: Namespace) -> None:
     """Print the bank accounts with their gaps and their balance check; exit with code 1 if there is a gap."""
     bank = _get_service(context.app)
     accounts = bank.accounts()

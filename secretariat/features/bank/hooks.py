@@ -4,14 +4,14 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Sequence
 from datetime import date, datetime
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING
 
 from secretariat.core.i18n import N_
 from secretariat.core.routes import BankLinesRoute
 from secretariat.features.bank import FEATURE
 from secretariat.features.closing.hookspecs import BALANCE_CHECKS
 from secretariat.features.dues.hookspecs import PROBABLE_PAYMENTS
-from secretariat.hookspecs.cli import CLI_COMMANDS, CliCommands
+from secretariat.hookspecs.cli import CLI_COMMANDS, CliCommands, Subparsers
 from secretariat.hookspecs.dashboard import TODO_ITEMS, TodoItem
 from secretariat.hookspecs.database import UNDO_GUARDS
 from secretariat.hookspecs.palette import PALETTE_COMMANDS, PaletteCommand
@@ -52,7 +52,7 @@ def _find_balance_issues(session: Session, span: AccountingPeriod, today: date) 
     return find_bank_issues(session, span, today)
 
 
-def _add_commands(commands: Any) -> None:
+def _add_commands(commands: Subparsers) -> None:
     from secretariat.features.bank import cli
 
     cli.add_commands(commands)

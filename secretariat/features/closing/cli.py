@@ -2,8 +2,9 @@
 
 from __future__ import annotations
 
+from argparse import Namespace
 from dataclasses import asdict
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING
 
 from secretariat.cli.command_context import (
     CommandContext,
@@ -19,12 +20,13 @@ from secretariat.core.i18n import N_, _, pgettext
 from secretariat.core.locale_formatting import format_money, format_short_date
 from secretariat.features.closing.rows import AccountingDocumentKind
 from secretariat.features.ledger.rules.periods import AccountingPeriod
+from secretariat.hookspecs.cli import Subparsers
 
 if TYPE_CHECKING:
     from secretariat.application import Application
 
 
-def add_commands(commands: Any) -> None:
+def add_commands(commands: Subparsers) -> None:
     """Register the ``accounts`` subcommands."""
     accounts = add_command_group(commands, "accounts", _("export for the accountant and lock the accounts"))
     show_parser = add_command(
@@ -53,7 +55,7 @@ def add_commands(commands: Any) -> None:
         parser.add_argument("day", metavar=_("DATE"))
 
 
-def show_accounts(context: CommandContext, arguments: Any) -> None:
+def show_accounts(context: CommandContext, arguments: Namespace) -> None:
     """Print the accounting totals of a period, its missing items and its status."""
     from secretariat.features.closing.text import (
         format_accounting_period,
@@ -87,7 +89,7 @@ def show_accounts(context: CommandContext, arguments: Any) -> None:
         echo(text)
 
 
-def show_journal(context: CommandContext, arguments: Any) -> None:
+def show_journal(context: CommandContext, arguments: Namespace) -> None:
     """Print the FEC accounting entries of a period."""
     from secretariat.features.closing.documents.export_tables import iter_fec_lines
 
@@ -119,7 +121,7 @@ def show_journal(context: CommandContext, arguments: Any) -> None:
     )
 
 
-def export_accounts(context: CommandContext, arguments: Any) -> None:
+def export_accounts(context: CommandContext, arguments: Namespace) -> None:
     """Write the accountant's ZIP file for a period and list its contents."""
     closing = context.app.closing
     target = check_document_path(arguments.target, ending=".zip")
@@ -137,13 +139,13 @@ def export_accounts(context: CommandContext, arguments: Any) -> None:
         echo(f"  {name}")
 
 
-def lock_accounts(context: CommandContext, arguments: Any) -> None:
+def lock_accounts(context: CommandContext, arguments: Namespace) -> None:
     """Lock the accounts up to the given date."""
     context.app.closing.lock(parse_date(arguments.day, DateTense.PAST, context.app.today))
     _echo_lock_status(context.app, arguments)
 
 
-def unlock_accounts(context: CommandContext, arguments: Any) -> None:
+def unlock_accounts(context: CommandContext, arguments: Namespace) -> None:
     """Unlock the accounts from the given date on, recording the reason."""
     from secretariat.features.closing.commands import UnlockAccounts
 
@@ -152,7 +154,7 @@ def unlock_accounts(context: CommandContext, arguments: Any) -> None:
     _echo_lock_status(context.app, arguments)
 
 
-def _echo_lock_status(app: Application, arguments: Any) -> None:
+def _echo_lock_status(app: Application, arguments: Namespace) -> None:
     until = app.closing.locked_until()
     if arguments.json:
         echo_json({"locked_until": until})
@@ -160,7 +162,7 @@ def _echo_lock_status(app: Application, arguments: Any) -> None:
         echo(_("Accounts locked until {date}", date=format_short_date(until)) if until else _("No period is locked."))
 
 
-def _parse_period(app: Application, arguments: Any) -> AccountingPeriod | None:
+def _parse_period(app: Application, arguments: Namespace) -> AccountingPeriod | None:
     """Return the period given by ``--from`` and ``--to`` or by ``--year``, or None without them.
 
     ``--year`` selects the financial year that begins in that calendar year.

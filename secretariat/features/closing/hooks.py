@@ -4,10 +4,10 @@ from __future__ import annotations
 
 from collections.abc import Iterable
 from types import ModuleType
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING
 
 from secretariat.features.closing import FEATURE
-from secretariat.hookspecs.cli import CLI_COMMANDS, CliCommands
+from secretariat.hookspecs.cli import CLI_COMMANDS, CliCommands, Subparsers
 from secretariat.hookspecs.database import COMMIT_VALIDATORS, MODELS
 from secretariat.hookspecs.people import PERSONAL_DATA
 
@@ -37,7 +37,7 @@ def _validate_commit(unit: WriteUnit) -> None:
     check_period_unlocked(unit)
 
 
-def _add_commands(commands: Any) -> None:
+def _add_commands(commands: Subparsers) -> None:
     from secretariat.features.closing import cli
 
     cli.add_commands(commands)

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from datetime import date, datetime
 from types import ModuleType
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING
 
 from secretariat.core.i18n import N_
 from secretariat.core.routes import DuesRoute, NewPaymentRoute, PaymentsRoute, Route
@@ -39,7 +39,7 @@ from secretariat.features.members.hookspecs import (
     WRITE_OFF_DEBTS,
     ListedPayments,
 )
-from secretariat.hookspecs.cli import CLI_COMMANDS, CliCommands
+from secretariat.hookspecs.cli import CLI_COMMANDS, CliCommands, Subparsers
 from secretariat.hookspecs.dashboard import KEY_FIGURES, TODO_ITEMS, KeyFigure, KeyFigureSource, TodoItem
 from secretariat.hookspecs.database import BEFORE_COMMIT, COMMIT_VALIDATORS, MODELS, NOTICES, UNDO_HANDLERS
 from secretariat.hookspecs.demo import DEMO_STEPS
@@ -154,11 +154,12 @@ def _read_listed_payments(session: Session, source: ListedDuesSource) -> ListedP
     return DuesPaymentImporter(session, source)
 
 
-def _add_commands(commands: Any) -> None:
-    from secretariat.features.dues.cli import dues, dues_basis, payments
+def _add_commands(commands: Subparsers) -> None:
+    from secretariat.features.dues.cli import dues, headcounts, payments, scales
 
     dues.add_commands(commands)
-    dues_basis.add_commands(commands)
+    scales.add_commands(commands)
+    headcounts.add_commands(commands)
     payments.add_commands(commands)
     payments.add_deposit_slip_commands(commands)
     dues.add_letter_commands(commands)

@@ -25,13 +25,14 @@ from secretariat.core.locale_formatting import format_date, format_money, format
 from secretariat.features.events.commands.events import DuplicateEvents
 from secretariat.features.events.rules import repetition
 from secretariat.features.events.rules.repetition import Frequency
+from secretariat.hookspecs.cli import Subparsers
 
 if TYPE_CHECKING:
     from secretariat.features.events.commands.tickets import ParticipantFile
     from secretariat.features.events.rules.participant_import.plan_types import ParticipantImportStep
 
 
-def add_import_command(events: Any) -> None:
+def add_import_command(events: Subparsers) -> None:
     """Register ``import`` under ``events``."""
     parser = add_command(
         events, "import", import_participants, _("register the people listed in a file or a text"), has_json=True
@@ -51,7 +52,7 @@ def add_import_command(events: Any) -> None:
     )
 
 
-def import_participants(context: CommandContext, arguments: Any) -> None:
+def import_participants(context: CommandContext, arguments: argparse.Namespace) -> None:
     """Register an event's participants from a file or text.
 
     Lines that need a choice by the user are reported and skipped.
@@ -173,7 +174,7 @@ def _serialize_step(step: ParticipantImportStep) -> dict[str, Any]:
     }
 
 
-def _add_document_commands(commands: Any) -> None:
+def _add_document_commands(commands: Subparsers) -> None:
     """Register the ``badges`` and ``certificates`` commands."""
     badges = add_command(commands, "badges", print_badges, _("print the badges of an event"), has_json=True)
     help_text = _("print the certificates of completion of a training")
@@ -192,7 +193,7 @@ def _parse_blank_count(text: str) -> int:
     return int(text)
 
 
-def print_badges(context: CommandContext, arguments: Any) -> None:
+def print_badges(context: CommandContext, arguments: argparse.Namespace) -> None:
     """Write an event's badges as a PDF. Raises ``UserError`` if there are none."""
     from secretariat.features.events.documents.badges import DEFAULT_BADGE_SHEET, write_badges
 
@@ -218,7 +219,7 @@ def print_badges(context: CommandContext, arguments: Any) -> None:
     echo(_("{cards}, {pages}: {file}", cards=badges, pages=pages_text, file=target))
 
 
-def print_certificates(context: CommandContext, arguments: Any) -> None:
+def print_certificates(context: CommandContext, arguments: argparse.Namespace) -> None:
     """Write a training's certificates of completion as a PDF."""
     target = check_document_path(arguments.target, ending=".pdf")
     count = context.app.attendance.write_certificates(arguments.event, target, progress=ConsoleProgress())
@@ -230,7 +231,7 @@ def print_certificates(context: CommandContext, arguments: Any) -> None:
         )
 
 
-def add_commands(commands: Any) -> None:
+def add_commands(commands: Subparsers) -> None:
     """Register ``events`` and its subcommands, ``badges`` and ``certificates``."""
     events = add_command_group(commands, "events", _("events of a year"))
     list_parser = add_command(
@@ -245,7 +246,7 @@ def add_commands(commands: Any) -> None:
     _add_document_commands(commands)
 
 
-def _add_copy_command(events: Any) -> None:
+def _add_copy_command(events: Subparsers) -> None:
     copy = add_command(events, "copy", copy_events, _("duplicate or repeat events"), has_json=True)
     copy.add_argument(
         "events", nargs="+", type=parse_positive_int, metavar="NUMBER", help=_("the number shown by “events list”")
@@ -265,11 +266,11 @@ def _add_copy_command(events: Any) -> None:
     copy.add_argument("--dry-run", action="store_true", help=_("show the result without saving anything"))
 
 
-def _get_year(context: CommandContext, arguments: Any) -> int:
+def _get_year(context: CommandContext, arguments: argparse.Namespace) -> int:
     return int(arguments.year or context.app.association.period().year)
 
 
-def list_events(context: CommandContext, arguments: Any) -> None:
+def list_events(context: CommandContext, arguments: argparse.Namespace) -> None:
     """Print a year's events with their registration and attendance counts."""
     year = _get_year(context, arguments)
     rows = context.app.events.year_rows(year)
@@ -308,7 +309,7 @@ def list_events(context: CommandContext, arguments: Any) -> None:
     )
 
 
-def write_calendar(context: CommandContext, arguments: Any) -> None:
+def write_calendar(context: CommandContext, arguments: argparse.Namespace) -> None:
     """Export a year's events as an iCalendar file."""
     target = check_document_path(arguments.target, ending=".ics")
     period = context.app.association.period(date(_get_year(context, arguments), 12, 31))
@@ -316,7 +317,7 @@ def write_calendar(context: CommandContext, arguments: Any) -> None:
     echo(ngettext("{count} event written: {file}", "{count} events written: {file}", count, file=target))
 
 
-def copy_events(context: CommandContext, arguments: Any) -> None:
+def copy_events(context: CommandContext, arguments: argparse.Namespace) -> None:
     """Copy events to new dates and print the copies; ``--dry-run`` only prints."""
     app = context.app
     defaults = context.app.events.defaults()

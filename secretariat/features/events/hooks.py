@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from datetime import date, datetime, timedelta
 from types import ModuleType
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING
 
 from secretariat.core.i18n import N_, ngettext
 from secretariat.core.routes import EventRoute, EventsRoute, NewEventRoute
@@ -21,7 +21,7 @@ from secretariat.features.mail.composer_hookspecs import COMPOSER_LETTERS
 from secretariat.features.mail.hookspecs import MAILING_KINDS, MAILING_TOPICS, MailingKind, MailingTopic
 from secretariat.features.mail.routes import ComposerRoute
 from secretariat.features.members.hookspecs import TICKET_LIST_CHECKS
-from secretariat.hookspecs.cli import CLI_COMMANDS, CliCommands
+from secretariat.hookspecs.cli import CLI_COMMANDS, CliCommands, Subparsers
 from secretariat.hookspecs.dashboard import (
     KEY_FIGURES,
     TODO_ITEMS,
@@ -89,7 +89,7 @@ def _are_ticket_headers(headers: Sequence[str]) -> bool:
     return are_ticket_sale_headers(headers)
 
 
-def _add_commands(commands: Any) -> None:
+def _add_commands(commands: Subparsers) -> None:
     from secretariat.features.events import cli
 
     cli.add_commands(commands)

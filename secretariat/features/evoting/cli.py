@@ -2,14 +2,16 @@
 
 from __future__ import annotations
 
+from argparse import Namespace
 from contextlib import suppress
 from pathlib import Path
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING
 
 from secretariat.cli.command_context import CommandContext, add_command, check_output_path
 from secretariat.cli.console import echo, echo_error, echo_saved
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import _
+from secretariat.hookspecs.cli import Subparsers
 
 if TYPE_CHECKING:
     from secretariat.application import Application
@@ -19,7 +21,7 @@ if TYPE_CHECKING:
 _TOOLS = ("belenios", "balotilo", "limesurvey", "form", "table")
 
 
-def add_commands(commands: Any) -> None:
+def add_commands(commands: Subparsers) -> None:
     """Register the ``votes`` subcommands."""
     votes = commands.add_parser("votes", help=_("manage the online votes of a meeting"))
     votes.add_argument("reference", metavar="REF")
@@ -43,7 +45,7 @@ def add_commands(commands: Any) -> None:
     import_parser.add_argument("--dry-run", action="store_true", help=_("preview the import without saving"))
 
 
-def _prepare_meeting(context: CommandContext, arguments: Any) -> int:
+def _prepare_meeting(context: CommandContext, arguments: Namespace) -> int:
     """Return the meeting's id, after creating the resolutions of its agenda as opening the meeting does."""
     meeting_id = context.app.meetings.find(arguments.reference)
     with suppress(UserError):
@@ -51,7 +53,7 @@ def _prepare_meeting(context: CommandContext, arguments: Any) -> int:
     return meeting_id
 
 
-def write_voters(context: CommandContext, arguments: Any) -> None:
+def write_voters(context: CommandContext, arguments: Namespace) -> None:
     """Export a meeting's voters in the format of an online voting tool."""
     from secretariat.features.evoting.rules.voter_list_export import VotingTool
 
@@ -62,7 +64,7 @@ def write_voters(context: CommandContext, arguments: Any) -> None:
     echo_saved(target, as_json=False)
 
 
-def show_questions(context: CommandContext, arguments: Any) -> None:
+def show_questions(context: CommandContext, arguments: Namespace) -> None:
     """Print a meeting's open questions, to be pasted into an online voting tool."""
     from secretariat.features.evoting.rules.voter_list_export import format_poll_questions
 
@@ -73,7 +75,7 @@ def show_questions(context: CommandContext, arguments: Any) -> None:
     )
 
 
-def import_votes(context: CommandContext, arguments: Any) -> None:
+def import_votes(context: CommandContext, arguments: Namespace) -> None:
     """Import online or postal votes into a meeting.
 
     No tally is shown, because the people in the room may not have voted yet.

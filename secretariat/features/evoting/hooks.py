@@ -2,14 +2,14 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING
 
 from secretariat.core.i18n import N_
 from secretariat.features.evoting import FEATURE, VOTE_FILE_EXTENSIONS
 from secretariat.features.evoting.routes import OnlineVotingRoute
 from secretariat.features.meetings.routes import MeetingStep
 from secretariat.features.meetings.ui.shared.hookspecs import MEETING_TOOLS, MeetingTool, MeetingToolRequest
-from secretariat.hookspecs.cli import CLI_COMMANDS, CliCommands
+from secretariat.hookspecs.cli import CLI_COMMANDS, CliCommands, Subparsers
 from secretariat.hookspecs.palette import PALETTE_COMMANDS, PaletteCommand
 
 if TYPE_CHECKING:
@@ -18,7 +18,7 @@ if TYPE_CHECKING:
     from secretariat.ui.page_base import Page
 
 
-def _add_commands(commands: Any) -> None:
+def _add_commands(commands: Subparsers) -> None:
     from secretariat.features.evoting import cli
 
     cli.add_commands(commands)

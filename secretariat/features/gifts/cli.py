@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from typing import Any
+from argparse import Namespace
 
 from secretariat.cli.command_context import CommandContext, add_command, add_command_group, parse_year_argument
 from secretariat.cli.console import echo, echo_json, echo_json_rows, echo_table
@@ -10,9 +10,10 @@ from secretariat.core.i18n import _
 from secretariat.core.locale_formatting import format_money, format_short_date
 from secretariat.features.gifts.rows import GiftBook
 from secretariat.features.gifts.rules import NOT_IN_NEW_CALEDONIA, TaxReceiptError
+from secretariat.hookspecs.cli import Subparsers
 
 
-def add_commands(commands: Any) -> None:
+def add_commands(commands: Subparsers) -> None:
     """Register the ``gifts`` subcommands."""
     gifts = add_command_group(commands, "gifts", _("gifts and tax receipts"))
     for name, run, text in (
@@ -29,7 +30,7 @@ def _load_book(context: CommandContext, year: int | None) -> GiftBook:
     return context.app.service(GiftsService).book(year)
 
 
-def list_gifts(context: CommandContext, arguments: Any) -> None:
+def list_gifts(context: CommandContext, arguments: Namespace) -> None:
     book = _load_book(context, arguments.year)
     rows = [(gift, gift.receipt.number if gift.receipt else "") for gift in reversed(book.gifts)]
     if arguments.json:
@@ -54,7 +55,7 @@ def list_gifts(context: CommandContext, arguments: Any) -> None:
     echo_table((_("Date"), _("Donor"), _("Amount"), _("Tax receipt")), [*lines, total])
 
 
-def list_receipts(context: CommandContext, arguments: Any) -> None:
+def list_receipts(context: CommandContext, arguments: Namespace) -> None:
     from secretariat.features.gifts.summaries import format_receipt_state
 
     book = _load_book(context, arguments.year)
@@ -76,7 +77,7 @@ def list_receipts(context: CommandContext, arguments: Any) -> None:
     )
 
 
-def show_declaration(context: CommandContext, arguments: Any) -> None:
+def show_declaration(context: CommandContext, arguments: Namespace) -> None:
     """Print the number and total of a year's receipts, and the deadline. Raises ``TaxReceiptError`` outside France."""
     from secretariat.features.gifts.summaries import format_declaration, format_declaration_deadline
 

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from datetime import date, datetime
 from types import ModuleType
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING
 
 from secretariat.core.i18n import N_, ngettext
 from secretariat.core.routes import Route
@@ -15,7 +15,7 @@ from secretariat.features.mail.composer_hookspecs import COMPOSER_LETTERS
 from secretariat.features.mail.hookspecs import MAILING_KINDS, MailingKind
 from secretariat.features.mail.routes import ComposerRoute
 from secretariat.features.members_tab.hookspecs import TIMELINE_ENTRIES
-from secretariat.hookspecs.cli import CLI_COMMANDS, CliCommands
+from secretariat.hookspecs.cli import CLI_COMMANDS, CliCommands, Subparsers
 from secretariat.hookspecs.dashboard import TODO_ITEMS, TodoItem
 from secretariat.hookspecs.database import COMMIT_VALIDATORS, MODELS, NOTICES, UNDO_HANDLERS
 from secretariat.hookspecs.demo import DEMO_STEPS
@@ -89,7 +89,7 @@ def _get_undo_handlers() -> dict[str, UndoHandler]:
     return {UNDO_RECEIPTS: undo_receipts}
 
 
-def _add_commands(commands: Any) -> None:
+def _add_commands(commands: Subparsers) -> None:
     from secretariat.features.gifts.cli import add_commands
 
     add_commands(commands)

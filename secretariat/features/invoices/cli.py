@@ -2,8 +2,9 @@
 
 from __future__ import annotations
 
+from argparse import Namespace
 from collections.abc import Sequence
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING
 
 from secretariat.cli.command_context import (
     CommandContext,
@@ -19,6 +20,7 @@ from secretariat.core.locale_formatting import format_money, format_short_date
 from secretariat.features.dues.cli.dues import find_due_by_reference
 from secretariat.features.invoices.commands import CreditInvoice, IssueInvoices
 from secretariat.features.ledger.rules.invoice_tax import Taxation
+from secretariat.hookspecs.cli import Subparsers
 
 if TYPE_CHECKING:
     from secretariat.application import Application
@@ -26,7 +28,7 @@ if TYPE_CHECKING:
     from secretariat.features.ledger.rows.invoices import InvoiceRow
 
 
-def add_commands(commands: Any) -> None:
+def add_commands(commands: Subparsers) -> None:
     """Register the ``invoices`` subcommands."""
     invoices = add_command_group(commands, "invoices", _("invoices and credit notes"))
     list_parser = add_command(
@@ -57,7 +59,7 @@ def add_commands(commands: Any) -> None:
     )
 
 
-def list_invoices(context: CommandContext, arguments: Any) -> None:
+def list_invoices(context: CommandContext, arguments: Namespace) -> None:
     """Print the invoices and credit notes, optionally of one year."""
     rows = _get_service(context.app).invoices().rows
     _echo_invoices(
@@ -71,7 +73,7 @@ def list_invoices(context: CommandContext, arguments: Any) -> None:
     )
 
 
-def issue_invoices(context: CommandContext, arguments: Any) -> None:
+def issue_invoices(context: CommandContext, arguments: Namespace) -> None:
     """Issue invoices for the given receivables. One that is already invoiced keeps its invoice."""
     from secretariat.features.invoices.rules import format_undeliverable_invoice_warning
 
@@ -88,7 +90,7 @@ def issue_invoices(context: CommandContext, arguments: Any) -> None:
         echo_error(warning)
 
 
-def credit_invoice(context: CommandContext, arguments: Any) -> None:
+def credit_invoice(context: CommandContext, arguments: Namespace) -> None:
     """Cancel an invoice with a credit note."""
     command = CreditInvoice(
         id=_find_invoice(context.app, arguments.number).id,
@@ -98,7 +100,7 @@ def credit_invoice(context: CommandContext, arguments: Any) -> None:
     _echo_invoices(context.app, (_get_service(context.app).credit_invoice(command),), arguments)
 
 
-def print_invoice(context: CommandContext, arguments: Any) -> None:
+def print_invoice(context: CommandContext, arguments: Namespace) -> None:
     """Write an invoice or a credit note as a PDF."""
     target = check_document_path(arguments.target, ending=".pdf")
     invoice = _find_invoice(context.app, arguments.number)
@@ -113,7 +115,7 @@ def _find_invoice(app: Application, number: str) -> InvoiceRow:
     return invoice
 
 
-def _echo_invoices(app: Application, ids: Sequence[int], arguments: Any) -> None:
+def _echo_invoices(app: Application, ids: Sequence[int], arguments: Namespace) -> None:
     book = _get_service(app).invoices()
     wanted_ids = set(ids)
     rows = [row for row in book.rows if row.id in wanted_ids]

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Mapping
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING
 
 from secretariat.core.i18n import N_
 from secretariat.features.dues.ui.shared.hookspecs import DUE_MENUS, DueActionsBuilder
@@ -14,7 +14,7 @@ from secretariat.features.mail.composer_hookspecs import COMPOSER_LETTERS
 from secretariat.features.mail.hookspecs import MAILING_KINDS, MailingKind
 from secretariat.features.mail.routes import ComposerRoute
 from secretariat.features.members_tab.hookspecs import TIMELINE_ENTRIES
-from secretariat.hookspecs.cli import CLI_COMMANDS, CliCommands
+from secretariat.hookspecs.cli import CLI_COMMANDS, CliCommands, Subparsers
 from secretariat.hookspecs.palette import PALETTE_COMMANDS, PaletteCommand
 from secretariat.hookspecs.search import SEARCH_SOURCES, SearchEntry
 from secretariat.hookspecs.window import PAGES, PageSpec, Tab
@@ -32,7 +32,7 @@ if TYPE_CHECKING:
     from secretariat.ui.page_base import Page
 
 
-def _add_commands(commands: Any) -> None:
+def _add_commands(commands: Subparsers) -> None:
     from secretariat.features.invoices import cli
 
     cli.add_commands(commands)

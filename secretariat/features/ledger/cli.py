@@ -2,10 +2,11 @@
 
 from __future__ import annotations
 
+from argparse import Namespace
 from collections.abc import Sequence
 from datetime import date
 from decimal import Decimal
-from typing import TYPE_CHECKING, Any, TypeVar
+from typing import TYPE_CHECKING, TypeVar
 
 from secretariat.cli.command_context import (
     CommandContext,
@@ -37,6 +38,7 @@ from secretariat.features.ledger.report_tables import (
 from secretariat.features.ledger.rows.book import AccountRow, FinanceCategoryRow
 from secretariat.features.ledger.rows.financial_report import FinancialReport
 from secretariat.features.ledger.rules.kinds import AccountingBasis, AccountKind, CategoryKind
+from secretariat.hookspecs.cli import Subparsers
 
 if TYPE_CHECKING:
     from secretariat.application import Application
@@ -44,7 +46,7 @@ if TYPE_CHECKING:
 Named = TypeVar("Named", AccountRow, FinanceCategoryRow)
 
 
-def add_commands(commands: Any) -> None:
+def add_commands(commands: Subparsers) -> None:
     """Register the ``finance`` subcommands."""
     finance = add_command_group(commands, "finance", _("accounts, income, expenses and the financial report"))
     accounts = add_command_group(finance, "account", _("manage the accounts: bank, savings, cash"))
@@ -96,7 +98,7 @@ def add_commands(commands: Any) -> None:
     report.add_argument("--xlsx", metavar=_("FILE"))
 
 
-def print_report(context: CommandContext, arguments: Any) -> None:
+def print_report(context: CommandContext, arguments: Namespace) -> None:
     ledger = context.app.ledger
     report = ledger.report(arguments.year, AccountingBasis(arguments.basis) if arguments.basis else None)
     if arguments.pdf:
@@ -146,7 +148,7 @@ def _build_report_json(report: FinancialReport) -> dict[str, object]:
     }
 
 
-def print_accounts(context: CommandContext, arguments: Any) -> None:
+def print_accounts(context: CommandContext, arguments: Namespace) -> None:
     rows = context.app.ledger.accounts()
     currency = context.app.association.detail().currency
     if arguments.json:
@@ -155,7 +157,7 @@ def print_accounts(context: CommandContext, arguments: Any) -> None:
         echo_table((_("Account"), _("Balance")), [(row.name, format_money(row.balance, currency)) for row in rows])
 
 
-def print_categories(context: CommandContext, arguments: Any) -> None:
+def print_categories(context: CommandContext, arguments: Namespace) -> None:
     rows = context.app.ledger.categories()
     if arguments.json:
         echo_json_rows(rows, "name kind number=ledger_number")
@@ -163,7 +165,7 @@ def print_categories(context: CommandContext, arguments: Any) -> None:
         echo_table((_("Category"), _("Number")), [(row.name, row.ledger_number) for row in rows])
 
 
-def add_account(context: CommandContext, arguments: Any) -> None:
+def add_account(context: CommandContext, arguments: Namespace) -> None:
     app = context.app
     command = SaveAccount(
         name=arguments.name,
@@ -175,7 +177,7 @@ def add_account(context: CommandContext, arguments: Any) -> None:
     _echo_saved(arguments, app.ledger.save_account(command), _("Account saved: {name}", name=command.name))
 
 
-def add_category(context: CommandContext, arguments: Any) -> None:
+def add_category(context: CommandContext, arguments: Namespace) -> None:
     """Add a category; one that exists already under that name is kept and shown."""
     ledger = context.app.ledger
     kind = CategoryKind(arguments.kind)
@@ -187,7 +189,7 @@ def add_category(context: CommandContext, arguments: Any) -> None:
     _echo_saved(arguments, ledger.save_category(command), _("Category saved: {name}", name=command.name))
 
 
-def record_income_or_expense(context: CommandContext, arguments: Any) -> None:
+def record_income_or_expense(context: CommandContext, arguments: Namespace) -> None:
     app = context.app
     amount = _parse_positive_amount(context.app, arguments.amount)
     # A supplier's refund is an income in an expense category, but a namesake of the same side comes first.
@@ -200,7 +202,7 @@ def record_income_or_expense(context: CommandContext, arguments: Any) -> None:
     _save_transaction(app, arguments, arguments.account, split)
 
 
-def record_refund(context: CommandContext, arguments: Any) -> None:
+def record_refund(context: CommandContext, arguments: Namespace) -> None:
     app = context.app
     command = RecordRefund(
         transaction_id=arguments.id,
@@ -213,7 +215,7 @@ def record_refund(context: CommandContext, arguments: Any) -> None:
     _echo_saved(arguments, app.ledger.record_refund(command), _("Transaction recorded"))
 
 
-def record_transfer(context: CommandContext, arguments: Any) -> None:
+def record_transfer(context: CommandContext, arguments: Namespace) -> None:
     app = context.app
     source = find_by_name(app.ledger.accounts(), arguments.source)
     split = SplitDraft(_parse_positive_amount(app, arguments.amount), account_id=source.id)
@@ -229,7 +231,7 @@ def find_by_name(rows: Sequence[Named], name: str) -> Named:
     raise NotFoundError(N_("“{name}” does not exist. Choose among: {names}."), name=name, names=names)
 
 
-def _save_transaction(app: Application, arguments: Any, account: str, split: SplitDraft) -> None:
+def _save_transaction(app: Application, arguments: Namespace, account: str, split: SplitDraft) -> None:
     command = SaveTransaction(
         paid_on=_parse_day(app, arguments.on),
         account_id=find_by_name(app.ledger.accounts(), account).id,
@@ -240,7 +242,7 @@ def _save_transaction(app: Application, arguments: Any, account: str, split: Spl
     _echo_saved(arguments, app.ledger.save_transaction(command), _("Transaction recorded"))
 
 
-def _echo_saved(arguments: Any, record_id: int, message: str) -> None:
+def _echo_saved(arguments: Namespace, record_id: int, message: str) -> None:
     if arguments.json:
         echo_json({"id": record_id})
     else:

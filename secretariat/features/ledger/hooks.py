@@ -5,10 +5,10 @@ from __future__ import annotations
 from collections.abc import Iterable, Sequence
 from datetime import date, datetime
 from types import ModuleType
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING
 
 from secretariat.features.ledger import FEATURE
-from secretariat.hookspecs.cli import CLI_COMMANDS, CliCommands
+from secretariat.hookspecs.cli import CLI_COMMANDS, CliCommands, Subparsers
 from secretariat.hookspecs.database import BEFORE_COMMIT, COMMIT_VALIDATORS, MODELS, NOTICES, UNDO_GUARDS, UNDO_HANDLERS
 from secretariat.hookspecs.demo import DEMO_STEPS
 from secretariat.hookspecs.people import PERSONAL_DATA
@@ -96,7 +96,7 @@ def _iter_transaction_entries(session: Session, now: datetime, today: date) -> I
     return iter_transaction_entries(session, now, today)
 
 
-def _add_commands(commands: Any) -> None:
+def _add_commands(commands: Subparsers) -> None:
     from secretariat.features.ledger.cli import add_commands
 
     add_commands(commands)

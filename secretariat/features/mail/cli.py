@@ -4,10 +4,11 @@ from __future__ import annotations
 
 import getpass
 import sys
+from argparse import Namespace
 from collections.abc import Sequence
 from dataclasses import asdict
 from pathlib import Path
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING
 
 from secretariat.cli.command_context import (
     CommandContext,
@@ -29,6 +30,7 @@ from secretariat.features.mail.rows import MailingRow, MessageRow
 from secretariat.features.mail.rules.message_states import MessageState, SendingHaltReason
 from secretariat.features.mail.rules.smtp import RELAYS
 from secretariat.features.members.rules.members import Channel
+from secretariat.hookspecs.cli import Subparsers
 
 if TYPE_CHECKING:
     from secretariat.application import Application
@@ -40,7 +42,7 @@ if TYPE_CHECKING:
 _MAX_REPORT_BYTES = 10_000_000
 
 
-def add_commands(commands: Any) -> None:
+def add_commands(commands: Subparsers) -> None:
     """Register the ``mail`` subcommands."""
     mail = add_command_group(commands, "mail", _("e-mails and letters"))
     list_parser = add_command(mail, "list", list_mailings, _("list the mailings, newest first"), has_json=True)
@@ -76,7 +78,7 @@ def add_commands(commands: Any) -> None:
     account.add_argument("--refusals", action="store_true", help=_("detect undelivered e-mails in this mailbox"))
 
 
-def list_mailings(context: CommandContext, arguments: Any) -> None:
+def list_mailings(context: CommandContext, arguments: Namespace) -> None:
     """Print the mailings, newest first."""
     rows = context.app.outbox.mailings(arguments.search)
     if arguments.json:
@@ -106,7 +108,7 @@ def _format_state_counts(row: MailingRow) -> str:
     return ", ".join(f"{_(state.label).lower()} {count}" for state, count in counts.items() if count)
 
 
-def show_mailing(context: CommandContext, arguments: Any) -> None:
+def show_mailing(context: CommandContext, arguments: Namespace) -> None:
     """Print a mailing's recipients and the delivery state of each message."""
     rows = context.app.outbox.messages(context.app.outbox.mailing(arguments.mailing).id)
     if arguments.json:
@@ -138,7 +140,7 @@ def show_mailing(context: CommandContext, arguments: Any) -> None:
     )
 
 
-def send_queued_mail(context: CommandContext, arguments: Any) -> None:
+def send_queued_mail(context: CommandContext, arguments: Namespace) -> None:
     """Send the queued e-mails that are due; with ``--dry-run``, only count those waiting.
 
     Raises ``InfrastructureError`` after the report if sending stopped or an e-mail was not accepted.
@@ -191,7 +193,7 @@ def _echo_holds(app: Application) -> None:
             echo_error(_("To send them from this computer, run “mail release {number}”.", number=str(row.id)))
 
 
-def release_mailing(context: CommandContext, arguments: Any) -> None:
+def release_mailing(context: CommandContext, arguments: Namespace) -> None:
     """Tell the risk of sending a mailing's held e-mails and, with ``--yes``, queue them on this computer."""
     app = context.app
     if hold := app.outbox.mailing(arguments.mailing).hold:
@@ -210,7 +212,7 @@ def _ask_passwords(app: Application) -> None:
             save_password(account.keyring_key, getpass.getpass(_("Password of {address}: ", address=account.address)))
 
 
-def mark_as_sent(context: CommandContext, arguments: Any) -> None:
+def mark_as_sent(context: CommandContext, arguments: Namespace) -> None:
     """Record that a mailing's letters were posted or its drafts were sent."""
     app = context.app
     sent_on = parse_date(arguments.on, DateTense.PAST, app.today) if arguments.on else None
@@ -218,7 +220,7 @@ def mark_as_sent(context: CommandContext, arguments: Any) -> None:
     echo(ngettext("{count} message marked as sent", "{count} messages marked as sent", count))
 
 
-def send_again(context: CommandContext, arguments: Any) -> None:
+def send_again(context: CommandContext, arguments: Namespace) -> None:
     """Queue again the messages of a mailing that are ready to be resent or, if none is, the refused e-mails."""
     outbox = context.app.outbox
     rows = outbox.messages(arguments.mailing)
@@ -239,13 +241,13 @@ def send_again(context: CommandContext, arguments: Any) -> None:
             echo_error(_("The message to {name} may already have been sent, so it is not resent.", name=row.name))
 
 
-def forget_refusals(context: CommandContext, arguments: Any) -> None:
+def forget_refusals(context: CommandContext, arguments: Namespace) -> None:
     """Forget the refusals of a mailing, so that their addresses are used again."""
     count = context.app.outbox.forget_refusals(arguments.mailing)
     echo(ngettext("{count} bounce dismissed", "{count} bounces dismissed", count))
 
 
-def read_report(context: CommandContext, arguments: Any) -> None:
+def read_report(context: CommandContext, arguments: Namespace) -> None:
     """Process an .eml file that holds a bounce or an unsubscribe request."""
     try:
         content = read_user_file(Path(arguments.file), _MAX_REPORT_BYTES)
@@ -264,7 +266,7 @@ def _echo_bounce_reason(row: MessageRow) -> None:
     echo(_("{name}: {reason}", name=row.name, reason=_(row.trouble.label) if row.trouble else row.reply))
 
 
-def read_bounces(context: CommandContext, arguments: Any) -> None:
+def read_bounces(context: CommandContext, arguments: Namespace) -> None:
     """Fetch bounces and unsubscribe requests from the mailboxes and print them."""
     app = context.app
     if not any(account.incoming for account in app.accounts()):
@@ -283,7 +285,7 @@ def read_bounces(context: CommandContext, arguments: Any) -> None:
         raise InfrastructureError(N_("{name}: {reason}"), name=address, reason=trouble)
 
 
-def set_up_mail_account(context: CommandContext, arguments: Any) -> None:
+def set_up_mail_account(context: CommandContext, arguments: Namespace) -> None:
     """Test a sender account and save it.
 
     The password is prompted for, or read from standard input. For Microsoft, the link of the sign-in page is printed.
@@ -316,7 +318,7 @@ def set_up_mail_account(context: CommandContext, arguments: Any) -> None:
         echo_error(_("This computer has no keyring: the password is asked for again at the next start."))
 
 
-def _build_account(context: CommandContext, arguments: Any) -> MailAccount:
+def _build_account(context: CommandContext, arguments: Namespace) -> MailAccount:
     """Build the account that the arguments describe, or print how to get what is missing and raise ``UserError``."""
     from secretariat.core.identifier_validation import check_email
     from secretariat.features.mail import account_advice, accounts

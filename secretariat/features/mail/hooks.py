@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator, Sequence
 from datetime import date, datetime
 from types import ModuleType
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING
 
 from secretariat.core.i18n import N_, _
 from secretariat.features.mail import FEATURE
@@ -19,7 +19,7 @@ from secretariat.features.mail.routes import (
     TemplatesRoute,
 )
 from secretariat.hookspecs.background import BACKGROUND_WORKERS, BackgroundWorker
-from secretariat.hookspecs.cli import CLI_COMMANDS, CliCommands
+from secretariat.hookspecs.cli import CLI_COMMANDS, CliCommands, Subparsers
 from secretariat.hookspecs.dashboard import FIRST_STEPS, TODO_ITEMS, FirstStep, TodoItem
 from secretariat.hookspecs.database import MODELS, NOTICES, UNDO_GUARDS, UNDO_HANDLERS
 from secretariat.hookspecs.palette import PALETTE_COMMANDS, PaletteCommand
@@ -90,7 +90,7 @@ def _check_replay(unit: WriteUnit, changes: Sequence[RowChange]) -> None:
     guard_sent_messages(unit, changes)
 
 
-def _add_commands(commands: Any) -> None:
+def _add_commands(commands: Subparsers) -> None:
     from secretariat.features.mail import cli
 
     cli.add_commands(commands)

@@ -6,7 +6,7 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from contextlib import AbstractContextManager
 from datetime import date, datetime
 from types import ModuleType
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING
 
 from secretariat.core.i18n import N_
 from secretariat.core.routes import MeetingsRoute, StatutesRoute
@@ -33,7 +33,7 @@ from secretariat.features.meetings.routes import (
     SendShortMinutesRoute,
     StatuteSettingsRoute,
 )
-from secretariat.hookspecs.cli import CLI_COMMANDS, CliCommands
+from secretariat.hookspecs.cli import CLI_COMMANDS, CliCommands, Subparsers
 from secretariat.hookspecs.dashboard import (
     KEY_FIGURES,
     TODO_ITEMS,
@@ -147,19 +147,19 @@ def _find_next_vote(session: Session, on: date) -> date | None:
     return find_next_vote_requiring_dues(session, on)
 
 
-def _add_meeting_commands(commands: Any) -> None:
+def _add_meeting_commands(commands: Subparsers) -> None:
     from secretariat.features.meetings.cli.meetings import add_commands
 
     add_commands(commands)
 
 
-def _add_assembly_commands(commands: Any) -> None:
+def _add_assembly_commands(commands: Subparsers) -> None:
     from secretariat.features.meetings.cli.general_assembly import add_commands
 
     add_commands(commands)
 
 
-def _add_vote_commands(commands: Any) -> None:
+def _add_vote_commands(commands: Subparsers) -> None:
     from secretariat.features.meetings.cli.votes import add_commands
 
     add_commands(commands)

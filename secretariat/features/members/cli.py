@@ -2,7 +2,8 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING, Any
+from argparse import Namespace
+from typing import TYPE_CHECKING
 
 from secretariat.cli.command_context import (
     CommandContext,
@@ -14,12 +15,13 @@ from secretariat.cli.command_context import (
 from secretariat.cli.console import ConsoleProgress, echo
 from secretariat.core.errors import NotFoundError
 from secretariat.core.i18n import N_, _, ngettext
+from secretariat.hookspecs.cli import Subparsers
 
 if TYPE_CHECKING:
     from secretariat.application import Application
 
 
-def add_commands(commands: Any) -> None:
+def add_commands(commands: Subparsers) -> None:
     """Register ``cards``."""
     cards = add_command(commands, "cards", print_cards, _("print the membership cards"))
     cards.add_argument("target", metavar="TARGET.pdf")
@@ -29,7 +31,7 @@ def add_commands(commands: Any) -> None:
     cards.add_argument("--start", type=parse_positive_int, default=1, metavar="N", help=first_cell)
 
 
-def print_cards(context: CommandContext, arguments: Any) -> None:
+def print_cards(context: CommandContext, arguments: Namespace) -> None:
     """Write a year's membership cards as a PDF."""
     target = check_document_path(arguments.target, ending=".pdf")
     printed = context.app.print_cards(

@@ -5,13 +5,13 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator
 from datetime import date, datetime
 from types import ModuleType
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING
 
 from secretariat.core.i18n import N_
 from secretariat.features.association.hookspecs import MEMBER_KIND_CHECKS
 from secretariat.features.members import FEATURE
 from secretariat.features.members.routes import CustomFieldsRoute
-from secretariat.hookspecs.cli import CLI_COMMANDS, CliCommands
+from secretariat.hookspecs.cli import CLI_COMMANDS, CliCommands, Subparsers
 from secretariat.hookspecs.database import MODELS, NOTICES
 from secretariat.hookspecs.demo import DEMO_STEPS
 from secretariat.hookspecs.palette import PALETTE_SUGGESTIONS, PaletteSuggestion
@@ -54,7 +54,7 @@ def _iter_notices(unit: WriteUnit) -> Iterator[str]:
     yield from build_members_notices(unit)
 
 
-def _add_commands(commands: Any) -> None:
+def _add_commands(commands: Subparsers) -> None:
     from secretariat.features.members import cli
 
     cli.add_commands(commands)

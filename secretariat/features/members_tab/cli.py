@@ -3,10 +3,10 @@
 from __future__ import annotations
 
 import re
-from argparse import SUPPRESS
+from argparse import SUPPRESS, Namespace
 from collections.abc import Iterator, Sequence
 from pathlib import Path
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING
 
 from secretariat.cli.command_context import (
     CommandContext,
@@ -23,6 +23,7 @@ from secretariat.core.locale_formatting import format_money, format_number, form
 from secretariat.core.text_normalization import matches_search_key, normalize
 from secretariat.features.members.rules.errors import NoNameColumnError, NotMemberListError, TicketListError
 from secretariat.features.members_tab.member_display_status import STATUS_LABELS, MemberStatus, format_payment_status
+from secretariat.hookspecs.cli import Subparsers
 
 if TYPE_CHECKING:
     from datetime import date
@@ -34,7 +35,7 @@ if TYPE_CHECKING:
     from secretariat.importing.values import ValueQuestion
 
 
-def list_saved_lists(context: CommandContext, arguments: Any) -> None:
+def list_saved_lists(context: CommandContext, arguments: Namespace) -> None:
     """Print the saved member lists with their sizes and criteria."""
     from secretariat.features.members_tab.member_filter_evaluation import (
         build_filter_fields,
@@ -61,7 +62,7 @@ def list_saved_lists(context: CommandContext, arguments: Any) -> None:
         echo_table((_("Name"), _("Members"), _("Criteria")), lines)
 
 
-def parse_member_filter(app: Application, arguments: Any) -> MemberPredicate | None:
+def parse_member_filter(app: Application, arguments: Namespace) -> MemberPredicate | None:
     """Build a member predicate from ``--list`` and ``--where``; with ``--save``, also save the criteria.
 
     Returns None if none of these options is given.
@@ -117,7 +118,7 @@ class ColumnMappingOptionError(UserError):
     """Raised when ``--map`` is needed, or is not of the form HEADER=field."""
 
 
-def add_commands(commands: Any) -> None:
+def add_commands(commands: Subparsers) -> None:
     """Register the ``members`` subcommands."""
     members = add_command_group(commands, "members", _("list, import, export members"))
     list_parser = add_command(members, "list", list_members, _("list the members"), has_json=True)
@@ -169,7 +170,7 @@ def add_commands(commands: Any) -> None:
     export_parser.add_argument("--with-former", action="store_true", help=_("include former members"))
 
 
-def list_members(context: CommandContext, arguments: Any) -> None:
+def list_members(context: CommandContext, arguments: Namespace) -> None:
     """Print the members that match the filters, or suggest similar names if there are none."""
     predicate = parse_member_filter(context.app, arguments) or (lambda row: row.has_left is arguments.former)
     filtered_rows = [row for row in context.app.overview.rows() if predicate(row)]
@@ -234,7 +235,7 @@ def _echo_persons(app: Application, rows: Sequence[MemberRow]) -> None:
     )
 
 
-def import_members(context: CommandContext, arguments: Any) -> None:
+def import_members(context: CommandContext, arguments: Namespace) -> None:
     """Import members from a spreadsheet or vCard file and print a report of the changes."""
     from secretariat.features.members.importing.rate_matching import UnknownActivitiesError, UnknownRatesError
     from secretariat.features.members.importing.rows import get_default_payment_date
@@ -342,7 +343,7 @@ def _parse_price_options(app: Application, options: Sequence[str]) -> dict[str, 
     return rates
 
 
-def _parse_import_answers(app: Application, arguments: Any) -> ImportAnswers:
+def _parse_import_answers(app: Application, arguments: Namespace) -> ImportAnswers:
     from secretariat.core.date_parsing import DateTense, parse_date
     from secretariat.features.members.importing.rows import ImportAnswers
     from secretariat.importing.values import normalize_value
@@ -365,7 +366,7 @@ def _parse_import_answers(app: Application, arguments: Any) -> ImportAnswers:
     )
 
 
-def _iter_import_notes(report: ImportReport, arguments: Any, paid_on: date) -> Iterator[str]:
+def _iter_import_notes(report: ImportReport, arguments: Namespace, paid_on: date) -> Iterator[str]:
     """Yield the sentences on an import's season, rates, households, new fields and payments."""
     season = report.season
     if season.label:
@@ -408,7 +409,7 @@ IMPORT_COUNT_LABELS = {
 }
 
 
-def import_photos(context: CommandContext, arguments: Any) -> None:
+def import_photos(context: CommandContext, arguments: Namespace) -> None:
     """Import a folder of photographs. Raises ``UserError`` afterwards if some were left out."""
     report = context.app.photos.import_folder(Path(arguments.folder), ConsoleProgress())
     echo(report.format_count())
@@ -418,7 +419,7 @@ def import_photos(context: CommandContext, arguments: Any) -> None:
         raise UserError(N_("Some pictures were left out."))
 
 
-def export_members(context: CommandContext, arguments: Any) -> None:
+def export_members(context: CommandContext, arguments: Namespace) -> None:
     """Export members to a CSV, XLSX, ODS or vCard file."""
     target = check_document_path(arguments.target)
     result = context.app.overview.export_members(

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Mapping, Sequence
 from datetime import datetime
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING
 
 from secretariat.core.i18n import N_, _
 from secretariat.core.routes import MembersImportRoute, MembersRoute, NewMemberRoute, Route
@@ -22,7 +22,7 @@ from secretariat.features.members_tab.routes import (
     PrintLabelsRoute,
     UnreachableMembersRoute,
 )
-from secretariat.hookspecs.cli import CLI_COMMANDS, CliCommands
+from secretariat.hookspecs.cli import CLI_COMMANDS, CliCommands, Subparsers
 from secretariat.hookspecs.dashboard import (
     FIRST_STEPS,
     KEY_FIGURES,
@@ -51,7 +51,7 @@ if TYPE_CHECKING:
     from secretariat.ui.widgets.inspector_items import ListEntry
 
 
-def _add_commands(commands: Any) -> None:
+def _add_commands(commands: Subparsers) -> None:
     from secretariat.features.members_tab import cli
 
     cli.add_commands(commands)

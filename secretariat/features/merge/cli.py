@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from argparse import Namespace
 from typing import TYPE_CHECKING, Any
 
 from secretariat.cli.command_context import CommandContext, CommandFailedError, add_command
@@ -9,12 +10,13 @@ from secretariat.cli.console import echo, echo_error, echo_json, echo_json_rows,
 from secretariat.core.errors import NotFoundError, UserError
 from secretariat.core.i18n import N_, _, ngettext
 from secretariat.core.locale_formatting import NOTHING, format_list, format_short_date
+from secretariat.hookspecs.cli import Subparsers
 
 if TYPE_CHECKING:
     from secretariat.features.merge.rows import FieldComparison, MergeEffect, MergePreview
 
 
-def add_commands(commands: Any) -> None:
+def add_commands(commands: Subparsers) -> None:
     """Register the ``merge`` command."""
     help_text = _("merge two records, or list duplicates if no numbers are given")
     parser = add_command(commands, "merge", run_merge_command, help_text, has_json=True)
@@ -39,7 +41,7 @@ def add_commands(commands: Any) -> None:
     exclusive_group.add_argument("--done", action="store_true", help=_("list past merges"))
 
 
-def run_merge_command(context: CommandContext, arguments: Any) -> None:
+def run_merge_command(context: CommandContext, arguments: Namespace) -> None:
     """Merge two members, undo a merge, mark two as distinct, or list duplicates or past merges."""
     if arguments.separate:
         _unmerge(context, arguments)
@@ -58,7 +60,7 @@ def run_merge_command(context: CommandContext, arguments: Any) -> None:
         _merge_members(context, arguments)
 
 
-def _list_duplicates(context: CommandContext, arguments: Any) -> None:
+def _list_duplicates(context: CommandContext, arguments: Namespace) -> None:
     duplicates = context.app.members.duplicates()
     if arguments.json:
         echo_json_rows(duplicates, "number name other_number other_name=other")
@@ -69,7 +71,7 @@ def _list_duplicates(context: CommandContext, arguments: Any) -> None:
     echo(ngettext("{count} probable duplicate", "{count} probable duplicates", len(duplicates)))
 
 
-def _list_merges(context: CommandContext, arguments: Any) -> None:
+def _list_merges(context: CommandContext, arguments: Namespace) -> None:
     merges = context.app.merge.merges()
     if arguments.json:
         echo_json_rows(merges, "number name kept merged_on")
@@ -78,7 +80,7 @@ def _list_merges(context: CommandContext, arguments: Any) -> None:
         echo_table((_("No."), _("Name"), _("Merged with"), _("Date")), lines)
 
 
-def _merge_members(context: CommandContext, arguments: Any) -> None:
+def _merge_members(context: CommandContext, arguments: Namespace) -> None:
     from secretariat.features.merge.commands import MergeRecords
 
     merge_service = context.app.merge
@@ -139,7 +141,7 @@ def _merge_members(context: CommandContext, arguments: Any) -> None:
     )
 
 
-def _unmerge(context: CommandContext, arguments: Any) -> None:
+def _unmerge(context: CommandContext, arguments: Namespace) -> None:
     merge_service = context.app.merge
     numbers = [number.lstrip("0") for number in arguments.numbers]
     merge_row = next((row for row in merge_service.merges() if [row.number.lstrip("0")] == numbers), None)
@@ -187,7 +189,7 @@ def _format_consequences(lines: tuple[MergeEffect, ...]) -> list[str]:
     return [" · ".join(filter(None, (line.title, line.detail))) for line in lines]
 
 
-def _echo_result(context: CommandContext, arguments: Any, payload: dict[str, Any]) -> None:
+def _echo_result(context: CommandContext, arguments: Namespace, payload: dict[str, Any]) -> None:
     if arguments.json:
         echo_json(payload | {"dry_run": arguments.dry_run})
     else:

@@ -2,10 +2,10 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING
 
 from secretariat.features.merge import FEATURE
-from secretariat.hookspecs.cli import CLI_COMMANDS, CliCommands
+from secretariat.hookspecs.cli import CLI_COMMANDS, CliCommands, Subparsers
 from secretariat.hookspecs.database import COMMIT_VALIDATORS, UNDO_HANDLERS
 
 if TYPE_CHECKING:
@@ -27,7 +27,7 @@ def _get_undo_handlers() -> dict[str, UndoHandler]:
     return {SEPARATION: undo_merge}
 
 
-def _add_commands(commands: Any) -> None:
+def _add_commands(commands: Subparsers) -> None:
     from secretariat.features.merge import cli
 
     cli.add_commands(commands)

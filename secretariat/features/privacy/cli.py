@@ -2,13 +2,15 @@
 
 from __future__ import annotations
 
+from argparse import ArgumentParser, Namespace
 from datetime import date
 from textwrap import indent
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING
 
 from secretariat.cli.command_context import (
     CommandContext,
     CommandFailedError,
+    CommandHandler,
     add_command,
     add_command_group,
     check_document_path,
@@ -23,6 +25,7 @@ from secretariat.core.i18n import N_, _
 from secretariat.core.locale_formatting import format_list, format_short_date
 from secretariat.core.text_normalization import is_same_name, matches_search_key, search_key
 from secretariat.features.privacy.rules.data_rights import DataSubjectRight, RetentionCategory
+from secretariat.hookspecs.cli import Subparsers
 
 if TYPE_CHECKING:
     from collections.abc import Sequence
@@ -35,13 +38,13 @@ _REQUEST_JSON_KEYS = "id name email kind received_on due_on identity extended=is
 _NOT_WIPED = N_("The traces of the erased data could not be removed. Close the other windows, then run “privacy wipe”.")
 
 
-def add_commands(commands: Any) -> None:
+def add_commands(commands: Subparsers) -> None:
     """Register the ``privacy`` subcommands."""
     privacy = add_command_group(commands, "privacy", _("manage personal data"))
     person_metavar = _("PERSON")
     person_help = _("a name, an e-mail address, a member number, or # and the id that “privacy people” gives")
 
-    def add(name: str, run: Any, help_text: str) -> Any:
+    def add(name: str, run: CommandHandler, help_text: str) -> ArgumentParser:
         return add_command(privacy, name, run, help_text, has_json=True)
 
     add("people", list_people, _("list all people and the end of their retention period")).add_argument(
@@ -87,7 +90,7 @@ def add_commands(commands: Any) -> None:
         parser.add_argument("--on", default="", metavar=_("DATE"), help=_("default: today"))
 
 
-def list_people(context: CommandContext, arguments: Any) -> None:
+def list_people(context: CommandContext, arguments: Namespace) -> None:
     """Print the people that match the search words, with the end of their retention period."""
     query = " ".join(arguments.words)
     _echo_people(
@@ -95,14 +98,14 @@ def list_people(context: CommandContext, arguments: Any) -> None:
     )
 
 
-def list_expired_people(context: CommandContext, arguments: Any) -> None:
+def list_expired_people(context: CommandContext, arguments: Namespace) -> None:
     """Print the people whose retention period is over, or will be by the end of ``--year``."""
     _echo_people(
         context.app.privacy.expired_people(date(arguments.year + 1, 1, 1) if arguments.year else None), arguments
     )
 
 
-def show_personal_data(context: CommandContext, arguments: Any) -> None:
+def show_personal_data(context: CommandContext, arguments: Namespace) -> None:
     """Print all the data held on a person."""
     from secretariat.features.privacy.text import format_retention
 
@@ -116,7 +119,7 @@ def show_personal_data(context: CommandContext, arguments: Any) -> None:
         echo_table(part.titles, [[" ".join(cell.split()) for cell in row] for row in part.rows])
 
 
-def export_personal_data(context: CommandContext, arguments: Any) -> None:
+def export_personal_data(context: CommandContext, arguments: Namespace) -> None:
     """Write all the data held on a person to a PDF or JSON file."""
     target = check_document_path(
         arguments.target, ending=".json" if arguments.target.lower().endswith(".json") else ".pdf"
@@ -125,7 +128,7 @@ def export_personal_data(context: CommandContext, arguments: Any) -> None:
     echo_saved(target, as_json=arguments.json)
 
 
-def extend_retention(context: CommandContext, arguments: Any) -> None:
+def extend_retention(context: CommandContext, arguments: Namespace) -> None:
     """Extend the retention of the given people's data by one year."""
     app = context.app
     ids = [_require_person_id(app, identifier) for identifier in arguments.people]
@@ -133,7 +136,7 @@ def extend_retention(context: CommandContext, arguments: Any) -> None:
     _echo_people([person for person in app.privacy.people() if person.id in ids], arguments)
 
 
-def anonymise_people(context: CommandContext, arguments: Any) -> None:
+def anonymise_people(context: CommandContext, arguments: Namespace) -> None:
     """Preview the erasure of people's personal data; with ``--yes``, erase it permanently."""
     from secretariat.features.privacy.text import describe_erasure_plan
 
@@ -190,14 +193,14 @@ def anonymise_people(context: CommandContext, arguments: Any) -> None:
         echo_error(_(_NOT_WIPED))
 
 
-def wipe_free_space(context: CommandContext, arguments: Any) -> None:
+def wipe_free_space(context: CommandContext, arguments: Namespace) -> None:
     """Clear the database's free space, so that erased data cannot be recovered."""
     if not context.app.privacy.wipe():
         raise UserError(_NOT_WIPED)
     _echo_result(arguments, {"wiped": True}, _("The traces of the erased data were removed"))
 
 
-def set_retention_years(context: CommandContext, arguments: Any) -> None:
+def set_retention_years(context: CommandContext, arguments: Namespace) -> None:
     """Save the retention periods given as options, if any, then print all of them."""
     from secretariat.features.privacy.commands import SaveRetentionYears
 
@@ -212,7 +215,7 @@ def set_retention_years(context: CommandContext, arguments: Any) -> None:
         echo_table((_("Who"), _("Years")), [(_(relation.label), count) for relation, count in retention_years.items()])
 
 
-def list_requests(context: CommandContext, arguments: Any, request_id: int = 0) -> None:
+def list_requests(context: CommandContext, arguments: Namespace, request_id: int = 0) -> None:
     """Print the register of personal data requests, or only ``request_id`` if it is not 0."""
     from secretariat.features.privacy.text import format_request_state
 
@@ -230,7 +233,7 @@ def list_requests(context: CommandContext, arguments: Any, request_id: int = 0) 
     )
 
 
-def record_request(context: CommandContext, arguments: Any) -> None:
+def record_request(context: CommandContext, arguments: Namespace) -> None:
     """Record a personal data request, even from a person who is not in the database."""
     from secretariat.features.privacy.commands import SaveDataRequest
 
@@ -247,7 +250,7 @@ def record_request(context: CommandContext, arguments: Any) -> None:
     list_requests(context, arguments, app.privacy.save_request(new_request))
 
 
-def mark_request_answered(context: CommandContext, arguments: Any) -> None:
+def mark_request_answered(context: CommandContext, arguments: Namespace) -> None:
     """Record the date and text of the answer to a personal data request."""
     from secretariat.features.privacy.commands import SaveDataRequest
 
@@ -262,7 +265,7 @@ def mark_request_answered(context: CommandContext, arguments: Any) -> None:
     list_requests(context, arguments, row.id)
 
 
-def _echo_result(arguments: Any, content: object, sentence: str) -> None:
+def _echo_result(arguments: Namespace, content: object, sentence: str) -> None:
     if arguments.json:
         echo_json(content)
     else:
@@ -273,7 +276,7 @@ def _parse_date_or_today(app: Application, text: str) -> date:
     return parse_date(text, DateTense.PAST, app.today) if text else app.today
 
 
-def _echo_people(rows: Sequence[DataSubjectRow], arguments: Any) -> None:
+def _echo_people(rows: Sequence[DataSubjectRow], arguments: Namespace) -> None:
     if arguments.json:
         echo_json_rows(rows, _PERSON_JSON_KEYS)
         return

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from argparse import Namespace
 from typing import TYPE_CHECKING, Any
 
 from secretariat.cli.command_context import (
@@ -15,12 +16,13 @@ from secretariat.cli.console import ConsoleProgress, echo, echo_json, echo_table
 from secretariat.core.errors import NotFoundError, UserError
 from secretariat.core.i18n import N_, _
 from secretariat.core.locale_formatting import format_short_date
+from secretariat.hookspecs.cli import Subparsers
 
 if TYPE_CHECKING:
     from secretariat.features.reports.rows import AnnualReport, ReportDetail
 
 
-def add_commands(commands: Any) -> None:
+def add_commands(commands: Subparsers) -> None:
     """Register the ``report`` command."""
     parser = add_command(
         commands, "report", run_report_command, _("show, export or freeze a year’s activity report"), has_json=True
@@ -44,7 +46,7 @@ def add_commands(commands: Any) -> None:
     exclusive_group.add_argument("--again", action="store_true", help=_("create a new version of a frozen report"))
 
 
-def run_report_command(context: CommandContext, arguments: Any) -> None:
+def run_report_command(context: CommandContext, arguments: Namespace) -> None:
     """Print or export the annual report, after freezing it or starting a new version if requested."""
     service = context.app.reports
     outputs = [
@@ -75,7 +77,7 @@ def run_report_command(context: CommandContext, arguments: Any) -> None:
         _echo_figures(detail)
 
 
-def _apply_version_option(context: CommandContext, arguments: Any, year: int) -> None:
+def _apply_version_option(context: CommandContext, arguments: Namespace, year: int) -> None:
     app = context.app
     if arguments.number and (arguments.freeze or arguments.join or arguments.again):
         raise UserError(N_("This action only applies to the latest version. Remove --number."))

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from typing import Any
+from argparse import Namespace
 
 from secretariat.cli.command_context import CommandContext, add_command, parse_positive_int
 from secretariat.cli.console import echo, echo_json
@@ -11,10 +11,11 @@ from secretariat.core.i18n import N_, _
 from secretariat.core.locale_formatting import format_short_date
 from secretariat.features.search.rows import format_search_changes
 from secretariat.features.search.rules import MatchQuality
+from secretariat.hookspecs.cli import Subparsers
 from secretariat.hookspecs.search import SearchGroup
 
 
-def add_commands(commands: Any) -> None:
+def add_commands(commands: Subparsers) -> None:
     """Register the ``search`` command."""
     parser = add_command(commands, "search", search, _("find a name, a number or a word anywhere"), has_json=True)
     parser.add_argument("words", nargs="+", metavar=_("WORD"))
@@ -25,7 +26,7 @@ def add_commands(commands: Any) -> None:
     )
 
 
-def search(context: CommandContext, arguments: Any) -> None:
+def search(context: CommandContext, arguments: Namespace) -> None:
     """Search the whole database and print the results by group. An empty result is not an error."""
     text = " ".join(arguments.words)
     if not text.strip():

@@ -2,17 +2,17 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING
 
 from secretariat.features.search import FEATURE
-from secretariat.hookspecs.cli import CLI_COMMANDS, CliCommands
+from secretariat.hookspecs.cli import CLI_COMMANDS, CliCommands, Subparsers
 from secretariat.hookspecs.window import GLOBAL_SEARCH, GlobalSearch, SearchHost
 
 if TYPE_CHECKING:
     from secretariat.ui.context import UiContext
 
 
-def _add_commands(commands: Any) -> None:
+def _add_commands(commands: Subparsers) -> None:
     from secretariat.features.search import cli
 
     cli.add_commands(commands)

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from argparse import Namespace
 from pathlib import Path
 from typing import Any
 
@@ -13,9 +14,10 @@ from secretariat.core.locale_formatting import format_short_date
 from secretariat.core.text_normalization import name_key
 from secretariat.features.members.cli import find_member_id
 from secretariat.features.tasks.rules.tasks import EDITABLE_NOTE_KINDS, TaskTerm
+from secretariat.hookspecs.cli import Subparsers
 
 
-def add_commands(commands: Any) -> None:
+def add_commands(commands: Subparsers) -> None:
     """Register ``tasks``, ``notes`` and their subcommands."""
     list_parser = add_command(commands, "tasks", list_tasks, _("list open tasks by due date"), has_json=True)
     list_parser.add_argument("--all", action="store_true", help=_("include other users’ tasks"))
@@ -57,7 +59,7 @@ def add_commands(commands: Any) -> None:
     keep_parser.add_argument("files", nargs="+", type=Path, metavar="FILE")
 
 
-def list_tasks(context: CommandContext, arguments: Any) -> None:
+def list_tasks(context: CommandContext, arguments: Namespace) -> None:
     """Print tasks, earliest first; by default the current user's open ones."""
     app = context.app
     all_tasks = app.notes.tasks(
@@ -84,7 +86,7 @@ def list_tasks(context: CommandContext, arguments: Any) -> None:
         )
 
 
-def add_task(context: CommandContext, arguments: Any) -> None:
+def add_task(context: CommandContext, arguments: Namespace) -> None:
     """Create a task. Without ``--due``, a date mentioned in its text becomes the due date."""
     from secretariat.core.date_parsing import DateTense, parse_date
     from secretariat.features.tasks.commands import SaveTask
@@ -112,19 +114,19 @@ def add_task(context: CommandContext, arguments: Any) -> None:
         echo(_("Task {number} recorded", number=task_id) + (f" · {format_short_date(due_on)}" if due_on else ""))
 
 
-def finish_task(context: CommandContext, arguments: Any) -> None:
+def finish_task(context: CommandContext, arguments: Namespace) -> None:
     """Mark an open task as done."""
     context.app.notes.finish_task(_require_open_task(context, arguments.id))
     _echo_result(context, arguments, {"id": arguments.id})
 
 
-def remove_task(context: CommandContext, arguments: Any) -> None:
+def remove_task(context: CommandContext, arguments: Namespace) -> None:
     """Delete an open task."""
     context.app.notes.remove_task(_require_open_task(context, arguments.id))
     _echo_result(context, arguments, {"id": arguments.id})
 
 
-def add_note(context: CommandContext, arguments: Any) -> None:
+def add_note(context: CommandContext, arguments: Namespace) -> None:
     """Add a note to a member and create the tasks detected in its text."""
     from secretariat.features.tasks.commands import AddNote, SaveTask
     from secretariat.features.tasks.rules.task_extraction_from_notes import extract_tasks
@@ -142,13 +144,13 @@ def add_note(context: CommandContext, arguments: Any) -> None:
         echo(format_task_preview(task, app.today))
 
 
-def attach_member_files(context: CommandContext, arguments: Any) -> None:
+def attach_member_files(context: CommandContext, arguments: Namespace) -> None:
     """Attach files or e-mails to a member."""
     ids = context.app.notes.attach_files(find_member_id(context.app, arguments.member), arguments.files)
     _echo_result(context, arguments, {"kept": len(ids)})
 
 
-def show_member_journal(context: CommandContext, arguments: Any) -> None:
+def show_member_journal(context: CommandContext, arguments: Namespace) -> None:
     """Print a member's activity history, newest first."""
     lines = context.app.overview.load_record(find_member_id(context.app, arguments.member)).journal
     if arguments.json:
@@ -164,7 +166,7 @@ def _require_open_task(context: CommandContext, task_id: int) -> int:
     return task_id
 
 
-def _echo_result(context: CommandContext, arguments: Any, content: dict[str, Any]) -> None:
+def _echo_result(context: CommandContext, arguments: Namespace, content: dict[str, Any]) -> None:
     if arguments.json:
         echo_json(content)
     else:

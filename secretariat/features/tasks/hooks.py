@@ -5,13 +5,13 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator, Sequence
 from datetime import date, datetime
 from types import ModuleType
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING
 
 from secretariat.core.i18n import N_
 from secretariat.core.routes import AllTasksRoute, MyTasksRoute, NewTaskRoute
 from secretariat.features.members.hookspecs import ADD_TASKS
 from secretariat.features.tasks import FEATURE
-from secretariat.hookspecs.cli import CLI_COMMANDS, CliCommands
+from secretariat.hookspecs.cli import CLI_COMMANDS, CliCommands, Subparsers
 from secretariat.hookspecs.database import BEFORE_COMMIT, MODELS, NOTICES
 from secretariat.hookspecs.demo import DEMO_STEPS
 from secretariat.hookspecs.palette import PALETTE_COMMANDS, PaletteCommand
@@ -61,7 +61,7 @@ def _add_tasks(unit: WriteUnit, party_id: int, tasks: Sequence[tuple[str, date |
     add_tasks(unit, party_id, tasks)
 
 
-def _add_commands(commands: Any) -> None:
+def _add_commands(commands: Subparsers) -> None:
     from secretariat.features.tasks import cli
 
     cli.add_commands(commands)

@@ -3,10 +3,11 @@
 from __future__ import annotations
 
 import sys
+from argparse import Namespace
 from datetime import datetime
 from functools import partial
 from pathlib import Path
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING
 
 from secretariat.cli.command_context import CommandContext, add_command, check_output_path, parse_positive_int
 from secretariat.cli.console import ConsoleProgress, echo, echo_error, echo_json, echo_json_rows, echo_table
@@ -15,6 +16,7 @@ from secretariat.core.errors import SecretariatError, UserError
 from secretariat.core.i18n import N_, _
 from secretariat.core.locale_formatting import format_number, format_short_date, format_time
 from secretariat.core.member_kind import MemberKind
+from secretariat.hookspecs.cli import Subparsers
 
 if TYPE_CHECKING:
     from secretariat.core.encryption import EncryptionKey
@@ -35,7 +37,7 @@ class MinuteBookBrokenError(UserError):
     """Raised when a sealed document of the minute book was altered."""
 
 
-def add_commands(commands: Any) -> None:
+def add_commands(commands: Subparsers) -> None:
     """Register the commands that create, check, back up and restore a database, and those of its history."""
     demo = add_command(commands, "demo", create_demo, _("create a demonstration association and open it"))
     demo.add_argument("file", nargs="?", default="demonstration.secretariat", metavar="FILE")
@@ -107,7 +109,7 @@ def add_commands(commands: Any) -> None:
     add_command(commands, "redo", redo_last, _("redo the last undone action"))
 
 
-def create_demo(context: CommandContext, arguments: Any) -> None:
+def create_demo(context: CommandContext, arguments: Namespace) -> None:
     """Have the window build a demonstration association and open it.
 
     Without a screen, build it here and write sample membership cards and convocations beside the file.
@@ -151,7 +153,7 @@ def create_demo(context: CommandContext, arguments: Any) -> None:
     )
 
 
-def create_association(context: CommandContext, arguments: Any) -> None:
+def create_association(context: CommandContext, arguments: Namespace) -> None:
     """Create the database of a new association. No file is left if that fails."""
     from secretariat.application.initial_setup import InitialSetup, get_default_start_month
     from secretariat.features.association.rules import Territory
@@ -193,7 +195,7 @@ def _parse_rate(text: str, currency_code: str) -> Rate:
     return Rate(name=" ".join(name.split()), amount=value, is_per_household=payer in ("household", "foyer"))
 
 
-def check_database(context: CommandContext, arguments: Any) -> None:
+def check_database(context: CommandContext, arguments: Namespace) -> None:
     """Print the database's integrity status, schema version and counts.
 
     Raises ``UserError`` if the file or the minute book was altered.
@@ -255,7 +257,7 @@ _CHECK_LABELS = {
 }
 
 
-def write_backup(context: CommandContext, arguments: Any) -> None:
+def write_backup(context: CommandContext, arguments: Namespace) -> None:
     """Write a verified backup of the database to the target file, or to an empty database on a server."""
     from secretariat.db.engines import SUFFIX, is_server
 
@@ -267,7 +269,7 @@ def write_backup(context: CommandContext, arguments: Any) -> None:
     echo(_("Backup saved and verified: {file}", file=target))
 
 
-def restore_database(context: CommandContext, arguments: Any) -> None:
+def restore_database(context: CommandContext, arguments: Namespace) -> None:
     """Replace a database file with a backup, keeping the replaced file. With a server, nothing is replaced."""
     from secretariat.db.backup_restore import restore_backup
     from secretariat.db.engines import is_server
@@ -283,7 +285,7 @@ def restore_database(context: CommandContext, arguments: Any) -> None:
         echo(_("The replaced file was kept: {file}", file=replaced.name))
 
 
-def copy_association(_context: CommandContext, arguments: Any) -> None:
+def copy_association(_context: CommandContext, arguments: Namespace) -> None:
     """Copy an association between files and servers, and print the counts and totals that were verified."""
     report = _copy_tables(arguments.source, arguments.destination)
     if arguments.json:
@@ -323,7 +325,7 @@ def _print_copy_report(report: CopyReport) -> None:
     echo(_("Backup saved and verified: {file}", file=report.destination))
 
 
-def repair_database(context: CommandContext, arguments: Any) -> None:
+def repair_database(context: CommandContext, arguments: Namespace) -> None:
     """Recover the rows of a damaged database file and report the losses."""
     from secretariat.application.repair_loss_summary import format_repair_losses
     from secretariat.db.repair import repair_file
@@ -339,7 +341,7 @@ def repair_database(context: CommandContext, arguments: Any) -> None:
         echo(_("The replaced file was kept: {file}", file=repaired.kept.name))
 
 
-def encrypt_database(context: CommandContext, arguments: Any) -> None:
+def encrypt_database(context: CommandContext, arguments: Namespace) -> None:
     """Encrypt the file under a new key. The key is the last line of stdout, and is out before anything changes."""
     from secretariat.core.encryption import EncryptionKey
     from secretariat.core.key_storage import mark_conversion_done
@@ -365,7 +367,7 @@ def encrypt_database(context: CommandContext, arguments: Any) -> None:
     context.convert_copies(file, keeps_backups=arguments.keep_backups)
 
 
-def decrypt_database(context: CommandContext, _arguments: Any) -> None:
+def decrypt_database(context: CommandContext, _arguments: Namespace) -> None:
     """Turn the file and its backups back into plain SQLite files."""
     file = _close_for_key_change(context)
     _change_key(context, file, None)
@@ -394,7 +396,7 @@ def _change_key(context: CommandContext, file: Path, key: EncryptionKey | None) 
     change_file_key(file, key, now=store.clock.now(), actor=store.actor, workstation=store.workstation)
 
 
-def show_history(context: CommandContext, arguments: Any) -> None:
+def show_history(context: CommandContext, arguments: Namespace) -> None:
     """Print the latest actions of the journal."""
     zone = context.app.zone
     rows = context.app.history(limit=arguments.limit)
@@ -415,11 +417,11 @@ def show_history(context: CommandContext, arguments: Any) -> None:
     )
 
 
-def undo_last(context: CommandContext, arguments: Any) -> None:
+def undo_last(context: CommandContext, arguments: Namespace) -> None:
     """Undo the last action, or the journal entry whose id is given."""
     echo(_("Undone: {label}", label=context.app.undo(arguments.entry)))
 
 
-def redo_last(context: CommandContext, _arguments: Any) -> None:
+def redo_last(context: CommandContext, _arguments: Namespace) -> None:
     """Redo the last undone action."""
     echo(_("Redone: {label}", label=context.app.redo()))

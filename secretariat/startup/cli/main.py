@@ -9,7 +9,7 @@ import sys
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass
 from functools import partial
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING
 
 from secretariat import __version__
 from secretariat.cli.command_context import CommandContext, CommandFailedError, NoDatabaseGivenError, unlock_on_terminal
@@ -101,7 +101,7 @@ def run(
         command_args = command_args[2:]
     parser = build_parser(command_args[0] if command_args else "")
     try:
-        arguments: Any = parser.parse_args(argv)
+        arguments: argparse.Namespace = parser.parse_args(argv)
     except SystemExit as stop:
         return CommandResult(code=int(stop.code or 0))
     context = CommandContext(
@@ -139,7 +139,7 @@ def run(
     return CommandResult(code=0, open_target=context.open_target, fill_target=context.fill_target)
 
 
-def _run_command(context: CommandContext, arguments: Any) -> None:
+def _run_command(context: CommandContext, arguments: argparse.Namespace) -> None:
     """Run a command, and again whenever it stopped at a protected file whose key the terminal could provide."""
     unlocked: set[bytes] = set()
     while True:

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import re
+from argparse import Namespace
 from dataclasses import replace
 from datetime import date
 from typing import TYPE_CHECKING, Any
@@ -34,6 +35,7 @@ from secretariat.features.ledger.rules.kinds import ZERO, AccountKind, Adjustmen
 from secretariat.features.mail.cli import send_letters, warn_of_missing_sender_details
 from secretariat.features.members.cli import find_member_id
 from secretariat.features.members.rules.members import Channel
+from secretariat.hookspecs.cli import Subparsers
 
 if TYPE_CHECKING:
     from secretariat.application import Application
@@ -45,7 +47,7 @@ class NoScaleError(UserError):
     """Raised when dues are called before a scale is recorded."""
 
 
-def add_commands(commands: Any) -> None:
+def add_commands(commands: Subparsers) -> None:
     """Register ``debts`` and the ``dues`` subcommands."""
     debts = add_command(commands, "debts", list_debts, _("list the amounts owed, for all years"), has_json=True)
     debts.add_argument("--on", metavar=_("DATE"), default="")
@@ -107,7 +109,7 @@ def add_commands(commands: Any) -> None:
     instalments_parser.add_argument("parts", nargs="*", metavar=_("DATE=AMOUNT"))
 
 
-def list_debts(context: CommandContext, arguments: Any) -> None:
+def list_debts(context: CommandContext, arguments: Namespace) -> None:
     """Print the unpaid dues of all years, then the unpaid places and sales, as of a date, today by default."""
     app = context.app
     on = parse_date(arguments.on, DateTense.PAST, app.today) if arguments.on else app.today
@@ -143,7 +145,7 @@ def list_debts(context: CommandContext, arguments: Any) -> None:
         echo(_("{amount} to collect besides dues", amount=other_owed))
 
 
-def list_dues(context: CommandContext, arguments: Any) -> None:
+def list_dues(context: CommandContext, arguments: Namespace) -> None:
     """Print a year's dues with the totals called, received and late."""
     from secretariat.features.dues.queries.campaigns import compute_campaign_figures
 
@@ -193,7 +195,7 @@ def list_dues(context: CommandContext, arguments: Any) -> None:
     )
 
 
-def set_rates(context: CommandContext, arguments: Any) -> None:
+def set_rates(context: CommandContext, arguments: Namespace) -> None:
     """Add or change the given rates of this year or of a later one, and print all of that year's rates."""
     app = context.app
     period = app.association.period(date(arguments.year, 12, 31) if arguments.year else None)
@@ -224,7 +226,7 @@ def set_rates(context: CommandContext, arguments: Any) -> None:
     )
 
 
-def call_dues(context: CommandContext, arguments: Any) -> None:
+def call_dues(context: CommandContext, arguments: Namespace) -> None:
     """Create a year's dues for all active members, and report the members left out."""
     dues = context.app.dues
     if not context.app.member_kind.has_organisations:
@@ -249,7 +251,7 @@ def call_dues(context: CommandContext, arguments: Any) -> None:
         echo_error(_("Not requested: {name} ({reason})", name=skipped.name, reason=skipped.problem))
 
 
-def record_payment(context: CommandContext, arguments: Any) -> None:
+def record_payment(context: CommandContext, arguments: Namespace) -> None:
     """Record a dues payment and print the remaining balance of each member concerned."""
     from secretariat.features.dues.service.payments import OverpaidError
 
@@ -321,7 +323,7 @@ def record_payment(context: CommandContext, arguments: Any) -> None:
         echo(_("Payment recorded. Use “payments share” to allocate it to dues."))
 
 
-def change_due(context: CommandContext, arguments: Any) -> None:
+def change_due(context: CommandContext, arguments: Namespace) -> None:
     """Add lines that raise or reduce a due's amount, then print its balance."""
     app = context.app
     row = find_due_by_reference(app, arguments.reference)
@@ -339,7 +341,7 @@ def change_due(context: CommandContext, arguments: Any) -> None:
     _echo_due(app, arguments.reference)
 
 
-def agree_instalments(context: CommandContext, arguments: Any) -> None:
+def agree_instalments(context: CommandContext, arguments: Namespace) -> None:
     """Split a due into dated instalments. Without any instalment, the whole amount is due again."""
     app = context.app
     row = find_due_by_reference(app, arguments.reference)
@@ -377,7 +379,7 @@ def _echo_due(app: Application, reference: str) -> None:
     )
 
 
-def add_letter_commands(commands: Any) -> None:
+def add_letter_commands(commands: Subparsers) -> None:
     """Register the ``calls``, ``reminders`` and ``receipts`` commands."""
     calls = add_command(commands, "calls", write_calls, _("create the dues requests of a year"), has_json=True)
     reminders = add_command(commands, "reminders", write_reminders, _("remind those who are late"), has_json=True)
@@ -394,13 +396,13 @@ def add_letter_commands(commands: Any) -> None:
         parser.add_argument("--send", action="store_true", help=_("queue the e-mails and print the other letters"))
 
 
-def write_calls(context: CommandContext, arguments: Any) -> None:
+def write_calls(context: CommandContext, arguments: Namespace) -> None:
     """Print or send the letters that call for a year's dues."""
     year = arguments.year or context.app.association.period().year
     _print_or_send(context, context.app.dues_letters.prepare_calls(year), arguments)
 
 
-def write_reminders(context: CommandContext, arguments: Any) -> None:
+def write_reminders(context: CommandContext, arguments: Namespace) -> None:
     """Print or send reminders, or formal notices, to members whose dues are late."""
     letters = context.app.dues_letters
     if arguments.notice and arguments.other:
@@ -409,7 +411,7 @@ def write_reminders(context: CommandContext, arguments: Any) -> None:
     _print_or_send(context, letters.prepare_payment_reminders() if arguments.other else prepare(), arguments)
 
 
-def write_receipts(context: CommandContext, arguments: Any) -> None:
+def write_receipts(context: CommandContext, arguments: Namespace) -> None:
     """Print or send receipts for a year's payments, or certificates that the dues are paid."""
     app = context.app
     period = app.association.period(date(arguments.year, 12, 31) if arguments.year else None)
@@ -421,7 +423,7 @@ def write_receipts(context: CommandContext, arguments: Any) -> None:
     _print_or_send(context, app.dues_letters.prepare_receipts(payments, again=is_duplicate), arguments)
 
 
-def _print_or_send(context: CommandContext, letters: Correspondence, arguments: Any) -> None:
+def _print_or_send(context: CommandContext, letters: Correspondence, arguments: Namespace) -> None:
     """Print or send the letters, and report each excluded addressee with the reason."""
     from secretariat.features.dues.documents.letters import DebtLetters
 

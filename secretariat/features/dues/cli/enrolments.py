@@ -1,8 +1,8 @@
 """Define the commands that price activities and enrol members."""
 
+from argparse import Namespace
 from dataclasses import replace
 from datetime import date
-from typing import Any
 
 from secretariat.cli.command_context import CommandContext, add_command, parse_year_argument
 from secretariat.cli.console import echo, echo_error, echo_json_rows, echo_table
@@ -13,9 +13,10 @@ from secretariat.core.money import get_currency, parse_amount
 from secretariat.core.text_normalization import normalize
 from secretariat.features.dues.rules.rates import PricedActivity
 from secretariat.features.members.cli import find_member_id
+from secretariat.hookspecs.cli import Subparsers
 
 
-def add_enrolment_commands(dues: Any) -> None:
+def add_enrolment_commands(dues: Subparsers) -> None:
     """Register ``dues activities`` and ``dues enrol``."""
     activities = add_command(
         dues, "activities", set_activities, _("show the activities, or add and change some"), has_json=True
@@ -27,7 +28,7 @@ def add_enrolment_commands(dues: Any) -> None:
         parser.add_argument("--year", type=parse_year_argument, metavar="Y")
 
 
-def set_activities(context: CommandContext, arguments: Any) -> None:
+def set_activities(context: CommandContext, arguments: Namespace) -> None:
     """Add or reprice the given activities of a season, and print all of its activities."""
     app = context.app
     period = app.association.period(date(arguments.year, 12, 31) if arguments.year else None)
@@ -52,7 +53,7 @@ def set_activities(context: CommandContext, arguments: Any) -> None:
         echo(_("There are no activities in {year}.", year=period.label))
 
 
-def enrol_members(context: CommandContext, arguments: Any) -> None:
+def enrol_members(context: CommandContext, arguments: Namespace) -> None:
     """Enrol members with those who share their household rate; print the amounts, and who was not enrolled."""
     app = context.app
     named = {find_member_id(app, text): text for text in arguments.members}

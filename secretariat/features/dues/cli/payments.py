@@ -2,7 +2,8 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING, Any
+from argparse import Namespace
+from typing import TYPE_CHECKING
 
 from secretariat.cli.command_context import CommandContext, add_command, add_command_group, check_document_path
 from secretariat.cli.console import echo, echo_json, echo_json_rows, echo_saved, echo_table
@@ -26,6 +27,7 @@ from secretariat.features.dues.text.dues_phrases import describe_payment_parts
 from secretariat.features.ledger.cli import find_by_name
 from secretariat.features.ledger.rules.kinds import ZERO, PaymentReversal
 from secretariat.features.members.cli import find_member_id
+from secretariat.hookspecs.cli import Subparsers
 
 if TYPE_CHECKING:
     from secretariat.application import Application
@@ -37,7 +39,7 @@ _JSON_KEYS = (
 )
 
 
-def add_commands(commands: Any) -> None:
+def add_commands(commands: Subparsers) -> None:
     """Register the ``payments`` subcommands."""
     payments = add_command_group(commands, "payments", _("manage payments received"))
     add_command(payments, "list", list_payments, _("list the payments, newest first"), has_json=True)
@@ -62,7 +64,7 @@ def add_commands(commands: Any) -> None:
         parser.add_argument("--on", metavar=_("DATE"), default="")
 
 
-def list_payments(context: CommandContext, arguments: Any) -> None:
+def list_payments(context: CommandContext, arguments: Namespace) -> None:
     """Print the payments, newest first, with the dues that they settle."""
     rows = context.app.dues.payments()
     currency_code = context.app.association.detail().currency
@@ -85,7 +87,7 @@ def list_payments(context: CommandContext, arguments: Any) -> None:
     )
 
 
-def allocate_payment(context: CommandContext, arguments: Any) -> None:
+def allocate_payment(context: CommandContext, arguments: Namespace) -> None:
     """Allocate a payment's remaining credit to the given dues, oldest first."""
     from secretariat.features.dues.queries.other_debts import build_charge  # « --help » must not load the database
 
@@ -100,7 +102,7 @@ def allocate_payment(context: CommandContext, arguments: Any) -> None:
     _echo_payment(app, arguments)
 
 
-def assign_payment(context: CommandContext, arguments: Any) -> None:
+def assign_payment(context: CommandContext, arguments: Namespace) -> None:
     """Attribute a payment to the given member."""
     app = context.app
     row = find_payment_by_number(context.app, arguments.number)
@@ -109,7 +111,7 @@ def assign_payment(context: CommandContext, arguments: Any) -> None:
     _echo_payment(app, arguments)
 
 
-def record_cheque_deposit(context: CommandContext, arguments: Any) -> None:
+def record_cheque_deposit(context: CommandContext, arguments: Namespace) -> None:
     """Record that a cheque was deposited without a deposit slip from this program."""
     app = context.app
     row = find_payment_by_number(context.app, arguments.number)
@@ -118,7 +120,7 @@ def record_cheque_deposit(context: CommandContext, arguments: Any) -> None:
     _echo_payment(app, arguments)
 
 
-def cancel_payment(context: CommandContext, arguments: Any) -> None:
+def cancel_payment(context: CommandContext, arguments: Namespace) -> None:
     """Cancel a payment, so that its dues are owed again."""
     app = context.app
     row = find_payment_by_number(context.app, arguments.number)
@@ -133,7 +135,7 @@ def cancel_payment(context: CommandContext, arguments: Any) -> None:
     _echo_payment(app, arguments, _("Payment {number} cancelled", number=row.number))
 
 
-def refund_credit(context: CommandContext, arguments: Any) -> None:
+def refund_credit(context: CommandContext, arguments: Namespace) -> None:
     """Record that part or all of a payment's credit was refunded."""
     app = context.app
     row = find_payment_by_number(context.app, arguments.number)
@@ -143,7 +145,7 @@ def refund_credit(context: CommandContext, arguments: Any) -> None:
     _echo_payment(app, arguments)
 
 
-def give_credit(context: CommandContext, arguments: Any) -> None:
+def give_credit(context: CommandContext, arguments: Namespace) -> None:
     """Turn all of a payment's credit into a gift."""
     app = context.app
     row = find_payment_by_number(context.app, arguments.number)
@@ -166,7 +168,7 @@ def find_payment_by_number(app: Application, number: str) -> PaymentRow:
     return payment
 
 
-def _echo_payment(app: Application, arguments: Any, message: str = "") -> None:
+def _echo_payment(app: Application, arguments: Namespace, message: str = "") -> None:
     """Print the payment's current allocation, or ``message`` if given."""
     row = find_payment_by_number(app, arguments.number)
     currency_code = app.association.detail().currency
@@ -184,7 +186,7 @@ def _echo_payment(app: Application, arguments: Any, message: str = "") -> None:
     )
 
 
-def add_deposit_slip_commands(commands: Any) -> None:
+def add_deposit_slip_commands(commands: Subparsers) -> None:
     """Register the ``slips`` subcommands."""
     deposit_slips = add_command_group(commands, "slips", _("manage cheque deposit slips"))
     add_command(deposit_slips, "list", list_deposit_slips, _("list the slips, newest first"), has_json=True)
@@ -207,7 +209,7 @@ def add_deposit_slip_commands(commands: Any) -> None:
     print_parser.add_argument("target", metavar="TARGET.pdf")
 
 
-def list_deposit_slips(context: CommandContext, arguments: Any) -> None:
+def list_deposit_slips(context: CommandContext, arguments: Namespace) -> None:
     """Print the deposit slips and the total of the cheques still to deposit."""
     rows = context.app.dues.deposit_slips()
     waiting = context.app.dues.undeposited_cheques()
@@ -238,7 +240,7 @@ def list_deposit_slips(context: CommandContext, arguments: Any) -> None:
         )
 
 
-def create_deposit_slip(context: CommandContext, arguments: Any) -> None:
+def create_deposit_slip(context: CommandContext, arguments: Namespace) -> None:
     """Put the given cheques, or all undeposited ones, on a new deposit slip."""
     app = context.app
     on = parse_date(arguments.on, DateTense.PAST, app.today) if arguments.on else app.today
@@ -260,7 +262,7 @@ def create_deposit_slip(context: CommandContext, arguments: Any) -> None:
         )
 
 
-def print_deposit_slip(context: CommandContext, arguments: Any) -> None:
+def print_deposit_slip(context: CommandContext, arguments: Namespace) -> None:
     """Write the two copies of a deposit slip as a PDF."""
     app = context.app
     target = check_document_path(arguments.target, ending=".pdf")
@@ -268,7 +270,7 @@ def print_deposit_slip(context: CommandContext, arguments: Any) -> None:
     echo_saved(target, as_json=arguments.json)
 
 
-def cancel_deposit_slip(context: CommandContext, arguments: Any) -> None:
+def cancel_deposit_slip(context: CommandContext, arguments: Namespace) -> None:
     """Cancel a deposit slip, so that its cheques can be deposited again."""
     context.app.dues.undo_deposit_slip(_find_deposit_slip(context.app, arguments.number).id)
     if arguments.json:

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import argparse
-from typing import Any
 
 from secretariat.cli.command_context import CommandContext, add_command, add_command_group, check_document_path
 from secretariat.cli.console import ConsoleProgress, echo, echo_json, echo_json_rows, echo_table
@@ -13,9 +12,10 @@ from secretariat.core.locale_formatting import format_date_and_time, format_shor
 from secretariat.features.meetings.cli.meetings import serialize_roll_entry
 from secretariat.features.meetings.cli.minute_book import add_minute_book_commands
 from secretariat.features.meetings.proxies.commands import RecordProxy
+from secretariat.hookspecs.cli import Subparsers
 
 
-def add_commands(commands: Any) -> None:
+def add_commands(commands: Subparsers) -> None:
     """Register the ``roll``, ``proxies``, ``extract``, ``decisions`` and minute book commands."""
     roll = add_command(commands, "roll", show_roll, _("list who can vote at a meeting"), has_json=True)
     roll.add_argument("reference", metavar="REF")
@@ -58,7 +58,7 @@ def parse_resolution_numbers(text: str) -> tuple[int, ...]:
     return numbers
 
 
-def show_roll(context: CommandContext, arguments: Any) -> None:
+def show_roll(context: CommandContext, arguments: argparse.Namespace) -> None:
     """Print a meeting's electoral roll, after freezing or completing it if requested."""
     meetings = context.app.meetings
     meeting_id = meetings.find(arguments.reference)
@@ -103,7 +103,7 @@ def show_roll(context: CommandContext, arguments: Any) -> None:
         echo(_("Frozen: {when}.", when=format_date_and_time(local_time.date(), local_time.time())))
 
 
-def list_proxies(context: CommandContext, arguments: Any) -> None:
+def list_proxies(context: CommandContext, arguments: argparse.Namespace) -> None:
     """Print the proxies received for a meeting, with their status."""
     overview = context.app.proxies.detail(context.app.meetings.find(arguments.reference))
     if arguments.json:
@@ -125,7 +125,7 @@ def list_proxies(context: CommandContext, arguments: Any) -> None:
     echo(ngettext("{count} proxy is valid.", "{count} proxies are valid.", overview.counting))
 
 
-def add_proxy(context: CommandContext, arguments: Any) -> None:
+def add_proxy(context: CommandContext, arguments: argparse.Namespace) -> None:
     """Record a proxy for a meeting and print its status."""
     app = context.app
     meeting_id = app.meetings.find(arguments.reference)
@@ -147,13 +147,13 @@ def add_proxy(context: CommandContext, arguments: Any) -> None:
     )
 
 
-def distribute_proxies(context: CommandContext, arguments: Any) -> None:
+def distribute_proxies(context: CommandContext, arguments: argparse.Namespace) -> None:
     """Distribute a meeting's blank proxies among the members present."""
     shared = context.app.proxies.distribute(context.app.meetings.find(arguments.reference))
     echo(ngettext("{count} proxy shared.", "{count} proxies shared.", shared))
 
 
-def print_extract(context: CommandContext, arguments: Any) -> None:
+def print_extract(context: CommandContext, arguments: argparse.Namespace) -> None:
     """Write a certified extract of a meeting's resolutions as a PDF."""
     target = check_document_path(arguments.target, ending=".pdf")
     meeting_id = context.app.meetings.find(arguments.reference)
@@ -163,7 +163,7 @@ def print_extract(context: CommandContext, arguments: Any) -> None:
     echo(ngettext("{count} page: {file}", "{count} pages: {file}", pages, file=target))
 
 
-def list_decisions(context: CommandContext, arguments: Any) -> None:
+def list_decisions(context: CommandContext, arguments: argparse.Namespace) -> None:
     """Print the decisions, latest first."""
     rows = context.app.decisions.decisions()
     if arguments.json:

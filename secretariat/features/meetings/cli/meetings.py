@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from argparse import Namespace
 from datetime import date, datetime
 from typing import Any
 from zoneinfo import ZoneInfo
@@ -21,13 +22,14 @@ from secretariat.features.meetings.planning.text import (
 )
 from secretariat.features.meetings.rules.electoral_roll import CONVOCATION_WAYS, VERBAL_CONVOCATION, RollEntry
 from secretariat.features.members.rules.members import Channel
+from secretariat.hookspecs.cli import Subparsers
 
 
 class MinutesAlreadyStartedError(UserError):
     """Raised when a generated draft would overwrite existing minutes."""
 
 
-def add_commands(commands: Any) -> None:
+def add_commands(commands: Subparsers) -> None:
     """Register the ``meetings`` subcommands and the commands that print meeting documents."""
     meetings = add_command_group(commands, "meetings", _("manage meetings"))
     add_command(meetings, "list", list_meetings, _("list upcoming meetings, then past ones"), has_json=True)
@@ -62,7 +64,7 @@ def add_commands(commands: Any) -> None:
         parser.add_argument("target", metavar="TARGET.pdf|docx" if parser is minutes else "TARGET.pdf")
 
 
-def list_meetings(context: CommandContext, arguments: Any) -> None:
+def list_meetings(context: CommandContext, arguments: Namespace) -> None:
     """Print the upcoming meetings, then the past ones."""
     rows = context.app.meetings.meetings()
     zone = context.app.zone
@@ -114,7 +116,7 @@ def serialize_roll_entry(entry: RollEntry) -> dict[str, Any]:
     }
 
 
-def show_meeting(context: CommandContext, arguments: Any) -> None:
+def show_meeting(context: CommandContext, arguments: Namespace) -> None:
     """Print a meeting with its agenda and electoral roll."""
     meeting_id = context.app.meetings.find(arguments.reference)
     detail, roll = context.app.meetings.detail_and_roll(meeting_id)
@@ -153,7 +155,7 @@ def show_meeting(context: CommandContext, arguments: Any) -> None:
             echo(f"  {entry.number}  {entry.name}: {reasons}")
 
 
-def record_convocation(context: CommandContext, arguments: Any) -> None:
+def record_convocation(context: CommandContext, arguments: Namespace) -> None:
     """Record or correct the day and way of a convocation made outside the program."""
     app = context.app
     app.minutes.record_external_convocation(
@@ -166,7 +168,7 @@ def record_convocation(context: CommandContext, arguments: Any) -> None:
     echo(_("Convocation recorded"))
 
 
-def write_convocations(context: CommandContext, arguments: Any) -> None:
+def write_convocations(context: CommandContext, arguments: Namespace) -> None:
     """Write a meeting's convocations as a PDF and, unless previewing, record them as issued."""
     from secretariat.features.meetings.convocation_printing import print_convocations
 
@@ -179,14 +181,14 @@ def write_convocations(context: CommandContext, arguments: Any) -> None:
         echo_error(_("Not printed: {name} ({reason})", name=name, reason=reason))
 
 
-def print_attendance_sheet(context: CommandContext, arguments: Any) -> None:
+def print_attendance_sheet(context: CommandContext, arguments: Namespace) -> None:
     """Write a meeting's attendance sheet as a PDF."""
     target = check_document_path(arguments.target, ending=".pdf")
     pages = context.app.print_attendance_sheet(arguments.reference, target, progress=ConsoleProgress())
     echo(ngettext("{count} page: {file}", "{count} pages: {file}", pages, file=target))
 
 
-def print_minutes(context: CommandContext, arguments: Any) -> None:
+def print_minutes(context: CommandContext, arguments: Namespace) -> None:
     """Write a meeting's minutes as a PDF or a Word document, generating their text first with ``--draft``."""
     is_word = arguments.target.lower().endswith(".docx")
     target = check_document_path(arguments.target, ending=".docx" if is_word else ".pdf")
@@ -212,7 +214,7 @@ def _write_draft(context: CommandContext, meeting_id: int) -> None:
         echo_error(_("The minutes are incomplete. Missing: {what}.", what=_(message, **values)))
 
 
-def show_planning(context: CommandContext, arguments: Any) -> None:
+def show_planning(context: CommandContext, arguments: Namespace) -> None:
     """Print the preparation deadlines of one meeting, or of all upcoming meetings."""
     planning = context.app.planning
     plans = (
@@ -255,7 +257,7 @@ def show_planning(context: CommandContext, arguments: Any) -> None:
         echo(_("There are no upcoming meetings."))
 
 
-def write_calendar(context: CommandContext, arguments: Any) -> None:
+def write_calendar(context: CommandContext, arguments: Namespace) -> None:
     """Export a meeting and its deadlines as an iCalendar file."""
     target = check_document_path(arguments.target, ending=".ics")
     count = context.app.planning.export_calendar(target, [context.app.meetings.find(arguments.reference)])

@@ -2,8 +2,8 @@
 
 from __future__ import annotations
 
+from argparse import Namespace
 from pathlib import Path
-from typing import Any
 
 from secretariat.cli.command_context import (
     CommandContext,
@@ -17,13 +17,14 @@ from secretariat.core.date_parsing import DateTense, parse_date
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_, _, ngettext
 from secretariat.core.locale_formatting import format_short_date
+from secretariat.hookspecs.cli import Subparsers
 
 
 class ApprovalDayMissingError(UserError):
     """Raised when an approval is recorded without its day or its meeting."""
 
 
-def add_minute_book_commands(commands: Any) -> None:
+def add_minute_book_commands(commands: Subparsers) -> None:
     """Register the minute book subcommands under ``register``."""
     subcommands = add_command_group(commands, "register", _("manage the minute book"))
     add_command(
@@ -67,7 +68,7 @@ def add_minute_book_commands(commands: Any) -> None:
     add_command(subcommands, "forget", forget_fingerprints, _("clear the fingerprints stored on this computer"))
 
 
-def list_minute_book(context: CommandContext, arguments: Any) -> None:
+def list_minute_book(context: CommandContext, arguments: Namespace) -> None:
     """Print the entries of the minute book with their fingerprints."""
     rows = context.app.minute_book.entries()
     if arguments.json:
@@ -82,14 +83,14 @@ def list_minute_book(context: CommandContext, arguments: Any) -> None:
     )
 
 
-def print_minute_book(context: CommandContext, arguments: Any) -> None:
+def print_minute_book(context: CommandContext, arguments: Namespace) -> None:
     """Write the minute book as a PDF."""
     target = check_document_path(arguments.target, ending=".pdf")
     pages = context.app.minute_book.print_minute_book(target)
     echo(ngettext("{count} page: {file}", "{count} pages: {file}", pages, file=target))
 
 
-def finish_minutes(context: CommandContext, arguments: Any) -> None:
+def finish_minutes(context: CommandContext, arguments: Namespace) -> None:
     """Finish a meeting's minutes, formal or short, and print their number and fingerprint."""
     app = context.app
     dated = parse_date(arguments.on, DateTense.PAST, app.today) if arguments.on else None
@@ -103,7 +104,7 @@ def finish_minutes(context: CommandContext, arguments: Any) -> None:
     echo(document.citation)
 
 
-def correct_minutes(context: CommandContext, arguments: Any) -> None:
+def correct_minutes(context: CommandContext, arguments: Namespace) -> None:
     """Make a meeting's finished minutes a draft again."""
     book = context.app.minute_book
     meeting_id = context.app.meetings.find(arguments.reference)
@@ -112,7 +113,7 @@ def correct_minutes(context: CommandContext, arguments: Any) -> None:
     echo(_("This correction will be version {number}.", number=last.version_number + 1))
 
 
-def approve_minutes(context: CommandContext, arguments: Any) -> None:
+def approve_minutes(context: CommandContext, arguments: Namespace) -> None:
     """Record that a meeting's finished minutes were approved."""
     app = context.app
     if not (arguments.on or arguments.by):
@@ -123,7 +124,7 @@ def approve_minutes(context: CommandContext, arguments: Any) -> None:
     echo(_("Minutes approved"))
 
 
-def write_filing_pack(context: CommandContext, arguments: Any) -> None:
+def write_filing_pack(context: CommandContext, arguments: Namespace) -> None:
     """Write a meeting's documents for the prefecture and the bank to a folder, listing missing items."""
     minute_book = context.app.minute_book
     pack = minute_book.build_filing_pack(context.app.meetings.find(arguments.reference))
@@ -134,7 +135,7 @@ def write_filing_pack(context: CommandContext, arguments: Any) -> None:
         echo(sentence)
 
 
-def verify_minute_book(context: CommandContext, arguments: Any) -> None:
+def verify_minute_book(context: CommandContext, arguments: Namespace) -> None:
     """Check the minute book's hash chain, and compare it with the given files and fingerprints.
 
     Exits with code 1 if the chain is broken or a comparison fails.
@@ -149,7 +150,7 @@ def verify_minute_book(context: CommandContext, arguments: Any) -> None:
         echo(sentence)
 
 
-def forget_fingerprints(context: CommandContext, _arguments: Any) -> None:
+def forget_fingerprints(context: CommandContext, _arguments: Namespace) -> None:
     """Discard the minute book fingerprints that this workstation has remembered."""
     context.app.minute_book.reset_fingerprint_log()
     echo(_("Future checks will start from the current state of the file."))

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from argparse import Namespace
 from dataclasses import asdict
 from typing import Any
 
@@ -17,11 +18,12 @@ from secretariat.features.meetings.voting.rows import ElectionRow, ResolutionRow
 from secretariat.features.meetings.voting.rules.election_winners import keeps_seat
 from secretariat.features.meetings.voting.rules.enums import ElectionKind
 from secretariat.features.meetings.voting.rules.stated_result import StatedResult
+from secretariat.hookspecs.cli import Subparsers
 
 _OFFICES = tuple(office for office in MandateFunction if office is not MandateFunction.LEADER)
 
 
-def add_commands(commands: Any) -> None:
+def add_commands(commands: Subparsers) -> None:
     """Register the ``resolutions``, ``elections`` and ``offices`` subcommands."""
     again_help = _("clear the votes already counted")
     actions = _add_meeting_group(commands, "resolutions", _("manage the resolutions of a meeting"))
@@ -60,7 +62,7 @@ def _load_office_elections(context: CommandContext, meeting_id: int) -> list[Ele
     return [row for row in context.app.voting.elections(meeting_id) if row.stated and row.body_id in bureau_ids]
 
 
-def list_offices(context: CommandContext, arguments: Any) -> None:
+def list_offices(context: CommandContext, arguments: Namespace) -> None:
     meeting_id = context.app.meetings.find(arguments.reference)
     if arguments.json:
         echo_json([asdict(election) for election in context.app.voting.elections(meeting_id) if election.stated])
@@ -69,7 +71,7 @@ def list_offices(context: CommandContext, arguments: Any) -> None:
         echo(statement)
 
 
-def elect_officers(context: CommandContext, arguments: Any) -> None:
+def elect_officers(context: CommandContext, arguments: Namespace) -> None:
     """Record a meeting's election to offices, in place of its first one if there is any."""
     meeting_id = context.app.meetings.find(arguments.reference)
     people = context.app.committees.person_choices()
@@ -100,7 +102,7 @@ def elect_officers(context: CommandContext, arguments: Any) -> None:
     echo(context.app.minutes.election_statements(meeting_id)[election_id])
 
 
-def remove_offices(context: CommandContext, arguments: Any) -> None:
+def remove_offices(context: CommandContext, arguments: Namespace) -> None:
     """Remove a meeting's latest election to offices."""
     elections = _load_office_elections(context, context.app.meetings.find(arguments.reference))
     if not elections:
@@ -109,18 +111,18 @@ def remove_offices(context: CommandContext, arguments: Any) -> None:
     echo(_("Election of officers removed"))
 
 
-def _add_meeting_group(commands: Any, name: str, help_text: str) -> Any:
+def _add_meeting_group(commands: Subparsers, name: str, help_text: str) -> Subparsers:
     parser = commands.add_parser(name, help=help_text)
     parser.add_argument("reference", metavar="REF")
     return parser.add_subparsers(dest="action", required=True)
 
 
-def _load_resolutions(context: CommandContext, arguments: Any) -> dict[int, ResolutionRow]:
+def _load_resolutions(context: CommandContext, arguments: Namespace) -> dict[int, ResolutionRow]:
     rows = context.app.voting.resolutions(context.app.meetings.find(arguments.reference))
     return {row.number: row for row in rows}
 
 
-def _load_elections(context: CommandContext, arguments: Any) -> dict[int, ElectionRow]:
+def _load_elections(context: CommandContext, arguments: Namespace) -> dict[int, ElectionRow]:
     return dict(enumerate(context.app.voting.elections(context.app.meetings.find(arguments.reference)), start=1))
 
 
@@ -130,7 +132,7 @@ def _get_by_number(rows: dict[int, Any], number: int) -> Any:
     return rows[number]
 
 
-def list_resolutions(context: CommandContext, arguments: Any) -> None:
+def list_resolutions(context: CommandContext, arguments: Namespace) -> None:
     """Print a meeting's resolutions with their result."""
     rows = _load_resolutions(context, arguments).values()
     if arguments.json:
@@ -149,7 +151,7 @@ def _serialize_resolution(row: ResolutionRow) -> dict[str, Any]:
     }
 
 
-def print_resolution_ballots(context: CommandContext, arguments: Any) -> None:
+def print_resolution_ballots(context: CommandContext, arguments: Namespace) -> None:
     """Write the paper ballots for a meeting's resolutions as a PDF."""
     target = check_document_path(arguments.target, ending=".pdf")
     meeting_id = context.app.meetings.find(arguments.reference)
@@ -157,7 +159,7 @@ def print_resolution_ballots(context: CommandContext, arguments: Any) -> None:
     echo(ngettext("{count} page: {file}", "{count} pages: {file}", pages, file=target))
 
 
-def list_elections(context: CommandContext, arguments: Any) -> None:
+def list_elections(context: CommandContext, arguments: Namespace) -> None:
     """Print a meeting's elections with their voting method and winners."""
     rows = _load_elections(context, arguments).items()
     elected = {
@@ -185,14 +187,14 @@ def list_elections(context: CommandContext, arguments: Any) -> None:
     )
 
 
-def set_election_method(context: CommandContext, arguments: Any) -> None:
+def set_election_method(context: CommandContext, arguments: Namespace) -> None:
     """Change an election's voting method."""
     row = _get_by_number(_load_elections(context, arguments), arguments.number)
     context.app.voting.set_election_kind(row.id, ElectionKind(arguments.way), starts_again=arguments.again)
     echo(_("Voting method of “{title}” changed", title=row.title))
 
 
-def print_election_ballots(context: CommandContext, arguments: Any) -> None:
+def print_election_ballots(context: CommandContext, arguments: Namespace) -> None:
     """Write the paper ballots for an election as a PDF."""
     target = check_document_path(arguments.target, ending=".pdf")
     row = _get_by_number(_load_elections(context, arguments), arguments.number)

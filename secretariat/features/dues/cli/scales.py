@@ -1,39 +1,35 @@
-"""Define the commands for the basis of dues: scales list, add; headcounts list, note, import, correct."""
+"""Define the ``scales`` commands: list and add."""
 
 from __future__ import annotations
 
 import re
-from collections.abc import Iterable, Sequence
+from argparse import Namespace
+from collections.abc import Iterable
 from dataclasses import replace
-from pathlib import Path
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING
 
-from secretariat.cli.column_option import add_map_hint, add_map_option, parse_map_option
 from secretariat.cli.command_context import CommandContext, add_command, add_command_group
-from secretariat.cli.console import ConsoleProgress, echo, echo_error, echo_json, echo_json_rows, echo_table
+from secretariat.cli.console import echo, echo_error, echo_json, echo_json_rows, echo_table
 from secretariat.core.date_parsing import DateTense, parse_date
-from secretariat.core.errors import NotFoundError, UserError
+from secretariat.core.errors import NotFoundError
 from secretariat.core.field_copying import copy_fields
-from secretariat.core.i18n import N_, _, pgettext
+from secretariat.core.i18n import N_, _
 from secretariat.core.locale_formatting import format_money, format_short_date
 from secretariat.core.money import get_currency, parse_amount
 from secretariat.core.text_normalization import normalize
-from secretariat.features.dues.commands import AdjustDuesToHeadcounts, RecordHeadcounts, SaveScale, SimulateScale
-from secretariat.features.dues.rules.headcount_corrections import HeadcountOutcome
+from secretariat.features.dues.commands import SaveScale, SimulateScale
 from secretariat.features.dues.rules.scale_brackets import ScaleLineRow, format_bracket
 from secretariat.features.dues.rules.settlement import Prorata
-from secretariat.features.members.cli import find_member_id
+from secretariat.hookspecs.cli import Subparsers
 
 if TYPE_CHECKING:
-    from secretariat.features.dues.rows.headcounts import DueHeadcountRow
     from secretariat.features.dues.rows.scales import ScaleDetail
 
 _SCALE_LINE_PATTERN = re.compile(r"(.+?)(?::([0-9]{1,7}))?=(.+)")
-_HEADCOUNT_PATTERN = re.compile(r"(.+)=([0-9]{1,7})")
 
 
-def add_commands(commands: Any) -> None:
-    """Register the ``scales`` and ``headcounts`` subcommands."""
+def add_commands(commands: Subparsers) -> None:
+    """Register the ``scales`` subcommands."""
     scales = add_command_group(commands, "scales", _("the amounts of dues, by category and headcount"))
     add_command(scales, "list", list_scales, _("list the scales, newest first"), has_json=True)
     add_parser = add_command(scales, "add", add_scale, _("copy the latest scale with other amounts"), has_json=True)
@@ -50,23 +46,8 @@ def add_commands(commands: Any) -> None:
     )
     add_parser.add_argument("--dry-run", action="store_true", help=_("show the result without saving"))
 
-    counts = add_command_group(commands, "headcounts", _("manage declared headcounts and correct the dues"))
-    add_command(
-        counts, "list", list_headcounts, _("list the declared headcounts and their effect on dues"), has_json=True
-    )
-    note_parser = add_command(
-        counts, "note", record_headcounts, _("record headcounts without changing the dues"), has_json=True
-    )
-    note_parser.add_argument("answers", nargs="+", metavar=_("MEMBER=NUMBER"))
-    import_parser = add_command(
-        counts, "import", import_headcounts, _("import headcounts from a spreadsheet"), has_json=True
-    )
-    import_parser.add_argument("source", metavar="SOURCE")
-    add_map_option(import_parser, "name, number, headcount")
-    add_command(counts, "correct", correct_dues, _("correct all dues whose bracket changes"), has_json=True)
 
-
-def list_scales(context: CommandContext, arguments: Any) -> None:
+def list_scales(context: CommandContext, arguments: Namespace) -> None:
     """Print the dues scales with their brackets, newest first."""
     detail = context.app.dues.scale_detail()
     if arguments.json:
@@ -96,7 +77,7 @@ def list_scales(context: CommandContext, arguments: Any) -> None:
     )
 
 
-def add_scale(context: CommandContext, arguments: Any) -> None:
+def add_scale(context: CommandContext, arguments: Namespace) -> None:
     """Create a dues scale from the latest one and print its income forecast.
 
     Reductions and the amounts of categories that are not named are carried over.
@@ -161,84 +142,3 @@ def _parse_scale_lines(detail: ScaleDetail, specs: Iterable[str]) -> list[ScaleL
         if following.category_id == lines[index].category_id:
             lines[index] = replace(lines[index], to_headcount=following.from_headcount - 1)
     return lines
-
-
-def list_headcounts(context: CommandContext, arguments: Any) -> None:
-    """Print the headcounts that members declared and their effect on dues."""
-    detail = context.app.dues.headcount_detail()
-    _echo_headcounts(detail.rows, detail.currency, arguments)
-
-
-def record_headcounts(context: CommandContext, arguments: Any) -> None:
-    """Record headcounts given as MEMBER=NUMBER, without changing any due."""
-    counts = {}
-    for spec in arguments.answers:
-        if (match := _HEADCOUNT_PATTERN.fullmatch(spec)) is None:
-            raise UserError(
-                N_("“{text}” is not valid. Enter the member’s number and its headcount, for example 0042=19."),
-                text=spec,
-            )
-        counts[find_member_id(context.app, match[1])] = int(match[2])
-    _save_and_echo(context, RecordHeadcounts(counts=counts), arguments)
-
-
-def import_headcounts(context: CommandContext, arguments: Any) -> None:
-    """Import headcounts from a spreadsheet. Ambiguous rows are reported and skipped."""
-    from secretariat.importing.proposal import UnclearColumnsError
-
-    pointed = parse_map_option(arguments.mapping)
-    try:
-        answers = context.app.dues.read_headcount_file(Path(arguments.source), ConsoleProgress(), pointed)
-    except UnclearColumnsError as error:
-        raise add_map_hint(error) from error
-    _save_and_echo(context, RecordHeadcounts(counts=answers.counts), arguments)
-    if answers.warnings:
-        echo_error(answers.format_report())
-    elif not arguments.json:
-        echo(answers.format_report())
-
-
-def _save_and_echo(context: CommandContext, headcounts: RecordHeadcounts, arguments: Any) -> None:
-    context.app.dues.record_headcounts(headcounts)
-    detail = context.app.dues.headcount_detail()
-    _echo_headcounts([row for row in detail.rows if row.id in headcounts.counts], detail.currency, arguments)
-
-
-def correct_dues(context: CommandContext, arguments: Any) -> None:
-    """Correct, in one step, the dues whose bracket changes with the declared headcounts."""
-    detail = context.app.dues.headcount_detail()
-    if not detail.to_correct:
-        raise UserError(N_("No dues to correct"))
-    context.app.dues.correct_calls(
-        AdjustDuesToHeadcounts(changes={row.due_id: row.change for row in detail.to_correct})
-    )
-    _echo_headcounts(
-        [replace(row, outcome=HeadcountOutcome.CORRECTED) for row in detail.to_correct], detail.currency, arguments
-    )
-
-
-def _echo_headcounts(rows: Sequence[DueHeadcountRow], currency_code: str, arguments: Any) -> None:
-    if arguments.json:
-        echo_json_rows(rows, "number name known declared former_bracket bracket price change outcome")
-        return
-    echo_table(
-        (
-            _("No."),
-            _("Member"),
-            pgettext("headcount", "Known"),
-            pgettext("headcount", "Declared"),
-            _("Difference"),
-            _("Effect on dues"),
-        ),
-        [
-            (
-                row.number,
-                row.name,
-                row.known,
-                row.declared,
-                format_money(row.change, currency_code) if row.change else "",
-                _(row.outcome.label),
-            )
-            for row in rows
-        ],
-    )
