@@ -18,7 +18,7 @@ _MILLION = 10**6
 
 
 def spell_amount(amount: Decimal, currency: Currency) -> str:
-    """Spell out a non-negative amount, e.g. « trente-cinq euros et cinquante centimes » (TV-COT-05)."""
+    """Spell out a non-negative amount, e.g. « trente-cinq euros et cinquante centimes »."""
     whole, cents = divmod(int(amount * 100), 100)
     is_euro = currency.code == "EUR"
     if get_language() == "fr":

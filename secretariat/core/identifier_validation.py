@@ -271,7 +271,7 @@ def parse_mainland_phone(text: str) -> str:
 
 
 def check_phone(text: str, territory: Territory = "metropole", postcode: str = "") -> str:
-    """Validate a phone number and return it in E.164 form, e.g. ``+33549000000`` (domain 7.5).
+    """Validate a phone number and return it in E.164 form, e.g. ``+33549000000``.
 
     Six digits are read as New Caledonian if the territory or postcode (988…) indicates it. Foreign numbers start with +
     or 00. Raises ``InvalidIdentifierError``.

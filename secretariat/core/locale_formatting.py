@@ -34,7 +34,7 @@ _FRACTIONS = {
 
 
 def format_money(amount: Decimal | None, currency: Currency | str) -> str:
-    """Format an amount, e.g. « 1 250,00 € » or « 57 279 FCFP »; None gives an em dash (domain 13.1)."""
+    """Format an amount, e.g. « 1 250,00 € » or « 57 279 FCFP »; None gives an em dash."""
     if amount is None:
         return NOTHING
     unit = get_currency(currency) if isinstance(currency, str) else currency
@@ -86,7 +86,7 @@ def format_short_date(date: date) -> str:
 
 
 def format_long_date(date: date) -> str:
-    """Format a date with its weekday, e.g. « mardi 1er juin 2027 » (TV-DATE-01)."""
+    """Format a date with its weekday, e.g. « mardi 1er juin 2027 »."""
     return f"{format_weekday(date)} {format_date(date)}"
 
 
@@ -200,7 +200,7 @@ def format_ape(text: str) -> str:
 
 
 def format_iban(text: str) -> str:
-    """Format an IBAN in groups of four characters (TV-PAY-01)."""
+    """Format an IBAN in groups of four characters."""
     return NO_BREAK.join(text[start : start + 4] for start in range(0, len(text), 4))
 
 

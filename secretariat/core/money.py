@@ -50,7 +50,7 @@ def get_currency(code: str) -> Currency:
 
 
 def round_half_up(amount: Decimal, currency: Currency) -> Decimal:
-    """Round an amount to the cent, or to the franc for XPF, with halves away from zero (domain 3.2).
+    """Round an amount to the cent, or to the franc for XPF, with halves away from zero.
 
     The result always has two decimals, like stored amounts.
     """

@@ -65,7 +65,7 @@ _ABBREVIATIONS = (
 
 @lru_cache(maxsize=32_768)
 def normalize_address_line(text: str) -> str:
-    """Convert an address line to capitals without accents or punctuation (TV-ADR-01).
+    """Convert an address line to capitals without accents or punctuation.
 
     « 5 bis » becomes « 5 B ».
     """

@@ -230,7 +230,7 @@ def check_postcode(text: str, territory: Territory = "metropole") -> str:
 
 @lru_cache(maxsize=8_192)
 def find_departement(postcode: str, city: str = "") -> str | None:
-    """Return the département code of a postcode, such as ``"43"``, ``"2A"`` or ``"974"`` (DEP-1…3).
+    """Return the département code of a postcode, such as ``"43"``, ``"2A"`` or ``"974"`` (DEP-1 to DEP-3).
 
     ``city`` resolves postcodes that span two départements. Returns None for Monaco, the armed forces and invalid
     postcodes.
@@ -272,7 +272,7 @@ def departement_label(code: str) -> str:
 def find_province(postcode: str, city: str = "") -> str | None:
     """Return the New Caledonian province of an address: « Sud », « Nord » or « Îles Loyauté ».
 
-    Provinces replace départements there. Returns None elsewhere or if undetermined (domain 11).
+    Provinces replace départements there. Returns None elsewhere or if undetermined.
     """
     code = postcode.strip()
     if not code.startswith("988"):

@@ -201,7 +201,7 @@ def is_code_or_prefix(text: str) -> bool:
 
 
 def compute_code_signature(key: str, text: str) -> str:
-    """Compute a code's signature: the first 80 bits of HMAC-SHA-256 as 16 Base32 characters (TV-CARD-01)."""
+    """Compute a code's signature: the first 80 bits of HMAC-SHA-256 as 16 Base32 characters."""
     return base64.b32encode(hmac.new(key.encode(), text.encode(), hashlib.sha256).digest()[:_CODE_BYTES]).decode()
 
 

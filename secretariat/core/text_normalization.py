@@ -120,7 +120,7 @@ def to_single_line(value: Any) -> Any:
 
 
 def normalize(text: str) -> str:
-    """Normalise a text for searching and sorting: no case, accents, ligatures or extra spaces (domain 13.5).
+    """Normalise a text for searching and sorting: no case, accents, ligatures or extra spaces.
 
     For example, ``L’Œuvre d’Été`` gives ``l'oeuvre d'ete``. The function is idempotent.
     """
@@ -296,7 +296,7 @@ def split_words(text: str) -> tuple[str, ...]:
 
 
 def sort_name(name: str) -> str:
-    """Return a name's sort key: normalised, without a leading or trailing legal form (domain 13.5).
+    """Return a name's sort key: normalised, without a leading or trailing legal form.
 
     Leading articles are kept.
     """

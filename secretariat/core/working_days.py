@@ -15,7 +15,7 @@ _AFTER_EASTER = (1, 39, 50)
 
 @lru_cache(maxsize=64)
 def compute_public_holidays(territory: Territory, year: int) -> frozenset[date]:
-    """Return a year's public holidays, including 24 September in New Caledonia (TV-JF-01).
+    """Return a year's public holidays, including 24 September in New Caledonia.
 
     Excludes the extra holidays of Alsace-Moselle.
     """

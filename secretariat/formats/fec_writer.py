@@ -1,4 +1,4 @@
-"""Write the accounting export « fichier des écritures comptables » (LPF art. A.47 A-1; FEC-1 to FEC-4)."""
+"""Write the accounting export « fichier des écritures comptables » (LPF art. A.47 A-1; FEC-1, FEC-3, FEC-4)."""
 
 from __future__ import annotations
 

@@ -24,7 +24,7 @@ class OffsetTooLargeError(UserError):
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class LabelSheet:
-    """Describe an A4 sheet of equal cells, in mm from its top left corner (domain 9.3)."""
+    """Describe an A4 sheet of equal cells, in mm from its top left corner."""
 
     reference: str
     x0: float

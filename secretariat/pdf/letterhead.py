@@ -95,7 +95,7 @@ def _draw_sender_lines(canvas: PdfCanvas, text: str, baseline: float) -> float:
 
 
 def draw_address(canvas: PdfCanvas, lines: Sequence[str]) -> None:
-    """Draw the recipient's address within x 110–190 and y 55–79 mm (domain 7.3).
+    """Draw the recipient's address within x 110–190 and y 55–79 mm.
 
     Baselines start at y 58, 4 mm apart (3.5 mm for seven lines), or closer if tall glyphs require it. Lines are 10 pt
     (9 pt for seven lines), then 9 pt, then condensed to 80 mm. The first is semi-bold.

@@ -89,7 +89,7 @@ def refresh_icon(widget: QWidget) -> None:
         return
     token = widget.property("icon_token") or _KIND_COLOURS.get(widget.property("kind") or "", "text2")
     size = int(widget.property("icon_size") or 16)
-    # Qt styles leave four pixels between icon and text; the design requires eight.
+    # Qt styles leave four pixels between icon and text; we want eight.
     gap = 4 if widget.text() else 0
     at_right = widget.layoutDirection() == Qt.LayoutDirection.RightToLeft
     widget.setIcon(icon(name, token, size, widget.property("icon_on") or None, (gap, 0) if at_right else (0, gap)))

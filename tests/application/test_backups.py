@@ -126,7 +126,7 @@ def test_a_backup_that_proves_damaged_passes_for_whole_no_longer_and_closing_mak
 
 @pytest.mark.skipif(sys.platform == "win32", reason="Windows keeps what is a user's own from others by his folder")
 def test_the_file_and_its_copies_are_for_their_owner_only(app: Application, tmp_path: Path) -> None:
-    """STORE-13: they hold the data of every member."""
+    """They hold the data of every member."""
     new = Store.create(tmp_path / "new.secretariat")
     new.close()
     backup = app.backup_now()
@@ -192,7 +192,7 @@ def test_work_that_follows_a_backup_closely_has_its_own_in_the_next_long_pause(
 def test_a_file_that_stays_open_is_true_on_the_disk_and_has_its_backup_at_the_first_pause(
     empty_file: Path, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    """STORE-02: a laptop that is put to sleep never closes its file."""
+    """A laptop that is put to sleep never closes its file."""
     monkeypatch.setenv("SECRETARIAT_HOME", str(tmp_path / "home"))
     for rest in (
         "db.store._CHECKPOINT_DELAY_S",
@@ -214,7 +214,7 @@ def test_a_file_that_stays_open_is_true_on_the_disk_and_has_its_backup_at_the_fi
 
 
 def test_backups_follow_the_association_wherever_its_file_goes(app: Application, tmp_path: Path) -> None:
-    """STORE-05: the system moved « Documents » into a synchronised folder, and every backup was out of sight."""
+    """The system moved « Documents » into a synchronised folder, and every backup was out of sight."""
     backup = app.backup_now()
     assert backup is not None
     app.close()
@@ -287,7 +287,7 @@ def test_a_damaged_file_that_was_moved_finds_its_own_backups_and_never_those_of_
 
 
 def test_backups_that_were_kept_by_place_are_found_again(app: Application, tmp_path: Path) -> None:
-    """STORE-05: those of the first versions lie in folders named after the place of the file."""
+    """Those of the first versions lie in folders named after the place of the file."""
     backup = app.backup_now()
     assert backup is not None
     former = backups_root() / "ancien nom-0a1b2c3d"
@@ -300,7 +300,7 @@ def test_backups_that_were_kept_by_place_are_found_again(app: Application, tmp_p
 def test_a_backup_that_failed_on_closing_says_why_and_is_due_again(
     app: Application, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    """STORE-06: after « Fermer sans sauvegarde » no closing made one again."""
+    """After « Fermer sans sauvegarde » no closing made one again."""
 
     def full(*_given: object) -> None:
         raise OSError(errno.ENOSPC, "No space left on device")
@@ -316,7 +316,7 @@ def test_a_backup_that_failed_on_closing_says_why_and_is_due_again(
 
 
 def test_a_damaged_file_is_what_closing_names_not_the_room_on_the_disk(app: Application, tmp_path: Path) -> None:
-    """STORE-06: « Vérifiez la place libre et les droits du dossier », with plenty of room and all rights."""
+    """« Vérifiez la place libre et les droits du dossier », with plenty of room and all rights."""
     app.close()
     file = tmp_path / "amis.secretariat"
     file.write_bytes(file.read_bytes().replace(b"Amis", b"Amas"))
@@ -327,7 +327,7 @@ def test_a_damaged_file_is_what_closing_names_not_the_room_on_the_disk(app: Appl
 
 
 def test_a_backup_just_made_stays_whatever_the_clock_says(app: Application, clock: FixedClock) -> None:
-    """STORE-10: the computer was set three weeks back, and the backup was deleted as soon as it was made."""
+    """The computer was set three weeks back, and the backup was deleted as soon as it was made."""
     for day in range(30):
         _write(app, f"{day}")
         app.backup_manager.create_backup()
@@ -361,7 +361,7 @@ def test_a_backup_made_by_hand_is_never_replaced_by_those_of_the_program(
 def test_a_file_opened_by_a_relative_name_is_known_by_its_whole_path(
     app: Application, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    """STORE-14: « Récents » did not find it from another folder, and two files of one name shared their drafts."""
+    """« Récents » did not find it from another folder, and two files of one name shared their drafts."""
     app.close()
     monkeypatch.chdir(tmp_path)
     for given in ("amis.secretariat", "./amis.secretariat", Path("home", "..", "amis.secretariat")):

@@ -225,7 +225,7 @@ def target(tmp_path: Path, empty_file: Path) -> str:
 @pytest.mark.parametrize("kind", LISTS)
 @reads(secretariat.formats.table_reader.stream_table)
 def test_a_damaged_list_is_read_whole_or_refused(app: Application, tmp_path: Path, kind: str) -> None:
-    """IMPORT-05: no crash, no hang, nothing unforeseen."""
+    """No crash, no hang, nothing unforeseen."""
     create_association(app)
     file = tmp_path / f"liste.{kind}"
 

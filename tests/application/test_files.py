@@ -120,7 +120,7 @@ def test_a_closed_file_is_whole_by_itself(file: Path, tmp_path: Path) -> None:
 
 
 def test_a_file_broken_off_in_the_middle_of_a_change_opens_as_it_was_before(file: Path, tmp_path: Path) -> None:
-    """STORE-04: ended by force while it changed the way of its journal, as restoring does."""
+    """Ended by force while it changed the way of its journal, as restoring does."""
     broken = tmp_path / "broken.secretariat"
     connection = sqlite3.connect(file, isolation_level=None)
     # Without free pages, which restoring does not write to either: no journal brings back what nobody reads.

@@ -1,4 +1,4 @@
-"""STORE-12: an operation has a number, and the service answers the same operation the same, also after a cut line."""
+"""An operation has a number, and the service answers the same operation the same, also after a cut line."""
 
 from __future__ import annotations
 
@@ -64,7 +64,7 @@ def test_what_was_refused_is_asked_anew(app: Application) -> None:
 
 
 def test_the_same_amount_of_the_same_day_is_asked_about(app: Application) -> None:
-    """DUES-01: also when somebody types it a second time."""
+    """Also when somebody types it a second time."""
     members = prepare_with_dues(app)
     app.dues.record_payment(payment(members["Nacelle"]))
     with pytest.raises(DuplicatePaymentError, match="PAI-2027-0001"):
@@ -164,7 +164,7 @@ def test_while_the_server_is_away_nobody_knows_and_trying_again_looks_first(
 
 @pytest.mark.postgresql
 def test_a_reading_on_a_server_sees_one_moment(served: Application) -> None:
-    """STORE-08: a colleague adds members while several tables are read one after the other."""
+    """A colleague adds members while several tables are read one after the other."""
     with served.store.read() as unit:
         before = unit.session.query(Party).count()
         with other_workstation(served) as other:

@@ -1,4 +1,4 @@
-"""REL-02, REL-11: actions that vanish with a replaced file are listed, and nothing else raises that alarm."""
+"""Actions that vanish with a replaced file are listed, and nothing else raises that alarm."""
 
 from __future__ import annotations
 

@@ -159,7 +159,7 @@ ACTIONS: dict[str, tuple[Callable[[Scene], object], tuple[str, ...]]] = {
 
 @pytest.mark.parametrize("name", ACTIONS)
 def test_what_follows_for_others_is_told_with_the_action(scene: Scene, name: str) -> None:
-    """EVENTS-03, EVENTS-14: the kind; said once, and not of an action that is taken back."""
+    """It is said once, and not of an action that is taken back."""
     commits: list[Changes] = []
     scene.app.changes.subscribe(commits.append)
     act, expected = ACTIONS[name]

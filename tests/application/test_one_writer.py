@@ -1,4 +1,4 @@
-"""REL-01, REL-12: a second computer, or someone who may not write, can only look at a file."""
+"""A second computer, or someone who may not write, can only look at a file."""
 
 from __future__ import annotations
 

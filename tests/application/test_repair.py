@@ -194,7 +194,7 @@ def test_lost_index_rows_lose_no_contents(file: Path) -> None:
 
 
 def test_the_journal_of_another_day_is_left_out_of_a_file_that_was_put_back(file: Path) -> None:
-    """STORE-03: after a crash, yesterday's copy was put back with the file manager; its journal still lies there."""
+    """After a crash, yesterday's copy was put back with the file manager; its journal still lies there."""
     yesterday = file.read_bytes()
     _add(file, "Aujourd’hui")
     store = Store.open(file)
@@ -214,7 +214,6 @@ def test_the_journal_of_another_day_is_left_out_of_a_file_that_was_put_back(file
 def test_a_copy_that_is_refused_brings_no_journal_of_another_day_into_the_file(
     file: Path, tmp_path: Path, gesture: str, is_sealed: bool
 ) -> None:
-    """STORE-03."""
     yesterday = file.read_bytes()
     _add(file, "Aujourd’hui")
     store = Store.open(file)

@@ -23,14 +23,12 @@ KINDS = sorted((mapper.class_ for mapper in Base.registry.mappers if issubclass(
 
 @pytest.mark.parametrize("kind", KINDS, ids=lambda kind: kind.__tablename__)
 def test_no_table_keeps_several_lines_where_one_is_expected(kind: type[Record]) -> None:
-    """EVENTS-01"""
     names = [column.name for column in kind.__table__.columns if is_single_line_type(column.type)]
     row = kind(**dict.fromkeys(names, PASTED))
     assert [name for name in names if len(getattr(row, name).splitlines()) != 1] == []
 
 
 def test_a_list_pasted_as_a_name_leaves_the_sign_in_sheet_writable(app: Application, tmp_path: Path) -> None:
-    """EVENTS-01"""
     with app.store.write("Association") as unit:
         unit.add(Association(name="Arvenne\nNumérique"))
     event = app.events.create_event(
@@ -52,7 +50,6 @@ def test_a_list_pasted_as_a_name_leaves_the_sign_in_sheet_writable(app: Applicat
 
 
 def test_rows_added_in_bulk_follow_the_same_rule(app: Application) -> None:
-    """EVENTS-01"""
     with app.store.write("Two events") as unit:
         now = unit.now
         rows = [

@@ -1,4 +1,4 @@
-"""MEETINGS-03: what this window did itself is followed, what somebody else did is a conflict; for every kind."""
+"""What this window did itself is followed, what somebody else did is a conflict; for every kind."""
 
 from __future__ import annotations
 
@@ -109,7 +109,7 @@ def test_what_was_undone_in_between_is_followed_too(app: Application) -> None:
 
 
 def test_others_are_told_whatever_one_did_oneself_in_between(app: Application) -> None:
-    """STORE-11: a laptop wakes up, its user acts before the window has looked."""
+    """A laptop wakes up, its user acts before the window has looked."""
     with other_workstation(app) as other:
         commits = []
         app.changes.subscribe(commits.append)

@@ -31,7 +31,7 @@ def test_check_gives_the_key_figures_of_the_demonstration(run: Run, demo: Path) 
 
 
 def test_the_list_is_the_one_of_the_window(run: Run, demo: Path) -> None:
-    """MEMBERS-09: who left is shown on request only."""
+    """Who left is shown on request only."""
     present, former = (
         {row["status"] for row in json.loads(run("--db", demo, "members", "list", *more, "--json").out)}
         for more in ((), ("--former",))
@@ -44,7 +44,7 @@ def test_the_list_is_the_one_of_the_window(run: Run, demo: Path) -> None:
 
 
 def test_the_first_member_of_a_new_association_finds_its_category(run: Run, tmp_path: Path) -> None:
-    """MEMBERS-07: the command begins an association as the assistant of the window does."""
+    """The command begins an association as the assistant of the window does."""
     file = tmp_path / "new.secretariat"
     assert run("new", file, "--name", "Amis du marais").code == 0
     app = bootstrap.open_association(file, Settings())

@@ -153,7 +153,7 @@ def test_a_french_address_written_with_its_country_still_needs_a_postcode() -> N
 
 
 def test_a_letter_within_new_caledonia_has_no_country_line() -> None:
-    """PAPERS-12: wherever the letter is made, the seat tells what is abroad."""
+    """Wherever the letter is made, the seat tells what is abroad."""
     noumea = PostalAddress(name="Kaori", street="1 rue de Sébastopol", postcode="98800", city="Nouméa")
     mont_dore = PostalAddress(name="Niaouli", street="2 route du Sud", postcode="98809", city="Mont-Dore")
     paris = PostalAddress(name="Seine", street="3 quai Voltaire", postcode="75007", city="Paris")

@@ -185,7 +185,7 @@ def test_a_database_is_never_written_over_whatever_its_name(tmp_path: Path, name
 def test_a_folder_closed_by_a_windows_access_list_is_tried_once(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch, is_there: bool
 ) -> None:
-    """WIN-05: ``os.access`` does not see access lists, so ``tempfile`` takes the refusal for a name in use."""
+    """``os.access`` does not see access lists, so ``tempfile`` takes the refusal for a name in use."""
     target = tmp_path / "liste.csv"
     if is_there:
         target.touch()
@@ -201,7 +201,7 @@ def test_a_folder_closed_by_a_windows_access_list_is_tried_once(
 
 
 def test_tempfile_is_never_given_a_folder() -> None:
-    """WIN-05: only the system's temporary folder is tested for writing before ``tempfile`` uses it."""
+    """Only the system's temporary folder is tested for writing before ``tempfile`` uses it."""
     call = re.compile(r"(mk[sd]temp|Temporary(File|Directory))\([^)]*\bdir=")
     sources = Path(secretariat.__file__).parent.rglob("*.py")
     assert [file.name for file in sources if call.search(file.read_text("utf-8"))] == []

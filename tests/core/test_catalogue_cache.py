@@ -61,7 +61,7 @@ def test_the_second_reading_says_the_same_without_babel(source: Path, monkeypatc
 
 
 def test_a_changed_source_is_read_even_with_an_older_time(source: Path) -> None:
-    """STORE-07: a copy gave all files one time, and letters were half English."""
+    """A copy gave all files one time, and letters were half English."""
     catalogues.compile_beside(source)
     source.write_text(_po("Si"), encoding="utf-8")
     os.utime(source, ns=(1, 1))
@@ -96,7 +96,7 @@ def test_a_seat_that_cannot_write_reads_the_source(source: Path) -> None:
 def test_the_number_follows_the_rule_that_stands_in_the_file(
     source: Path, rule: str, plurals: tuple[str, ...], expected: list[str]
 ) -> None:
-    """STORE-07: newer versions of Babel count three forms for French where the file holds two."""
+    """Newer versions of Babel count three forms for French where the file holds two."""
     source.write_text(_po(rule=rule, plurals=plurals), encoding="utf-8")
     loaded = i18n._load("fr")
     assert [loaded.ngettext("{count} member", "{count} members", count) for count in (0, 1, 2, 1_000_000)] == expected

@@ -1,4 +1,4 @@
-"""STORE-09: a server's password lives in the keyring; addresses, settings and the list of processes never show it."""
+"""A server's password lives in the keyring; addresses, settings and the list of processes never show it."""
 
 from __future__ import annotations
 

@@ -132,13 +132,11 @@ def test_two_digits_of_a_year_lie_at_most_twenty_years_ahead(typed: str, year: i
     ],
 )
 def test_the_year_left_out_follows_from_what_the_day_speaks_of(tense: DateTense, typed: str, day: date) -> None:
-    """MEMBERS-02, EVENTS-05, DUES-18"""
     assert parse_date(typed, tense, TODAY) == day
 
 
 @pytest.mark.parametrize("typed", ["05/06/2041", "22/11/2026", "demain", "25/11", "01/12/26"])
 def test_what_has_happened_is_not_still_to_come(typed: str) -> None:
-    """MEMBERS-02"""
     with pytest.raises(InvalidDateError, match="dans le futur"):
         parse_date(typed, DateTense.PAST, TODAY)
 

@@ -1,4 +1,4 @@
-"""Postcodes, départements and provinces: the vectors of the domain reference and the real table."""
+"""Postcodes, départements and provinces: worked examples and the real table."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Identifiers of organisations, accounts and people: the vectors of the domain reference."""
+"""Identifiers of organisations, accounts and people: worked examples."""
 
 from __future__ import annotations
 
@@ -46,7 +46,6 @@ def test_a_wrong_length_says_how_many_digits_there_are() -> None:
 
 @pytest.mark.parametrize("cut", ["7,32829E+13", "7.32829e+13", "7E+13"])
 def test_a_number_that_excel_has_cut_is_told_so(cut: str) -> None:
-    """IMPORT-31"""
     with pytest.raises(InvalidIdentifierError, match="tableur a abrégé"):
         check_siret(cut)
 
@@ -105,7 +104,6 @@ def test_a_ridet_is_padded_to_ten_digits() -> None:
     ],
 )
 def test_valid_ibans_are_kept_without_spaces(iban: str) -> None:
-    """TV-PAY-01."""
     assert check_iban(iban) == iban.replace("IBAN :", "").replace(" ", "").upper()
 
 

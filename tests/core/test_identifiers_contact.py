@@ -65,7 +65,6 @@ def test_addresses_keep_their_case_before_the_at_sign() -> None:
 
 
 def test_an_accent_before_the_at_sign_is_refused_with_the_address_that_is_meant() -> None:
-    """MAIL-02."""
     with pytest.raises(InvalidIdentifierError, match=r"helene\.martin@example\.org"):
         check_email("hélène.martin@example.org")
 

@@ -85,7 +85,6 @@ _GREEDY = pytest.param("greedy", marks=pytest.mark.skipif(_IS_WINE, reason="Wine
 
 @pytest.mark.parametrize("work", ["failed", "vanished", _GREEDY])
 def test_what_breaks_there_is_told_here_without_a_word_of_the_file(work: str) -> None:
-    """IMPORT-05."""
     with pytest.raises(WorkerDiedError) as raised:
         list(run_in_sandbox(f"{HERE}{work}", b""))
     assert "person" not in str(raised.value)

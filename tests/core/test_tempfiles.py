@@ -1,4 +1,4 @@
-"""STORE-13: what holds personal data for a while only does not outlive the program by more than one start."""
+"""What holds personal data for a while only does not outlive the program by more than one start."""
 
 from __future__ import annotations
 

@@ -159,7 +159,6 @@ def test_french_sentences_elide_before_a_name(name: str, expected: str) -> None:
     ],
 )
 def test_a_name_is_found_however_people_write_it(name: str, typed: str) -> None:
-    """MEMBERS-01"""
     assert matches_search_key(typed, search_key("0047", name, "Lyon"))
 
 

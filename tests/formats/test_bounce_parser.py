@@ -76,7 +76,7 @@ def test_a_report_that_was_cut_off_in_the_middle_is_still_one() -> None:
 
 
 def test_a_message_made_to_break_its_reader_is_no_report() -> None:
-    """IMPORT-05: anybody can write to the association, and the mailbox would never be read past this message."""
+    """Anybody can write to the association, and the mailbox would never be read past this message."""
     nested = b"From: mailer-daemon@x.example\n" + b"Content-Type: message/rfc822\n\n" * 5_000
     assert parse_bounce(nested) is None
 

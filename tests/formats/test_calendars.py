@@ -78,7 +78,6 @@ def test_whole_days_end_on_the_day_after() -> None:
 
 
 def test_the_hour_is_right_in_summer_and_winter_without_a_time_zone_to_understand(tmp_path: Path) -> None:
-    """MAIL-05."""
     noumea = CalendarEvent(
         uid="e-3", title="CA", starts_at=datetime(2026, 7, 1, 9), zone="Pacific/Noumea", changed_at=CHANGED_AT
     )

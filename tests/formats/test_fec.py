@@ -44,8 +44,7 @@ OPENING = FecLine(
 )
 
 
-def test_tv_fec_01_is_written_byte_for_byte() -> None:
-    """TV-FEC-01."""
+def test_is_written_byte_for_byte() -> None:
     call = replace(
         OPENING,
         book="CO",

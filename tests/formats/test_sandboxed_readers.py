@@ -77,7 +77,7 @@ def test_contact_cards_come_in_whole() -> None:
 
 
 def test_a_workbook_that_kills_its_reader_is_told_damaged(tmp_path: Path) -> None:
-    """IMPORT-05: a stray cell at the far end of a sheet ended the program."""
+    """A stray cell at the far end of a sheet ended the program."""
 
     def filled(book: Any) -> None:
         book.add_worksheet("Liste").write_column(0, 0, ["Nom", "Écume"])
@@ -135,7 +135,7 @@ OWN = {
 
 
 def test_files_from_outside_are_read_apart_and_nowhere_else() -> None:
-    """IMPORT-05: its kind. Another module that takes a file apart belongs behind ``core/sandbox.py``."""
+    """Another module that takes a file apart belongs behind ``core/sandbox.py``."""
     assert find_modules(READING) == SANDBOXED_MODULES | OWN.keys()
     callers = find_importers(
         read_table, read_vcards, read_workbook, read_delimited, redraw_image_in_sandbox, rewrite_pdf_in_sandbox

@@ -67,7 +67,6 @@ def test_the_payer_is_the_other_side() -> None:
 
 
 def test_a_cfonb_file_says_who_paid_and_why() -> None:
-    """TV-CFB-02"""
     about, lines = read(CFONB)
     (section,) = about["sections"]
     assert (section["opening"], section["closing"], section["total"]) == (1250000, 1375472, 125472)
@@ -94,12 +93,10 @@ def test_a_cfonb_file_says_who_paid_and_why() -> None:
     ],
 )
 def test_the_last_sign_of_a_cfonb_amount_is_a_figure_and_a_sign(decimals: int, written: str, hundredths: int) -> None:
-    """TV-CFB-01"""
     assert read(CFONB.replace("0000000004800{", written).replace("EUR2", f"EUR{decimals}"))[1][0][2] == hundredths
 
 
 def test_a_cfonb_file_in_francs_has_no_decimals() -> None:
-    """TV-CFB-03"""
     (section,) = read(CFONB_FRANCS)[0]["sections"]
     assert (section["currency"], section["total"], section["closing"]) == ("XPF", 5968500, 155968500)
 
@@ -136,7 +133,6 @@ def test_a_cfonb_file_without_ends_of_lines_or_with_blank_ones_is_read_the_same(
     ],
 )
 def test_amounts_are_read_as_banks_write_them(text: str, amount: int | None) -> None:
-    """TV-CSV-01, TV-QIF-01"""
     assert parse_amount_cell(text.strip(), detect_decimal_mark([text.strip()])) == amount
 
 
@@ -166,7 +162,6 @@ def test_days_are_read_as_banks_write_them(text: str, day: str) -> None:
 
 
 def test_the_day_comes_first_unless_the_file_proves_otherwise() -> None:
-    """TV-QIF-01"""
     assert detect_date_order(["07/15/08", "07/10/08"], is_french=True) == "mdy"
     assert detect_date_order(["02/03/2026", "05/03/2026", "09/03/2026"], is_french=True) == "dmy"
     assert detect_date_order(["02/03/2026"], is_french=True) == "dmy"
@@ -271,7 +266,6 @@ def _card_statement(*operations: tuple[str, str], extra: str = "") -> str:
 
 
 def test_ofx_purchases_without_a_sign_are_asked_about() -> None:
-    """TRE-11"""
     text = _card_statement(("POS", "12.50"), ("POS", "30.00"), ("CREDIT", "-5.00"))
     assert read(text)[0]["question"].about == "direction"
     assert [line[2] for line in read(text, direction="out")[1]] == [-1250, -3000, 500]
@@ -298,7 +292,6 @@ def _camt_entries(*entries: tuple[str, str]) -> str:
 
 
 def test_camt_takes_the_currency_of_its_amounts_and_asks_for_a_missing_direction() -> None:
-    """TRE-11"""
     (section,) = read(_camt_entries(("CHF", "CRDT"), ("CHF", "DBIT"), ("EUR", "CRDT")))[0]["sections"]
     assert (section["currency"], section["count"], section["foreign"]) == ("CHF", 2, 1)
     assert read(_camt_entries(("EUR", "")))[0]["question"].about == "direction"

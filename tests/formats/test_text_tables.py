@@ -242,7 +242,6 @@ def test_usual_layouts_are_recognised_without_a_doubt(header_line: str) -> None:
     ],
 )
 def test_a_wrong_file_is_refused_with_what_to_do(data: bytes, message: str) -> None:
-    """IMPORT-31"""
     with pytest.raises(UnreadableFileError) as raised:
         read_table(data, file_name="liste.csv")
     sentence = str(raised.value)
@@ -295,7 +294,6 @@ def test_a_hundred_thousand_short_rows_are_read_at_once() -> None:
 
 
 def test_accents_that_another_program_broke_are_mended_and_it_is_said() -> None:
-    """IMPORT-28"""
     right = "Nom;Prénom;Ville\nD’Hélène;Noël à;Angoulême – ÉTÉ\n"
     table = read_table(right.encode().decode("cp1252", "replace").replace("\ufffd", "\x81").encode())
     assert table.headers == ("Nom", "Prénom", "Ville")

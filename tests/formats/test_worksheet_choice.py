@@ -22,5 +22,4 @@ PEOPLE = [Row(1, ("Nom", "Prénom", "E-mail")), Row(2, ("Roy", "Léa", "lea@exam
     ],
 )
 def test_the_sheet_that_looks_most_like_the_current_list_is_chosen(row_counts: dict[str, int], chosen: str) -> None:
-    """OLD-07"""
     assert choose_worksheet({name: (PEOPLE, count) for name, count in row_counts.items()}) == chosen

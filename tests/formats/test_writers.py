@@ -199,7 +199,7 @@ def test_a_missing_folder_and_a_full_disk_are_told_in_a_sentence(
 def test_a_disk_that_fills_up_while_a_workbook_is_made_is_told_and_nothing_stays(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    """STORE-13: files named « tmp… » full of members stayed behind, and the reason given was « (OSError) »."""
+    """Files named « tmp… » full of members stayed behind, and the reason given was « (OSError) »."""
 
     def full(*_given: object) -> None:
         raise OSError(errno.ENOSPC, "No space left on device")

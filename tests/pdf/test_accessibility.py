@@ -29,7 +29,7 @@ def _letters(count: int, **changes) -> bytes:  # type: ignore[no-untyped-def]
 
 
 def test_a_convocation_is_heard_as_it_is_meant() -> None:
-    """PAPERS-04: headings, the agenda as a list, and no running head or foot between them."""
+    """Headings, the agenda as a list, and no running head or foot between them."""
     signed = DocumentSignatory(role="La présidente", name="Hélène Fournier", image=picture())
     elements = [
         (element.kind, element.text.strip()) for element in read_tagged_elements(_letters(1, signatories=(signed,)))
@@ -60,7 +60,7 @@ def test_a_convocation_is_heard_as_it_is_meant() -> None:
 
 
 def test_words_on_two_lines_are_not_joined() -> None:
-    """PAPERS-04: a line that ends between two words ends with a space."""
+    """A line that ends between two words ends with a space."""
     text = " ".join(["mot"] * 200)
     changed = recipient(opening=(text,))
     file = io.BytesIO()
@@ -69,7 +69,7 @@ def test_words_on_two_lines_are_not_joined() -> None:
 
 
 def test_each_of_many_letters_is_heard_whole() -> None:
-    """PAPERS-04: the letters that are stamped say the same as the first one."""
+    """The letters that are stamped say the same as the first one."""
     read_tagged_elements(_letters(60))
 
 
@@ -120,12 +120,12 @@ def _officers() -> bytes:
     [_voting, _cards, lambda: _cards(250), _labels, _attendance, _days, _officers, _listing, _minutes],
 )
 def test_every_paper_can_be_read_aloud(make: Callable[[], bytes]) -> None:
-    """PAPERS-04: nothing is left out, told twice, or told as what it is not."""
+    """Nothing is left out, told twice, or told as what it is not."""
     assert read_tagged_elements(make())
 
 
 def test_minutes_are_heard_with_their_lists_and_tables() -> None:
-    """PAPERS-04: what is typed with marks is told as what it is."""
+    """What is typed with marks is told as what it is."""
     elements = [
         (element.around[-1], element.kind, element.text.strip()) for element in read_tagged_elements(_minutes())
     ]
@@ -144,7 +144,7 @@ def test_minutes_are_heard_with_their_lists_and_tables() -> None:
 
 
 def test_a_table_inside_a_list_is_told_beside_it() -> None:
-    """PAPERS-04: the items after it are a list again."""
+    """The items after it are a list again."""
     body = "1. un\n\n   | a | b |\n   |---|---|\n   | c | d |\n\n   suite\n2. deux\n\n- - direct\n\n#### Bas\n\nfin"
     assert [
         element.text.strip()
@@ -158,7 +158,7 @@ def test_a_table_inside_a_list_is_told_beside_it() -> None:
 
 
 def test_minutes_can_be_kept_for_good() -> None:
-    """PAPERS-04: PDF/A says what it is, what its colours mean, and needs no font from elsewhere."""
+    """PDF/A says what it is, what its colours mean, and needs no font from elsewhere."""
     data = _minutes()
     root = pypdf.PdfReader(io.BytesIO(data)).trailer["/Root"]
     xmp = ElementTree.fromstring(root["/Metadata"].get_data().split(b"?>", 1)[1].rsplit(b"<?", 1)[0])

@@ -33,7 +33,6 @@ def _letters(text: str) -> list[str]:
 @pytest.mark.parametrize("line_count", [1, 2, 3])
 @pytest.mark.parametrize("text", TYPED, ids=range(len(TYPED)))
 def test_every_text_is_fitted_into_its_lines_and_none_of_it_is_lost(text: str, line_count: int) -> None:
-    """EVENTS-01"""
     fitted = fit_lines(text, Face.REGULAR, 8.0, 5.0, 80.0, line_count)
     assert len(fitted.lines) <= line_count
     assert _letters(_join_text(fitted)) == _letters(text)

@@ -146,7 +146,6 @@ def test_the_same_paper_gives_the_same_bytes(make) -> None:  # type: ignore[no-u
 
 
 def test_a_list_breaks_no_word_beside_an_empty_column() -> None:
-    """PAPERS-11."""
     columns = tuple(PdfColumn(title=title) for title in ("Nom", "Ville", "Téléphone", "Notes", "E-mail"))
     rows = [("Caillou", "Usson-en-Forez (42)", "", "", f"secretariat-{n}@caillou.example.org") for n in range(5)]
     text = texts(_listing(columns=columns, rows=rows))[0]

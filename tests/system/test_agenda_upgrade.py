@@ -24,7 +24,6 @@ SUBJECTS = {
 
 
 def test_the_items_of_an_older_file_get_their_subjects(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    """MEETINGS-16."""
     file = tmp_path / "old.secretariat"
     create_at_revision("0023", file, tmp_path, monkeypatch)
     monkeypatch.undo()

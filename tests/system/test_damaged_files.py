@@ -1,4 +1,4 @@
-"""STORE-03, STORE-04: damage of any kind is told, never passes for a verified copy, and costs no good copy."""
+"""Damage of any kind is told, never passes for a verified copy, and costs no good copy."""
 
 from __future__ import annotations
 
@@ -77,7 +77,7 @@ def _assert_damage_reported(file: Path, copy: Path, which: str) -> None:
 
 
 def test_the_journal_of_another_day_beside_a_file_is_put_aside(file: Path) -> None:
-    """STORE-03: yesterday's copy is put back with the file manager after a crash."""
+    """Yesterday's copy is put back with the file manager after a crash."""
     yesterday = file.read_bytes()
     app = Application(Store.open(file))
     app.association.set_template(SetTemplate(name="convocation", body="Aujourd’hui"))

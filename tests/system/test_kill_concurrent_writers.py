@@ -1,4 +1,4 @@
-"""STORE-01, STORE-02: a window, commands and ``cp`` on one file, killed at any moment: nothing recorded is lost."""
+"""A window, commands and ``cp`` on one file, killed at any moment: nothing recorded is lost."""
 
 from __future__ import annotations
 

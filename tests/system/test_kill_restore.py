@@ -1,4 +1,4 @@
-"""STORE-04: a restore that is broken off at any moment leaves the former file or the restored one, and it opens."""
+"""A restore that is broken off at any moment leaves the former file or the restored one, and it opens."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""STORE-01: the file that is open is opened by SQLite only, whoever names it and wherever."""
+"""The file that is open is opened by SQLite only, whoever names it and wherever."""
 
 from __future__ import annotations
 
@@ -199,7 +199,6 @@ def _opens(node: ast.AST) -> bool:
 
 
 def test_nobody_opens_files_by_a_way_of_his_own() -> None:
-    """STORE-01."""
     openers = set()
     dialogs = set()
     for name, source in read_sources().items():
@@ -280,7 +279,6 @@ def _copy(file: Path) -> Path:
 def test_no_gesture_on_the_open_file_takes_its_locks(
     live: tuple[Store, Path], gesture: Callable[[Path], object]
 ) -> None:
-    """STORE-01."""
     store, file = live
     with suppress(SecretariatError):
         gesture(file)
@@ -299,7 +297,6 @@ def _names(file: Path) -> set[str]:
 
 @pytest.mark.skipif(sys.platform == "win32", reason="Windows keeps a journal that is open in its place")
 def test_what_is_recorded_after_another_program_took_the_journal_is_kept(live: tuple[Store, Path]) -> None:
-    """STORE-01."""
     store, file = live
     with file.open("rb"):  # what no part of the program does any more
         pass
@@ -312,7 +309,6 @@ def test_what_is_recorded_after_another_program_took_the_journal_is_kept(live: t
 
 @pytest.mark.skipif(sys.platform == "win32", reason="Windows keeps a journal that is open in its place")
 def test_what_is_being_recorded_when_the_journal_is_taken_is_kept(live: tuple[Store, Path]) -> None:
-    """STORE-01."""
     store, file = live
     with file.open("rb"):
         pass
@@ -326,7 +322,6 @@ def test_what_is_being_recorded_when_the_journal_is_taken_is_kept(live: tuple[St
 
 @pytest.mark.skipif(sys.platform == "win32", reason="Windows does not replace a file that is open")
 def test_nothing_is_recorded_in_a_file_whose_place_was_taken(live: tuple[Store, Path]) -> None:
-    """STORE-01."""
     store, file = live
     other = _copy(file)
     other.replace(file)

@@ -88,7 +88,7 @@ FROZEN = {
 
 
 def test_scripts_that_made_files_are_never_edited() -> None:
-    """STORE-15: a file made between two states of one script opened, then « no such column »."""
+    """A file made between two states of one script opened, then « no such column »."""
     digests = {
         path.name: hashlib.sha256(path.read_text(encoding="utf-8").encode()).hexdigest()[:16]
         for path in sorted((get_migrations_folder() / "versions").glob("0*.py"))
@@ -102,7 +102,7 @@ def test_scripts_that_made_files_are_never_edited() -> None:
 def test_a_file_whose_tables_are_not_those_of_its_revision_is_refused_and_left_as_it_was(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch, revision: str
 ) -> None:
-    """STORE-15: the files of trial versions."""
+    """The files of trial versions."""
     file = tmp_path / "trial.secretariat"
     create_at_revision(revision, file, tmp_path, monkeypatch)
     monkeypatch.undo()

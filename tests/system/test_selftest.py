@@ -121,7 +121,6 @@ def test_it_leaves_the_settings_of_this_seat_alone(tmp_path: Path, monkeypatch: 
 def test_the_windows_program_refuses_an_old_python_or_sqlite(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch, python: tuple[int, ...], sqlite: tuple[int, ...], code: int
 ) -> None:
-    """REL-08."""
     monkeypatch.setattr(selftest, "sys", SimpleNamespace(**vars(sys) | {"version_info": python}))
     monkeypatch.setattr("sqlite3.sqlite_version_info", sqlite)
     checks = tuple(check for check in selftest.CHECKS if check[0] == "versions")

@@ -15,7 +15,7 @@ from tests.helpers.ui.simulated_user import SimulatedUser
 
 @pytest.mark.parametrize("typed", ["ndiaye", "N'DIAYE", "awa n diaye", "diaye"])
 def test_a_name_is_offered_however_it_is_typed(qtbot: QtBot, hands: SimulatedUser, typed: str) -> None:
-    """MEMBERS-01: the lists that complete a name compare names as everything else does."""
+    """The lists that complete a name compare names as everything else does."""
     field = QLineEdit()
     qtbot.addWidget(field)
     completer = make_completer(["Awa N’Diaye", "Yann Le Goff"], field)

@@ -151,7 +151,7 @@ def test_every_column_sorts_one_way_then_the_other_as_people_expect(listed: RowT
 def test_columns_are_chosen_by_a_right_click_kept_over_a_restart_and_restored(
     opened: MainWindow, home: Path, qtbot: QtBot
 ) -> None:
-    """WINDOW-11: the choice stays open from tick to tick, and leaves the list in sight."""
+    """The choice stays open from tick to tick, and leaves the list in sight."""
     chosen: dict[str, str] = {}
     for name in LISTS:
         view = show_list(opened, name)

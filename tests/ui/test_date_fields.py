@@ -1,6 +1,6 @@
 """Every day that the program reads knows whether it speaks of the past or of what is to come: each place is walked.
 
-The places are found in the source, so that a new field is looked at without being listed here (EVENTS-05, DUES-18).
+The places are found in the source, so that a new field is looked at without being listed here.
 """
 
 from __future__ import annotations
@@ -114,7 +114,6 @@ def _fields(calls: Iterable[CallSite]) -> Iterator[tuple[str, DateTense | None]]
 def test_every_field_given_the_fifteenth_of_january_in_december_means_the_near_one(
     qtbot: QtBot, location: str, tense: DateTense | None
 ) -> None:
-    """EVENTS-05, DUES-18"""
     assert tense is not None, "name the tense where the field is made"
     field = DateEdit(tense, today=lambda: DECEMBER)
     qtbot.addWidget(field)
@@ -124,7 +123,7 @@ def test_every_field_given_the_fifteenth_of_january_in_december_means_the_near_o
 
 @pytest.mark.parametrize("tab", ALL_OPENERS)
 def test_every_form_reads_the_day_by_what_its_field_means(opened: MainWindow, tab: str) -> None:
-    """EVENTS-05, DUES-18: each date field of each form, on 18 December by the program's own clock."""
+    """Each date field of each form, on 18 December by the program's own clock."""
     app = opened.context.app
     assert app is not None
     this_year = app.today.year if tab in RARE else DECEMBER.year  # those record money: not in a year that is locked

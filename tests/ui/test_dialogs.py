@@ -357,7 +357,7 @@ def visible_dialogs() -> list[QWidget]:
 
 @pytest.mark.parametrize("screen", SIZES)
 def test_every_dialog_is_whole_and_closed_by_echap(opened: MainWindow, hands: SimulatedUser, screen: str) -> None:
-    """WINDOW-03, WINDOW-10: no button outside of the screen, and Échap closes, at every scale."""
+    """No button outside of the screen, and Échap closes, at every scale."""
     opened.resize(*SIZES[screen])
     faults = []
     for dialog_class, opener in OPENERS.items():

@@ -65,7 +65,6 @@ def begin_payment(campaign: SeasonView, hands: SimulatedUser) -> PaymentDialog:
 
 
 def test_a_double_click_records_one_payment(opened: MainWindow, campaign: SeasonView, hands: SimulatedUser) -> None:
-    """DUES-01"""
     before = recorded(opened)
     row = chosen(campaign)
     dialog = begin_payment(campaign, hands)
@@ -77,7 +76,7 @@ def test_a_double_click_records_one_payment(opened: MainWindow, campaign: Season
 def test_a_slow_second_click_records_nothing_that_nobody_has_read(
     opened: MainWindow, campaign: SeasonView, hands: SimulatedUser
 ) -> None:
-    """DUES-01: half a second apart is no double click for the system, and one gesture for a hand."""
+    """Half a second apart is no double click for the system, and one gesture for a hand."""
     before = recorded(opened)
     record = begin_payment(campaign, hands).record
     point = opened.mapFromGlobal(record.mapToGlobal(record.rect().center()))
@@ -90,7 +89,7 @@ def test_a_slow_second_click_records_nothing_that_nobody_has_read(
 def test_the_second_click_on_a_dialog_that_closed_reaches_nothing_behind_it(
     opened: MainWindow, hands: SimulatedUser
 ) -> None:
-    """DUES-01: the list behind took it, and another record was shown."""
+    """The list behind took it, and another record was shown."""
     behind = TextList(opened)
     behind.setGeometry(opened.rect())
     behind.set_texts(["x"] * 200)
@@ -129,7 +128,6 @@ def test_a_double_click_stays_on_its_row_when_the_first_click_moves_the_list(
 def test_clicking_again_and_again_while_the_computer_is_slow_records_once(
     opened: MainWindow, campaign: SeasonView, hands: SimulatedUser
 ) -> None:
-    """DUES-01"""
     before = recorded(opened)
     row = chosen(campaign)
     dialog = begin_payment(campaign, hands)
@@ -157,7 +155,7 @@ def choose_part(window: MainWindow, part: str) -> None:
 def test_a_menu_acts_on_the_row_under_the_pointer_or_says_on_how_many(
     opened: MainWindow, hands: SimulatedUser, where: str
 ) -> None:
-    """DUES-02: every list of every tab, all rows selected, the menu asked for on the third."""
+    """Every list of every tab, all rows selected, the menu asked for on the third."""
     from secretariat.ui.widgets.table_view import RowTableView
 
     tab, _space, part = where.partition(" ")
@@ -191,7 +189,7 @@ def test_a_menu_acts_on_the_row_under_the_pointer_or_says_on_how_many(
 def test_a_key_pressed_again_while_the_computer_is_slow_acts_once(
     opened: MainWindow, hands: SimulatedUser, key: str
 ) -> None:
-    """DUES-01: Suppr on a list, and undo."""
+    """Suppr on a list, and undo."""
     app = opened.context.app
     assert app is not None
     opened.show_tab("members")
@@ -213,7 +211,7 @@ def test_a_key_pressed_again_while_the_computer_is_slow_acts_once(
 
 
 def test_a_key_held_down_does_not_act_on_row_after_row(opened: MainWindow) -> None:
-    """DUES-02: Suppr lies under the hand for a second."""
+    """Suppr lies under the hand for a second."""
     app = opened.context.app
     assert app is not None
     opened.show_tab("members")
@@ -230,7 +228,7 @@ def test_a_key_held_down_does_not_act_on_row_after_row(opened: MainWindow) -> No
 
 
 def test_an_action_for_one_row_is_refused_on_several(opened: MainWindow) -> None:
-    """DUES-02, OLD-05: an action applies to the whole selection, or not at all."""
+    """An action applies to the whole selection, or not at all."""
     opened.go_to(DuesRoute())
     settle(opened)
     page = opened.current_page()
@@ -245,7 +243,7 @@ def test_an_action_for_one_row_is_refused_on_several(opened: MainWindow) -> None
 
 
 def test_a_filter_stays_while_something_else_is_searched(opened: MainWindow) -> None:
-    """DUES-17: a payment cancelled during a search took filters away for good."""
+    """A payment cancelled during a search took filters away for good."""
     opened.go_to(DuesRoute())
     settle(opened)
     page = opened.current_page()

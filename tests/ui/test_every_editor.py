@@ -712,7 +712,7 @@ def record(window: MainWindow, hands: SimulatedUser, edited: Edited) -> None:
 
 @pytest.mark.parametrize("edited", EDITORS, ids=lambda case: case.kind.__name__)
 def test_what_is_typed_stays_and_overwrites_nothing(opened: MainWindow, hands: SimulatedUser, edited: Edited) -> None:
-    """MEETINGS-03: another action of the same window, an undo, then a colleague."""
+    """Another action of the same window, an undo, then a colleague."""
     app = an_application(opened)
     show_first_page(opened, edited.tab)
     settle(opened)

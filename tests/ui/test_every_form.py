@@ -1,4 +1,4 @@
-"""DUES-01, for every form that the program has: its button is clicked twice, and records once."""
+"""Every form records once when its button is clicked twice."""
 
 from __future__ import annotations
 

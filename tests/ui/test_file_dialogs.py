@@ -1,4 +1,4 @@
-"""STORE-01: the dialogs that list the folder of the association leave it alone."""
+"""The dialogs that list the folder of the association leave it alone."""
 
 from __future__ import annotations
 
@@ -19,7 +19,6 @@ MODES = (QFileDialog.FileMode.ExistingFile, QFileDialog.FileMode.AnyFile, QFileD
 def test_a_dialog_on_the_folder_of_the_association_takes_no_lock(
     opened: MainWindow, home: Path, qtbot: QtBot, mode: QFileDialog.FileMode
 ) -> None:
-    """STORE-01."""
     assert opened.context.app is not None
     file = home / "demo.secretariat"
     dialog = build_file_dialog(opened, "Ouvrir", str(home), [("Fichiers", "*")], mode)

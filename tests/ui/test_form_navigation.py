@@ -46,7 +46,7 @@ def assert_in_sight(widget: QWidget, message: str) -> None:
 def test_the_cursor_is_in_sight_from_the_first_field_to_the_last(
     opened: MainWindow, hands: SimulatedUser, tab: str
 ) -> None:
-    """WINDOW-07: going down with Entrée the form follows, and the next new form begins at its top."""
+    """Going down with Entrée the form follows, and the next new form begins at its top."""
     opened.resize(1280, 640)
     for form_source, opener in OPENERS[tab]:
         form = open_form(opened, tab, opener)
@@ -71,7 +71,7 @@ def test_the_cursor_is_in_sight_from_the_first_field_to_the_last(
 def test_the_button_and_the_key_that_leave_a_form_do_the_same(
     opened: MainWindow, hands: SimulatedUser, tab: str
 ) -> None:
-    """WINDOW-09: « Fermer » and « Échap », side by side, both keep what was typed; only one button drops it."""
+    """« Fermer » and « Échap », side by side, both keep what was typed; only one button drops it."""
     drafts = opened.context.drafts
     for form_source, opener in OPENERS[tab]:
         kept = []
@@ -104,7 +104,7 @@ def test_the_button_and_the_key_that_leave_a_form_do_the_same(
 
 
 def test_every_dialog_that_asks_has_a_button_for_what_the_key_does(opened: MainWindow, hands: SimulatedUser) -> None:
-    """WINDOW-09, WINDOW-10: in a dialog « Fermer » and « Échap » both close it."""
+    """In a dialog « Fermer » and « Échap » both close it."""
     for tab, openers in OPENERS.items():
         for form_source, opener in openers:
             open_form(opened, tab, opener)

@@ -11,7 +11,7 @@ from tests.helpers.ui.simulated_user import SimulatedUser
 
 
 def test_the_search_answers_after_each_letter(opened: MainWindow, hands: SimulatedUser) -> None:
-    """WINDOW-01: the answers to what stands in the field, after each letter."""
+    """The answers to what stands in the field, after each letter."""
     app = opened.context.app
     assert app is not None
     name = app.overview.rows()[0].name

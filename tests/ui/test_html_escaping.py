@@ -133,7 +133,6 @@ def visit_screens(window: MainWindow) -> Iterator[None]:
 def test_markup_in_what_people_typed_is_shown_as_text(
     opened: MainWindow, part: Callable[[MainWindow], Iterator[None]]
 ) -> None:
-    """WINDOW-06."""
     seen = 0
     for _shown in part(opened):
         settle(opened)
@@ -174,7 +173,6 @@ def has_picture(document: QTextDocument) -> bool:
 
 
 def test_a_pasted_page_brings_its_words_and_nothing_that_it_names(app_theme: object, picture: Path) -> None:
-    """WINDOW-06."""
     text = MinutesTextEdit()
     text.show_text(f"![x]({picture}) <img src='{picture}'>", (), ("Titre", "Jour"), is_locked=False)
     assert f"<img src='{picture}'>" in text.toPlainText()

@@ -1,4 +1,4 @@
-"""CRASH-01: Python must not keep wrappers of items that Qt deletes (see docs/architecture.md)."""
+"""Python must not keep wrappers of items that Qt deletes (see docs/architecture.md)."""
 
 from __future__ import annotations
 

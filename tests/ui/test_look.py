@@ -50,7 +50,7 @@ def strays(window: MainWindow) -> Iterator[Strays]:
 
 
 def test_no_page_flashes_windows_while_it_is_built(strays: Strays, opened: MainWindow) -> None:
-    """WINDOW-14: ten tiny ones stood at the top left when the meetings first opened."""
+    """Ten tiny ones stood at the top left when the meetings first opened."""
     for part in (screens_steps.tabs, screens_steps.meeting, screens_steps.editors, screens_steps.settings):
         for _shown in part(opened):
             settle(opened)
@@ -59,7 +59,7 @@ def test_no_page_flashes_windows_while_it_is_built(strays: Strays, opened: MainW
 
 @pytest.mark.parametrize("scheme", ["light", "dark"])
 def test_lists_that_open_have_an_edge(app_theme: Theme, window: MainWindow, scheme: str) -> None:
-    """WINDOW-14: they melted into the form below them."""
+    """They melted into the form below them."""
     app_theme.choose(scheme=scheme)
     combo = ComboField([(1, "Un"), (2, "Deux")])
     combo.setParent(window)
@@ -80,20 +80,20 @@ def test_lists_that_open_have_an_edge(app_theme: Theme, window: MainWindow, sche
 
 
 def test_every_completion_looks_the_same() -> None:
-    """WINDOW-14: those of names had no edge."""
+    """Those of names had no edge."""
     making = re.compile(r"\bQCompleter\(|\(QCompleter\)")
     assert find_modules(making, UI) == {secretariat.ui.widgets.autocomplete}
 
 
 def test_the_header_says_the_whole_year_of_a_short_name(opened: MainWindow) -> None:
-    """WINDOW-14: « Exercice » without its year."""
+    """« Exercice » without its year."""
     opened.header.show_association("ACA", "Exercice 2026-2027", is_demonstration=False)
     settle(opened)
     assert_no_cut_text(opened.header, allow_elided=True)
 
 
 def test_the_actions_of_several_members_are_whole_beside_an_open_form(opened: MainWindow) -> None:
-    """WINDOW-14: « Étiquett | E-ma | res actions »."""
+    """« Étiquett | E-ma | res actions »."""
     opened.show_tab("members")
     settle(opened)
     page = opened.page("members")
@@ -112,5 +112,5 @@ def test_the_actions_of_several_members_are_whole_beside_an_open_form(opened: Ma
 
 
 def test_every_hour_is_that_of_the_association() -> None:
-    """WINDOW-14: « Enregistré à 3 h 28 » beside « 4 h 28 », where the computer keeps another time."""
+    """« Enregistré à 3 h 28 » beside « 4 h 28 », where the computer keeps another time."""
     assert not find_modules(r"\.astimezone\(\)", UI)

@@ -50,7 +50,7 @@ def covered(window: MainWindow) -> list[str]:
 def test_a_notice_covers_no_button_of_any_page(
     opened: MainWindow, hands: SimulatedUser, part: object, size: object
 ) -> None:
-    """WINDOW-04: it lay on the actions that one takes next."""
+    """It lay on the actions that one takes next."""
     opened.resize(*size)  # type: ignore[misc]
     overlaps: list[str] = []
     for _shown in part(opened):  # type: ignore[operator]
@@ -62,7 +62,7 @@ def test_a_notice_covers_no_button_of_any_page(
 
 
 def test_what_two_ticked_members_bring_is_free_at_once(opened: MainWindow, hands: SimulatedUser) -> None:
-    """WINDOW-04: change a member, then select two."""
+    """Change a member, then select two."""
     opened.show_tab("members")
     settle(opened)
     opened.context.notify("Fiche enregistrée", undo=True)
@@ -145,7 +145,7 @@ def test_what_lasts_is_seen_and_stopped_in_the_dialog_that_asked_for_it(
 
 
 def test_after_midnight_the_window_is_that_of_the_new_day(opened: MainWindow, hands: SimulatedUser) -> None:
-    """WINDOW-12: left open over New Year, it stayed on the 31st and in the year that had ended."""
+    """Left open over New Year, it stayed on the 31st and in the year that had ended."""
     app = opened.context.app
     assert app is not None
     clock = app.store.clock = FixedClock(datetime(2026, 12, 31, 22, 59, tzinfo=UTC))

@@ -1,4 +1,4 @@
-"""Whatever is handed to another program may be refused: one door, and what works instead (MAIL-03)."""
+"""Whatever is handed to another program may be refused: one door, and what works instead."""
 
 from __future__ import annotations
 
@@ -26,12 +26,10 @@ def nobody_answers(monkeypatch: pytest.MonkeyPatch) -> None:
 
 
 def test_there_is_one_door_to_other_programs() -> None:
-    """MAIL-03."""
     assert find_modules(_WAYS_OUT) == {secretariat.ui.open_external}
 
 
 def test_a_file_that_no_program_opens_can_be_found(window: MainWindow, home: Path, nobody_answers: None) -> None:
-    """MAIL-03."""
     open_file(window.context, home / "agenda.ics")
     notice = window.overlay.notice
     assert "agenda.ics" in notice.text.text()

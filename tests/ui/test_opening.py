@@ -255,7 +255,7 @@ def test_a_backup_that_cannot_be_made_is_said_before_closing(
 def test_a_server_that_wants_another_password_has_it_typed_here(
     window: MainWindow, demonstration: Path, home: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    """STORE-09: the address is kept and shown without its password."""
+    """The address is kept and shown without its password."""
     address = "postgresql://camille@base.exemple/asso"
     file = shutil.copy(demonstration, home / "a.secretariat")
     kept: list[tuple[str, ...]] = []

@@ -123,7 +123,7 @@ def test_what_is_printed_checks_its_bearer_in_and_nothing_else_does(
     tmp_path: Path,
     heard: list[str],
 ) -> None:
-    """EVENTS-02, EVENTS-04: the card at an event and at an assembly, the pouvoir at its desk only."""
+    """The card at an event and at an assembly, the pouvoir at its desk only."""
     abeille = sample.members["Abeille"]
     tramontane = sample.members["Tramontane"]
     app.meetings.save_meeting(build_assembly(held_on=HELD_ON.replace(year=2026), proxies_due_on=None))

@@ -189,7 +189,7 @@ def print_marked_pages(printer: QPrinter, target: Path, sizes: list[tuple[int, i
 
 
 def test_each_page_is_printed_in_its_own_size_and_orientation(qapp: object, tmp_path: Path) -> None:
-    """WIN-02: landscape lists lost their last columns."""
+    """Landscape lists lost their last columns."""
     sizes = [A4_LANDSCAPE, A4, A3, A3_LANDSCAPE, CARD, A4]
     assert print_marked_pages(QPrinter(), tmp_path / "paper.pdf", sizes) == sizes
 
@@ -229,7 +229,7 @@ def heavy_pages() -> bytes:
 def test_a_page_from_outside_is_never_read_in_the_window_and_a_heavy_one_is_told(
     window: MainWindow, printer_output: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    """IMPORT-05: two kilobytes of nested forms ended the program."""
+    """Two kilobytes of nested forms ended the program."""
     monkeypatch.delattr(pypdfium2, "PdfDocument")
     notices: list[Notice] = []
     window.context.notices.posted.connect(notices.append)

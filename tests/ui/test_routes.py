@@ -89,7 +89,7 @@ def _build_route(kind: type[Route], opened: MainWindow) -> Route:
 @pytest.mark.parametrize("kind", ROUTES, ids=lambda kind: kind.__name__)
 @pytest.mark.leaves_home
 def test_a_place_shows_something_of_its_own(opened: MainWindow, hands: SimulatedUser, kind: type[Route]) -> None:
-    """WINDOW-05: the late decisions, not the next meeting; and each other way from a page to another."""
+    """The late decisions, not the next meeting; and each other way from a page to another."""
     route = _build_route(kind, opened)
     opened.go_to(route)
     hands.wait()

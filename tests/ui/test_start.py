@@ -76,7 +76,7 @@ def test_the_name_is_shown_first_then_the_association(
 def test_the_demo_command_shows_the_window_and_its_progress_before_the_demonstration_exists(
     started: list[MainWindow], home: Path, qtbot: QtBot
 ) -> None:
-    """SPD-03: it was built in the console first. Stopping it leaves no file."""
+    """It was built in the console first. Stopping it leaves no file."""
     file = home / "demo.secretariat"
     outcome = run(
         ["demo", str(file)],

@@ -146,7 +146,7 @@ def test_a_changed_property_restyles_its_widget(app_theme: Theme) -> None:
 
 
 def test_columns_of_figures_are_even_and_words_with_a_hyphen_stay_whole(app_theme: Theme) -> None:
-    """WINDOW-13: equal figures widen the hyphen too, and « Saint-Étienne » came apart."""
+    """Equal figures widen the hyphen too, and « Saint-Étienne » came apart."""
     from PySide6.QtGui import QFontInfo, QFontMetrics, QRawFont
 
     font = app_theme.font("body")

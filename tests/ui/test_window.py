@@ -132,7 +132,7 @@ def test_an_action_is_noticed_undone_and_done_again(opened: MainWindow, qtbot: Q
 
 
 def test_what_follows_for_others_stays_in_sight_and_is_read_whole(opened: MainWindow, qtbot: QtBot) -> None:
-    """EVENTS-14: the kind; a long sentence makes the bar higher, a short one makes it low again."""
+    """A long sentence makes the bar higher, a short one makes it low again."""
     app = opened.context.app
     notice = opened.overlay.notice
     assert app is not None

@@ -109,7 +109,7 @@ def test_what_cannot_be_read_gives_the_usual_size(
 def test_the_first_window_fills_a_screen_that_is_smaller_than_it(
     plain_window: QWidget, area: QRect, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    """WINDOW-03: never larger than the work area, whose lower edge lay under the task bar."""
+    """Never larger than the work area, whose lower edge lay under the task bar."""
     monkeypatch.setattr("secretariat.startup.ui.window_geometry.work_areas", lambda: [area])
     plain_window.setMinimumSize(900, 500)
     restore_window_geometry(plain_window, "")

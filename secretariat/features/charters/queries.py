@@ -235,7 +235,7 @@ def load_signature_dates(session: Session, on: date) -> list[tuple[CharterRow, d
 
 
 def load_signatory_organisations(session: Session, on: date) -> tuple[SignatoryOrganisationRow, ...]:
-    """Load the organisations with a valid signature on a date, once per charter (network.md 1)."""
+    """Load the organisations with a valid signature on a date, once per charter."""
     return tuple(_iter_signatory_organisations(session, on))
 
 

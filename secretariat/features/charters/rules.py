@@ -1,4 +1,4 @@
-"""Compute signature status and the thresholds for declaring lobbying (network.md 4)."""
+"""Compute signature status and the thresholds for declaring lobbying."""
 
 from __future__ import annotations
 
@@ -101,6 +101,6 @@ def find_most_active_lobbyist(approaches: Iterable[tuple[str, date]], on: date) 
 
 
 def compute_declaration_deadline(closing: date) -> date:
-    """Return the lobbying declaration deadline: end of the third month after closing (TV-NET-09)."""
+    """Return the lobbying declaration deadline: end of the third month after closing."""
     year, month = divmod(closing.year * 12 + closing.month + 3, 12)
     return date(year, month + 1, 1) - timedelta(days=1)

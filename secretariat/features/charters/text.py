@@ -49,7 +49,7 @@ def format_edition(edition: EditionRow) -> str:
 
 
 def format_signature_rate(detail: CharterDetail) -> str:
-    """Format the share of members who signed: « 121 signataires sur 184 (65,8 %) » (TV-NET-09).
+    """Format the share of members who signed: « 121 signataires sur 184 (65,8 %) ».
 
     If non-members signed too, gives the total and the number of members instead.
     """

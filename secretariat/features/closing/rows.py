@@ -197,7 +197,7 @@ class PeriodLockRow:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class VolunteerPeriodRow:
-    """Hold the volunteer time under one hourly rate; ``worth`` is None without a rate (domain 10.2)."""
+    """Hold the volunteer time under one hourly rate; ``worth`` is None without a rate."""
 
     first_on: date
     last_on: date

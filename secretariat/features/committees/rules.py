@@ -190,7 +190,7 @@ MAX_GAP = timedelta(days=183)
 
 
 def compute_renewal_lots(seats: int, count: int = 3) -> tuple[int, ...]:
-    """Split seats into ``count`` renewal lots and return their sizes, largest first (CA-3, TV-CA-01)."""
+    """Split seats into ``count`` renewal lots and return their sizes, largest first (CA-3)."""
     return tuple((seats + count - rank) // count for rank in range(1, count + 1))
 
 
@@ -232,7 +232,7 @@ class DeclarationDeadline:
 
 
 def compute_declaration_deadline(changed_on: date, territory: Territory) -> DeclarationDeadline:
-    """Compute the deadline for declaring a change of officers: three calendar months (AG-38, TV-AG-08)."""
+    """Compute the deadline for declaring a change of officers: three calendar months (AG-38)."""
     target = add_months(changed_on, DECLARATION_MONTHS)
     return DeclarationDeadline(target=target, rolled=next_working_day(target, territory.value))
 

@@ -69,7 +69,7 @@ class GrantStatus(enum.StrEnum):
 def compute_report_due_date(closed_on: date) -> date:
     """Return the legal due date of a grant's financial report: six months after the year's end.
 
-    It applies even on a Sunday (law 2000-321, art. 10; TV-NET-02).
+    It applies even on a Sunday (law 2000-321, art. 10).
     """
     return add_months(closed_on, 6)
 
@@ -193,7 +193,7 @@ _FORMS = {GrantStepKind.REQUEST: ((date.min, "12156*06"),), GrantStepKind.REPORT
 
 
 def get_cerfa_number(step: GrantStepKind, on: date) -> str:
-    """Return the number of the Cerfa form in force on a date, as known in December 2026 (network.md 9)."""
+    """Return the number of the Cerfa form in force on a date, as known in December 2026."""
     return next(number for since, number in reversed(_FORMS[step]) if since <= on)
 
 
@@ -209,7 +209,7 @@ _STAFF_POST_PATTERN = re.compile(r"(\d{1,3})\s*%(?:\D*(\d{1,2})\s*\w+)?")
 
 
 def convert_threshold(euros: int, currency: Currency) -> Decimal:
-    """Convert a threshold from euros to a currency; CFP francs use the fixed parity (domain.md 11)."""
+    """Convert a threshold from euros to a currency; CFP francs use the fixed parity."""
     return round_half_up(Decimal(euros) if currency == EUR else euros / _EUROS_PER_FRANC, currency)
 
 
@@ -227,10 +227,7 @@ def compute_overclaimed_amount(paid: Decimal, percents: Sequence[int], currency:
 def compute_funding_ceiling(
     cost: Decimal, volunteering: Decimal, cap_percent: int | None, currency: Currency
 ) -> Decimal:
-    """Return the most that a funder pays: its share of cost plus volunteering, at most the cost.
-
-    See TV-NET-05.
-    """
+    """Return the most that a funder pays: its share of cost plus volunteering, at most the cost."""
     if cap_percent is None:
         return cost
     cap = ((cost + volunteering) * cap_percent / 100).quantize(Decimal(1).scaleb(-currency.decimals), ROUND_DOWN)
@@ -255,7 +252,7 @@ def exceeds_budget_tolerance(planned: Decimal, actual: Decimal, gap_percent: int
 def parse_full_time_equivalent(posts: str) -> Decimal | None:
     """Compute full-time equivalents (ETPT) from text such as « 100 % + 80 % + 80 % 6 mois ».
 
-    Returns None for any other text (TV-NET-05).
+    Returns None for any other text.
     """
     matches = [_STAFF_POST_PATTERN.fullmatch(post.strip()) for post in posts.split("+")]
     if not all(matches) or any(int(match[1]) > 100 or int(match[2] or 12) > 12 for match in matches if match):

@@ -1,4 +1,4 @@
-"""Group debts into invoices, split them into net amounts and tax (TV-COT-03), and warn about undeliverable ones."""
+"""Group debts into invoices, split them into net amounts and tax, and warn about undeliverable ones."""
 
 from __future__ import annotations
 

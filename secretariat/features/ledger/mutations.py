@@ -55,7 +55,7 @@ _FIRST_LEDGER_NUMBERS = {
 
 
 def add_account(unit: WriteUnit, kind: AccountKind, name: str = "") -> Account:
-    """Add an account under the first free account number of its kind (domain 5.1)."""
+    """Add an account under the first free account number of its kind."""
     taken = set(unit.session.scalars(select(Account.ledger_number)))
     number = next(str(number) for number in count(_FIRST_LEDGER_NUMBERS[kind]) if str(number) not in taken)
     return unit.add(Account(name=name, kind=kind, ledger_number=number))

@@ -1,4 +1,4 @@
-"""Write membership cards on sheets of ten, each with a check-in QR code (domain 9.1)."""
+"""Write membership cards on sheets of ten, each with a check-in QR code."""
 
 from __future__ import annotations
 

@@ -83,7 +83,7 @@ def load_releases(session: Session, now: datetime) -> tuple[ReleaseRow, ...]:
 
 
 def load_coverage(session: Session, first_on: date = date.min, last_on: date = date.max) -> tuple[CoverageRow, ...]:
-    """Load the distinct press mentions between two dates inclusive, newest first (network.md 1)."""
+    """Load the distinct press mentions between two dates inclusive, newest first."""
     query = (
         select(PressCoverage, PressRelease.title)
         .outerjoin(PressRelease)

@@ -1,4 +1,4 @@
-"""Define the pure rules, read-only rows and validated commands of the press (network.md 7)."""
+"""Define the pure rules, read-only rows and validated commands of the press."""
 
 from __future__ import annotations
 
@@ -47,7 +47,7 @@ def clean_link(typed: str) -> str:
 
 
 def article_key(link: str, medium: str, title: str, published_on: date) -> str:
-    """Return an article's deduplication key: its link, else medium, title and date (TV-NET-12)."""
+    """Return an article's deduplication key: its link, else medium, title and date."""
     if not link:
         return f"{name_key(medium)} {name_key(title)} {published_on}"
     parts = urlsplit(link)

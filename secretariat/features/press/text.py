@@ -57,7 +57,7 @@ def format_embargo(moment: datetime) -> str:
 
 
 def format_time_in_zone(moment: datetime, zone: str) -> str:
-    """Format a time in another zone (« 16 h à Nouméa »), with the date if it differs (TV-NET-12)."""
+    """Format a time in another zone (« 16 h à Nouméa »), with the date if it differs."""
     local = moment.astimezone(ZoneInfo(zone))
     hour = (
         format_time(local.time()) if local.date() == moment.date() else format_date_and_time(local.date(), local.time())

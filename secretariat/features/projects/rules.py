@@ -81,7 +81,7 @@ RAPPORTEUR_COUNT = 2
 
 
 class Opinion(TextChoices):
-    """Committee's verdict on a project (domain 2.5), from best to worst."""
+    """Committee's verdict on a project, from best to worst."""
 
     LABELLED = "labelled", N_("Labelled")
     RESERVES = "reserves", N_("Labelled with reservations")

@@ -1,4 +1,4 @@
-"""Define the report's cards and units, and compute changes and shares (domain 10.1, NET-5)."""
+"""Define the report's cards and units, and compute changes and shares (NET-5)."""
 
 from __future__ import annotations
 

@@ -42,7 +42,7 @@ def group_entries_by_person(year: AnnualVolunteerHours) -> list[list[HoursRow]]:
 def build_timesheet(
     entries: Sequence[HoursRow], year: MembershipPeriod, stationery: Stationery
 ) -> SectionedSummaryContent:
-    """Build one person's timesheet, to be signed by the volunteer and the association (domain 10.2).
+    """Build one person's timesheet, to be signed by the volunteer and the association.
 
     Entries are grouped by month if they would not fit on one page.
     """

@@ -1,4 +1,4 @@
-"""Value volunteer time at the hourly rate in force on its date (domain 10.2, NET-52)."""
+"""Value volunteer time at the hourly rate in force on its date (NET-52)."""
 
 from __future__ import annotations
 
@@ -30,7 +30,7 @@ MINIMUM_WAGE = (
     VolunteerRate(date(2026, 6, 1), Decimal("12.31")),
     VolunteerRate(date(2026, 12, 1), Decimal("12.51")),
 )
-"""Gross hourly minimum wage in euros, known up to :data:`WAGE_KNOWN_UNTIL` (domain 12)."""
+"""Gross hourly minimum wage in euros, known up to :data:`WAGE_KNOWN_UNTIL`."""
 WAGE_KNOWN_UNTIL = date(2026, 12, 31)
 
 

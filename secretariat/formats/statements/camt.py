@@ -1,4 +1,4 @@
-"""Parse old and current versions of ISO 20022 CAMT.053 bank statements (domain 4.5)."""
+"""Parse old and current versions of ISO 20022 CAMT.053 bank statements."""
 
 from __future__ import annotations
 

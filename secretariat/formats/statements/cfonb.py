@@ -1,4 +1,4 @@
-"""Parse CFONB 120, the fixed-width statement format of French banks (domain 4.4)."""
+"""Parse CFONB 120, the fixed-width statement format of French banks."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Convert QIF bank exports, which have one field per line, to table rows (domain 4.7)."""
+"""Convert QIF bank exports, which have one field per line, to table rows."""
 
 from __future__ import annotations
 

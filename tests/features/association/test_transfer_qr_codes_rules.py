@@ -23,7 +23,6 @@ def code(**changes: Any) -> str:
 
 
 def test_the_code_has_each_element_on_its_line() -> None:
-    """TV-EPC-01."""
     assert code() == (f"BCD\n002\n1\nSCT\n\nRéseau numérique du Poitou\n{IBAN}\nEUR480.00\n\n\nCOT-2026-0042")
     assert len(code().encode()) == 97
 
@@ -54,7 +53,7 @@ def test_no_line_end_deposit_slips_into_an_element() -> None:
     ],
 )
 def test_there_is_no_code_beyond_what_its_rules_allow(changes: dict[str, Any]) -> None:
-    """TV-EPC-05, of the elements that the program writes."""
+    """Only the elements that the program writes are checked."""
     assert code(**changes) == ""
 
 

@@ -77,7 +77,7 @@ def test_a_line_of_a_locked_day_is_explained_on_the_first_open_one(app: Applicat
     after = app.closing.accounts(LOCKED)
     assert (after.entries, after.totals) == (before.entries, before.totals)
     assert (app.dues.payments()[0].paid_on, balances(app)) == (OPEN.first_on, (600, 1500))
-    assert "11/05/2027" in format_late_booking([(row, row.proposals[0].shares)]), "OLD-13"
+    assert "11/05/2027" in format_late_booking([(row, row.proposals[0].shares)])
     app.undo()
     assert balances(app) == (0, 2100)
     class_line(app, row, CategoryKey.OTHER_INCOME)
@@ -473,7 +473,6 @@ def test_a_line_pays_a_bill(app: Application) -> None:
 
 
 def test_cash_taken_to_the_bank_leaves_the_cash_box(app: Application, brume: int) -> None:
-    """TRE-05."""
     pay(app, brume, 600, THIRD, method=PaymentMethod.CASH)
     accept_first_proposals(app, *import_bank_lines(app, "05/05/2027;VERSEMENT ESPECES;;600,00"))
     assert by_account(app) == {"Banque": 600}
@@ -481,7 +480,6 @@ def test_cash_taken_to_the_bank_leaves_the_cash_box(app: Application, brume: int
 
 @pytest.mark.parametrize("is_typed", [False, True])
 def test_a_deposit_is_a_slip_and_something_else(app: Application, brume: int, is_typed: bool) -> None:
-    """TRE-03."""
     app.dues.create_deposit_slip([pay(app, brume, 600, THIRD, method=PaymentMethod.CHEQUE)])
     if is_typed:
         pay(app, None, 35, THIRD, method=PaymentMethod.CHEQUE, payer="Inconnu")
@@ -523,7 +521,6 @@ def test_both_sides_of_a_transfer_confirm_one_transaction(app: Application) -> N
 
 @pytest.mark.parametrize("name", ["", "Crédit Mutuel"])
 def test_the_first_statement_is_of_the_only_bank_and_opens_it_until_it_is_removed(app: Application, name: str) -> None:
-    """TRE-06."""
     if name:
         app.ledger.save_account(SaveAccount(name=name, kind=AccountKind.BANK))
     count = len(app.ledger.accounts())

@@ -55,7 +55,7 @@ def test_lines_are_accepted_matched_classed_and_ignored(run: Run, demo: Path, tm
     assert "bank waiting" in run("--db", demo, "bank", "match", rent["id"]).err
     assert bank("match", fees["id"])["shares"][0]["heading"] == "fees"
     assert "Loyer" in run("--db", demo, "bank", "class", rent["id"], "other", "--label", "Loyer").out
-    assert bank("explained")[-1]["shares"][0]["counterpart"] == "Loyers et salles", "TRE-07"
+    assert bank("explained")[-1]["shares"][0]["counterpart"] == "Loyers et salles"
     assert "Assurance" in run("--db", demo, "bank", "class", trial["id"], "inconnue").err
     bank("ignore", trial["id"])
     kinds = [row["shares"][0]["kind"] for row in bank("explained")]

@@ -93,7 +93,6 @@ def payment_export(campaign_type: str, *, extra_gift: int = 0, price: int = 600)
 def test_a_payment_of_another_type_than_membership_is_not_proposed_as_dues(
     app: Application, campaign_type: str, heading: CategoryKey
 ) -> None:
-    """TRE-02."""
     prepare_with_dues(app)
     app.service(BankService).import_file(payment_export(campaign_type))
     (row,) = app.service(BankService).unmatched_lines()
@@ -105,7 +104,6 @@ def test_a_payment_of_another_type_than_membership_is_not_proposed_as_dues(
 def test_a_membership_payment_settles_dues_and_its_extra_gift_is_a_gift(
     app: Application, extra_gift: int, gift_shares: list[tuple[CategoryKey, int]]
 ) -> None:
-    """TRE-02."""
     prepare_with_dues(app)
     app.service(BankService).import_file(payment_export("Adhésion", extra_gift=extra_gift))
     dues, *others = app.service(BankService).unmatched_lines()[0].proposals[0].shares
@@ -120,7 +118,6 @@ def test_a_payment_imported_without_its_type_is_not_imported_twice(app: Applicat
 
 
 def test_an_extra_gift_is_not_dues_even_when_the_total_is_what_is_owed(app: Application) -> None:
-    """TRE-02."""
     prepare_with_dues(app)
     app.service(BankService).import_file(payment_export("Adhésion", price=580, extra_gift=20))
     (row,) = app.service(BankService).unmatched_lines()

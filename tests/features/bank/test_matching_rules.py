@@ -267,7 +267,6 @@ def test_each_transfer_of_helloasso_asks_for_its_own_payments() -> None:
 @pytest.mark.parametrize("reference", ["", "COT-2027-0002"])
 @pytest.mark.parametrize("purpose", ["DON", "DONATION", "MÉCÉNAT", "SPONSORING", "PARRAINAGE", "FORMATION", "STAGE"])
 def test_a_gift_sponsoring_or_training_is_never_certain_as_dues(purpose: str, reference: str) -> None:
-    """TRE-02."""
     assert not first(line(f"VIR ORME {purpose} {reference}", iban=IBAN), lessons=paid_before(2)).is_certain
 
 
@@ -282,7 +281,6 @@ def test_a_purpose_word_in_the_name_of_the_member_leaves_its_reference_certain()
 def test_the_campaign_type_decides_between_dues_and_a_place_of_the_same_price(
     campaign_type: str, proof: MatchProof | None
 ) -> None:
-    """TRE-02."""
     email = "karim@ardoise.example"
     payment = line(f"Voile (type : {campaign_type})", email=email, is_online=True)
     proposal = first(payment, receivables=[place(1, 600)])
@@ -305,13 +303,11 @@ def test_a_transfer_labelled_only_as_a_gift_is_first_proposed_as_a_gift(text: st
 def test_a_word_on_the_statement_puts_the_amount_of_the_dues_in_its_category_under_its_payer(
     word: str, key: CategoryKey
 ) -> None:
-    """TRE-02."""
     (share,) = first(line(f"VIR ORME CONSEIL {word}")).shares
     assert (share.category_key, share.party_id) == (key, 3)
 
 
 def test_a_transfer_is_not_shared_with_dues_called_months_later() -> None:
-    """TRE-02."""
     later = DUES[1]._replace(id=99, reference="COT-2028-0002", year=2028, called_on=date(2027, 12, 1))
     shares = first(line("VIR ORME", 700), dues=[DUES[1], later]).shares
     assert [(share.receivable_id, share.is_credit) for share in shares] == [(12, False), (None, True)]
@@ -322,13 +318,11 @@ def test_a_transfer_is_not_shared_with_dues_called_months_later() -> None:
     [("COT-2027-001", 600, [11]), ("COT-2027-00 02", 600, [12]), ("COT-2027-0003 ET 0004", 1200, [13, 14])],
 )
 def test_a_damaged_reference_is_proposed_and_not_certain(text: str, amount: int, due_ids: list[int]) -> None:
-    """PUB-13."""
     proposal = first(line(f"VIR SEPA {text}", amount))
     assert ([share.receivable_id for share in proposal.shares], proposal.is_certain) == (due_ids, False)
 
 
 def test_the_reason_quotes_the_invoice_number_that_was_read() -> None:
-    """PUB-13."""
     proposal = first(line("VIR ORME FAC-2027-0009"), dues=[DUES[1]._replace(invoice="FAC-2027-0009")])
     assert format_match_clue(proposal.clues[-1], "EUR") == "FAC-2027-0009 figure dans le libellé"
 

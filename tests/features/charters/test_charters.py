@@ -48,7 +48,7 @@ def printed(make: Callable[..., object], pledge_id: int, *more: Any) -> str:
 
 @pytest.mark.slow
 def test_a_charter_of_184_members_passes_to_its_second_version(app: Application) -> None:
-    """TV-NET-09: who signed which, who must be asked, and the letter leaves by the outbox."""
+    """Who signed which, who must be asked, and the letter leaves by the outbox."""
     add_newsletter_readers(app)
     app.members.add_members_in_bulk(
         [

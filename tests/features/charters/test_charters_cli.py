@@ -10,7 +10,6 @@ from tests.helpers.cli.runner import Run
 
 
 def test_the_charter_of_the_demonstration_is_counted_asked_and_published(run: Run, demo: Path, tmp_path: Path) -> None:
-    """TV-NET-09"""
     charters = partial(run, "--db", demo, "pledges")
     charter, _manifesto = json.loads(charters("--json").out)
     assert [charter[key] for key in ("members", "signed", "outdated", "unsigned", "to_ask")] == [184, 121, 40, 23, 63]

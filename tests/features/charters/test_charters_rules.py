@@ -17,7 +17,6 @@ DAY = date(2027, 6, 1)
 
 
 def test_accounts_closed_on_31_december_are_declared_by_31_march() -> None:
-    """TV-NET-09"""
     assert compute_declaration_deadline(date(2026, 12, 31)) == date(2027, 3, 31)
     assert compute_declaration_deadline(date(2027, 11, 30)) == date(2028, 2, 29)
 

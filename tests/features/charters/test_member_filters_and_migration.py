@@ -1,4 +1,4 @@
-"""Member lists filter on signatures, and the former member field « Charte signée le » becomes signatures (EVT-07)."""
+"""Member lists filter on signatures, and the former member field « Charte signée le » becomes signatures."""
 
 from __future__ import annotations
 

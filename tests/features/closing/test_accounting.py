@@ -103,7 +103,6 @@ def export_fec(app: Application, folder: Path) -> list[dict[str, Any]]:
 def test_calls_transfers_cheques_their_deposit_slip_and_a_bounce_are_the_usual_entries(
     app: Application, clock: FixedClock
 ) -> None:
-    """Domain 5.1."""
     members = prepare_with_dues(app)
     pay(app, members["Nacelle"], 1000)
     first = cheque(app, members["Brume"], 600)
@@ -154,7 +153,7 @@ def test_what_is_paid_in_december_for_a_call_of_january_was_an_advance(app: Appl
 
 
 @on_a_file
-def test_tv_cot_03_tax_is_collected_when_it_is_added_or_invoiced_and_goes_with_its_due(
+def test_tax_is_collected_when_it_is_added_or_invoiced_and_goes_with_its_due(
     app: Application, clock: FixedClock
 ) -> None:
     members = prepare_with_dues(app)
@@ -173,7 +172,7 @@ def test_tv_cot_03_tax_is_collected_when_it_is_added_or_invoiced_and_goes_with_i
     )
     assert moves(app, NEXT_YEAR, JournalCode.DUES) == [{"4457": 50, "6540": 250, "4110": -300}]
     vouchers = [entry.piece for span in (YEAR, NEXT_YEAR) for entry in app.closing.accounts(span).entries]
-    assert {"FAC-2027-0001", "FAC-2027-0002", "AV-2028-0001"} <= set(vouchers), "TRE-13"
+    assert {"FAC-2027-0001", "FAC-2027-0002", "AV-2028-0001"} <= set(vouchers)
     assert [len(app.closing.accounts(span).invoices) for span in (YEAR, NEXT_YEAR)] == [2, 1]
 
 
@@ -181,7 +180,7 @@ def test_tv_cot_03_tax_is_collected_when_it_is_added_or_invoiced_and_goes_with_i
 def test_the_payments_of_the_file_add_up_one_line_for_each_due_and_the_cancelled_ones_apart(
     app: Application, tmp_path: Path
 ) -> None:
-    """DUES-14: cancelled payments were in the sum, and a payment over two years was one line without a number."""
+    """Cancelled payments were in the sum, and a payment over two years was one line without a number."""
     members = prepare_with_dues(app)
     app.dues.call_dues(build_dues_call(1, year=2028, called_on=JUNE))
     pay(app, members["Brume"], 50)
@@ -323,7 +322,6 @@ def test_a_period_does_not_end_before_it_begins() -> None:
     ("closed_on", "last_on"), [(date(2026, 12, 31), date(2027, 5, 4)), (date(2027, 8, 31), date(2027, 11, 30))]
 )
 def test_tax_receipts_are_declared_in_three_months_or_early_in_may(closed_on: date, last_on: date) -> None:
-    """TV-COT-06."""
     assert compute_tax_receipt_deadline(closed_on) == last_on
 
 
@@ -336,7 +334,6 @@ def test_only_a_year_with_gifts_is_told_to_declare_its_receipts(app: Application
 
 
 def test_each_account_opens_with_its_balance_and_carries_it_with_the_result(app: Application) -> None:
-    """TRE-05 and TRE-06."""
     members = prepare_with_dues(app)
     app.ledger.set_basis(AccountingBasis.CASH)
     bank = open_account(app, "Banque", AccountKind.BANK, 8000)
@@ -354,7 +351,6 @@ def test_each_account_opens_with_its_balance_and_carries_it_with_the_result(app:
 
 @on_a_file
 def test_the_fec_has_her_words_and_one_number_for_each_category(app: Application, tmp_path: Path) -> None:
-    """TRE-07."""
     prepare_with_dues(app)
     add_invoicing_details(app)
     for name in ("Arbitres", "Coupes"):

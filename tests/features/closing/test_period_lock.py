@@ -103,7 +103,7 @@ def refused(app: Application, action: Callable[[], object]) -> PeriodLockedError
 
 
 def test_a_locked_year_takes_no_payment_and_gives_none_back(app: Application, clock: FixedClock) -> None:
-    """DUES-05: in January a payment of June was cancelled and another recorded, and 31 December changed."""
+    """In January a payment of June was cancelled and another recorded, and 31 December changed."""
     members = prepare_with_dues(app)
     payment = pay(app, members["Caillou"], "300")
     lock(app, clock)

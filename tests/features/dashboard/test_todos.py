@@ -160,7 +160,7 @@ def test_convocations_become_urgent_as_their_last_day_comes(days: int, urgency: 
 
 
 def test_the_sitting_of_the_day_is_opened_from_the_first_page() -> None:
-    """MEETINGS-18: on the day the first page did not offer it."""
+    """On the day the first page did not offer it."""
     day = (_meeting(TODAY, state=MeetingState.CONVENED), _meeting(TODAY, id=2, state=MeetingState.CLOSED))
     (line,) = iter_live_meeting_todos(day, TODAY)
     assert (line.route, line.when) == (LiveMeetingRoute(1), "18\u00a0h\u00a030")
@@ -205,7 +205,7 @@ def _list_debt_todos(*rows: DebtRow) -> list[TodoItem]:
 
 
 def test_late_dues_are_urgent_and_on_the_treasurers_desk() -> None:
-    """DUES-03: who owes what, every year together; those of before stay when another year is called."""
+    """Who owes what, every year together; those of before stay when another year is called."""
     (line,) = _list_debt_todos(*[_debt(2026, 600, 30)] * 8, *[_debt(2025, 500, 400)] * 6)
     assert line.urgency is Urgency.URGENT
     assert line.title == "14 adhérents en retard à relancer"
@@ -359,7 +359,7 @@ def test_events_count_by_month_without_the_cancelled_ones() -> None:
 
 
 def test_the_next_dates_of_one_day_stand_by_their_hour() -> None:
-    """WINDOW-14: the assembly of 18 h 30 stood before the breakfast of 8 h 30."""
+    """The assembly of 18 h 30 stood before the breakfast of 8 h 30."""
     day = TODAY + timedelta(days=5)
     dates = select_nearest_dates([*iter_meeting_dates([_meeting(day)], TODAY), *iter_event_dates([_event(day)], TODAY)])
     assert [type(line.route) for line in dates] == [EventRoute, MeetingRoute]

@@ -57,7 +57,7 @@ def owed(app: Application, on: date) -> dict[str, Decimal]:
 def test_a_cheque_that_comes_back_in_january_was_received_at_the_end_of_the_year(
     app: Application, clock: FixedClock
 ) -> None:
-    """DUES-05: the accountant's figures went from 300 to 0 € after he had them."""
+    """The accountant's figures went from 300 to 0 € after he had them."""
     members = prepare_with_dues(app)
     payment = pay(app, members["Caillou"], "300")
     clock.instant = JANUARY
@@ -154,7 +154,7 @@ def test_what_was_paid_in_advance_goes_to_the_next_dues_on_the_day_of_their_call
 
 
 def test_who_comes_back_in_the_same_year_owes_it_once(app: Application) -> None:
-    """DUES-08: 75 € more were called for the year that was paid."""
+    """75 € more were called for the year that was paid."""
     members = prepare_with_dues(app)
     pay(app, members["Caillou"], "300")
     app.members.change_state(ChangeState(party_id=members["Caillou"], state=State.RESIGNED, since=PAID_ON))
@@ -170,7 +170,7 @@ def test_who_comes_back_in_the_same_year_owes_it_once(app: Application) -> None:
 
 
 def test_who_left_is_not_among_those_to_remind(app: Application) -> None:
-    """DUES-07: the one who left stayed « à relancer »."""
+    """The one who left stayed « à relancer »."""
     members = prepare_with_dues(app)
     assert len(find_parties_to_remind(app)) == 3
     app.members.change_state(ChangeState(party_id=members["Caillou"], state=State.RESIGNED, since=date(2027, 1, 2)))

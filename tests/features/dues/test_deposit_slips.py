@@ -34,7 +34,7 @@ pytestmark = pytest.mark.both_databases
 
 
 def three(app: Application) -> list[int]:
-    """Record the three cheques of TV-COT-05 and return their ids."""
+    """Record three cheques and return their ids."""
     members = prepare_with_dues(app)
     typed = (("Nacelle", "480.00"), ("Brume", "235.50"), ("Caillou", "120.00"))
     return [
@@ -46,7 +46,6 @@ def three(app: Application) -> list[int]:
 def test_a_deposit_slip_has_two_copies_with_its_cheques_in_their_order_and_the_total_in_words(
     app: Application, tmp_path: Path
 ) -> None:
-    """TV-COT-05"""
     ids = three(app)
     assert (app.dues.undeposited_cheques().ids, app.dues.payment_batch().number) == (tuple(ids), "REM-2027-001")
     deposit_slip = app.dues.create_deposit_slip(ids[::-1])

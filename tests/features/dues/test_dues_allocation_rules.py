@@ -41,7 +41,7 @@ def test_a_younger_due_receives_nothing_before_the_older_ones_are_settled(amount
 
 
 def test_a_due_of_exactly_the_amount_is_paid_before_an_older_one() -> None:
-    """DUES-15: 1 300 € went to 1 200 € of 2024, and 100 € of the 1 300 € of 2027."""
+    """1 300 € went to 1 200 € of 2024, and 100 € of the 1 300 € of 2027."""
     dues = [charge(1, 120_000, due_on=date(2024, 2, 28)), charge(2, 130_000), charge(3, 130_000)]
     assert split_payment(Decimal(1300), dues).parts == {2: 1300}
 

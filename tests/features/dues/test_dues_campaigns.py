@@ -240,7 +240,7 @@ def test_the_next_year_starts_from_the_last_one(app: Application) -> None:
 
 
 def test_nothing_is_called_after_a_year_that_is_still_to_come(app: Application) -> None:
-    """DUES-16: « Appeler l’année suivante » of 2026 offered 2028 to whoever had forgotten that 2027 was called."""
+    """« Appeler l’année suivante » of 2026 offered 2028 to whoever had forgotten that 2027 was called."""
     prepare_with_dues(app)
     draft = app.dues.campaign_draft()
     app.dues.call_dues(build_dues_call(draft.scale_id or 0, year=2028))

@@ -12,7 +12,7 @@ from secretariat.features.dues.rows.dues import CampaignFigures, DuesTotal
 
 @pytest.mark.parametrize(("collected", "hundredths"), [("0", 0), ("889.90", 88), ("999.99", 99), ("1000", 100)])
 def test_the_part_that_came_in_is_one_figure_and_whole_only_at_the_end(collected: str, hundredths: int) -> None:
-    """DUES-19: the first page and the campaign say the same."""
+    """The first page and the campaign say the same."""
     nothing = DuesTotal(amount=Decimal(0), count=0)
     figures = CampaignFigures(
         called=DuesTotal(amount=Decimal(1000), count=9),

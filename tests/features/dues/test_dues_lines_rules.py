@@ -31,7 +31,6 @@ FIRST = date(2027, 3, 31)
     ],
 )
 def test_the_tax_is_rounded_half_up_to_the_cent_or_the_franc(net: str, rate: int, currency: Currency, tax: str) -> None:
-    """TV-COT-03, TV-XPF-01."""
     assert compute_vat(Decimal(net), Decimal(rate), currency) == Decimal(tax)
 
 

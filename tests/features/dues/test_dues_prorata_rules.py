@@ -1,4 +1,4 @@
-"""The dues of who joins during the year, against the domain's own table (TV-COT-02)."""
+"""The dues of who joins during the year, against a table of worked examples."""
 
 from __future__ import annotations
 
@@ -35,7 +35,6 @@ def prorate_dues(
 
 @pytest.mark.parametrize("month", TABLE)
 def test_months_and_quarters_follow_the_reference_table(month: int) -> None:
-    """TV-COT-02."""
     joined = date(2027, month, 15)
     by_month, small, francs, by_quarter = (Decimal(text) for text in TABLE[month])
     assert prorate_dues(Decimal(480), Prorata.MONTH, joined, START, END, EUR) == by_month
@@ -49,7 +48,6 @@ def test_months_and_quarters_follow_the_reference_table(month: int) -> None:
     [(date(2027, 9, 15), "142.03"), (date(2028, 2, 29), "402.62"), (date(2027, 12, 31), "1.32")],
 )
 def test_days_count_both_ends(joined: date, expected: str) -> None:
-    """TV-COT-02."""
     start = date(joined.year, 1, 1)
     end = date(joined.year, 12, 31)
     assert prorate_dues(Decimal(480), Prorata.DAY, joined, start, end, EUR) == Decimal(expected)

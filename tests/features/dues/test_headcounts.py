@@ -91,7 +91,7 @@ def test_a_headcount_below_nothing_is_refused() -> None:
 def test_a_headcount_typed_on_the_record_says_that_the_bracket_changes(
     app: Application, members: dict[str, int]
 ) -> None:
-    """DUES-06: the due stayed as it was, and nothing said so."""
+    """The due stayed as it was, and nothing said so."""
     heard: list[Changes] = []
     app.changes.subscribe(heard.append)
     app.members.set_headcount(SetHeadcount(party_id=members["Brume"], count=60, counted_on=app.today))
@@ -102,7 +102,6 @@ def test_a_headcount_typed_on_the_record_says_that_the_bracket_changes(
 
 
 def test_all_calls_are_corrected_in_one_step_and_the_past_stays(app: Application, members: dict[str, int]) -> None:
-    """DUES-06."""
     pay(app, members["Caillou"], 300)
     pay(app, members["Nacelle"], 1200)
     counts = {members["Brume"]: 60, members["Caillou"]: 10, members["Nacelle"]: 50}

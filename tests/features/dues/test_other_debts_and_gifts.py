@@ -66,7 +66,6 @@ def test_paying_a_sale_before_the_call_creates_no_due(app: Application) -> None:
 
 
 def test_a_gift_pays_no_later_dues_and_its_receipt_says_so(app: Application) -> None:
-    """TRE-04."""
     company = create_debtors(app)["Écume"]
     payment_id = app.dues.record_payment(cheque(company, "660", "1", rest_category=CategoryKey.GIFTS))
     app.dues.call_dues(build_dues_call(1, year=2028, called_on=app.today))
@@ -94,7 +93,6 @@ def test_the_credit_of_a_stranger_becomes_a_gift_that_has_a_receipt_and_stays_on
 
 
 def test_a_slip_takes_every_cheque_on_its_own_day_and_names_what_each_pays(app: Application) -> None:
-    """TRE-03."""
     company = prepare_with_dues(app)["Caillou"]
     add_sale(app, "Concert", 12, counterparty="Luc Roy")
     ids = [
@@ -122,7 +120,6 @@ def test_a_bounce_and_its_fee_are_one_step(app: Application) -> None:
 
 
 def test_a_late_sale_is_reminded_without_touching_the_dues_or_leading_to_a_notice(app: Application) -> None:
-    """EVT-01."""
     company = create_debtors(app)["Écume"]
     app.dues.record_payment(cheque(company, "600", "1"))
     sale_id = add_sale(app, "Formation", 300, party_id=company)
@@ -155,7 +152,6 @@ def test_a_guest_is_reminded_and_thanked_at_the_address_of_the_registration(app:
 
 
 def test_the_call_of_next_year_includes_who_is_known_to_join_then(app: Application) -> None:
-    """PUB-15."""
     prepare(app)
     newcomer = add_member(app, "Premier", headcount=1, joined_on=date(2028, 3, 15))
     app.dues.call_dues(build_dues_call(save_scale(app), year=2028, called_on=app.today))

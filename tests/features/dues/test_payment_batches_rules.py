@@ -60,7 +60,7 @@ def test_a_difference_with_the_adding_machine_is_explained(
 @pytest.mark.parametrize(
     ("amount", "words"),
     [
-        ("835.50", "huit cent trente-cinq euros et cinquante centimes"),  # TV-COT-05
+        ("835.50", "huit cent trente-cinq euros et cinquante centimes"),
         ("1", "un euro"),
         ("0.01", "zéro euro et un centime"),
         ("17", "dix-sept euros"),

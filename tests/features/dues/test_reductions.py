@@ -88,7 +88,7 @@ def test_a_call_asks_what_was_tried_and_what_its_preview_said(app: Application) 
 
 @pytest.mark.parametrize(("code", "amount", "owed"), [("EUR", 250, "114.58"), ("XPF", 50_000, "22917")])
 def test_prorata_and_reduction_are_rounded_once(app: Application, code: str, amount: int, owed: str) -> None:
-    """TV-COT-02: half of 229,17 € would be 114,59 €."""
+    """Half of 229,17 € would be 114,59 €."""
     prepare(app, currency=code)
     new = add_member(app, "Nouvelle", joined_on=date(2027, 2, 15))
     back = add_member(app, "Revenue", joined_on=date(2019, 1, 1))

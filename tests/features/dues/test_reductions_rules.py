@@ -94,8 +94,8 @@ def test_a_group_is_all_that_hangs_on_one_head_also_where_companies_own_each_oth
     assert compute_group_ranks([2, 4, 1, 3, 5, 7, 6], parents) == {2: 1, 4: 1, 1: 2, 3: 3, 5: 1, 7: 2, 6: 3}
 
 
-def test_the_figures_of_the_design_come_out() -> None:
-    """Picture 28: 176 members, 94 696,00 €."""
+def test_the_figures_of_a_worked_example_come_out() -> None:
+    """176 members, 94 696,00 €."""
     young = replace(OLD, founded_on=date(2026, 5, 1))
     second = replace(OLD, group_rank=2)
     kinds = (
@@ -148,7 +148,7 @@ def basis(joined_on: date | None = None, **others: Any) -> DueBasis:
 
 
 def test_the_prorata_and_the_reduction_of_the_call_hold_for_the_new_bracket() -> None:
-    """TV-COT-02: in February 250 € are 229,17 € and 480 € are 440 €; halved, and rounded once, 114,58 € and 220 €."""
+    """In February 250 € are 229,17 € and 480 € are 440 €; halved, and rounded once, 114,58 € and 220 €."""
     joined = basis(prorata=Prorata.MONTH, joined_on=date(2028, 2, 15), called=Decimal("229.17"))
     assert joined.compute_change(Decimal(480), EUR) == (Decimal("210.83"), 0)
     halved = replace(joined, reduction_percent=50, called=Decimal("114.58"))
@@ -156,7 +156,7 @@ def test_the_prorata_and_the_reduction_of_the_call_hold_for_the_new_bracket() ->
 
 
 def test_tax_that_was_added_follows_the_new_amount() -> None:
-    """TV-COT-03: 480 € bear 96 €."""
+    """480 € bear 96 €."""
     assert basis(called=Decimal(300), tax=Decimal(50)).compute_change(Decimal(480), EUR) == (230, 46)
 
 

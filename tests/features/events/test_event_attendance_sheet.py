@@ -37,7 +37,7 @@ def load_attendance(app: Application, event_id: int) -> AttendanceSheetContent:
 
 
 def test_people_find_themselves_by_their_family_name(app: Application, person: tuple[int, int]) -> None:
-    """EVENTS-11: those of the directory and guests alike."""
+    """Those of the directory and guests alike."""
     event_id = app.events.create_event(draft())
     for name in ("Amélie Zola", "Zoé Aubert", "Jean de La Fontaine", "Marc LEROY"):
         register(app, event_id, name)
@@ -74,7 +74,6 @@ def test_the_sheet_says_who_came_and_what_each_pays(app: Application, clock: Fix
 def test_there_is_a_column_to_sign_for_each_day_and_for_each_half_day_of_a_training(
     app: Application, kind: EventKind, hours: int, columns: int
 ) -> None:
-    """EVENTS-11"""
     end = datetime.combine(date(2027, 6, 15), time(9)) + timedelta(hours=hours)
     changes: dict[str, Any] = {"starts": time(9), "ends_on": end.date(), "ends": end.time()}
     event_id = app.events.create_event(draft(on=date(2027, 6, 15), kind=kind, **changes))
@@ -84,7 +83,7 @@ def test_there_is_a_column_to_sign_for_each_day_and_for_each_half_day_of_a_train
 
 
 def test_a_sheet_is_printed_before_anybody_registered(app: Application, tmp_path: Path) -> None:
-    """EVENTS-11: with a page of lines to fill in by hand."""
+    """With a page of lines to fill in by hand."""
     event_id = app.events.create_event(draft())
     target = tmp_path / "feuille.pdf"
     assert app.events.write_attendance_sheet(event_id, target) == 1
@@ -92,7 +91,7 @@ def test_a_sheet_is_printed_before_anybody_registered(app: Application, tmp_path
 
 
 def test_three_lines_in_a_name_still_make_a_sheet(app: Application, tmp_path: Path) -> None:
-    """EVENTS-01: whatever stands in a file that was taken over, the paper is written."""
+    """Whatever stands in a file that was taken over, the paper is written."""
     event_id = app.events.create_event(draft())
     app.events.register(
         RegisterParticipant(event_id=event_id, name="Paul\nMartin", organisation_name="Quai\nLibre\nDioptrix")

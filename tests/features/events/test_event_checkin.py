@@ -53,7 +53,6 @@ def registration(app: Application, event_id: int, name: str) -> int:
 
 
 def test_who_receives_a_freed_place_is_told_with_the_telephone(app: Application, person: tuple[int, int]) -> None:
-    """EVENTS-03"""
     yasmine, company = person
     with app.store.write("Numbers") as unit:
         unit.load(Party, company).phone = "+33545000000"
@@ -78,7 +77,6 @@ def test_who_receives_a_freed_place_is_told_with_the_telephone(app: Application,
 
 
 def test_who_receives_an_added_place_is_told(app: Application, full: int) -> None:
-    """EVENTS-03"""
     assert [registration.name for registration in app.events.edit_event(edited(app, full, capacity=None))] == [
         "Xavier",
         "Wendy",
@@ -86,7 +84,6 @@ def test_who_receives_an_added_place_is_told(app: Application, full: int) -> Non
 
 
 def test_nobody_is_given_a_place_once_the_event_has_begun(app: Application, clock: FixedClock, full: int) -> None:
-    """EVENTS-07"""
     clock.instant = datetime(2027, 6, 8, 8, 30, tzinfo=PARIS)
     before = states(app, full)
     assert app.events.mark_registration(registration(app, full, "Zoé"), RegistrationState.ABSENT).promoted == ()
@@ -110,7 +107,6 @@ def test_who_had_no_place_when_it_began_is_not_absent_and_owes_nothing(
 
 
 def test_who_is_noted_after_the_event_has_no_hour_of_arrival(app: Application, clock: FixedClock, full: int) -> None:
-    """EVENTS-09"""
     clock.instant = datetime(2027, 6, 10, 4, 53, tzinfo=PARIS)
     assert assert_undoable(app, lambda: app.events.check_in(registration(app, full, "Zoé"))).arrived_at is None
     assert app.events.add_walk_in(RegisterParticipant(event_id=full, name="Olivier Perrot")).arrived_at is None
@@ -120,7 +116,6 @@ def test_who_is_noted_after_the_event_has_no_hour_of_arrival(app: Application, c
 
 
 def test_a_member_pays_the_price_of_members_under_its_own_name(app: Application, member_without_contacts: int) -> None:
-    """EVENTS-06"""
     event_id = app.events.create_event(draft(member_price=Decimal(450), guest_price=Decimal(600)))
     app.events.register(RegisterParticipant(event_id=event_id, name="les niaoulis"))
     (row,) = app.events.registrations(event_id)
@@ -133,7 +128,6 @@ def test_a_member_pays_the_price_of_members_under_its_own_name(app: Application,
 def test_a_card_or_a_number_names_who_is_registered_for_it(
     keyed: Application, person: tuple[int, int], text: str
 ) -> None:
-    """EVENTS-02"""
     event_id = keyed.events.create_event(draft())
     bearer = keyed.events.identify_card_holder(event_id, text)
     assert bearer is not None
@@ -146,7 +140,6 @@ def test_a_card_or_a_number_names_who_is_registered_for_it(
 
 
 def test_a_card_that_is_not_valid_is_refused_at_an_event(keyed: Application, person: tuple[int, int]) -> None:
-    """EVENTS-04"""
     event_id = keyed.events.create_event(draft())
     for code in (
         build_card_code(KEY, "0042", date(2025, 12, 31)),
@@ -160,11 +153,10 @@ def test_a_card_that_is_not_valid_is_refused_at_an_event(keyed: Application, per
         "it was valid on that day"
     )
     january = keyed.events.create_event(draft(on=date(2027, 1, 15)))
-    assert keyed.events.identify_card_holder(january, build_card_code(KEY, "0042", LAST_YEAR)) is not None, "OLD-11"
+    assert keyed.events.identify_card_holder(january, build_card_code(KEY, "0042", LAST_YEAR)) is not None
 
 
 def test_a_number_that_nobody_has_registers_nobody(keyed: Application) -> None:
-    """EVENTS-10"""
     event_id = keyed.events.create_event(draft())
     with pytest.raises(NotFoundError):
         keyed.events.identify_card_holder(event_id, "33")

@@ -98,7 +98,6 @@ def test_duplicating_twice_creates_nothing_more(app: Application) -> None:
 
 
 def test_a_weekly_series_is_one_action_and_keeps_its_hour_in_winter(app: Application) -> None:
-    """EVT-06."""
     series = build_event(date(2027, 10, 21), "Chorale", frequency=Frequency.WEEKLY, repeat_until=AUTUMN, is_draft=True)
     assert_undoable(app, lambda: app.events.create_event(series))
     assert [(row.starts_on.day, row.starts_at.time(), row.state) for row in app.events.year_rows(2027)] == [

@@ -191,7 +191,6 @@ def test_a_workbook_and_the_answers_of_a_form_are_read(app: Application, tmp_pat
 
 
 def test_a_pasted_message_gives_its_people_and_leaves_the_rest(app: Application) -> None:
-    """EVENTS-01"""
     command = ImportParticipants(event_id=prepare_workshop(app), text=MAIL)
     import_plan = plan_list_import(app, command)
     assert [

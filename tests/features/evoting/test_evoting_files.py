@@ -90,7 +90,6 @@ def ballot_statuses(reading: VoteImportPreview) -> list[BallotStatus]:
 def test_each_file_enters_by_one_choice_at_most(
     held: EvotingSample, names: tuple[str, ...], tool: str, choice: str, totals: list[tuple[int, ...]]
 ) -> None:
-    """MEETINGS-05."""
     if "ag-vote-votes.csv" in names:
         held.give_proxy(7, 3)
     files = [load_sample_votes(name) for name in names]
@@ -120,7 +119,6 @@ def test_no_sample_is_left_out_and_the_process_apart_reads_the_same() -> None:
     "header", ["A voté", "Voté", "Voted", "A participé", "Émargement", "Participation", "A voté résolution 1"]
 )
 def test_a_list_of_who_voted_never_becomes_a_vote(held: EvotingSample, header: str) -> None:
-    """MEETINGS-01."""
     reading = held.examine(build_vote_file(f"Numéro;Nom;{header}", "0001;Lucie;Oui", "0002;Hugo;Non", "0003;Inès;Oui"))
     assert (reading.needs_totals, reading.voter_count, counts(reading)) == (True, 2, [])
 
@@ -166,7 +164,6 @@ def test_other_lists_say_who_voted_and_not_how(held: EvotingSample, lines: tuple
 
 
 def test_each_resolution_has_its_own_column(held: EvotingSample) -> None:
-    """MEETINGS-02."""
     file = build_vote_file("Numéro;Vote résolution 2;Vote résolution 1", "0001;Contre;Pour", "2;Contre;Approuve")
     assert counts(held.examine(file)) == [(2, 0, 0), (0, 2, 0)]
     signs = build_vote_file("Text option,Rapport moral,Comptes 2025", "Lucie Vannier,✔,❌", "Brasserie du Gué,✔,✔")

@@ -210,7 +210,6 @@ def test_a_vote_that_is_over_takes_no_file(app: Application, clock: FixedClock) 
 def test_votes_cast_in_advance_make_the_quorum_only_where_the_statutes_say_so(
     app: Application, clock: FixedClock, advance: bool, represented: bool, counted: int
 ) -> None:
-    """MEETINGS-04."""
     held = prepare_evoting(
         app, clock, quorum="1/4", quorum_counts_advance=advance, quorum_counts_represented=represented
     )

@@ -1,4 +1,4 @@
-"""Gifts are a filter on the book; their tax receipts are numbered, complete and never silently untrue (TRE-04)."""
+"""Gifts are a filter on the book; their tax receipts are numbered, complete and never silently untrue."""
 
 from __future__ import annotations
 

@@ -385,7 +385,7 @@ def test_while_the_year_runs_the_share_says_that_it_rests_on_the_forecast(app: A
     )
 
 
-def test_only_public_money_counts_for_the_thresholds_tv_net_03(app: Application) -> None:
+def test_only_public_money_counts_for_the_thresholds(app: Application) -> None:
     given = (
         ("État", 60_000, AidType.MONEY),
         ("Région", 80_000, AidType.MONEY),
@@ -410,7 +410,7 @@ def test_de_minimis_aid_is_added_up_over_three_years(app: Application) -> None:
     assert ["de minimis" in cautions(app, grant_id) for grant_id in ids] == [False, False, False, True]
 
 
-def test_the_account_gives_its_gaps_and_the_share_of_the_grant_tv_net_04(app: Application) -> None:
+def test_the_account_gives_its_gaps_and_the_share_of_the_grant(app: Application) -> None:
     id_ = granted(app, 15_000)
     app.service(GrantsService).record_agreement(RecordGrantAgreement(subsidy_id=id_, volunteering=Decimal(1231)))
     for label, nature, planned, paid in (
@@ -773,7 +773,7 @@ def test_an_assembly_votes_the_accounts_of_the_year_that_its_agenda_names(app: A
 
 
 def test_how_members_were_told_of_the_republican_contract_is_said_once(app: Application, tmp_path: Path) -> None:
-    """SUB-3"""
+    """Check rule SUB-3."""
     app.service(GrantsService).save_answers(
         SaveGrantAnswers(subsidy_id=asked(app), answers={"notice": "Affiché le 3 mai"})
     )

@@ -58,7 +58,6 @@ def share(app: Application, id_: int, percent: int, *expense_ids: int) -> None:
 
 
 def test_a_grant_is_owed_until_paid_and_the_lock_covers_it(app: Application) -> None:
-    """TRE-09"""
     pay(app, id_ := granted(app, 5000), 3000)
     lock(app)
     with pytest.raises(ValidationError, match="errouill"):
@@ -134,7 +133,6 @@ def test_picked_expenses_follow_their_transactions_and_bring_their_receipts(app:
 
 
 def test_nothing_is_given_back_of_money_that_never_came(app: Application) -> None:
-    """EVT-11"""
     service = app.service(GrantsService)
     id_ = granted(app, 45_000)
     service.record_agreement(RecordGrantAgreement(subsidy_id=id_, done_on=PAID_ON, cap_percent=50))

@@ -27,11 +27,11 @@ from secretariat.features.grants.rules import (
         ("2026-06-30", "2026-12-30"),
     ],
 )
-def test_the_account_is_due_six_months_after_the_year_tv_net_02_tv_sub_01(closed_on: str, due_on: str) -> None:
+def test_the_account_is_due_six_months_after_the_year(closed_on: str, due_on: str) -> None:
     assert compute_report_due_date(date.fromisoformat(closed_on)).isoformat() == due_on
 
 
-def test_a_grant_is_paid_within_sixty_days_tv_net_02() -> None:
+def test_a_grant_is_paid_within_sixty_days() -> None:
     assert compute_grant_payment_due_date(date(2027, 3, 15)) == date(2027, 5, 14)
 
 
@@ -39,7 +39,7 @@ def test_the_assembly_must_leave_five_days() -> None:
     assert [compute_assembly_delay(date(2027, 6, day), date(2027, 6, 30)) for day in (17, 25, 26, 29)] == [0, 0, 1, 4]
 
 
-def test_full_time_and_ceiling_are_those_of_the_notice_tv_net_05() -> None:
+def test_full_time_and_ceiling_are_those_of_the_notice() -> None:
     assert shares_and_funding_limits.parse_full_time_equivalent("100 % + 80 % + 80 % 6 mois") == Decimal("2.2")
     assert [
         shares_and_funding_limits.compute_funding_ceiling(Decimal(3000), Decimal(free), 60, EUR)

@@ -91,7 +91,6 @@ def accept(app: Application) -> tuple[bytes, ...]:
     ],
 )
 def test_the_tax_is_taken_out_of_what_is_owed(total: str, taxation: Taxation, code: str, net: str) -> None:
-    """TV-COT-03, TV-XPF-01."""
     assert compute_net_amounts([Decimal(total)], Decimal(0), taxation, get_currency(code)) == (Decimal(net),)
 
 
@@ -411,7 +410,6 @@ def test_cancelling_an_invoiced_due_issues_its_credit_note(app: Application, mem
 def test_a_credit_note_ends_the_debt_and_its_vat_unless_it_is_still_owed(
     app: Application, members: dict[str, int], is_still_owed: bool, owed: int, vat: int
 ) -> None:
-    """TRE-13."""
     settle(app, siret=SIRET)
     service = app.service(InvoicesService)
     due = due_of(app, members["Écume"])
@@ -440,7 +438,6 @@ def register_for_training(app: Application, **person: object) -> RegistrationRow
 def test_a_training_is_invoiced_to_the_company_and_credited_when_withdrawn(
     app: Application, members: dict[str, int]
 ) -> None:
-    """EVT-01."""
     settle(app, siret=SIRET)
     service = app.service(InvoicesService)
     place = register_for_training(app, organisation_id=members["Écume"])

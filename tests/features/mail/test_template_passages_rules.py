@@ -1,4 +1,4 @@
-"""PAPERS-03: a letter is edited as it reads, and its text comes back sign for sign."""
+"""A letter is edited as it reads, and its text comes back sign for sign."""
 
 from __future__ import annotations
 

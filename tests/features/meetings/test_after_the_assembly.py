@@ -1,4 +1,4 @@
-"""What follows signed minutes: the next vote approves them, the prefecture and the members get them (issue 14)."""
+"""What follows signed minutes: the next vote approves them, the prefecture and the members get them."""
 
 from __future__ import annotations
 
@@ -101,7 +101,7 @@ def test_statutes_without_approval_put_none_on_the_agenda(app: Application, cloc
 
 
 def test_a_changed_article_is_to_be_declared_and_its_rule_updated(app: Application, clock: FixedClock) -> None:
-    """TV-AG-08; no rule comes from article 30."""
+    """No rule comes from article 30."""
     meeting = held(app, clock)
     app.minute_book.finish(meeting)
     left = app.minute_book.post_meeting_tasks(meeting)

@@ -32,7 +32,6 @@ def steps(app: Application, meeting: int) -> set[PlanningStep]:
 
 
 def test_the_days_of_the_accounts_and_of_the_candidacies_stay_whatever_the_items_are_called(app: Application) -> None:
-    """MEETINGS-16."""
     meeting = add(app, with_typical_agenda=True)
     before = steps(app, meeting)
     for item in app.meetings.detail(meeting).agenda:
@@ -44,7 +43,6 @@ def test_the_days_of_the_accounts_and_of_the_candidacies_stay_whatever_the_items
 
 
 def test_the_subject_that_is_chosen_wins_over_the_words_of_the_title(app: Application) -> None:
-    """MEETINGS-16."""
     meeting = add(app)
     app.meetings.save_agenda_item(
         SaveAgendaItem(meeting_id=meeting, title="Nos comptes Insta", subject=AgendaSubject.OTHER)
@@ -56,7 +54,6 @@ def test_the_subject_that_is_chosen_wins_over_the_words_of_the_title(app: Applic
 
 @pytest.mark.parametrize("kind", list(MeetingKind))
 def test_each_usual_vote_comes_with_its_text_and_no_other_item_has_one(app: Application, kind: MeetingKind) -> None:
-    """MEETINGS-10."""
     meeting = add(app, kind=kind, with_typical_agenda=True)
     for item in app.meetings.detail(meeting).agenda:
         assert bool(item.details) == (item.ballot is not Ballot.NONE and item.subject is not AgendaSubject.ELECTION)
@@ -84,7 +81,7 @@ def test_a_title_proposes_a_subject(title: str, subject: AgendaSubject) -> None:
 
 
 def test_a_new_item_comes_before_the_formalities_and_any_other_business(app: Application) -> None:
-    """MEETINGS-19: it landed after « Questions diverses »."""
+    """It landed after « Questions diverses »."""
     meeting = add(app, with_typical_agenda=True)
     app.meetings.save_agenda_item(SaveAgendaItem(meeting_id=meeting, title="Achat d’un local"))
     last = [item.title for item in app.meetings.detail(meeting).agenda[-3:]]
@@ -106,7 +103,6 @@ def test_in_a_mixed_assembly_a_new_item_ends_its_own_part(app: Application) -> N
 
 @pytest.mark.parametrize(("is_secret", "ballot"), [(True, Ballot.SECRET), (False, Ballot.OPEN)])
 def test_the_usual_election_is_as_secret_as_the_statutes_say(app: Application, is_secret: bool, ballot: Ballot) -> None:
-    """MEETINGS-19."""
     prepare(app)
     app.association.set_statute(
         SetStatute(

@@ -1,4 +1,4 @@
-"""What is true at a moment of a sitting: TV-AG-05, and what holds for any roll and any comings and goings."""
+"""What is true at a moment of a sitting: a worked example, and what holds for any roll and any comings and goings."""
 
 from __future__ import annotations
 
@@ -106,7 +106,7 @@ HOLDERS = (10, 10, 11, 20, 21, 22, 23, 24, 25)
 
 
 def test_an_assembly_of_184_reaches_its_quorum_then_loses_it() -> None:
-    """TV-AG-05: base 178, quorum 45; 31 + 12 + 9 = 52 reached; 43 present only: not; ten leave: 39, lost."""
+    """Base 178, quorum 45; 31 + 12 + 9 = 52 reached; 43 present only: not; ten leave: 39, lost."""
     entries = roll(184, without_vote=6)
     statutes = usual_statutes(quorum=Fraction(1, 4), quorum_base=QuorumBase.ROLL_UP_TO_DATE)
     steps = [arrival(party) for party in ROOM] + [arrival(party, ParticipationMode.REMOTE) for party in REMOTE]

@@ -125,7 +125,6 @@ def test_the_votes_of_the_lines_are_the_total_and_the_figures_say_their_moment(
 
 
 def test_who_was_not_there_has_a_few_words_and_no_line_to_sign(app: Application, clock: FixedClock) -> None:
-    """PAPERS-09."""
     sheet = app.minutes.attendance_sheet(play(app, clock))
     away = {label: [name.split(" ")[0] for name in names] for label, names in sheet.missing}
     assert away["Excusés"] == ["Odile"]

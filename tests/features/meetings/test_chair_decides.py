@@ -1,4 +1,4 @@
-"""The program advises and the chair decides: one quorum, opening anyway, late voters, proxies (AGM-04, 05, 09)."""
+"""The program advises and the chair decides: one quorum, opening anyway, late voters, proxies."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Votes by college, weighed in exact fractions (AG-28, TV-AG-07)."""
+"""Votes by college, weighed in exact fractions (AG-28)."""
 
 from __future__ import annotations
 

@@ -57,7 +57,7 @@ def printed(app: Application, meeting: int, name: str = "Abeille Data") -> bytes
 
 
 def test_where_pouvoirs_are_forbidden_the_letter_says_so_and_speaks_of_them_nowhere_else(app: Application) -> None:
-    """PAPERS-01, PAPERS-05: and « 12 », typed where the article is asked for, is printed « art. 12 »."""
+    """« 12 », typed where the article is asked for, is printed « art. 12 »."""
     meeting = assembled(app, MeetingKind.EXTRAORDINARY, room="Salle", city="Clermont-Ferrand")
     forbid_proxies(app, MeetingKind.EXTRAORDINARY)
     first, second = (flat(page) for page in texts(printed(app, meeting)))
@@ -72,7 +72,7 @@ def test_where_pouvoirs_are_forbidden_the_letter_says_so_and_speaks_of_them_nowh
 
 
 def test_the_video_link_is_whole_on_its_line_and_opens_with_a_click(app: Application) -> None:
-    """PAPERS-02: in the message too, which has no next page."""
+    """In the message too, which has no next page."""
     meeting = assembled(app, MeetingKind.ORDINARY, video_link=LINK)
     data = printed(app, meeting)
     with pypdfium2.PdfDocument(data) as document:
@@ -85,7 +85,7 @@ def test_the_video_link_is_whole_on_its_line_and_opens_with_a_click(app: Applica
 
 
 def test_pouvoirs_come_back_by_the_day_of_the_statutes_when_none_is_typed(app: Application) -> None:
-    """PAPERS-06, MEETINGS-19: nothing is missing, and the paper names the day that the desk keeps to."""
+    """Nothing is missing, and the paper names the day that the desk keeps to."""
     meeting = assembled(app, MeetingKind.ORDINARY, room="Salle")
     assert not app.meetings.detail(meeting).gaps
     text = flat(" ".join(texts(printed(app, meeting))))
@@ -94,7 +94,6 @@ def test_pouvoirs_come_back_by_the_day_of_the_statutes_when_none_is_typed(app: A
 
 
 def test_a_woman_who_is_the_member_herself_is_a_chere_adherente(app: Application) -> None:
-    """PAPERS-06."""
     meeting = assembled(app, MeetingKind.ORDINARY, room="Salle")
     app.members.add_member(
         AddMember(

@@ -1,4 +1,4 @@
-"""Written is not sent: convocations wait until somebody says that they left (MAIL-01)."""
+"""Written is not sent: convocations wait until somebody says that they left."""
 
 from __future__ import annotations
 
@@ -58,7 +58,6 @@ def sending(app: Application, sample: MeetingSample) -> DeadlineStatus:
 def test_who_receives_e_mail_has_a_message_ready_to_send_with_the_letter_in_it(
     app: Application, tmp_path: Path
 ) -> None:
-    """MAIL-01."""
     sample = prepare(app)
     mailing = by_channel(app, sample)
     emails = [row for row in list_convocations(app, sample.meeting_id) if row.channel is Channel.EMAIL]
@@ -78,7 +77,6 @@ def test_who_receives_e_mail_has_a_message_ready_to_send_with_the_letter_in_it(
 
 
 def test_what_is_written_is_not_sent(app: Application, tmp_path: Path) -> None:
-    """MAIL-01."""
     sample = prepare(app)
     by_channel(app, sample)
     count = len(list_convocations(app, sample.meeting_id))
@@ -93,7 +91,6 @@ def test_what_is_written_is_not_sent(app: Application, tmp_path: Path) -> None:
 
 
 def test_what_still_waits_keeps_the_sending_open(app: Application, tmp_path: Path) -> None:
-    """MAIL-01."""
     sample = prepare(app)
     by_channel(app, sample)
     rows = list_convocations(app, sample.meeting_id)
@@ -127,7 +124,6 @@ def test_who_was_refused_is_convened_by_what_is_written_in_its_place(app: Applic
 
 
 def test_made_again_before_it_left_it_waits_once(app: Application, tmp_path: Path) -> None:
-    """MAIL-01."""
     sample = prepare(app)
     convoke(app, sample.meeting_id, tmp_path / "a.pdf")
     count = state(app, sample)[1]
@@ -139,7 +135,6 @@ def test_made_again_before_it_left_it_waits_once(app: Application, tmp_path: Pat
 
 
 def test_the_day_of_sending_is_one_that_can_be(app: Application, clock: FixedClock, tmp_path: Path) -> None:
-    """MAIL-01."""
     sample = prepare(app)
     assert mark_convocations_sent(app, sample.meeting_id) == 0
     convoke(app, sample.meeting_id, tmp_path / "a.pdf")
@@ -154,7 +149,6 @@ def test_the_day_of_sending_is_one_that_can_be(app: Application, clock: FixedClo
 def test_what_joined_the_agenda_between_making_and_sending_was_not_announced(
     app: Application, clock: FixedClock, tmp_path: Path
 ) -> None:
-    """MAIL-01."""
     sample = prepare(app)
     convoke(app, sample.meeting_id, tmp_path / "a.pdf")
     clock.instant += timedelta(hours=1)

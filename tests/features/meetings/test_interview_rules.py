@@ -394,7 +394,6 @@ def test_the_term_of_the_board_is_read_further_in_its_article_and_is_nobody_else
     ],
 )
 def test_who_may_demand_an_assembly_is_not_read_as_its_majority(demand: str) -> None:
-    """AGM-14"""
     text = f"Article 12 - Assemblée extraordinaire\n{demand}"
     question = QUESTIONS_BY_KEY["change"]
     assert find_statutes_passage(question, split_statutes_sentences([text])) is None

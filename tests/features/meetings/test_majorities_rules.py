@@ -25,7 +25,7 @@ from secretariat.features.meetings.voting.rules.for_against_majority import (
 
 HALF = Fraction(1, 2)
 TWO_THIRDS = Fraction(2, 3)
-# TV-AG-06: 184 on the roll, 120 present and represented of whom 104 present, 116 took part.
+# 184 on the roll, 120 present and represented of whom 104 present, 116 took part.
 BALLOT = VoteTally(for_count=57, against_count=40, abstention_count=12, blank_count=5, null_count=2)
 ROOM = MajorityBaseTotals(present=104, represented=16, roll=184)
 

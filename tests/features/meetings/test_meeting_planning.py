@@ -350,7 +350,7 @@ def test_a_calendar_holds_the_meeting_and_its_deadlines(app: Application, tmp_pa
 def test_another_export_updates_the_agenda_and_leaves_other_associations_alone(
     tmp_path: Path, clock: FixedClock
 ) -> None:
-    """MAIL-07: an agenda that takes in the assemblies of two associations keeps both."""
+    """An agenda that takes in the assemblies of two associations keeps both."""
     uid_sets = []
     for name in ("Arvenne", "Bocage"):
         app = Application(Store.create(tmp_path / f"{name}.secretariat", clock=clock, actor="Camille", workstation="1"))

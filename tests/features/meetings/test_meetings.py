@@ -167,7 +167,7 @@ def test_a_meeting_is_not_held_before_its_day_nor_convened_twice(app: Applicatio
 
 
 def test_a_meeting_may_end_after_midnight(app: Application, tmp_path: Path) -> None:
-    """MEETINGS-17: the end is the next such hour."""
+    """The end is the next such hour."""
     prepare(app)
     app.meetings.save_meeting(
         SaveMeeting(kind=MeetingKind.BOARD, held_on=date(2027, 6, 17), starts=time(20), ends=time(0, 30))

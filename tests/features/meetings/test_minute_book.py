@@ -95,7 +95,7 @@ def test_minutes_are_signed_without_a_secretary_and_approved_by_a_later_meeting(
 
 
 def test_finishing_records_that_the_meeting_took_place(app: Application, clock: FixedClock) -> None:
-    """MEETINGS-12: the cure was in the menu of another page."""
+    """The cure was in the menu of another page."""
     held(app, clock)
     meeting = board(app, date(2027, 5, 11))
     off = board(app, date(2027, 4, 13))

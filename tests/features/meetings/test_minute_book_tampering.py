@@ -1,4 +1,4 @@
-"""MEETINGS-14: whoever writes a sealed minute and the whole chain again is found out by any paper that left before."""
+"""Whoever writes a sealed minute and the whole chain again is found out by any paper that left before."""
 
 from __future__ import annotations
 

@@ -87,7 +87,6 @@ def test_a_stretch_of_typing_is_one_line_of_the_history_and_one_step_of_undo(
 def test_each_correction_is_told_is_one_step_of_undo_and_ends_with_the_signature(
     app: Application, clock: FixedClock, tmp_path: Path
 ) -> None:
-    """MEETINGS-10"""
     meeting = held(app, clock)
     writing = app.minutes
     first = app.voting.resolutions(meeting)[0].id

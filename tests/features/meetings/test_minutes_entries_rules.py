@@ -87,7 +87,6 @@ def test_items_stand_as_they_were_dealt_with_and_one_taken_up_again_says_so() ->
 
 
 def test_an_hour_typed_near_midnight_is_of_the_nearest_day() -> None:
-    """MEETINGS-17"""
     late = datetime(2027, 1, 7, 23, 50, 12, tzinfo=ZoneInfo("Europe/Paris"))
     assert find_nearest_datetime(time(0, 40), late).isoformat() == "2027-01-08T00:40:00+01:00"
     assert find_nearest_datetime(time(22, 0), find_nearest_datetime(time(0, 40), late)).day == 7

@@ -195,7 +195,7 @@ def test_who_stayed_away_is_not_said_to_present_an_item(app: Application, clock:
 
 
 def test_an_assembly_by_video_only_reads_as_one_would_say_it(app: Application, clock: FixedClock) -> None:
-    """PAPERS-06: nobody « in the room », no raised hands, no doubled word, the seat « à » its town."""
+    """Nobody « in the room », no raised hands, no doubled word, the seat « à » its town."""
     sample = prepare(app)
     meeting = sample.meeting_id
     members = sample.members
@@ -243,7 +243,7 @@ def test_an_assembly_by_video_only_reads_as_one_would_say_it(app: Application, c
 
 
 def test_holders_of_pouvoirs_and_connections_stand_by_family_name(app: Application, clock: FixedClock) -> None:
-    """PAPERS-08: neither « M. » before « Mme » nor Étienne last."""
+    """Neither « M. » before « Mme » nor Étienne last."""
     people = ("Étienne Abel", "Anne Zola", "Marc Élan")
     typed = ("M. Marc Élan", "Mme Anne Abel", "M. Étienne Zola", "Mme Zoé Brun")
     assert sorted(typed, key=build_name_sort_key) == [

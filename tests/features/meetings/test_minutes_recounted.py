@@ -139,7 +139,7 @@ def test_minutes_ask_for_the_convocation_and_once_signed_hold_their_annexes(held
     with pytest.raises(ValidationError):
         app.minutes.record_external_convocation(replace(command, sent_on=date(2026, 5, 21)))
     app.minutes.record_external_convocation(replace(command, sent_on=date(2026, 5, 19), channel=Channel.EMAIL))
-    app.minutes.record_external_convocation(command)  # AGM-03: a correction replaces the day and the way
+    app.minutes.record_external_convocation(command)  # a correction replaces the day and the way
     text = " ".join(app.minutes.rendered_minutes(held.meeting).split())
     assert ("envoyée le 4 mai 2026 oralement." in text, "19 mai" in text, "e-mail" in text) == (
         True,

@@ -412,7 +412,6 @@ def test_a_shared_rule_is_stated_once_and_an_unknown_way_of_voting_never() -> No
 
 
 def test_a_sitting_that_passes_midnight_is_closed_on_its_day() -> None:
-    """MEETINGS-17"""
     text = minutes_text(meeting(closed_at=time(0, 40))).replace(NBSP, " ")
     assert "La séance est levée le 18 juin 2027 à 0 h 40." in text
 

@@ -1,4 +1,4 @@
-"""Which pouvoirs count, control by control (AG-15 to AG-18), and the vector TV-AG-03."""
+"""Which pouvoirs count, control by control (AG-15 to AG-18), and a worked example."""
 
 from __future__ import annotations
 
@@ -58,14 +58,14 @@ BLANK = [pouvoir(7, None), pouvoir(8, None), pouvoir(9, None)]
 
 
 def test_blank_ones_go_to_the_president_up_to_the_limit() -> None:
-    """TV-AG-03, first half: 7 valid, one of A's and one blank not used."""
+    """Seven are valid, one of A's and one blank not used."""
     statuses = proxy_statuses(HANDS + BLANK, make_context(usual_statutes(blank_proxies=BlankProxyPolicy.TO_PRESIDENT)))
     assert sum(status is ProxyStatus.COUNTS for status in statuses.values()) == 7
     assert [id_ for id_, status in statuses.items() if status is ProxyStatus.UNUSED] == [3, 9]
 
 
 def test_blank_ones_are_void_by_default() -> None:
-    """TV-AG-03, second half: 5 valid."""
+    """Five are valid."""
     statuses = proxy_statuses(HANDS + BLANK, make_context(usual_statutes(blank_proxies=BlankProxyPolicy.VOID)))
     assert sum(status is ProxyStatus.COUNTS for status in statuses.values()) == 5
     assert [statuses[id_] for id_ in (7, 8, 9)] == [ProxyStatus.BLANK_VOID] * 3

@@ -1,4 +1,4 @@
-"""A quorum counts the members of its base, late payers included or not as the statutes say (AGM-02)."""
+"""A quorum counts the members of its base, late payers included or not as the statutes say."""
 
 from __future__ import annotations
 

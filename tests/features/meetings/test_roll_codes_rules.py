@@ -55,7 +55,6 @@ def test_the_code_of_a_card_is_that_of_the_reference() -> None:
 @pytest.mark.parametrize("writer", WRITERS.values(), ids=WRITERS)
 @pytest.mark.parametrize("number", ["0042", "0042-02", "M7", "2024-12", "a|b", "é1"])
 def test_every_code_that_is_printed_is_read_back(writer: Callable[..., str], number: str) -> None:
-    """EVENTS-04"""
     parsed = READER.read_valid(printed(writer, number=number))
     assert parsed is not None
     assert (parsed.status, parsed.number, parsed.error) == (CodeStatus.GENUINE, number, None)
@@ -86,7 +85,6 @@ def test_a_scanner_is_understood_whatever_the_keyboard_of_the_computer(
 
 
 def test_every_other_code_is_refused_with_its_reason() -> None:
-    """EVENTS-04"""
     before = get_language()
     set_language("fr")
     try:
@@ -138,7 +136,6 @@ def test_nothing_is_genuine_without_a_key() -> None:
 
 
 def test_no_changed_or_invented_code_says_anything_else_than_what_was_printed() -> None:
-    """EVENTS-04"""
     chance = random.Random(7)
     signs = string.ascii_letters + string.digits + "|-&é\"'(è_çà)µ?*,£ \0😀"
     true = [printed(writer, number=number) for writer in WRITERS.values() for number in ("0042", "0042-02")]

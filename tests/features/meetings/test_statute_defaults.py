@@ -105,7 +105,6 @@ def sit(app: Application, clock: FixedClock, meeting_id: int, *party_ids: int) -
 def test_an_association_that_records_nothing_meets_by_the_law_and_no_paper_gives_it_a_rule(
     app: Application, clock: FixedClock, no_rules: MeetingSample
 ) -> None:
-    """MEETINGS-06"""
     meeting = no_rules.meeting_id
     members = no_rules.members
     resolution = item(app, meeting, "Budget")

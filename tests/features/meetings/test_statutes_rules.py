@@ -178,7 +178,6 @@ def test_every_rule_of_the_statutes_is_declared_once() -> None:
     [("2027-03-01", "2028-02-29"), ("2028-02-29", "2029-02-27"), ("2027-09-15", "2028-09-14")],
 )
 def test_a_rolling_year_lasts_twelve_months_less_a_day(joined_on: str, ends_on: str) -> None:
-    """TV-COT-01."""
     joined = date.fromisoformat(joined_on)
     period = compute_membership_period(MembershipYearKind.ROLLING, 1, joined, joined)
     assert (period.starts_on, period.ends_on.isoformat()) == (joined, ends_on)

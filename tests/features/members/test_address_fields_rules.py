@@ -1,4 +1,4 @@
-"""Every command that takes an e-mail address refuses one that no mail program could write to (MAIL-02)."""
+"""Every command that takes an e-mail address refuses one that no mail program could write to."""
 
 from __future__ import annotations
 
@@ -52,7 +52,6 @@ def _commands() -> list[type]:
 
 @pytest.mark.parametrize("command", _commands(), ids=lambda command: command.__name__)
 def test_every_address_field_offers_the_address_without_accents(command: type) -> None:
-    """MAIL-02."""
     names = {
         field.name
         for field in dataclasses.fields(command)
@@ -65,14 +64,12 @@ def test_every_address_field_offers_the_address_without_accents(command: type) -
 
 
 def test_so_does_the_address_of_a_contact() -> None:
-    """MAIL-02."""
     contact = NewContact(last_name="Martin", email="hélène.martin@example.org")
     with pytest.raises(ValidationError):
         AddMember(category_id=1, name="Arvenne", contacts=(contact,))
 
 
 def test_a_pasted_list_keeps_what_cannot_be_written_to_beside_the_name() -> None:
-    """MAIL-02."""
     people = parse_participant_text(
         "Hélène Martin <hélène@example.org>\nPaul Petit <paul@example.org>", DirectoryIndex()
     )

@@ -56,7 +56,6 @@ def leave(app: Application, member: int, **changes: object) -> None:
 def test_a_resignation_for_the_end_of_the_year_takes_effect_on_its_day(
     app: Application, member: int, clock: FixedClock, record: Callable[[Application, int], object]
 ) -> None:
-    """MEMBERS-03"""
     record(app, member)
     membership = app.members.member(member).membership
     assert membership is not None
@@ -118,7 +117,6 @@ def test_who_leaves_before_a_year_is_not_called_for_it(app: Application, member:
 
 
 def test_what_a_deceased_member_owes_is_cancelled_when_asked(app: Application, member: int) -> None:
-    """MEMBERS-06"""
     call(app, 2027)
     leave(app, member, state=State.DECEASED, since=TODAY, cancels_dues=True)
     row = next(row for row in app.overview.rows() if row.id == member)
@@ -134,7 +132,6 @@ def test_a_death_is_not_recorded_ahead(app: Application, member: int) -> None:
 
 
 def test_a_person_dies_and_an_organisation_is_dissolved(app: Application, member: int) -> None:
-    """MEMBERS-06"""
     assert State.DECEASED in list_next_states(PartyKind.PERSON, State.ACTIVE)
     assert State.DISSOLVED not in list_next_states(PartyKind.PERSON, State.ACTIVE)
     assert State.DECEASED not in list_next_states(PartyKind.ORGANISATION, State.ACTIVE)
@@ -150,7 +147,6 @@ def visit(app: Application, clock: FixedClock, year: int, month: int, day: int) 
 
 
 def test_clock_set_right_again_gives_the_membership_back(app: Application, member: int, clock: FixedClock) -> None:
-    """REL-10"""
     leave(app, member)
     before = app.members.member(member).membership
     history = app.history()

@@ -389,7 +389,6 @@ def test_a_profession_is_the_one_of_the_person_or_of_the_contact(app: Applicatio
 
 
 def test_a_number_given_twice_never_blocks_the_next_list(app: Application, tmp_path: Path) -> None:
-    """IMPORT-04"""
     create_association(app)
     lines = [("Numéro", "Nom", "Prénom", "E-mail", "Ville")]
     lines += [("A1", "Aubert", "Alice", "alice@example.org", ""), ("A1", "Berger", "Bruno", "bruno@example.org", "")]

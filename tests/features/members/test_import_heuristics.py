@@ -25,7 +25,6 @@ def _only(app: Application, name: str) -> MemberDetail:
 
 
 def test_a_header_in_the_words_of_the_association_is_understood(app: Application, tmp_path: Path) -> None:
-    """IMPORT-07"""
     _imported(
         app,
         tmp_path,
@@ -37,7 +36,6 @@ def test_a_header_in_the_words_of_the_association_is_understood(app: Application
 
 
 def test_people_who_bought_a_ticket_are_no_members(app: Application, tmp_path: Path) -> None:
-    """IMPORT-06"""
     headers = ("Order #", "First Name", "Last Name", "Email", "Ticket Type", "Attendee Status")
     with pytest.raises(NotMemberListError, match="des billets, pas des adhérents"):
         _imported(app, tmp_path, headers, ("1", "Anna", "Berg", "anna@example.org", "VIP", "Not Attending"))
@@ -45,7 +43,6 @@ def test_people_who_bought_a_ticket_are_no_members(app: Application, tmp_path: P
 
 
 def test_what_stands_behind_a_colon_is_a_header_like_any_other(app: Application, tmp_path: Path) -> None:
-    """IMPORT-09"""
     _imported(
         app,
         tmp_path,
@@ -84,7 +81,6 @@ def test_what_stands_behind_a_colon_is_a_header_like_any_other(app: Application,
 
 
 def test_of_two_lines_of_headers_the_upper_one_says_whose_the_lower_ones_are(app: Application, tmp_path: Path) -> None:
-    """IMPORT-10"""
     report = _imported(
         app,
         tmp_path,
@@ -100,7 +96,6 @@ def test_of_two_lines_of_headers_the_upper_one_says_whose_the_lower_ones_are(app
 
 
 def test_without_headers_people_towns_and_numbers_are_told_by_their_cells(app: Application, tmp_path: Path) -> None:
-    """IMPORT-11"""
     _imported(
         app,
         tmp_path,
@@ -116,7 +111,6 @@ def test_without_headers_people_towns_and_numbers_are_told_by_their_cells(app: A
 
 
 def test_one_date_that_can_only_be_american_tells_the_order_of_its_column(app: Application, tmp_path: Path) -> None:
-    """IMPORT-12"""
     rows = (("Nom", "Date d'adhésion"), ("Alpha SARL", "12/31/2020"), ("Beta SARL", "12/01/2020"))
     assert _imported(app, tmp_path, *rows).warnings == 0
     membership = _only(app, "Beta SARL").membership
@@ -125,7 +119,6 @@ def test_one_date_that_can_only_be_american_tells_the_order_of_its_column(app: A
 
 
 def test_a_member_s_second_address_raises_a_doubt_behind_the_first(app: Application, tmp_path: Path) -> None:
-    """IMPORT-13"""
     headers = ("Nom", "Prénom", "E-mail")
     _imported(app, tmp_path, headers, ("Martin", "Anne", "anne.martin@example.org"))
     rows = (headers, ("MARTIN", "Anne", "anne.martin@example.org"), ("Martin", "Anne", "autre@example.org"))
@@ -134,7 +127,6 @@ def test_a_member_s_second_address_raises_a_doubt_behind_the_first(app: Applicat
 
 
 def test_a_line_without_a_name_is_another_contact_of_the_organisation_above(app: Application, tmp_path: Path) -> None:
-    """IMPORT-14"""
     report = _imported(
         app,
         tmp_path,
@@ -169,7 +161,6 @@ LIST: Rows = (
 
 
 def test_a_merged_cell_says_the_same_on_each_of_its_lines(app: Application, tmp_path: Path) -> None:
-    """IMPORT-14"""
     book, worksheet = _workbook(tmp_path / "liste.xlsx", LIST)
     worksheet.merge_range("A2:A3", LIST[1][0])
     book.close()
@@ -179,7 +170,6 @@ def test_a_merged_cell_says_the_same_on_each_of_its_lines(app: Application, tmp_
 
 
 def test_of_several_sheets_the_one_with_the_members_is_read(app: Application, tmp_path: Path) -> None:
-    """IMPORT-19"""
     _workbook(tmp_path / "liste.xlsx", (LIST[0], LIST[3]), readme=True)[0].close()
     report = create_association(app).imports.import_file(tmp_path / "liste.xlsx")
     assert names(app) == ["Bois Morel"]
@@ -187,7 +177,6 @@ def test_of_several_sheets_the_one_with_the_members_is_read(app: Application, tm
 
 
 def test_lines_that_a_filter_hides_are_left_out_and_told(app: Application, tmp_path: Path) -> None:
-    """IMPORT-20"""
     book, worksheet = _workbook(tmp_path / "liste.xlsx", (LIST[0], LIST[1], LIST[3]))
     worksheet.set_row(1, None, None, {"hidden": True})
     book.close()
@@ -197,7 +186,6 @@ def test_lines_that_a_filter_hides_are_left_out_and_told(app: Application, tmp_p
 
 
 def test_the_charter_s_date_comes_in_and_goes_out_under_its_title(app: Application, tmp_path: Path) -> None:
-    """IMPORT-22"""
     _imported(app, tmp_path, ("Société", "Charte signée le"), ("Alpha", "01/03/2026"))
     assert _only(app, "Alpha").extra == {"Charte signée le": "01/03/2026"}
     app.overview.export_members(tmp_path / "fiches.csv")
@@ -206,7 +194,6 @@ def test_the_charter_s_date_comes_in_and_goes_out_under_its_title(app: Applicati
 
 
 def test_a_formula_that_was_never_calculated_names_nobody(app: Application, tmp_path: Path) -> None:
-    """IMPORT-30"""
     book, worksheet = _workbook(tmp_path / "liste.xlsx", (LIST[0], LIST[1], LIST[3]))
     worksheet.write_formula(1, 0, "=Z1")
     worksheet.write_row(1, 1, ("", "", "jean@example.org"))
@@ -218,7 +205,6 @@ def test_a_formula_that_was_never_calculated_names_nobody(app: Application, tmp_
 def test_what_is_understood_in_half_fills_its_field_and_stays_whole_in_the_notes(
     app: Application, tmp_path: Path
 ) -> None:
-    """IMPORT-23"""
     _imported(
         app,
         tmp_path,
@@ -237,7 +223,6 @@ def test_what_is_understood_in_half_fills_its_field_and_stays_whole_in_the_notes
 
 
 def test_a_group_that_is_no_member_is_kept_as_it_is_written(app: Application, tmp_path: Path) -> None:
-    """IMPORT-26"""
     rows = (("Nom", "Groupe", "Ville"), ("Aubert SARL", "Commission export", "Cognac"), ("Berger SAS", "Bureau", ""))
     assert not _imported(app, tmp_path, *rows).notes
     assert list(_only(app, "Berger SAS").extra.values()) == ["Bureau"]
@@ -265,7 +250,6 @@ def test_a_group_that_is_no_member_is_kept_as_it_is_written(app: Application, tm
 def test_a_title_between_the_lines_is_no_member(
     app: Application, tmp_path: Path, rows: Rows, expected: list[str]
 ) -> None:
-    """IMPORT-30"""
     _imported(app, tmp_path, *map(tuple, rows))
     assert names(app) == expected
 
@@ -273,7 +257,6 @@ def test_a_title_between_the_lines_is_no_member(
 def test_a_firm_written_as_a_family_name_is_a_firm_and_a_birthday_is_its_contact_s(
     app: Application, tmp_path: Path
 ) -> None:
-    """IMPORT-30"""
     rows = (
         ("Nom", "Prénom", "Société", "Né(e) le"),
         ("Verrerie", "", "Verrerie", ""),

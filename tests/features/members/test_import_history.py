@@ -31,7 +31,6 @@ def _import(app: Application, folder: Path, rows: Rows, name: str = "liste.csv")
 
 
 def test_the_end_of_what_is_paid_makes_nobody_leave(app: Application, tmp_path: Path) -> None:
-    """IMPORT-01."""
     create_association(app)
     _import(app, tmp_path, (("Nom", "Prénom", "Statut"), ("Aubert", "Claire", "Actif")), "avant.csv")
     assert _import(app, tmp_path, DOLIBARR) == {"changed": 1, "new": 1}
@@ -44,7 +43,6 @@ def test_the_end_of_what_is_paid_makes_nobody_leave(app: Application, tmp_path: 
 
 
 def test_a_mapping_remembered_from_before_makes_nobody_leave_either(app: Application, tmp_path: Path) -> None:
-    """IMPORT-01."""
     create_association(app).imports.import_file(csv_file(tmp_path / "a.csv", DOLIBARR))
     with app.store.write("") as unit:
         unit.session.execute(update(ImportMapping).values(fields={"keys": ["last_name", "first_name", "left_on"]}))
@@ -53,7 +51,7 @@ def test_a_mapping_remembered_from_before_makes_nobody_leave_either(app: Applica
 
 
 def test_a_day_of_leaving_alone_changes_the_state_of_no_member(app: Application, tmp_path: Path) -> None:
-    """IMPORT-01: only a column that says a state changes one."""
+    """Only a column that says a state changes one."""
     create_association(app)
     _import(app, tmp_path, (("Société", "Ville"), ("Les Saules", "Niort")))
     report = app.imports.import_file(
@@ -65,7 +63,6 @@ def test_a_day_of_leaving_alone_changes_the_state_of_no_member(app: Application,
 
 
 def test_a_renewal_leaves_the_day_of_joining(app: Application, tmp_path: Path) -> None:
-    """IMPORT-02."""
     create_association(app)
     for year in ("2024", "2026"):
         _import(app, tmp_path, (HELLOASSO, ("1", f"02/09/{year} 18:22", "Validé", "Aubert", "Claire")), f"{year}.csv")
@@ -73,7 +70,6 @@ def test_a_renewal_leaves_the_day_of_joining(app: Application, tmp_path: Path) -
 
 
 def test_an_order_fills_an_empty_day_of_joining(app: Application, tmp_path: Path) -> None:
-    """IMPORT-02."""
     create_association(app)
     _import(app, tmp_path, (("Nom", "Prénom"), ("Aubert", "Claire")), "a.csv")
     _import(app, tmp_path, (HELLOASSO, ("1", "02/09/2024 18:22", "Validé", "Aubert", "Claire")), "b.csv")
@@ -81,7 +77,6 @@ def test_an_order_fills_an_empty_day_of_joining(app: Application, tmp_path: Path
 
 
 def test_of_the_orders_of_several_years_the_earliest_tells_the_day_of_joining(app: Application, tmp_path: Path) -> None:
-    """IMPORT-02."""
     orders = (
         ("2", "03/09/2026 09:10", "Validé", "Aubert", "Claire"),
         ("1", "02/09/2024 18:22", "Validé", "Aubert", "Claire"),
@@ -91,7 +86,6 @@ def test_of_the_orders_of_several_years_the_earliest_tells_the_day_of_joining(ap
 
 
 def test_another_day_of_joining_is_told_and_not_taken(app: Application, tmp_path: Path) -> None:
-    """IMPORT-02."""
     create_association(app)
     _import(app, tmp_path, (("Société", "Date d'adhésion"), ("Les Saules", "01/03/2018")), "a.csv")
     later = csv_file(tmp_path / "b.csv", (("Société", "Date d'adhésion"), ("Les Saules", "01/03/2026")))

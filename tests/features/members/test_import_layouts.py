@@ -485,7 +485,6 @@ def test_states_of_former_members_end_their_membership(app: Application, tmp_pat
 
 
 def test_the_members_of_a_column_nom_et_prenom_are_people(app: Application, tmp_path: Path) -> None:
-    """IMPORT-03, IMPORT-08."""
     rows = (("Numéro de membre", "Nom & prénom", "Adresse E-Mail"), ("12", "Aubert Claire", "claire@example.org"))
     assert counts(create_association(app).imports.import_file(csv_file(tmp_path / "paheko.csv", rows))) == {"new": 1}
     rows = (("Adhérent", "E-mail"), ("Mme Léa CARON", "lea@example.org"))
@@ -498,14 +497,13 @@ def test_the_members_of_a_column_nom_et_prenom_are_people(app: Application, tmp_
 
 
 def test_a_column_nom_et_prenom_beside_an_organisation_is_its_contact_s(app: Application, tmp_path: Path) -> None:
-    """IMPORT-03."""
     rows = (("Société", "Nom et prénom"), ("Tonnelier", "Aubert Claire"))
     create_association(app).imports.import_file(csv_file(tmp_path / "liste.csv", rows))
     assert [contact.name for contact in _only(app, "Tonnelier").contacts] == ["Claire Aubert"]
 
 
 def test_nobody_is_born_in_the_future_and_nobody_joins_in_ten_years(app: Application, tmp_path: Path) -> None:
-    """MEMBERS-02: a century left out is the past one; a day that cannot be is kept in the notes."""
+    """A century left out is the past one; a day that cannot be is kept in the notes."""
     rows = (
         ("Nom", "Prénom", "Né le", "Adhésion"),
         ("Un", "A", "05/06/41", "01/09/98"),
@@ -525,7 +523,6 @@ def test_nobody_is_born_in_the_future_and_nobody_joins_in_ten_years(app: Applica
 
 
 def test_a_postcode_abroad_names_no_departement(app: Application, tmp_path: Path) -> None:
-    """IMPORT-27"""
     rows = (
         ("Nom", "Code postal", "Ville", "Pays"),
         ("Acme Inc", "12345", "Albany", "United States of America"),
@@ -549,7 +546,6 @@ def test_a_postcode_abroad_names_no_departement(app: Application, tmp_path: Path
 
 
 def test_a_card_keeps_its_fax_its_second_number_and_its_birthday(app: Application, tmp_path: Path) -> None:
-    """IMPORT-15"""
     file = tmp_path / "claire.vcf"
     file.write_text(
         "BEGIN:VCARD\nVERSION:3.0\nN:Aubert;Claire;;;\nFN:Claire Aubert\nTEL;TYPE=CELL:06 12 34 56 78\n"
@@ -564,7 +560,6 @@ def test_a_card_keeps_its_fax_its_second_number_and_its_birthday(app: Applicatio
 
 
 def test_the_telephone_of_a_contact_without_a_name_is_checked(app: Application, tmp_path: Path) -> None:
-    """IMPORT-25"""
     rows = (
         ("Nom", "contact_email", "contact_phone"),
         ("Mairie de Cognac", "mairie@example.org", "05 45 36 55 36"),
@@ -578,7 +573,6 @@ def test_the_telephone_of_a_contact_without_a_name_is_checked(app: Application, 
 
 
 def test_a_cedex_beside_the_postcode_stands_behind_the_town(app: Application, tmp_path: Path) -> None:
-    """IMPORT-21"""
     rows = (("Raison sociale", "Adresse", "Code postal", "Ville"), ("Alpha", "12 rue X", "79027 CEDEX 9", "Niort"))
     create_association(app).imports.import_file(csv_file(tmp_path / "cedex.csv", rows))
     alpha = _only(app, "Alpha")
@@ -599,7 +593,6 @@ def test_towns_are_written_as_their_communes_do(app: Application, tmp_path: Path
 
 
 def test_a_whole_address_beside_its_town_gives_the_postcode(app: Application, tmp_path: Path) -> None:
-    """IMPORT-29"""
     rows = (("Nom", "Adresse", "Ville"), ("Tannerie du Port", "12 rue des Tanneurs 16000 Angoulême", "Angoulême"))
     create_association(app).imports.import_file(csv_file(tmp_path / "adresse.csv", rows))
     tannery = _only(app, "Tannerie du Port")

@@ -45,7 +45,6 @@ def test_the_parts_of_a_name_in_one_cell_are_told(text: str, parts: tuple[str, s
     ],
 )
 def test_the_family_name_comes_first_where_the_column_says_so(text: str, first: str, last: str) -> None:
-    """IMPORT-03."""
     parts = split_full_name(text, family_first=True)
     assert (parts.first_name, parts.last_name) == (first, last)
 

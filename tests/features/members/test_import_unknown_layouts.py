@@ -30,7 +30,6 @@ def _member(app: Application, name: str) -> MemberDetail:
 def test_whatever_a_ticket_s_column_is_called_its_buyers_are_no_members(
     app: Application, tmp_path: Path, header: str
 ) -> None:
-    """IMPORT-06"""
     with pytest.raises(NotMemberListError, match=header):
         _imported(app, tmp_path, ("Nom", "Prénom", header), ("Petit", "Léa", "77"))
     report = app.imports.import_file(
@@ -40,7 +39,6 @@ def test_whatever_a_ticket_s_column_is_called_its_buyers_are_no_members(
 
 
 def test_what_stands_beside_a_code_or_a_state_does_not_hide_it(app: Application, tmp_path: Path) -> None:
-    """IMPORT-07"""
     _imported(
         app,
         tmp_path,
@@ -59,7 +57,6 @@ def test_a_state_that_says_which_member_is_a_category(app: Application, tmp_path
 
 
 def test_a_file_that_tells_where_nobody_is_found_is_doubted(app: Application, tmp_path: Path) -> None:
-    """IMPORT-11"""
     report = _imported(app, tmp_path, ("2", "bleu"), ("3", "rouge"), ("5", "vert"), ("8", "jaune"))
     assert "vos adhérents" in " ".join(report.notes)
     report = app.imports.import_file(csv_file(tmp_path / "b.csv", (("2", "Ana", "a@b.fr"), ("3", "Léo", "l@b.fr"))))
@@ -67,7 +64,6 @@ def test_a_file_that_tells_where_nobody_is_found_is_doubted(app: Application, tm
 
 
 def test_a_name_like_that_of_a_member_whom_the_list_holds_too_is_doubtful(app: Application, tmp_path: Path) -> None:
-    """IMPORT-13"""
     headers = ("Nom", "CP", "Ville")
     existing_row = ("Menuiserie Béranger", "16000", "Angoulême")
     _imported(app, tmp_path, headers, existing_row)
@@ -77,7 +73,6 @@ def test_a_name_like_that_of_a_member_whom_the_list_holds_too_is_doubtful(app: A
 
 
 def test_a_category_that_only_the_list_knows_is_announced(app: Application, tmp_path: Path) -> None:
-    """IMPORT-16"""
     create_association(app).members.save_category(SaveCategory(name="Membre d’honneur", is_honorary=True))
     rows = (("Raison sociale", "Catégorie"), ("Alpha", "Membres d'honneur"), ("Beta", "Associés"))
     (note,) = app.imports.import_file(csv_file(tmp_path / "a.csv", rows), dry_run=True).notes
@@ -86,7 +81,6 @@ def test_a_category_that_only_the_list_knows_is_announced(app: Application, tmp_
 
 
 def test_a_national_number_is_of_the_country_where_the_member_is(app: Application, tmp_path: Path) -> None:
-    """IMPORT-27"""
     rows = (("Berliner GmbH", "Allemagne", "030 1234567"), ("Jean", "Allemagne", "06 12 34 56 78"))
     _imported(app, tmp_path, ("Nom", "Pays", "Téléphone"), *rows)
     assert _member(app, "Berliner GmbH").phone == "+49301234567"
@@ -105,7 +99,6 @@ def test_a_national_number_is_of_the_country_where_the_member_is(app: Applicatio
 def test_an_address_in_one_cell_is_parted_whatever_its_order(
     app: Application, tmp_path: Path, address: str, expected: tuple[str, str, str]
 ) -> None:
-    """IMPORT-29"""
     _imported(app, tmp_path, ("Nom", "Adresse"), ("Alpha SARL", address))
     alpha = _member(app, "Alpha SARL")
     assert (alpha.street, alpha.postcode, alpha.city) == expected
@@ -187,7 +180,6 @@ def test_a_line_that_is_merged_though_its_name_only_resembles_leaves_the_name(ap
 
 
 def test_companies_with_a_description_a_date_and_an_amount_are_members(app: Application, tmp_path: Path) -> None:
-    """OLD-09"""
     headers = ("Entreprise", "Description", "Date de création", "Montant versé", "Ville")
     assert _imported(app, tmp_path, headers, ("Fibralis", "Réseaux", "15/01/2019", "300", "Roanne")).new == 1
 

@@ -163,11 +163,10 @@ def test_a_field_is_named_by_its_key_its_title_or_a_header() -> None:
 
 @pytest.mark.parametrize(("header", "key"), [("Nom & prénom", "listed_name"), ("Prénom et nom", "full_name")])
 def test_a_column_with_both_names_is_a_person_s(header: str, key: str) -> None:
-    """IMPORT-03: « Nom & prénom » is the title on the screens of Paheko."""
+    """« Nom & prénom » is the title on the screens of Paheko."""
     assert _keys(f"{header};Ville", "Aubert Claire;Cognac")[header] == key
 
 
 def test_a_column_of_people_with_their_civility_is_no_column_of_organisations() -> None:
-    """IMPORT-08."""
     assert _keys("Adhérent;Ville", "Mme Claire AUBERT;Cognac", "M. Paul CARON;Niort")["Adhérent"] == "full_name"
     assert _keys("Adhérent;Ville", "Atelier Aubert;Cognac", "M. Paul CARON;Niort")["Adhérent"] == "name"

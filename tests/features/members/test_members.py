@@ -162,7 +162,7 @@ def test_numbers_follow_each_other_and_those_supplied(app: Application, companie
 def test_a_number_that_was_no_number_does_not_spoil_the_next_ones(
     app: Application, companies: int, tmp_path: Path, number: str
 ) -> None:
-    """IMPORT-17: neither after it was undone nor, if it is far too long, while it is there."""
+    """Neither after it was undone nor, if it is far too long, while it is there."""
     app.members.add_member(member(companies, name="Première"))
     file = tmp_path / "liste.csv"
     file.write_text(f"Raison sociale;Numéro adhérent\nTest A;{number}\n", encoding="utf-8")

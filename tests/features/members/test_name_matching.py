@@ -1,4 +1,4 @@
-"""One comparison of names, wherever somebody is looked for: « ndiaye » is « N’Diaye » (MEMBERS-01)."""
+"""One comparison of names, wherever somebody is looked for: « ndiaye » is « N’Diaye »."""
 
 from __future__ import annotations
 
@@ -90,7 +90,7 @@ def test_a_name_brought_back_by_undo_is_found_as_before(app_with_members: Applic
 
 
 def test_a_plural_makes_no_other_category(app: Application, tmp_path: Path) -> None:
-    """IMPORT-16: members of honour, who pay nothing, stayed so only when the file wrote the category as the program."""
+    """Members of honour, who pay nothing, stayed so only when the file wrote the category as the program."""
     app.members.save_category(SaveCategory(name="Membre d’honneur", is_honorary=True))
     written = ("Membres d’honneur", "Membre d'honneur", "MEMBRES D HONNEUR")
     rows = [["Raison sociale", "Catégorie"], *([f"Sage {at}", name] for at, name in enumerate(written))]

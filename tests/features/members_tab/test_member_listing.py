@@ -398,7 +398,7 @@ def test_a_deleted_member_leaves_the_list_and_comes_back_by_undo(app: Applicatio
 def test_the_list_and_the_convocation_write_to_a_member_at_one_address(
     app: Application, cluster: dict[str, int]
 ) -> None:
-    """MAIL-04: that of the contact where the company has none of its own."""
+    """That of the contact where the company has none of its own."""
     app.association.create_association(CreateAssociation(name="Arvenne", city="Clairvent"))
     companies = app.members.categories()[0].id
     anne = NewContact(

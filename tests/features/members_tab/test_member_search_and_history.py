@@ -73,7 +73,6 @@ def search_members(app: Application, text: str) -> list[int]:
     ],
 )
 def test_who_calls_is_found_by_any_number_typed_in_any_way(app: Application, member: int, typed: str) -> None:
-    """MEMBERS-04"""
     same = app.members.categories()[0].id
     app.members.add_member(AddMember(name="Abeille", category_id=same, phone="05 36 49 11 22", mobile="0650441234"))
     assert search_members(app, typed) == [member]
@@ -82,13 +81,12 @@ def test_who_calls_is_found_by_any_number_typed_in_any_way(app: Application, mem
 
 @pytest.mark.parametrize("typed", ["courrier papier", "energie", "awa ndiaye", "awa@ndiaye.fr"])
 def test_notes_and_contacts_are_found_by_the_search(app: Application, member: int, typed: str) -> None:
-    """MEMBERS-05"""
     assert search_members(app, typed) == [member]
 
 
 @pytest.mark.slow
 def test_the_history_names_every_field_that_was_changed(app: Application, member: int) -> None:
-    """MEMBERS-08: each field of the record, found in the request that changes them."""
+    """Each field of the record, found in the request that changes them."""
     group = app.members.add_member(AddMember(name="Groupe Azur", category_id=app.members.categories()[0].id))
     app.dues.save_activities([PricedActivity(name="Veille", amount=Decimal(100))])
     values = {
@@ -153,7 +151,6 @@ def test_the_history_names_every_field_that_was_changed(app: Application, member
     ],
 )
 def test_the_next_number_is_written_like_the_others(app: Application, numbers: list[str], expected: str) -> None:
-    """MEMBERS-11"""
     category = app.members.save_category(SaveCategory(name="Entreprises"))
     rows = [
         NewMemberData(name=f"Société {at}", category_id=category, number=number) for at, number in enumerate(numbers)

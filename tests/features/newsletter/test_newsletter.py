@@ -205,7 +205,7 @@ def test_a_call_for_tenders_is_never_told_past_its_deadline(app: Application, cl
 def test_a_member_is_told_the_calls_of_his_domains_the_nearest_first(
     app: Application, reader_ids: dict[str, int]
 ) -> None:
-    """TV-NET-13, as far as domains and deadlines go: decision 036 tells what is not done of it."""
+    """Only domains and deadlines count (decision 036)."""
     for title, domain, days in (("c", SAFETY, 28), ("a", WEB, 7)):
         app.service(NewsletterService).save_tender(
             SaveTender(

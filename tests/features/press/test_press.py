@@ -114,7 +114,6 @@ def test_a_quotation_waits_for_its_author(app: Application) -> None:
 
 
 def test_one_link_is_one_article_and_a_dispatch_in_three_papers_is_three(app: Application) -> None:
-    """TV-NET-12"""
     add_newsletter_readers(app)
     release_id = release(app)
     for medium in ("Aube", "Brise", "Cri"):

@@ -19,7 +19,6 @@ def plain(text: str) -> str:
 
 
 def test_an_embargo_at_six_in_paris_ends_at_sixteen_in_noumea() -> None:
-    """TV-NET-12"""
     at = datetime(2027, 3, 9, 6, tzinfo=ZoneInfo("Europe/Paris"))
     assert plain(format_time_in_zone(at, "Pacific/Noumea")) == "16 h à Nouméa"
     assert plain(format_embargo(at)) == "mardi 9 mars 2027 à 6 h, heure de Paris"
@@ -39,7 +38,6 @@ def test_an_embargo_at_six_in_paris_ends_at_sixteen_in_noumea() -> None:
     ],
 )
 def test_a_link_is_one_article_with_or_without_what_follows_its_readers(typed: str, is_same: bool) -> None:
-    """TV-NET-12"""
     one, other = (article_key(clean_link(link), "", "", DAY) for link in ("https://eco.example/a?id=3", typed))
     assert (one == other) is is_same
 

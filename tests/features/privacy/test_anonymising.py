@@ -1,4 +1,4 @@
-"""Issue 15, Done-when 6: what was erased is nowhere any more, and accounts, counts and sealed minutes hold."""
+"""What was erased is nowhere any more, and accounts, counts and sealed minutes hold."""
 
 from __future__ import annotations
 

@@ -12,7 +12,7 @@ from tests.helpers.services.tickets_sample import prepare_workshop
 
 
 def test_the_count_of_expired_people_does_not_fetch_each_registration(app: Application) -> None:
-    """SPD-02: it walked through 57 877 registrations after every change."""
+    """It walked through 57 877 registrations after every change."""
     prepare_workshop(app)
     person = next(person for person in app.privacy.people() if person.is_still)
     registration = BulkRegistration(

@@ -106,7 +106,6 @@ def test_five_projects_a_recusal_and_the_papers_that_say_so(app: Application, co
 
 
 def test_two_who_step_aside_leave_the_quorum_of_that_item(app: Application, committee: CommitteeSample) -> None:
-    """TV-NET-08"""
     project = committee.write_opinion(
         committee.schedule(committee.add_reviewed_project(carrier="Cierzo", partners=("duna",)))
     )

@@ -28,7 +28,6 @@ _SCORES = st.tuples(*[st.integers(0, 5)] * 6)
 
 
 def test_two_rapporteurs_at_3_55_and_3_65_propose_the_label() -> None:
-    """TV-NET-06"""
     scorecards = ((4, 3, 4, 3, 5, 2), (3, 3, 5, 4, 4, 3))
     assert [weight for _name, weight in USUAL.criteria] == [25, 20, 20, 15, 10, 10]
     assert [USUAL.compute_score(scores) for scores in scorecards] == [Fraction("3.55"), Fraction("3.65")]
@@ -50,7 +49,6 @@ def test_two_rapporteurs_at_3_55_and_3_65_propose_the_label() -> None:
     ],
 )
 def test_the_committee_the_marks_and_the_file_are_counted_back(closes_on: date, days: tuple[date, ...]) -> None:
-    """TV-NET-07"""
     assert compute_project_deadlines(closes_on, ProjectLeadTimes()) == ProjectDeadlines(
         committee_on=days[0], review_on=days[1], file_on=days[2]
     )

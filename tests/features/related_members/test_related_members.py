@@ -89,7 +89,7 @@ def report_text(app: Application, meeting: int) -> str:
     return flat(text)
 
 
-def test_tv_net_11_a_group_of_an_eighth_and_a_surge_are_shown_and_a_smaller_group_is_not(
+def test_a_group_of_an_eighth_and_a_surge_are_shown_and_a_smaller_group_is_not(
     app: Application, clock: FixedClock
 ) -> None:
     facts: list[dict[str, Any]] = [{"email": "x@a.example"}] * 5 + [{"email": "x@b.example"}] * 3 + [{}] * 161

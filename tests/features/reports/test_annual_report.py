@@ -128,7 +128,6 @@ def firms(app: Application) -> list[int]:
 
 
 def test_a_year_of_arrivals_departures_and_presences(app: Application) -> None:
-    """TV-NET-01."""
     postcodes = ["79000"] * 71 + ["86000"] * 52 + ["17000"] * 34 + ["16000"] * 27
     stay = [
         {"postcode": code, "joined_on": date(2026, 5, 4) if rank < 23 else LONG_AGO}
@@ -150,7 +149,6 @@ def test_a_year_of_arrivals_departures_and_presences(app: Application) -> None:
 
 
 def test_jobs_are_told_with_what_is_known_of_them(app: Application) -> None:
-    """TV-ACT-01."""
     firms = (("79000", 12), ("86000", 0), ("16000", None), ("79000", 250), ("75011", 5))
     create_with_members(app, *({"postcode": code, "headcount": jobs, "headcount_on": LONG_AGO} for code, jobs in firms))
     report = app.reports.report(2026)

@@ -15,7 +15,7 @@ from secretariat.features.reports.rules import (
 
 
 def test_shares_printed_together_add_up_to_a_hundred() -> None:
-    assert compute_per_mille_shares([71, 52, 34, 27]) == [386, 282, 185, 147]  # TV-NET-01
+    assert compute_per_mille_shares([71, 52, 34, 27]) == [386, 282, 185, 147]
 
 
 @given(st.lists(st.integers(0, 10_000), min_size=1, max_size=40).filter(any))

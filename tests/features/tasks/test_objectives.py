@@ -55,7 +55,6 @@ def test_a_closed_task_keeps_its_closing_time_when_its_progress_is_noted(app: Ap
 
 
 def test_a_planned_task_is_mine_once_it_has_my_name_or_a_due_date(app: Application) -> None:
-    """EVT-12."""
     planned = SaveTask(text="Un jour", objective="Grandir", term=TaskTerm.SHORT)
     tomorrow = date(2027, 6, 2)
     app.notes.save_task(planned)

@@ -88,7 +88,7 @@ def test_a_meeting_lasted_what_its_minutes_say(app: Application, ends: time | No
     assert [occasion.minutes for occasion in app.service(VolunteeringService).occasions(2027)] == [minutes]
 
 
-def test_tv_ben_01_a_hundred_hours_of_march_stand_on_both_sides_of_the_annex(app: Application, tmp_path: Path) -> None:
+def test_a_hundred_hours_of_march_stand_on_both_sides_of_the_annex(app: Application, tmp_path: Path) -> None:
     create_board(app)
     give(app, person(app, "Ali Zeller"), (date(2026, 3, 10), 100))
     app.service(VolunteeringService).print_hours_annex(tmp_path / "a.pdf", 2026)
@@ -101,7 +101,7 @@ def test_tv_ben_01_a_hundred_hours_of_march_stand_on_both_sides_of_the_annex(app
     assert table.build_totals_row()[-2:] == (Decimal("1202.00"), Decimal("1202.00"))
 
 
-def test_tv_ben_02_and_tv_net_10_hours_are_valued_at_the_rate_of_their_day(app: Application) -> None:
+def test_hours_are_valued_at_the_rate_of_their_day(app: Application) -> None:
     create_board(app)
     give(app, person(app, "Ali Zeller"), (date(2026, 5, 31), 40), (date(2026, 6, 1), 60), (date(2026, 12, 5), 10))
     year = app.service(VolunteeringService).hours_year(2026)
@@ -152,7 +152,7 @@ def test_a_line_is_within_half_a_cent_and_a_length_within_half_a_step(minutes: i
     assert (round_to_quarter_hour(minutes) % 15, abs(round_to_quarter_hour(minutes) - minutes) <= 7) == (0, True)
 
 
-def test_tv_net_10_a_board_of_two_hours_with_eleven_present_gives_22_hours_once(app: Application) -> None:
+def test_a_board_of_two_hours_with_eleven_present_gives_22_hours_once(app: Application) -> None:
     board_of(app, 11)
     (occasion,) = app.service(VolunteeringService).occasions(2027)
     assert assert_undoable(app, lambda: app.service(VolunteeringService).record_hours(2027, {occasion.key})) == 22 * 60

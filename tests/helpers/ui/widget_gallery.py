@@ -1,4 +1,4 @@
-"""Render all widgets on one page for comparison with the design.
+"""Render all widgets on one page, to check their look.
 
 Run ``python -m tests.helpers.ui.widget_gallery FOLDER``.
 """

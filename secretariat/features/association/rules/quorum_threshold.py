@@ -8,7 +8,7 @@ from fractions import Fraction
 def compute_quorum_threshold(base: int, fraction: Fraction, is_strict: bool) -> int:
     """Return the smallest count that reaches a fraction of ``base``, or exceeds it if ``is_strict``.
 
-    See AG-21 and TV-AG-04.
+    See AG-21.
     """
     product = base * fraction.numerator
     if is_strict:

@@ -21,13 +21,13 @@ class ConvocationSendingDeadline:
 def compute_sending_deadline(
     held_on: date, days: int, mode: NoticeMode, territory: Territory
 ) -> ConvocationSendingDeadline:
-    """Compute the last date for sending a convocation, given the days of notice (AG-8, TV-AG-01)."""
+    """Compute the last date for sending a convocation, given the days of notice (AG-8)."""
     raw = held_on - timedelta(days=days + (mode is NoticeMode.CLEAR))
     return ConvocationSendingDeadline(raw=raw, rolled=previous_working_day(raw, territory.value))
 
 
 def compute_earliest_second_meeting_date(held_on: date, gap_days: int, mode: NoticeMode) -> date:
-    """Compute the earliest date of a second meeting after a failed quorum (AG-11, TV-AG-02)."""
+    """Compute the earliest date of a second meeting after a failed quorum (AG-11)."""
     return held_on + timedelta(days=gap_days + (mode is NoticeMode.CLEAR))
 
 
@@ -44,7 +44,7 @@ class MembershipPeriod:
 def compute_membership_period(
     kind: MembershipYearKind, start_month: int, on: date, joined_on: date | None = None
 ) -> MembershipPeriod:
-    """Compute the membership year that contains a date (COT-3, TV-COT-01).
+    """Compute the membership year that contains a date (COT-3).
 
     A rolling year starts on ``joined_on``, and earlier dates belong to the first year. Without ``joined_on`` (for the
     association as a whole), the calendar year is used.

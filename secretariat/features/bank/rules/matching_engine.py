@@ -1,4 +1,4 @@
-"""Propose ranked matches for bank lines, using index lookups only (domain 4.9).
+"""Propose ranked matches for bank lines, using index lookups only.
 
 A proposal is certain if it has a proof and no alternative scores nearly as well.
 """

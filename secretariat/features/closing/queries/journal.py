@@ -1,4 +1,4 @@
-"""Give the book's entries the account numbers, journals and labels that the accountant reads (domain 5.2)."""
+"""Give the book's entries the account numbers, journals and labels that the accountant reads."""
 
 from __future__ import annotations
 

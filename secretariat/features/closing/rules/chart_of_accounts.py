@@ -1,4 +1,4 @@
-"""Define the journals, and the ledger accounts that are neither an account nor a category (domain 5.1)."""
+"""Define the journals, and the ledger accounts that are neither an account nor a category."""
 
 from __future__ import annotations
 

@@ -19,7 +19,7 @@ Reason = tuple[str, Mapping[str, object]]
 
 
 class Prorata(enum.StrEnum):
-    """How dues of a member who joins during the year are reduced (domain 3.2)."""
+    """How dues of a member who joins during the year are reduced."""
 
     NONE = "none"
     MONTH = "month"
@@ -128,7 +128,7 @@ class PaymentSplit:
 
 
 def compute_vat(net: Decimal, rate: Decimal, currency: Currency) -> Decimal:
-    """Compute the rounded tax on a net amount; ``rate`` is a percentage (TV-COT-03)."""
+    """Compute the rounded tax on a net amount; ``rate`` is a percentage."""
     return round_half_up(net * rate / 100, currency)
 
 

@@ -44,7 +44,7 @@ def get_displayed_amount(row: PaymentRow) -> Decimal:
 def build_payment_columns(context: DuesColumnContext) -> tuple[TableColumn, ...]:
     """Build the columns of the payments table.
 
-    In exports, amounts not received are zero so that the column adds up (DUES-14).
+    In exports, amounts not received are zero so that the column adds up.
     """
 
     def tone(row: PaymentRow) -> str:

@@ -33,7 +33,7 @@ def build_event_attendance_sheet(
     half_days: Sequence[HalfDayHours] = (),
     members: Sequence[str] = (),
 ) -> AttendanceSheetContent:
-    """Build an event's sign-in sheet: participants by family name, then blank lines (domain 10.3).
+    """Build an event's sign-in sheet: participants by family name, then blank lines.
 
     Arrival times are included. With ``half_days``, the trainer also signs for each one. The names of
     ``members`` are listed if nobody is registered.

@@ -171,7 +171,7 @@ def load_registration_rows(session: Session, event_id: int) -> tuple[Registratio
 
 
 def count_year_events(session: Session, year: int, *, now: datetime) -> YearCounts:
-    """Count an association year's events, except drafts, cancelled and undated ones (domain 10.3)."""
+    """Count an association year's events, except drafts, cancelled and undated ones."""
     period = load_year_starting_in(session, year)
     zone = load_zone_and_currency(session)[0]
     first, last = (local_time_to_utc(day, time(), zone) for day in (period.starts_on, period.ends_on + timedelta(1)))

@@ -1,4 +1,4 @@
-"""Define the event enums and the rules on capacity, waiting list and status (domain 10.3)."""
+"""Define the event enums and the rules on capacity, waiting list and status."""
 
 from __future__ import annotations
 
@@ -85,7 +85,7 @@ class NonexistentTimeError(UserError):
     """Raised for a local time that is skipped when the clocks go forward."""
 
 
-# States that count against the capacity (domain 10.3).
+# States that count against the capacity.
 OCCUPYING_STATES = frozenset({RegistrationState.REGISTERED, RegistrationState.CONFIRMED, RegistrationState.PRESENT})
 # A participant who did not cancel in time still owes the price.
 CHARGED_STATES = OCCUPYING_STATES | {RegistrationState.ABSENT}

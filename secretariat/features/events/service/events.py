@@ -205,7 +205,7 @@ class EventsService(EventKindActions, RegistrationActions):
             return load_event_detail(unit.session, event_id, now=self._store.clock.now())
 
     def counts(self, year: int) -> YearCounts:
-        """Count the events held or planned in the association year that begins in ``year`` (domain 10.3)."""
+        """Count the events held or planned in the association year that begins in ``year``."""
         with self._store.read() as unit:
             return count_year_events(unit.session, year, now=self._store.clock.now())
 

@@ -1,4 +1,4 @@
-"""Derive balanced entries from the book, on either basis (domain 5.1); none is stored.
+"""Derive balanced entries from the book, on either basis; none is stored.
 
 The financial report and the accountant's file both read these entries. A receivable has balances on each date, and its
 entry is the difference between two dates, so nothing dated later changes an entry. Debits are positive.

@@ -226,7 +226,7 @@ def _compute_status(on: date, today: date, *, is_done: bool, closes: bool = Fals
 
 
 def compute_earliest_second_meeting(first_on: date, statutes: Statutes) -> date:
-    """Return the first date on which the second meeting may be held (AG-11, TV-AG-02)."""
+    """Return the first date on which the second meeting may be held (AG-11)."""
     days = statutes.second_gap_days
     return compute_earliest_second_meeting_date(first_on, days, statutes.notice_mode) if days else first_on
 

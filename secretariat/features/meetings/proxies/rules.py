@@ -258,7 +258,7 @@ def _apply_subdelegation(
     context: ProxyContext,
     at: datetime,
 ) -> None:
-    """Pass the proxies of a represented holder on to their representative, if allowed (AG-18, 4).
+    """Pass the proxies of a represented holder on to their representative, if allowed (AG-18).
 
     A proxy moves one step only and never back to its giver. Mutates ``holders``.
     """

@@ -178,7 +178,7 @@ def format_party_name(kind: PartyKind, name: str, first_name: str, last_name: st
 
 
 def build_party_sort_key(kind: PartyKind, name: str, first_name: str, last_name: str) -> str:
-    """Return a party's normalized sort key: without legal form, family name first (domain 13.5)."""
+    """Return a party's normalized sort key: without legal form, family name first."""
     if kind is PartyKind.PERSON and last_name:
         return normalize(f"{last_name} {first_name}")
     return sort_name(name)
@@ -201,7 +201,7 @@ _FRENCH = frozenset(("", "FR", "GP", "MQ", "GF", "RE", "YT", "PM", "BL", "MF", "
 
 
 def find_departement_or_province(postcode: str, city: str, country: str) -> str:
-    """Return the département code of an address, or its province in New Caledonia (DEP-1…3).
+    """Return the département code of an address, or its province in New Caledonia (DEP-1 to DEP-3).
 
     Return an empty string if it is unknown, and for foreign addresses, whose postcodes can look French.
     """

@@ -88,7 +88,7 @@ def get_dues_cell_style(row: MemberRow) -> tuple[str, str, str]:
 def format_dues_cell(row: MemberRow, currency: str) -> str:
     """Format the amount that a member still owes, or the amount called once it is paid.
 
-    The column is titled with one year, so an amount that includes other years is marked as a total (DUES-04).
+    The column is titled with one year, so an amount that includes other years is marked as a total.
     """
     if row.coming_year and row.status in _COMING_DUES:
         return _(_COMING_DUES[row.status][0], year=row.coming_year)

@@ -1,4 +1,4 @@
-"""Build the member form for an organisation or a person, with every field of domain 7.6."""
+"""Build the member form for an organisation or a person."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Compute all figures of a period, each with its value in the comparison period (domain 10.1)."""
+"""Compute all figures of a period, each with its value in the comparison period."""
 
 from __future__ import annotations
 

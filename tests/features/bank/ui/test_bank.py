@@ -205,7 +205,6 @@ def test_shares_that_do_not_add_up_are_refused_where_they_are_typed(
 
 
 def test_a_transfer_for_places_asks_which(opened: MainWindow, hands: SimulatedUser) -> None:
-    """TRE-08."""
     app = get_app(opened)
     price = Decimal(37)
     category = classed(app, 0, CategoryKey.EVENTS).counterpart

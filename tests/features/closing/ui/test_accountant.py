@@ -222,7 +222,7 @@ def test_a_period_that_runs_is_not_locked_and_any_two_days_are_a_period(
 
 
 def test_the_payments_that_are_exported_add_up_to_what_the_screen_says(opened: MainWindow, home: Path) -> None:
-    """DUES-14: cancelled payments were in the sum, and no member had its number."""
+    """Cancelled payments were in the sum, and no member had its number."""
     pay(opened)
     get_app(opened).undo()
     opened.context.ask_save = lambda *_args: home / "paiements.csv"

@@ -51,12 +51,12 @@ def calls(monkeypatch: pytest.MonkeyPatch) -> Counter[str]:
 
 
 def test_a_start_reads_each_source_once(calls: Counter[str], opened: MainWindow) -> None:
-    """SPD-04: the mail sender's first round, with nothing to send, caused a second reading."""
+    """The mail sender's first round, with nothing to send, caused a second reading."""
     assert calls == dict.fromkeys(WATCHED, 1)
 
 
 def test_a_change_reloads_only_the_sources_that_read_its_tables(calls: Counter[str], opened: MainWindow) -> None:
-    """SPD-02: any change made the page read everything again."""
+    """Any change made the page read everything again."""
     calls.clear()
     opened.context.opened.notes.save_task(SaveTask(text="Réserver la salle"))
     settle(opened)

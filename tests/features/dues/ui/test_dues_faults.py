@@ -41,7 +41,7 @@ def pay(opened: MainWindow, euros: int, **more: Any) -> int:
 def test_the_list_of_members_stays_with_its_year_when_the_next_is_called(
     opened: MainWindow, hands: SimulatedUser
 ) -> None:
-    """DUES-04: « Cotisation 2026 » showed the amounts of 2027, and the foot those of no year."""
+    """« Cotisation 2026 » showed the amounts of 2027, and the foot those of no year."""
     app = get_app(opened)
     page = page_of(opened, hands, MembersRoute())
     (column,) = (column for column in page.model.columns if column.key == "dues")
@@ -62,7 +62,7 @@ def test_the_list_of_members_stays_with_its_year_when_the_next_is_called(
 
 
 def test_the_reference_of_a_payment_is_found_listed_and_shown(opened: MainWindow, hands: SimulatedUser) -> None:
-    """DUES-09: it was kept and never seen again. What is exported are the columns of the list."""
+    """It was kept and never seen again. What is exported are the columns of the list."""
     paid = pay(opened, 10, reference="VIR ALIZE 2026")
     view = page_of(opened, hands, PaymentsRoute()).payments
     hands.type("vir alize", into=view.list.search)
@@ -80,7 +80,7 @@ def test_the_reference_of_a_payment_is_found_listed_and_shown(opened: MainWindow
 
 
 def test_the_panel_of_a_payment_follows_what_is_in_the_file(opened: MainWindow, hands: SimulatedUser) -> None:
-    """DUES-11: it said « Encaissé » of a cancelled payment, and offered to cancel it."""
+    """It said « Encaissé » of a cancelled payment, and offered to cancel it."""
     view = page_of(opened, hands, PaymentsRoute()).payments
     row = view.list.model.shown_rows()[1]
     view.list.table.select_id(row.id)
@@ -162,7 +162,7 @@ def test_a_cheque_says_that_it_waits_then_how_it_came_back_and_so_does_its_debto
 
 
 def test_what_is_done_every_day_has_a_button_in_sight(opened: MainWindow, hands: SimulatedUser) -> None:
-    """DUES-13: a payment needed the panel, a promise the right button, the export Ctrl+E."""
+    """A payment needed the panel, a promise the right button, the export Ctrl+E."""
 
     def buttons() -> set[str]:
         buttons = opened.current_page().findChildren(QAbstractButton)
@@ -186,7 +186,7 @@ def test_what_is_done_every_day_has_a_button_in_sight(opened: MainWindow, hands:
 
 
 def test_the_filters_of_payments_are_whole_words_with_every_means(opened: MainWindow, hands: SimulatedUser) -> None:
-    """DUES-17: « rement 29 », « hèque 11 »."""
+    """« rement 29 », « hèque 11 »."""
     opened.resize(1366, 728)
     voucher_id = get_app(opened).ledger.save_account(SaveAccount(name="Pass’Sport", kind=AccountKind.VOUCHERS))
     for euros, method in enumerate(PaymentMethod, start=1):
@@ -199,7 +199,6 @@ def test_the_filters_of_payments_are_whole_words_with_every_means(opened: MainWi
 
 
 def test_a_refusal_in_the_history_goes_with_the_next_search(opened: MainWindow, hands: SimulatedUser) -> None:
-    """DUES-19."""
     dialog: Any = opened.show_settings("history")
     hands.wait(200)
     section = dialog.stack.currentWidget()
@@ -211,7 +210,6 @@ def test_a_refusal_in_the_history_goes_with_the_next_search(opened: MainWindow, 
 
 
 def test_nobody_of_the_demonstration_paid_before_joining(opened: MainWindow) -> None:
-    """DUES-19."""
     app = get_app(opened)
     joined = {row.id: row.joined_on or date.max for row in app.overview.rows()}
     assert [payment.number for payment in app.dues.payments() if payment.paid_on < joined[payment.party_id or 0]] == []

@@ -558,7 +558,7 @@ def test_closing_a_year_asks_once(screen: Screen, app: Application) -> None:
 
 
 def test_what_is_late_stays_to_be_done_when_another_year_is_called(screen: Screen, app: Application) -> None:
-    """DUES-03: « Rien ne vous attend », while earlier years were owed."""
+    """« Rien ne vous attend », while earlier years were owed."""
     scale_id = app.dues.campaign_draft().scale_id
     assert scale_id is not None
     app.dues.call_dues(replace(build_dues_call(scale_id, year=2028), due_on=date(2028, 3, 31)))

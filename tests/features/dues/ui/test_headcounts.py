@@ -160,7 +160,7 @@ def test_the_first_page_leads_to_the_silent_ones_then_to_the_calls_to_correct(
 def test_the_form_of_a_member_shows_the_price_of_the_year_that_was_called(
     app: Application, members: dict[str, int]
 ) -> None:
-    """DUES-06: it showed that of the year before."""
+    """It showed that of the year before."""
     lines = (*build_brackets()[:3], replace(build_brackets()[3], amount=Decimal(1300)))
     scale_id = app.dues.save_scale(SaveScale(name="2028", effective_on=date(2028, 1, 1), lines=lines))
     app.dues.call_dues(build_dues_call(scale_id, year=2028))

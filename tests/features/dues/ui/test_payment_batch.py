@@ -97,7 +97,7 @@ def field_message(batch: PaymentBatchView, control: object) -> str:
 def test_forty_cheques_are_typed_totalled_and_slipped_in_twelve_keys_each(
     window: MainWindow, home: Path, hands: SimulatedUser
 ) -> None:
-    """DUES-12. A name of three letters, a number of seven figures, and Entrée after each."""
+    """A name of three letters, a number of seven figures, and Entrée after each."""
     batch = opened_on(window, home, *FORTY)
     names = FORTY[1::2] + FORTY[::2]
     hands.type("12000", into=batch.total.control_total_edit)
@@ -518,7 +518,6 @@ def test_an_earlier_slip_takes_the_cheques_of_its_day_to_the_chosen_bank_and_one
 def test_delete_cancels_every_selected_due_in_one_step(
     window: MainWindow, batch: PaymentBatchView, hands: SimulatedUser
 ) -> None:
-    """OLD-05."""
     window.go_to(DuesRoute())
     settle(window)
     window.current_page().season.list.table.setFocus()

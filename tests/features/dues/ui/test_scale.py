@@ -133,7 +133,7 @@ def test_a_reduction_is_added_judged_and_saved(view: ScaleView, hands: Simulated
 
 
 def test_a_new_scale_begins_with_the_year_of_the_association(qtbot, app_theme, app) -> None:  # type: ignore[no-untyped-def]  # noqa: F811
-    """DUES-19: it proposed 1 January where the year begins in September."""
+    """It proposed 1 January where the year begins in September."""
     prepare(app)
     with app.store.write("Sample") as unit:
         association = unit.get(Association, 1)
@@ -157,7 +157,7 @@ def test_a_new_scale_begins_with_the_year_of_the_association(qtbot, app_theme, a
 def test_the_next_year_is_offered_from_the_latest_one_only_once_it_has_begun(
     opened: MainWindow, hands: SimulatedUser
 ) -> None:
-    """DUES-16: from the campaign before, it was one click to the year after the next."""
+    """From the campaign before, it was one click to the year after the next."""
     opened.go_to(DuesRoute())
     hands.wait(200)
     page = opened.current_page()

@@ -72,7 +72,6 @@ def coming(app: Application, since: date = date(2027, 9, 1)) -> tuple[EventRow, 
 def test_a_weekly_rehearsal_is_created_from_the_form_of_an_empty_file(
     window: MainWindow, app: Application, hands: SimulatedUser
 ) -> None:
-    """EVT-06."""
     window.go_to(NewEventRoute())
     hands.wait()
     page: Any = window.current_page()

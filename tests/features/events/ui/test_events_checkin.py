@@ -85,7 +85,6 @@ def scan(hands: SimulatedUser, text: str) -> None:
 def test_the_card_that_the_program_prints_checks_its_bearer_in(
     screen: Screen, hands: SimulatedUser, app: Application
 ) -> None:
-    """EVENTS-02"""
     door = screen.page.panel.check_in
     hands.click(door.field)
     (card,) = (card for card in app.cards.draft().cards if card.name == "Quai Libre")
@@ -97,7 +96,6 @@ def test_the_card_that_the_program_prints_checks_its_bearer_in(
 def test_an_old_card_and_a_forged_one_are_refused_with_the_reason(
     screen: Screen, hands: SimulatedUser, app: Application
 ) -> None:
-    """EVENTS-04"""
     door = screen.page.panel.check_in
     key = app.association.detail().card_key
     hands.click(door.field)
@@ -148,7 +146,6 @@ def test_two_cards_in_a_row_are_two_people_on_a_slow_computer_too(
 
 
 def test_a_member_number_is_no_guest(screen: Screen, hands: SimulatedUser) -> None:
-    """EVENTS-10"""
     door = screen.page.panel.check_in
     hands.click(door.field)
     scan(hands, "42")
@@ -158,7 +155,6 @@ def test_a_member_number_is_no_guest(screen: Screen, hands: SimulatedUser) -> No
 
 
 def test_the_cursor_is_where_names_are_typed(screen: Screen, hands: SimulatedUser) -> None:
-    """EVENTS-08"""
     screen.page.show_record(2)
     hands.wait()
     hands.type("Inès")
@@ -168,7 +164,6 @@ def test_the_cursor_is_where_names_are_typed(screen: Screen, hands: SimulatedUse
 def test_the_place_that_passes_on_is_told_with_the_way_to_say_so(
     screen: Screen, hands: SimulatedUser, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    """EVENTS-03, EVENTS-13"""
     opened: list[object] = []
     monkeypatch.setattr(screen.context, "go_to", opened.append)
     screen.page.show_record(2)
@@ -199,7 +194,6 @@ def test_who_received_a_place_is_no_longer_named_once_that_was_undone(
 
 
 def test_three_pasted_lines_are_three_people(screen: Screen, hands: SimulatedUser, app: Application) -> None:
-    """EVENTS-01"""
     event_id = app.events.create_event(
         CreateEvent(title="Visite", starts_on=date(2027, 6, 9), starts=time(9), ends_on=date(2027, 6, 9), ends=time(11))
     )
@@ -240,7 +234,6 @@ def test_a_list_pasted_on_the_day_registers_people_and_lets_nobody_arrive(screen
 
 
 def test_who_is_noted_afterwards_was_there(screen: Screen, hands: SimulatedUser, clock: FixedClock) -> None:
-    """EVENTS-09"""
     clock.instant += timedelta(days=3)
     screen.page.activate()
     hands.wait()

@@ -41,7 +41,7 @@ def plain(text: str) -> str:
 def test_a_doubtful_day_is_told_while_it_is_typed_and_once_it_is_recorded(
     screen: Screen, hands: SimulatedUser, app: Application, typed: str, expected: str
 ) -> None:
-    """EVENTS-05, EVENTS-14: an event in the past or on a public holiday is made, and said."""
+    """An event in the past or on a public holiday is made, and said."""
     changes: list[Changes] = []
     app.changes.subscribe(changes.append)
     screen.page.new_record()
@@ -62,7 +62,7 @@ def test_a_doubtful_day_is_told_while_it_is_typed_and_once_it_is_recorded(
 def test_every_breakfast_is_told_from_the_others_in_the_month(
     screen: Screen, app: Application, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    """EVENTS-12: where a title does not fit, what is left of it is what the others do not have."""
+    """Where a title does not fit, what is left of it is what the others do not have."""
     app.events.add_events_in_bulk(
         [
             event(date(2027, 6, 8), "Petit déjeuner Marketing", EventKind.BREAKFAST, hour=8),
@@ -94,7 +94,6 @@ def test_every_breakfast_is_told_from_the_others_in_the_month(
 
 
 def test_what_people_pay_stands_beside_them_and_in_the_panel(screen: Screen, app: Application) -> None:
-    """EVENTS-06"""
     (event_id,) = app.events.add_events_in_bulk(
         [event(date(2027, 6, 8), "Dîner", EventKind.OTHER, member_price=Decimal(450), guest_price=Decimal(600))]
     )

@@ -456,7 +456,6 @@ def test_what_is_shown_is_exported(screen: Screen, tmp_path: Path) -> None:
 
 
 def test_a_spreadsheet_counts_the_people_of_events(screen: Screen, tmp_path: Path) -> None:
-    """IMPORT-24"""
     from python_calamine import CalamineWorkbook
 
     target = tmp_path / "juin.xlsx"
@@ -474,7 +473,6 @@ def test_a_spreadsheet_counts_the_people_of_events(screen: Screen, tmp_path: Pat
 
 
 def test_the_people_of_an_event_are_exported_as_a_table(screen: Screen, tmp_path: Path) -> None:
-    """IMPORT-18"""
     target = tmp_path / "inscrits.csv"
     screen.context.ask_save = lambda *_args: target
     detail = screen.page.panel.detail

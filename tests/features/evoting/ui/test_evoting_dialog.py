@@ -106,7 +106,6 @@ def is_sound(dialog: EvotingDialog) -> None:
 def test_a_file_enters_by_a_drop_and_one_choice(
     held: Held, name: str, keys: tuple[Qt.Key | str, ...], totals: list[tuple[int, int, int]]
 ) -> None:
-    """MEETINGS-05."""
     dialog = drop(held.page, held.settle, FILES / name)
     is_sound(dialog)
     assert not keys or not record(dialog, held.settle)
@@ -133,7 +132,6 @@ def test_the_result_stands_there_at_once_unless_a_line_may_change_it(held: Held,
 
 @pytest.mark.parametrize("size", [(911, 485), (1366, 720)])
 def test_a_list_of_who_voted_asks_for_the_totals(held: Held, tmp_path: Path, size: tuple[int, int]) -> None:
-    """MEETINGS-01."""
     held.page.resize(*size)
     dialog = drop(held.page, held.settle, written(tmp_path, "Numéro;A voté", "0001;Oui", "0002;Non", "3;Oui", "4;Oui"))
     is_sound(dialog)
@@ -158,7 +156,6 @@ def test_the_result_file_fills_the_totals_of_a_secret_ballot(held: Held) -> None
 
 
 def test_the_meaning_of_a_column_is_chosen_above_it(held: Held, tmp_path: Path) -> None:
-    """MEETINGS-02."""
     dialog = drop(held.page, held.settle, written(tmp_path, "ID;Vote A;Vote B", "1;Pour;Contre", "2;Pour;Pour"))
     assert "La colonne des votants n’a pas été trouvée" in texts(dialog.import_view.note)
     assert not record(dialog, held.settle)
@@ -172,7 +169,6 @@ def test_the_meaning_of_a_column_is_chosen_above_it(held: Held, tmp_path: Path) 
 
 
 def test_votes_cast_in_advance_open_the_sitting_and_are_not_taken_twice(held: Held) -> None:
-    """MEETINGS-04."""
     set_assembly_rules(held, quorum="1/2", quorum_counts_advance=True, postal_vote_allowed=True)
     check_in_members(held, "8")
     assert not held.page.opening.open.isEnabled()

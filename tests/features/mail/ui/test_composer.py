@@ -429,7 +429,7 @@ def test_what_goes_along_is_named_anew_for_another_text(composer: MailComposerPa
 
 
 def test_a_letter_can_be_read_before_it_leaves(composer: MailComposerPage, hands: SimulatedUser) -> None:
-    """PAPERS-10: the page takes the width that there is, and is not fitted into the height of the window."""
+    """The page takes the width that there is, and is not fitted into the height of the window."""
     hands.press("Return")  # on paper
     hands.wait(600)
     pages = composer.message.pages

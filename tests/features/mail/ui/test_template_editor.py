@@ -1,4 +1,4 @@
-"""PAPERS-03: the letter is changed as it reads, without code."""
+"""The letter is changed as it reads, without code."""
 
 from __future__ import annotations
 

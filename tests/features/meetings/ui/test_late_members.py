@@ -42,7 +42,7 @@ def _troubled(app: Application) -> tuple[set[int], set[int]]:
 
 
 def test_every_place_names_the_same_late_members_and_reminds_the_same(opened: MainWindow, hands: SimulatedUser) -> None:
-    """DUES-07; DUES-10: « Relancer » of the first page led to a list with nothing to do."""
+    """« Relancer » of the first page led to a list with nothing to do."""
     app = get_app(opened)
     held, in_order = _troubled(app)
     dues = [due for due in app.dues.debts() if due.overdue]

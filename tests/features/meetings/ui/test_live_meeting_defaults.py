@@ -42,7 +42,7 @@ def test_a_name_is_written_out_only_where_it_means_one_person(typed: str, whole:
 
 
 def test_the_officers_are_named_in_one_word(typist: Typist) -> None:
-    """MEETINGS-19: « morel » went to the minutes as it was typed."""
+    """« morel » went to the minutes as it was typed."""
     typist.enter("abei", "tram", "perd")
     typist.press(Qt.Key.Key_F6)
     typist.enter("aub", "khelifi", "martin, zoe")
@@ -70,7 +70,7 @@ def test_tab_goes_from_one_officer_to_the_next(typist: Typist) -> None:
 
 
 def test_the_secretary_of_the_association_is_proposed_once_there(typist: Typist) -> None:
-    """MEETINGS-19: the mandates are known."""
+    """The mandates are known."""
     committees = typist.app.committees
     karim = next(choice for choice in committees.person_choices() if choice.name == "Karim Khelifi")
     bureau = next(committee for committee in committees.committees() if committee.kind is CommitteeKind.BUREAU)
@@ -91,7 +91,7 @@ def test_the_secretary_of_the_association_is_proposed_once_there(typist: Typist)
 
 
 def test_people_arrive_by_video_at_a_meeting_that_has_no_room(typist: Typist) -> None:
-    """MEETINGS-19: « Salle » was its default."""
+    """« Salle » was its default."""
     assert typist.page.presence.check_in.chosen_mode is ParticipationMode.ROOM
     typist.main.go_to(
         LiveMeetingRoute(typist.app.meetings.save_meeting(build_assembly(room="", street="", postcode="", city="")))
@@ -114,7 +114,7 @@ def test_who_joined_that_evening_is_put_on_the_roll_at_the_door(typist: Typist) 
 
 
 def test_what_succeeded_is_the_last_thing_said_and_stays_in_sight(typist: Typist) -> None:
-    """MEETINGS-22: a message of success was overwritten at once, by what the same key went on to record."""
+    """A message of success was overwritten at once, by what the same key went on to record."""
     notice = typist.main.overlay.notice.text
     typist.enter("abei", "tram", "perd")
     typist.page.opening.open.click()

@@ -147,7 +147,6 @@ CODES = ScannedCodeVerifier(key="k", on=date(2027, 6, 17), meetings=frozenset({"
     ],
 )
 def test_only_a_genuine_code_names_its_member(code: str, expected: list[int]) -> None:
-    """EVENTS-04"""
     finder = VoterSearchIndex([elector(1, "Nacelle", "0151"), elector(2, "Zinc", "1510")], CODES)
     assert [voter.party_id for voter in finder.find(code)] == expected
 

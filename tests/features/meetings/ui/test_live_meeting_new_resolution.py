@@ -127,7 +127,6 @@ def test_a_running_vote_stays_in_front_when_a_resolution_is_added(held: Held) ->
 
 
 def test_a_second_vote_on_an_item_is_told_with_it_and_not_as_added_late(assembly: Held) -> None:  # noqa: F811
-    """PAPERS-07."""
     assembly.app.meetings.convene(assembly.meeting)
     in_session(assembly)
     for key in (Qt.Key.Key_Return, Qt.Key.Key_R, Qt.Key.Key_Return):

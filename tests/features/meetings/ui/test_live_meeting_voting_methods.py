@@ -198,7 +198,6 @@ def test_an_answer_older_than_what_is_being_recorded_takes_no_figure_away(held: 
 
 @pytest.mark.parametrize(("rounds", "majority"), [(2, "Majorité absolue"), (1, "Majorité relative")])
 def test_a_running_round_says_its_own_majority(held: Held, hands: SimulatedUser, rounds: int, majority: str) -> None:
-    """MEETINGS-19."""
     set_rule(held.app, "first_round_is_absolute", True)
     elect(held, hands, 1, "Basile", "Clémence", rounds=rounds)
     hands.press("Return")

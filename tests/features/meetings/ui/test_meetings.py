@@ -117,7 +117,7 @@ def test_the_sending_limit_and_the_quorum_are_explained(page: MeetingsPage) -> N
 
 
 def test_a_meeting_is_created_from_the_keyboard(page: MeetingsPage, app: Application, settle: Settle) -> None:
-    """MEETINGS-18: after « Créer » the meeting of before stayed on screen."""
+    """After « Créer » the meeting of before stayed on screen."""
     page.new_record()
     settle()
     form = page.editor.form
@@ -132,7 +132,7 @@ def test_a_meeting_is_created_from_the_keyboard(page: MeetingsPage, app: Applica
 
 
 def test_the_list_stays_in_shape_when_a_search_finds_nothing(page: MeetingsPage, settle: Settle) -> None:
-    """MEETINGS-18: the left column fell apart."""
+    """The left column fell apart."""
     before = page.list.chips.mapTo(page.list, QPoint())
     page.list.search.setText("xyzzy")
     page.list._apply_filters()
@@ -142,7 +142,7 @@ def test_the_list_stays_in_shape_when_a_search_finds_nothing(page: MeetingsPage,
 
 
 def test_a_meeting_that_was_held_is_past_the_same_day(app: Application, sample: MeetingSample) -> None:
-    """MEETINGS-18: it stayed under « À venir »."""
+    """It stayed under « À venir »."""
     app.store.clock = FixedClock(datetime(2027, 6, 17, 19, tzinfo=NOON.tzinfo))
     app.meetings.end_meeting(sample.meeting_id, MeetingState.CLOSED)
     assert next(row for row in app.meetings.meetings() if row.id == sample.meeting_id).is_past
@@ -348,7 +348,6 @@ def test_a_meeting_whose_e_mails_are_leaving_says_so_and_leads_to_them(
 def test_the_meeting_is_convened_once_the_sending_is_noted(
     page: MeetingsPage, app: Application, settle: Settle, sample: MeetingSample
 ) -> None:
-    """MAIL-01."""
     channels = load_default_channels(app, sample.meeting_id)
     convoke(app, sample.meeting_id, party_ids=channels, channels=channels)
     settle()

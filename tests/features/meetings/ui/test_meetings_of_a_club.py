@@ -114,7 +114,6 @@ def test_the_assembly_of_a_club_has_a_plain_agenda_and_election(club: MainWindow
 
 
 def test_first_statutes_hold_since_always_and_a_change_asks_its_date(club: MainWindow) -> None:
-    """AGM-07"""
     dialog = open_statutes(club)
     app = club.context.opened
     assert not dialog.since.isVisible()
@@ -145,7 +144,6 @@ def test_a_club_without_a_board_is_asked_about_its_bureau(club: MainWindow) -> N
 
 @pytest.mark.parametrize("is_convened", [False, True])
 def test_statutes_that_begin_after_a_meeting_are_applied_in_one_click(club: MainWindow, is_convened: bool) -> None:
-    """AGM-07"""
     app = club.context.opened
     answer_interview(app, "quorum | 9 | la moitié au moins", since=app.today)
     page = show_new_meeting(club, AGO, -11)

@@ -29,7 +29,6 @@ from tests.helpers.ui.meetings import Settle, app, clock, context, notice_texts,
 def test_the_roll_on_screen_follows_a_category_and_its_undoing(
     page: MeetingsPage, app: Application, settle: Settle
 ) -> None:
-    """MEETINGS-07."""
 
     def voters() -> int:
         settle()
@@ -47,7 +46,7 @@ def test_the_roll_on_screen_follows_a_category_and_its_undoing(
 def test_a_letter_to_who_joined_since_is_judged_by_its_own_day(
     app: Application, sample: MeetingSample, clock: FixedClock, tmp_path: Path
 ) -> None:
-    """MEETINGS-13: two days before the assembly it was « dans les délais », because the others had been."""
+    """Two days before the assembly it was « dans les délais », because the others had been."""
     convoke(app, sample.meeting_id, tmp_path / "letters.pdf")
     mark_convocations_sent(app, sample.meeting_id)
     assert app.meetings.detail(sample.meeting_id).state is MeetingState.CONVENED
@@ -61,7 +60,7 @@ def test_a_letter_to_who_joined_since_is_judged_by_its_own_day(
 
 @pytest.mark.parametrize("part", ["roll", "attendance", "proxies"])
 def test_no_part_of_a_meeting_exports_the_list_of_meetings(page: MeetingsPage, settle: Settle, part: str) -> None:
-    """MEETINGS-15: also while the part has nothing to show."""
+    """Also while the part has nothing to show."""
     meetings = page.get_exportable_list().title
     steps = {
         "roll": MeetingStep.ROLL,
@@ -76,7 +75,6 @@ def test_no_part_of_a_meeting_exports_the_list_of_meetings(page: MeetingsPage, s
 def test_the_subject_of_a_new_item_follows_its_title_and_brings_its_text(
     page: MeetingsPage, app: Application, sample: MeetingSample, settle: Settle
 ) -> None:
-    """MEETINGS-16."""
     page.editing.edit_item(None)
     editor = page.item_editor
     assert not editor.item_fields.standard_text_button.isVisible()
@@ -97,7 +95,7 @@ def test_any_other_business_is_proposed_without_a_vote(page: MeetingsPage) -> No
 
 
 def test_a_column_of_wrapped_text_scrolls_to_its_last_line_and_no_further(app_theme: Theme, qtbot: QtBot) -> None:
-    """MEETINGS-21: the page of the bodies scrolled into emptiness, like every wide column that wraps its words."""
+    """The page of the bodies scrolled into emptiness, like every wide column that wraps its words."""
     content = Panel("window", margins=(0,))
     lines = [label("Camille Marchand — Libellule Santé, depuis le 12 juin 2025", wrap=True) for _line in range(40)]
     content.add(*lines, None)
@@ -113,7 +111,7 @@ def test_a_column_of_wrapped_text_scrolls_to_its_last_line_and_no_further(app_th
 def test_a_refusal_has_the_width_of_the_editor_of_an_item(
     page: MeetingsPage, app: Application, sample: MeetingSample, settle: Settle
 ) -> None:
-    """MEETINGS-22: it was squeezed into 95 pixels."""
+    """It was squeezed into 95 pixels."""
     page.editing.edit_item(page.view.detail.agenda[0])
     app.meetings.end_meeting(sample.meeting_id, MeetingState.CANCELLED)
     page.item_editor.submit()
@@ -149,7 +147,6 @@ def test_an_attached_program_is_not_started(
     monkeypatch: pytest.MonkeyPatch,
     name: str,
 ) -> None:
-    """MEETINGS-22."""
     started: list[object] = []
     monkeypatch.setattr(QDesktopServices, "openUrl", started.append)
     app.meetings.save_document(SaveDocument(meeting_id=page.view.detail.id, title="C", content=b"MZ", file_name=name))

@@ -94,7 +94,6 @@ def test_a_changed_text_is_said_in_one_sentence_and_its_line_is_chosen(
 def test_a_paper_or_a_typed_fingerprint_is_compared_and_a_seat_forgets_on_request(
     view: MinuteBookView, app: Application, meeting: int, settle: Settle, tmp_path: Path
 ) -> None:
-    """MEETINGS-14."""
     sealed(app, meeting)
     app.minute_book.print_minutes(meeting, pdf_path := tmp_path / "PV.pdf")
     view.context.ask_open = lambda *_args: pdf_path

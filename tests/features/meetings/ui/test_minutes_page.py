@@ -83,7 +83,7 @@ def typed(app: Application, meeting: int) -> list[str]:
 def test_the_minutes_are_there_and_what_is_typed_between_two_facts_is_kept_at_the_pause(
     view: MinutesView, page: MeetingsPage, app: Application, meeting: int, hands: SimulatedUser
 ) -> None:
-    """MEETINGS-12: no empty page, no link to find, and opening them records nothing."""
+    """No empty page, no link to find, and opening them records nothing."""
     assert "La séance est présidée par Mme Alix Renard." in editor_text(view)
     assert page.list.isHidden()
     assert app.meetings.detail(meeting).minutes_state is MinutesState.NONE
@@ -110,7 +110,6 @@ def test_pasted_text_is_saved_reopened_and_exported_as_written(
     tmp_path: Path,
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
-    """AGM-11."""
     pasted = QMimeData()
     target = tmp_path / "pv.docx"
     pasted.setHtml(
@@ -137,7 +136,6 @@ def test_pasted_text_is_saved_reopened_and_exported_as_written(
 def test_a_generated_sentence_is_reworded_by_typing_and_restored(
     view: MinutesView, app: Application, meeting: int, hands: SimulatedUser
 ) -> None:
-    """SEC-14."""
     scroll_to_text(view, HUGO)
     accent = QInputMethodEvent()
     accent.setCommitString("ê")
@@ -217,7 +215,6 @@ def test_a_completed_name_replaces_its_typed_first_name(
 def test_a_draft_is_sent_for_review_with_its_pdf(
     view: MinutesView, app: Application, meeting: int, hands: SimulatedUser
 ) -> None:
-    """AGM-08."""
     routes: list[object] = []
     with pytest.MonkeyPatch.context() as patch:
         patch.setattr(view.workflow._context, "go_to", routes.append)
@@ -346,7 +343,6 @@ def test_the_second_person_to_correct_a_fact_is_told(
 def test_f4_leads_to_each_missing_thing_and_alt_left_back_to_the_line(
     view: MinutesView, app: Application, meeting: int, hands: SimulatedUser, settle: Settle
 ) -> None:
-    """MEETINGS-10, MEETINGS-19"""
     with app.store.write("No text") as unit:
         unit.get(Resolution, app.voting.resolutions(meeting)[2].id).text = ""
     settle()
@@ -377,7 +373,6 @@ def test_f4_leads_to_each_missing_thing_and_alt_left_back_to_the_line(
 def test_without_a_sitting_the_minutes_begin_from_the_agenda_and_are_completed_there(
     page: MeetingsPage, app: Application, hands: SimulatedUser, settle: Settle
 ) -> None:
-    """MEETINGS-12"""
     past = board(app, date(2027, 5, 11))
     app.meetings.save_agenda_item(SaveAgendaItem(meeting_id=past, title="Budget", subject=AgendaSubject.BUDGET))
     app.voting.create_resolutions_from_agenda(past)
@@ -472,7 +467,7 @@ def test_an_older_draft_keeps_its_text_to_the_letter_and_may_follow_the_sitting(
 def test_signed_minutes_are_plain_text_look_the_same_and_are_written_again_once_taken_back(
     view: MinutesView, page: MeetingsPage, app: Application, meeting: int, hands: SimulatedUser, settle: Settle
 ) -> None:
-    """MEETINGS-03: one's own step is nobody else's change."""
+    """One's own step is nobody else's change."""
     name_officers(view, settle, "Alix Renard", "Inès Carlier")
     write_below(view, hands, HUGO, f"{CONVENED} Un")
     before = editor_text(view)

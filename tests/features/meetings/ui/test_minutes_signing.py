@@ -66,7 +66,6 @@ def test_minutes_are_finished_then_approved_if_the_statutes_ask(
     notice_texts: list[str],
     qtbot: QtBot,
 ) -> None:
-    """MEETINGS-11."""
     save_complete_minutes(app, meeting)
     september = board(app, date(2027, 9, 14))
     october = board(app, date(2027, 10, 12))

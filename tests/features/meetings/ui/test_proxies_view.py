@@ -135,7 +135,6 @@ def test_the_pouvoir_of_another_meeting_and_a_forged_one_are_refused_with_the_re
     is_forged: bool,
     expected: str,
 ) -> None:
-    """EVENTS-04"""
     number = next(
         elector.number
         for elector in app.live_meeting.detail(sample.meeting_id).electors

@@ -35,7 +35,7 @@ OPEN: dict[str, Callable[[MembersPage], LabelSheetDialog]] = {
 def test_the_printer_is_measured_once(
     page: MembersPage, qtbot: Any, monkeypatch: pytest.MonkeyPatch, tmp_path: Path, kind: str
 ) -> None:
-    """MEMBERS-14: sheet, shift and next free cell are there the next time."""
+    """Sheet, shift and next free cell are there the next time."""
     monkeypatch.setattr(page.context, "ask_save", lambda *_given: tmp_path / "sheets.pdf")
     dialog = OPEN[kind](page)
     settle(page, qtbot)
@@ -56,7 +56,6 @@ def test_the_printer_is_measured_once(
 
 @pytest.mark.parametrize("kind", OPEN)
 def test_the_preview_says_how_many_sheets_will_be_printed(page: MembersPage, qtbot: Any, kind: str) -> None:
-    """MEMBERS-15"""
     dialog = OPEN[kind](page)
     settle(page, qtbot)
     sheet_count = -(-dialog._count // LABEL_SHEETS[dialog.form.value("sheet")].cell_count)

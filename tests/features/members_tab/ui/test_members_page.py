@@ -121,7 +121,7 @@ def test_every_active_member_has_nothing_overdue_or_is_late(page: MembersPage) -
 
 
 def test_a_chip_that_bears_the_word_of_lines_counts_these_lines(page: MembersPage) -> None:
-    """MEMBERS-10: « À jour » never stands for lines that say « Non appelé »; each word is among the filters."""
+    """« À jour » never stands for lines that say « Non appelé »; each word is among the filters."""
     status_text = next(column for column in page.model.columns if column.key == "status").text
     status_counts = Counter(status_text(row) for row in page.model.rows)
     labels = {_(label) for label in STATUS_LABELS.values()}
@@ -316,7 +316,7 @@ def test_the_export_has_the_columns_the_order_and_the_rows_of_the_screen(
 
 
 def test_whole_records_leave_for_a_mail_merge(page: MembersPage, tmp_path: Path, qtbot: Any) -> None:
-    """IMPORT-18: those of the list, with the street and the contacts that no column shows."""
+    """Those of the list, with the street and the contacts that no column shows."""
     page.toolbar.chips.choose(UP_TO_DATE)
     target = tmp_path / "fiches.csv"
     page.context.ask_save = lambda *_args, **_kwargs: target

@@ -31,7 +31,7 @@ def edit(page: MembersPage, qtbot: Any, **changes: Any) -> None:
 
 
 def test_notes_stand_beside_the_list(page: MembersPage, qtbot: Any) -> None:
-    """MEMBERS-05: what was noted, and the custom fields."""
+    """What was noted, and the custom fields."""
     page.app.members.save_custom_field(SaveCustomField(name="Remarque du trésorier"))
     settle(page, qtbot)
     page.view.selectRow(1)  # no note of it is pinned
@@ -52,7 +52,6 @@ def test_notes_stand_beside_the_list(page: MembersPage, qtbot: Any) -> None:
 
 
 def test_the_category_that_decides_the_dues_is_shown(page: MembersPage, qtbot: Any) -> None:
-    """MEMBERS-13"""
     row = page.view.current_row()
     other = next(category for category in page.app.members.categories() if category.id != row.category_id)
     edit(page, qtbot, category_id=other.id)
@@ -60,7 +59,6 @@ def test_the_category_that_decides_the_dues_is_shown(page: MembersPage, qtbot: A
 
 
 def test_a_click_shows_the_member_again_after_escape(page: MembersPage, qtbot: Any, hands: SimulatedUser) -> None:
-    """MEMBERS-12"""
     page.on_escape()
     assert not page.split.is_panel_shown
     page.load_members()
@@ -76,7 +74,6 @@ def test_a_click_shows_the_member_again_after_escape(page: MembersPage, qtbot: A
 
 
 def test_a_death_is_said_and_what_is_owed_is_asked(page: MembersPage, qtbot: Any) -> None:
-    """MEMBERS-06"""
     owing = next(row for row in page.view.shown_rows() if row.balance > 0)
     page.view.select_id(owing.id)
     settle(page, qtbot)
@@ -96,7 +93,6 @@ def test_a_death_is_said_and_what_is_owed_is_asked(page: MembersPage, qtbot: Any
 
 
 def test_a_departure_to_come_is_shown_and_can_be_taken_back(page: MembersPage, qtbot: Any) -> None:
-    """MEMBERS-03"""
     row = page.view.current_row()
     last_day = page.setting.today + timedelta(days=20)
     for state, is_shown in ((State.RESIGNED, True), (State.ACTIVE, False)):

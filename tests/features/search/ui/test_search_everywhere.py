@@ -39,7 +39,7 @@ ASKED = (
 
 
 def test_each_word_of_the_trade_leads_to_what_it_names(opened: MainWindow) -> None:
-    """WINDOW-08: three of these sixteen words had an answer."""
+    """Three of these sixteen words had an answer."""
     assert not [word for word in ASKED if not titles(ask(opened, word), SearchGroup.ACTIONS)]
     assert titles(ask(opened, "banque"), SearchGroup.ACTIONS)[0] == "Relevé bancaire", "before what it only suggests"
     assert "Sauvegardes" in titles(ask(opened, "sauvegar"))
@@ -79,7 +79,7 @@ def test_every_part_of_a_tab_and_its_main_button_are_found_by_their_words(opened
 
 
 def test_whatever_the_search_names_is_there(opened: MainWindow) -> None:
-    """WINDOW-08: each answer opens its page and does there what it says."""
+    """Each answer opens its page and does there what it says."""
     for command in (command for list_commands in PALETTE_COMMANDS.all() for command in list_commands()):
         opened.go_to(command.route)
         settle(opened)
@@ -113,7 +113,7 @@ def test_a_line_of_a_table_of_the_minutes_is_opened_at_its_place(opened: MainWin
 def test_a_sentence_of_the_minutes_is_read_copied_and_opened_at_its_place(
     opened: MainWindow, hands: SimulatedUser
 ) -> None:
-    """WINDOW-02: « qu’avions-nous décidé ? » is the usual reason to search."""
+    """« qu’avions-nous décidé ? » is the usual reason to search."""
     app = get_app(opened)
     meeting = next(row for row in app.meetings.meetings() if row.minutes_state == "none")
     sentence = "Le conseil décide d’acheter un vidéoprojecteur pour la salle."

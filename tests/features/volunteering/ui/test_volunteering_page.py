@@ -98,7 +98,6 @@ def test_a_group_is_open_to_every_member_or_by_admission(
 
 
 def test_who_joins_a_club_is_a_member(page: VolunteeringPage, app: Application, settle: Settle) -> None:
-    """MEETINGS-21."""
     app.committees.save_committee(SaveCommittee(name="Conseil", kind=CommitteeKind.BOARD))
     club = app.committees.save_committee(SaveCommittee(name="Club données", kind=CommitteeKind.CLUB))
     settle()

@@ -498,7 +498,7 @@ def _format_singular_label(person: FormattedName, feminine: str, masculine: str)
 
 
 def format_opening_quorum(quorum: QuorumFact, facts: MeetingFacts) -> str:
-    """Format the opening quorum's rule and figures, and whether the meeting may deliberate (AG-22, 13.6)."""
+    """Format the opening quorum's rule and figures, and whether the meeting may deliberate (AG-22)."""
     if quorum.threshold is not None:
         return join_sentences(_format_video_decision(quorum), _format_quorum_verdict(quorum, facts))
     attendance = facts.attendance

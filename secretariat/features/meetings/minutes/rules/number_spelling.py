@@ -55,7 +55,7 @@ _ORDINALS = (
 
 
 def spell_number(number: int) -> str:
-    """Spell out a number up to 999 999 in French (TV-LET-01); otherwise, or in English, use digits."""
+    """Spell out a number up to 999 999 in French; otherwise, or in English, use digits."""
     if get_language() != "fr" or not 0 <= number < 1_000_000:
         return str(number)
     thousands, rest = divmod(number, 1000)
