@@ -99,8 +99,7 @@ def switch_feature(context: CommandContext, arguments: Namespace) -> None:
     feature = next(feature for feature in list_optional_features() if feature.switch_name == arguments.name)
     context.app.association.set_feature_enabled(feature.name, is_enabled)
     title = _(feature.title)
-    echo(
-        _("Feature “{title}” switched on", title=title)
-        if is_enabled
-        else _("Feature “{title}” switched off", title=title)
-    )
+    if is_enabled:
+        echo(_("Feature “{title}” switched on", title=title))
+    else:
+        echo(_("Feature “{title}” switched off", title=title))

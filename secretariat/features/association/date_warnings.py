@@ -15,11 +15,9 @@ def format_date_warning(day: date, today: date, territory: Territory = Territory
     if day < today:
         return _("{day} is past: check the date.", day=locale_formatting.format_long_date(day).capitalize())
     name = holiday_name(day, territory.value)
-    return (
-        _("{day} is a public holiday ({name}).", day=locale_formatting.format_long_date(day).capitalize(), name=name)
-        if name
-        else ""
-    )
+    if not name:
+        return ""
+    return _("{day} is a public holiday ({name}).", day=locale_formatting.format_long_date(day).capitalize(), name=name)
 
 
 def check_upcoming_date(day: date, today: date, territory: Territory = Territory.METROPOLE) -> tuple[str, str] | None:

@@ -202,7 +202,12 @@ class UserAccountsService(BaseService):
         store.actor, store.person = (user.name, user.name) if user else self._own_names
         # Only the owner of the tables can give access, so leaving her out of the list must not lock everybody out.
         is_owner = self.is_decided_by_login and store.login_rights is not None and store.login_rights.is_owner
-        store.role = user.role if user else Role.READ_ONLY if users and not is_owner else Role.FULL
+        if user:
+            store.role = user.role
+        elif users and not is_owner:
+            store.role = Role.READ_ONLY
+        else:
+            store.role = Role.FULL
         self._catch_up_if_allowed()
 
     def _catch_up_if_allowed(self) -> None:

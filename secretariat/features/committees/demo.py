@@ -112,11 +112,10 @@ def create_demo_mandates(app: Application, board: DemoBoard, elected_on: date, c
                 break
             until = since - timedelta(days=1)
             since = date(since.year - TERM_YEARS, 6, 12)
-            holder = (
-                person
-                if rank == 1 and index % 2 == 0
-                else _find_available_person(board.others, served, index, since, until)
-            )
+            if rank == 1 and index % 2 == 0:
+                holder = person
+            else:
+                holder = _find_available_person(board.others, served, index, since, until)
             served.append((holder.person_id, since, until))
             function = MandateFunction.PRESIDENT if index == 0 else _get_seat_function(index)
             _save_mandate(app, board.id, holder, since, until, lot, function, "", ended_on=until)

@@ -86,16 +86,12 @@ def build_officers_list(
     Missing details are left blank, to be completed by hand.
     """
     deadline = compute_declaration_deadline(change.changed_on, association.territory)
-    numbers = " · ".join(
-        text
-        for text in (
-            _("RNA {number}", number=association.rna) if association.rna else "",
-            _("Registered office: {address}", address=format_registered_address(association))
-            if format_registered_address(association)
-            else "",
-        )
-        if text
-    )
+    identifiers = []
+    if association.rna:
+        identifiers.append(_("RNA {number}", number=association.rna))
+    if registered_address := format_registered_address(association):
+        identifiers.append(_("Registered office: {address}", address=registered_address))
+    numbers = " · ".join(identifiers)
     present = (
         OfficersSection(
             title=_("Incoming officers"),

@@ -157,15 +157,15 @@ def _iter_resolution_polls(session: Session, meeting: Meeting, live_meeting: Liv
         is_empty = not (row.election_id or row.text.strip() or cast)
         if is_empty and row.agenda_item_id in to_elect and row.state is ResolutionState.PENDING:
             blocked_reason = N_("enter its candidates first, or the text to be voted")
+        if row.state not in (ResolutionState.PENDING, ResolutionState.OPEN):
+            blocked_reason = VOTE_OVER_REASON
         yield Poll(
             id=row.id,
             title=row.title,
             number=row.number,
             scales=load_counting_rules(session, meeting, row.rule, build_electorate(moment, recused)),
             is_secret=row.method is VoteProcedure.SECRET,
-            blocked_reason=blocked_reason
-            if row.state in (ResolutionState.PENDING, ResolutionState.OPEN)
-            else VOTE_OVER_REASON,
+            blocked_reason=blocked_reason,
             is_running=row.state is ResolutionState.OPEN,
             is_online_only=row.method is VoteProcedure.ELECTRONIC,
             recused=recused,
@@ -195,6 +195,12 @@ def _iter_election_polls(session: Session, meeting: Meeting, live_meeting: LiveM
         if is_running:
             marks = load_ballot_marks(session, round_id=rounds[-1].id)
             cast |= {party_id: mark.counted_as for party_id, mark in marks.items()}
+        if is_running or is_due:
+            blocked_reason = ""
+        elif election.is_closed or rounds:
+            blocked_reason = VOTE_OVER_REASON
+        else:
+            blocked_reason = N_("no candidates yet")
         yield Poll(
             id=election.id,
             title=election.title,
@@ -208,11 +214,7 @@ def _iter_election_polls(session: Session, meeting: Meeting, live_meeting: LiveM
                 organisations={candidate.id: candidate.organisation for candidate in candidates},
             ),
             is_secret=election.is_secret,
-            blocked_reason=""
-            if is_running or is_due
-            else VOTE_OVER_REASON
-            if election.is_closed or rounds
-            else N_("no candidates yet"),
+            blocked_reason=blocked_reason,
             is_running=is_running,
             cast=cast,
             carried=frozenset(map_givers_to_holders(box for box, _way in boxes)),

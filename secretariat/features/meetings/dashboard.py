@@ -115,12 +115,16 @@ def build_convocation_todo(meeting: MeetingDetail, count: int, today: date) -> T
         urgency = Urgency.URGENT
     else:
         when = _("until {date}", date=locale_formatting.format_short_day_month(meeting.sending.last_on))
-        urgency = Urgency.URGENT if days_left <= _SOON_DAYS else Urgency.TODAY if days_left <= 7 else Urgency.WEEK
-    notice = (
-        ngettext("{count} clear day", "{count} clear days", meeting.sending.notice_days)
-        if meeting.sending.is_clear
-        else ngettext("{count} day’s notice", "{count} days’ notice", meeting.sending.notice_days)
-    )
+        if days_left <= _SOON_DAYS:
+            urgency = Urgency.URGENT
+        elif days_left <= 7:
+            urgency = Urgency.TODAY
+        else:
+            urgency = Urgency.WEEK
+    if meeting.sending.is_clear:
+        notice = ngettext("{count} clear day", "{count} clear days", meeting.sending.notice_days)
+    else:
+        notice = ngettext("{count} day’s notice", "{count} days’ notice", meeting.sending.notice_days)
     if meeting.sending.is_advised or meeting.sending.months:
         notice = format_notice_period(meeting.sending)
         notice = _("{text} (recommended)", text=notice) if meeting.sending.is_advised else notice
@@ -164,9 +168,15 @@ def _build_deadline_todo(plan: MeetingPlan, deadline: MeetingDeadline) -> TodoIt
     counts = {PlanningStep.CANDIDACIES: plan.candidate_count, PlanningStep.PROXIES: plan.proxy_count}
     count = counts.get(deadline.step)
     received = ngettext("{count} received", "{count} received", count) if count is not None else ""
+    if is_late:
+        urgency = Urgency.URGENT
+    elif is_soon:
+        urgency = Urgency.TODAY
+    else:
+        urgency = Urgency.WEEK
     return TodoItem(
         key=f"{deadline.step.value}:{plan.meeting_id}",
-        urgency=Urgency.URGENT if is_late else Urgency.TODAY if is_soon else Urgency.WEEK,
+        urgency=urgency,
         icon=icon,
         tone="bad" if is_late else "warn",
         title=title(plan.title),
@@ -351,11 +361,17 @@ def load_assembly_figure(app: Application, today: date) -> KeyFigure:
         ),
     )
     total = max(quorum.base, 1)
+    if needed is None:
+        tone = ""
+    elif counted >= needed:
+        tone = "ok"
+    else:
+        tone = "warn"
     return KeyFigure(
         title=_("General meeting of {day}", day=locale_formatting.format_short_day_month(assembly.held_on)),
         figure=_("D − {days}", days=days_left) if days_left else _("Today"),
         sentence=sentence,
-        tone="" if needed is None else "ok" if counted >= needed else "warn",
+        tone=tone,
         chart=ShareChart(shares=shares, total=total, mark=needed, description=sentence),
         route=MeetingRoute(assembly.id),
     )

@@ -132,6 +132,16 @@ def build_volunteering_annex(
         ((name, sum_volunteer_hours(lines)) for name, lines in purposes.items()), key=lambda line: -line[1].minutes
     )
     last = (_("Total"), format_duration(totals.minutes), worth)
+    entry_rows = []
+    entry_notes: tuple[str, ...] = ()
+    if totals.worth:
+        entry_rows = [("864000 " + _("Unpaid staff"), worth, ""), ("875000 " + _("Volunteering"), "", worth)]
+        entry_notes = (
+            _(
+                "Both accounts appear at the foot of the income statement and do not affect the result. Ask your "
+                "accountant whether time paid by an employer counts as volunteering."
+            ),
+        )
     parts = (
         SummarySection(
             title=_("Volunteer time"),
@@ -172,17 +182,8 @@ def build_volunteering_annex(
                     for title in (pgettext("books", "Debit"), pgettext("books", "Credit"))
                 ),
             ),
-            rows=[("864000 " + _("Unpaid staff"), worth, ""), ("875000 " + _("Volunteering"), "", worth)]
-            if totals.worth
-            else [],
-            texts=(
-                _(
-                    "Both accounts appear at the foot of the income statement and do not affect the result. Ask your "
-                    "accountant whether time paid by an employer counts as volunteering."
-                ),
-            )
-            if totals.worth
-            else (),
+            rows=entry_rows,
+            texts=entry_notes,
         ),
     )
     counted = ngettext(

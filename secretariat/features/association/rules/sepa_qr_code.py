@@ -7,10 +7,9 @@ from decimal import Decimal
 from secretariat.core.text_normalization import collapse_spaces
 
 _MAX_AMOUNT = Decimal("999999999.99")
-# characters, characters, bytes
-_MAX_NAME = 70
-_MAX_TEXT = 140
-_MAX_PAYLOAD = 331
+_MAX_NAME = 70  # characters
+_MAX_TEXT = 140  # characters
+_MAX_PAYLOAD = 331  # bytes
 
 
 def build_sepa_qr_payload(*, holder: str, iban: str, amount: Decimal, text: str) -> str:

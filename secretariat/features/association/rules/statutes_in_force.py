@@ -202,11 +202,9 @@ class Statutes:
     def compute_secret_ballot_threshold(self, present: int) -> int | None:
         """Return how many of the people present can demand a secret ballot, or None if nobody can (AG-26)."""
         share = self.secret_if_asked_share
-        return (
-            self.secret_if_asked_by
-            if share is None
-            else max(1, compute_quorum_threshold(present, share, is_strict=False))
-        )
+        if share is None:
+            return self.secret_if_asked_by
+        return max(1, compute_quorum_threshold(present, share, is_strict=False))
 
     def for_second_meeting(self) -> Statutes:
         """Return the rules for a second meeting, with the quorum reduced or removed if so provided (AG-11)."""

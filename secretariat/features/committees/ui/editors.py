@@ -40,6 +40,13 @@ from secretariat.ui.widgets.validated_form_grid import FormWidget
 from secretariat.ui.widgets.value_edits import CountEdit
 
 
+def _format_predecessor(mandate: MandateRow) -> str:
+    if mandate.starts_on == SINCE_ALWAYS:
+        return f"{mandate.person} ({mandate.body})"
+    since = format_short_date(mandate.starts_on)
+    return _("{name} ({body}, since {date})", name=mandate.person, body=mandate.body, date=since)
+
+
 class MandateEditor(FormPanel):
     """Edit a mandate and produce a ``SaveMandate`` command for the parent view to run."""
 
@@ -124,26 +131,8 @@ class MandateEditor(FormPanel):
             values |= {"title": mandate.given_title, "person": chosen}
             self.person.add_choice(describe_person(chosen))
         predecessors = sorted(mandates, key=lambda other: (other.starts_on, other.id), reverse=True)
-        self.replaces.set_options(
-            [
-                (None, "—"),
-                *(
-                    (
-                        other.id,
-                        f"{other.person} ({other.body})"
-                        if other.starts_on == SINCE_ALWAYS
-                        else _(
-                            "{name} ({body}, since {date})",
-                            name=other.person,
-                            body=other.body,
-                            date=format_short_date(other.starts_on),
-                        ),
-                    )
-                    for other in predecessors
-                    if mandate is None or other.id != mandate.id
-                ),
-            ]
-        )
+        others = [other for other in predecessors if mandate is None or other.id != mandate.id]
+        self.replaces.set_options([(None, "—"), *((other.id, _format_predecessor(other)) for other in others)])
         if self._has_no_start:
             values["starts_on"] = None
         name = f"mandate:{mandate.id}" if mandate else "mandate:new"

@@ -114,18 +114,16 @@ class CommitteeOverviewPage(QWidget):
 
     def _build_pending_declaration(self, change: DeclarationRow, latest: DeclarationRow) -> QWidget:
         """Give the deadline of the oldest undeclared change. Declaring the ``latest`` one covers them all."""
-        left = (
-            _("The deadline has passed. Declare this change as soon as possible.")
-            if change.is_late
-            else ngettext("{count} day left.", "{count} days left.", change.days_left)
-        )
+        if change.is_late:
+            left = _("The deadline has passed. Declare this change as soon as possible.")
+        else:
+            left = ngettext("{count} day left.", "{count} days left.", change.days_left)
         target = change.deadline.target
         rolled = change.deadline.rolled
-        moved = (
-            ""
-            if target == rolled
-            else _("The registry is closed that day, so you have until {date}.", date=format_short_date(rolled))
-        )
+        if target == rolled:
+            moved = ""
+        else:
+            moved = _("The registry is closed that day, so you have until {date}.", date=format_short_date(rolled))
         strip = ResultStrip(
             "bad" if change.is_late else "warn",
             _(
@@ -163,11 +161,10 @@ class CommitteeOverviewPage(QWidget):
         body = detail.body
         card = CardPanel(margins=(16, 10, 16, 12), spacing=6)
         count = len(detail.seats)
-        seats_text = (
-            ngettext("{count} person in office", "{count} persons in office", count)
-            if body.seats is None
-            else _("{count} of {seats} seats", count=count, seats=body.seats)
-        )
+        if body.seats is None:
+            seats_text = ngettext("{count} person in office", "{count} persons in office", count)
+        else:
+            seats_text = _("{count} of {seats} seats", count=count, seats=body.seats)
         is_short = body.seats is not None and count < body.seats
         edit = button(
             _("Committee settings"),
@@ -204,11 +201,12 @@ class CommitteeOverviewPage(QWidget):
         warnings.setVisible(detail.body.id in self._unfolded_ids)
 
     def _build_warning(self, warning: CommitteeWarning) -> QWidget:
-        action, name = (
-            (self.ratify_requested, _("Mark as ratified"))
-            if warning.kind is CommitteeWarningKind.TO_RATIFY
-            else (self.mandate_requested, _("Edit"))
-        )
+        if warning.kind is CommitteeWarningKind.TO_RATIFY:
+            action = self.ratify_requested
+            name = _("Mark as ratified")
+        else:
+            action = self.mandate_requested
+            name = _("Edit")
         return self._build_warning_row(_(warning.message, **warning.values), name, action.emit, warning.mandate_id)
 
     def _build_warning_row(self, text: str, name: str, emit: Callable[[int], None], mandate_id: int | None) -> QWidget:
@@ -260,13 +258,12 @@ def _bind_mandate_id(emit: Callable[[int], None], mandate_id: int) -> Callable[[
 def _format_term(seat: MandateRow) -> str:
     """Describe a mandate's term, e.g. « du 12/06/2024 au 12/06/2027 · lot 2 · coopté »."""
     end = seat.last_on
-    text = (
-        _("since {date}", date=format_short_date(seat.starts_on))
-        if end is None
-        else _("from {start} to {end}", start=format_short_date(seat.starts_on), end=format_short_date(end))
-    )
     if seat.starts_on == SINCE_ALWAYS:
         text = "" if end is None else _("until {date}", date=format_short_date(end))
+    elif end is None:
+        text = _("since {date}", date=format_short_date(seat.starts_on))
+    else:
+        text = _("from {start} to {end}", start=format_short_date(seat.starts_on), end=format_short_date(end))
     parts = [text] if text else []
     if seat.lot is not None:
         parts.append(_("renewal group {number}", number=seat.lot))

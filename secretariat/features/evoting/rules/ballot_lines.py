@@ -243,9 +243,12 @@ def _identify_voter(
         party_ids = (
             exact_ids.intersection(context.people.find_similar(names_and_emails)) if len(exact_ids) == 1 else exact_ids
         )
-    line.party_id = (
-        assigned_id if assigned_id in context.electors else next(iter(party_ids)) if len(party_ids) == 1 else None
-    )
+    if assigned_id in context.electors:
+        line.party_id = assigned_id
+    elif len(party_ids) == 1:
+        line.party_id = next(iter(party_ids))
+    else:
+        line.party_id = None
     if line.party_id is None:
         similar_ids = context.people.find_similar(texts)
         line.status = BallotStatus.UNKNOWN

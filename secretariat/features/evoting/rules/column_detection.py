@@ -299,7 +299,12 @@ def _are_votes(column: _Column, target: str, context: VoteImportContext, *, has_
         return bool(subject)
     if compute_share(parse_vote_choice, cells) >= 1 / 2 or (words and words <= _CHOICE_KEYWORDS):
         return True
-    for poll in [context.polls_by_key[key]] if key else context.open_polls if has_people else ():
+    polls = []
+    if key:
+        polls = [context.polls_by_key[key]]
+    elif has_people:
+        polls = list(context.open_polls)
+    for poll in polls:
         answers = [VoteAnswerParser({}).parse_cell(poll, subject, cell) for cell in set(cells)]
         if answers.count(None) * 2 <= len(answers):
             return True
@@ -354,7 +359,12 @@ def _propose_polls(columns: Sequence[_Column], context: VoteImportContext, curre
         are_ticks = all(is_yes_no(normalize_phrase(cell)) for cell in column.cells)
         if are_ticks and len(words) < 3 and not words & (_CHOICE_KEYWORDS - {"vote"}):
             return  # it may be a sign-off sheet
-        column.proposal = current_poll_key if current_poll_key in free else free[0] if len(free) == 1 else None
+        if current_poll_key in free:
+            column.proposal = current_poll_key
+        elif len(free) == 1:
+            column.proposal = free[0]
+        else:
+            column.proposal = None
         if words and words <= _CHOICE_KEYWORDS:
             column.meaning = column.proposal
     elif len(unnamed) == len(free):

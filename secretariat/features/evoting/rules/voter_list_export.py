@@ -62,6 +62,12 @@ def build_invited_voters(context: VoteImportContext) -> tuple[InvitedVoter, ...]
         )
         contact = context.contacts.get(party_id, VoterContact())
         proxy_holder = context.electors.get(holders.get(party_id, 0))
+        if party_id in holders:
+            status = VoterStatus.REPRESENTED
+        elif contact.email:
+            status = VoterStatus.LISTED
+        else:
+            status = VoterStatus.UNREACHED
         rows.append(
             InvitedVoter(
                 id=party_id,
@@ -72,11 +78,7 @@ def build_invited_voters(context: VoteImportContext) -> tuple[InvitedVoter, ...]
                 weight=elector.votes + sum(giver.votes for giver in givers),
                 givers=tuple(giver.name for giver in givers),
                 holder=proxy_holder.name if proxy_holder else "",
-                status=VoterStatus.REPRESENTED
-                if party_id in holders
-                else VoterStatus.LISTED
-                if contact.email
-                else VoterStatus.UNREACHED,
+                status=status,
             )
         )
     return tuple(sorted(rows, key=lambda row: (not row.givers, context.electors[row.id].sort_key)))

@@ -178,16 +178,24 @@ class EvotingDialog(ModalDialog):
         import_context = self._import_context
         preview = self.import_view.preview
         prepares = self.tabs.current() == PREPARE_TAB
-        self._pages.setCurrentWidget(self.export_view if prepares else self.import_view if preview else self._drop_page)
+        if prepares:
+            self._pages.setCurrentWidget(self.export_view)
+        elif preview:
+            self._pages.setCurrentWidget(self.import_view)
+        else:
+            self._pages.setCurrentWidget(self._drop_page)
         is_narrow = self.width() < theme.current().px(_NARROW_WIDTH)
         self.head.setContentsMargins(*((20, 8, 14, 6) if is_narrow else (26, 16, 20, 12)))
         self.form_footer.box.setContentsMargins(*((20, 8, 20, 8) if is_narrow else (26, 14, 26, 16)))
         for view in (self.export_view, self.import_view):
             view.arrange(is_narrow=is_narrow, shows_cards=self._shows_cards or not is_narrow)
         self.flip.setVisible(is_narrow and (prepares or preview is not None))
-        self.flip.setText(
-            _("Back to the list") if self._shows_cards else _("Steps to follow") if prepares else _("Result")
-        )
+        if self._shows_cards:
+            self.flip.setText(_("Back to the list"))
+        elif prepares:
+            self.flip.setText(_("Steps to follow"))
+        else:
+            self.flip.setText(_("Result"))
         is_over = import_context is not None and {poll.blocked_reason for poll in import_context.polls} == {
             VOTE_OVER_REASON
         }

@@ -86,11 +86,9 @@ def format_voter_name(line: BallotLine, import_context: VoteImportContext) -> st
     """Return the name of a line's voter, a likely name with a question mark, or « Unknown »."""
     if line.party_id is not None:
         return import_context.electors[line.party_id].name
-    return (
-        _("Unknown")
-        if line.likely_party_id is None
-        else _("{name}?", name=import_context.electors[line.likely_party_id].name)
-    )
+    if line.likely_party_id is None:
+        return _("Unknown")
+    return _("{name}?", name=import_context.electors[line.likely_party_id].name)
 
 
 def format_vote_time(line: BallotLine, cell: str, *, with_day: bool) -> str:
@@ -122,7 +120,12 @@ def format_answer_cell(line: BallotLine, column_index: int, import_context: Vote
         return _("Secret"), "lock", "text2"
     text = ", ".join(poll.count_labels[key].rpartition(" · ")[2] for key in ticks) or line.cells[column_index]
     is_against = ticks == (AGAINST,) or any(key.startswith("-") for key in ticks)
-    sign = "x" if is_against else "check" if ticks == (FOR,) or set(ticks) - poll.neutral_choices.keys() else "minus"
+    if is_against:
+        sign = "x"
+    elif ticks == (FOR,) or set(ticks) - poll.neutral_choices.keys():
+        sign = "check"
+    else:
+        sign = "minus"
     if line.status not in (BallotStatus.COUNTED, *UNRESOLVED_BALLOT_STATUSES) or sign == "minus":
         return text, sign, "text2"
     return text, sign, "bad" if is_against else "text"
@@ -149,11 +152,10 @@ def build_line_prompt(
         if elector.representative and elector.representative != name:
             name = _("{person}, of {member}", person=elector.representative, member=name)
         has_voted = any(other.party_id == line.likely_party_id for other in preview.lines)
-        hint = (
-            _("The name is similar, but this voter is already on another line.")
-            if has_voted
-            else _("The name is similar and this voter has not voted yet.")
-        )
+        if has_voted:
+            hint = _("The name is similar, but this voter is already on another line.")
+        else:
+            hint = _("The name is similar and this voter has not voted yet.")
         return (
             _("Are {who} and {name} the same person?", who=voter_label, name=name),
             f"{hint} {format_unresolved_impact(preview)}",

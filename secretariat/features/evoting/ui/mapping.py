@@ -196,11 +196,9 @@ class BallotLinesTable(CardPanel):
         with_day = len({ballot.at.date() for ballot in lines if ballot.at is not None}) > 1
 
         def cell(ballot: BallotLine) -> str:
-            return (
-                evoting_text.format_vote_time(ballot, ballot.cells[index], with_day=with_day)
-                if meaning == VoteColumnRole.TIME
-                else ballot.cells[index]
-            )
+            if meaning == VoteColumnRole.TIME:
+                return evoting_text.format_vote_time(ballot, ballot.cells[index], with_day=with_day)
+            return ballot.cells[index]
 
         width, least = _measure_widths(map(cell, lines), _PADDING, least)
         least = min(least, max(_IDENTITY_WIDTH, combo_width))  # The voter is shown anyway, so addresses shrink first.

@@ -187,7 +187,9 @@ def _format_totals_status(box: BallotBox, college: str, votes: int) -> tuple[str
     counts = box.counts.get(college, Counter())
     if box.poll.seats is not None:
         text = ngettext("{count} ballot", "{count} ballots", counts.get(BALLOT_COUNT_KEY, votes))
-        return text, "" if not counts else "bad" if find_totals_mismatch(box.poll, counts, votes) else "ok"
+        if not counts:
+            return text, ""
+        return text, "bad" if find_totals_mismatch(box.poll, counts, votes) else "ok"
     rest = votes - VoteTally.from_json(counts).total
     if rest < 0:
         return ngettext("{count} vote too many", "{count} votes too many", -rest), "bad"
@@ -195,6 +197,5 @@ def _format_totals_status(box: BallotBox, college: str, votes: int) -> tuple[str
         return ngettext("{count} vote left", "{count} votes left", rest), "warn" if counts else ""
     if not votes:
         return "", ""
-    return _("{at} of {count}", at=votes, count=votes), "warn" if find_totals_mismatch(
-        box.poll, counts, votes
-    ) else "ok"
+    tone = "warn" if find_totals_mismatch(box.poll, counts, votes) else "ok"
+    return _("{at} of {count}", at=votes, count=votes), tone

@@ -192,11 +192,10 @@ class VoterExportView(EvotingSplitView):
         count = counts["unreached"]
         message = ngettext("{count} voter has no e-mail address", "{count} voters have no e-mail address", count)
         may_give = import_context.live_meeting.statutes.proxies_allowed
-        detail = (
-            _("A voter without an e-mail address can give a proxy or vote at the meeting.")
-            if may_give
-            else _("A voter without an e-mail address can vote at the meeting.")
-        )
+        if may_give:
+            detail = _("A voter without an e-mail address can give a proxy or vote at the meeting.")
+        else:
+            detail = _("A voter without an e-mail address can vote at the meeting.")
         self.unreached.set_result("warn", message if count else "", detail)
         self._proxies.setVisible(may_give)
         self.proxies.setText(_format_proxies_note(import_context, counts["represented"]))
@@ -249,11 +248,9 @@ class VoterExportView(EvotingSplitView):
 
 def _describe_excluded_polls(import_context: VoteImportContext | None) -> Iterator[str]:
     """Yield a sentence per reason for which upcoming polls are left out of the questions."""
-    polls = (
-        [poll for poll in import_context.polls if poll.blocked_reason not in ("", VOTE_OVER_REASON)]
-        if import_context is not None
-        else []
-    )
+    if import_context is None:
+        return
+    polls = [poll for poll in import_context.polls if poll.blocked_reason not in ("", VOTE_OVER_REASON)]
     for reason in dict.fromkeys(poll.blocked_reason for poll in polls):
         titles = [poll.title for poll in polls if poll.blocked_reason == reason]
         yield ngettext(

@@ -247,6 +247,12 @@ class ConvocationBuilder:
                     sentence += " " + _("The proxy form is only for a guardian who cannot come.")
                 closing = (sentence, *closing)
         giver = self._proxy.render_part("giver", values) if self._allows_proxies else ()
+        member_lines = []
+        if row.number and not self.draft.meeting.is_informal:
+            member_lines.append(_("Member no. {number} · {votes}", number=row.number, votes=votes))
+        proxy_token = ""
+        if self._has_codes and (row.may_vote or row.counts_without_vote) and row.number:
+            proxy_token = self.build_proxy_token(row)
         return ConvocationRecipient(
             address_lines=row.address_lines or (row.name,),
             salutation=opening[0] if opening else "",
@@ -254,19 +260,13 @@ class ConvocationBuilder:
             closing=closing,
             has_proxy_form=not is_too_young_to_vote(row.reasons),
             reference_lines=(
-                *(
-                    (_("Member no. {number} · {votes}", number=row.number, votes=votes),)
-                    if row.number and not self.draft.meeting.is_informal
-                    else ()
-                ),
+                *member_lines,
                 *filter(None, notes),
             ),
             giver="\n".join(giver),
             number_text=number,
             votes_text=votes,
-            proxy_token=self.build_proxy_token(row)
-            if self._has_codes and (row.may_vote or row.counts_without_vote) and row.number
-            else "",
+            proxy_token=proxy_token,
         )
 
     def build_values(self, row: RecipientRow) -> dict[str, Any]:
@@ -370,6 +370,12 @@ def build_common_values(
     proxies_article = statutes.articles.get("proxies_allowed", "")
     if allows_proxies:
         proxies_article = statutes.articles.get("max_proxies", "") or proxies_article
+    if proxies is None:
+        max_proxies = ""
+    else:
+        max_proxies = capitalise_first(
+            ngettext("{count} proxy", "{count} proxies", proxies, shown=spell_out_number(proxies))
+        )
     return {
         **build_association_values(association, draft.issued_on, by_email=options.by_email),
         **build_meeting_values(meeting),
@@ -393,9 +399,7 @@ def build_common_values(
         "keeps_proxies": statutes.keeps_proxies,
         "members_only": statutes.proxies_members_only,
         "proxies_due": format_deadline(due_on, meeting.proxies_due_at) or _("the day of the meeting"),
-        "max_proxies": ""
-        if proxies is None
-        else capitalise_first(ngettext("{count} proxy", "{count} proxies", proxies, shown=spell_out_number(proxies))),
+        "max_proxies": max_proxies,
         "blank_rule": _format_blank_proxy_rule(statutes, proxies_article, allows_proxies=allows_proxies),
         "documents": ", ".join(
             document.title for document in meeting.documents if document.state is DocumentState.ATTACHED

@@ -168,11 +168,9 @@ class ConvocationLetters(Correspondence):
         if not by_email:
             return letter
         subject = render_subject(self.subject, letters.build_values(row))
-        link = (
-            (LetterLink(label=_("Join the meeting by video"), address=meeting.video_link),)
-            if meeting.video_link
-            else ()
-        )
+        link: tuple[LetterLink, ...] = ()
+        if meeting.video_link:
+            link = (LetterLink(label=_("Join the meeting by video"), address=meeting.video_link),)
         opening, *others = letter.parts
         if self.is_erratum:
             subject = _("Corrected: {subject}", subject=subject)
@@ -301,25 +299,36 @@ def build_convocation_letters(
     allows_proxies = meeting.kind in ASSEMBLIES and meeting.statutes.proxies_allowed
     letter_label = _("Convocation and proxy form") if allows_proxies else _("Convocation")
     template = get_convocation_template(is_informal=meeting.is_informal)
+    if is_erratum:
+        title = _("Send a corrected convocation {to_meeting}", to_meeting=to_meeting)
+    else:
+        title = _("Convene {to_meeting}", to_meeting=to_meeting)
+    when = format_meeting_time(meeting.held_on, meeting.starts)
+    if not meeting.shows_deadline:
+        subtitle = when
+    elif meeting.sending.is_advised:
+        subtitle = _(
+            "{when} · recommended sending date: {last} at the latest",
+            when=when,
+            last=format_long_date(meeting.sending.last_on),
+        )
+    else:
+        subtitle = _("{when} · send by {last}", when=when, last=format_long_date(meeting.sending.last_on))
+    obstacle = ""
+    if meeting.gaps:
+        obstacle = _(
+            "The convocation is missing {what}. Add this information, then try again.",
+            what=format_convocation_gaps(meeting.gaps),
+        )
     return ConvocationLetters(
         template=template,
         subject=subject,
         body=draft.templates[template.name],
-        title=_("Convene {to_meeting}", to_meeting=to_meeting)
-        if not is_erratum
-        else _("Send a corrected convocation {to_meeting}", to_meeting=to_meeting),
+        title=title,
         called=" · ".join(
             filter(None, (_("Convocation {to_meeting}", to_meeting=to_meeting), _("corrected") if is_erratum else ""))
         ),
-        subtitle=_(
-            N_("{when} · recommended sending date: {last} at the latest")
-            if meeting.sending.is_advised
-            else N_("{when} · send by {last}"),
-            when=format_meeting_time(meeting.held_on, meeting.starts),
-            last=format_long_date(meeting.sending.last_on),
-        )
-        if meeting.shows_deadline
-        else format_meeting_time(meeting.held_on, meeting.starts),
+        subtitle=subtitle,
         about_table=Meeting.__tablename__,
         about_id=meeting.id,
         is_erratum=is_erratum,
@@ -335,12 +344,7 @@ def build_convocation_letters(
             *(Enclosure(key=f"document-{id_}", label=titles[id_], is_personal=False) for id_ in documents),
             Enclosure(key=_CALENDAR_KEY, label=_("Date for the calendar"), is_personal=False, is_email_only=True),
         ),
-        obstacle=_(
-            "The convocation is missing {what}. Add this information, then try again.",
-            what=format_convocation_gaps(meeting.gaps),
-        )
-        if meeting.gaps
-        else "",
+        obstacle=obstacle,
         remedy=_find_remedy(draft),
         draft=draft,
         documents={**files, _CALENDAR_KEY: date_file},

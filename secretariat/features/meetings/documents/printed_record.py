@@ -54,6 +54,10 @@ def build_minutes_document(draft: MinutesDraft) -> MinutesContent:
 def build_attendance_document(draft: MinutesDraft) -> AttendanceSheetContent:
     """Build the attendance sheet to sign at check-in; the caller adds the attendee rows (AG-32)."""
     meeting = draft.meeting
+    if draft.association.member_kind.has_organisations:
+        headings = None
+    else:
+        headings = (_("Surname and first name"), _("Votes held"), _("Signature, or represented by"))
     return AttendanceSheetContent(
         letterhead=build_letterhead(draft.association, draft.logo),
         title=_("Attendance sheet {of_meeting}", of_meeting=format_of_meeting(meeting.kind, meeting.title)),
@@ -62,9 +66,7 @@ def build_attendance_document(draft: MinutesDraft) -> AttendanceSheetContent:
             meeting.place or meeting.video_link,
         ),
         rows=(),
-        headings=None
-        if draft.association.member_kind.has_organisations
-        else (_("Surname and first name"), _("Votes held"), _("Signature, or represented by")),
+        headings=headings,
         spare_line_count=_SPARE_LINES,
         totals=(
             (pgettext("total", "Present"), ""),

@@ -288,12 +288,13 @@ def format_fingerprint_citation(name: str, fingerprint: str) -> str:
 
 def extract_fingerprints(page: str) -> list[FingerprintEvidence]:
     """Find the fingerprints in the text of a page or e-mail, including quoted replies."""
-    return [
-        FingerprintEvidence(fingerprint=match["own"], page=page)
-        if match["own"]
-        else FingerprintEvidence(fingerprint=_strip_separators(match["quoted"]))
-        for match in _PRINTED.finditer(page)
-    ]
+    evidence = []
+    for match in _PRINTED.finditer(page):
+        if match["own"]:
+            evidence.append(FingerprintEvidence(fingerprint=match["own"], page=page))
+        else:
+            evidence.append(FingerprintEvidence(fingerprint=_strip_separators(match["quoted"])))
+    return evidence
 
 
 def parse_typed_fingerprint(text: str) -> FingerprintEvidence:

@@ -65,6 +65,9 @@ def load_meeting_plan(session: Session, meeting: Meeting, today: date) -> Meetin
     )
     candidates = select(func.count()).where(Candidate.election_id.in_(elections), Candidate.withdrawn_at.is_(None))
     proxies = select(func.count()).where(Proxy.meeting_id == meeting.id, Proxy.withdrawn_at.is_(None))
+    second = None
+    if meeting.state is MeetingState.QUORUM_FAILED:
+        second = load_second_meeting_window(session, meeting, today)
     return copy_fields(
         MeetingPlan,
         meeting,
@@ -73,9 +76,7 @@ def load_meeting_plan(session: Session, meeting: Meeting, today: date) -> Meetin
         deadlines=deadlines,
         candidate_count=session.scalar(candidates) or 0 if elections else 0,
         proxy_count=session.scalar(proxies) or 0,
-        second=load_second_meeting_window(session, meeting, today)
-        if meeting.state is MeetingState.QUORUM_FAILED
-        else None,
+        second=second,
         to_write=tuple(item.title for item in unprepared if not is_election(item) and not item.details.strip()),
         to_elect=tuple(item.title for item in unprepared if is_election(item)),
     )

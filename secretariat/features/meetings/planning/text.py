@@ -53,11 +53,10 @@ def format_late_warning(deadline: MeetingDeadline) -> str:
         return _("Under the statutes, the deadline for candidacies is {date}.", date=format_date(deadline.ruled_on))
     actual_notice = ngettext("{count} day", "{count} days", deadline.notice_given)
     required = ngettext("{count} month", "{count} months", deadline.months) if deadline.months else deadline.days
-    requirement = (
-        _("{article} requires {days}", article=format_article(deadline.article), days=required)
-        if deadline.article
-        else _("the statutes require {days}", days=required)
-    )
+    if deadline.article:
+        requirement = _("{article} requires {days}", article=format_article(deadline.article), days=required)
+    else:
+        requirement = _("the statutes require {days}", days=required)
     if deadline.status is DeadlineStatus.DONE:
         return _(
             "The convocation was sent too late. The notice was {given}, but {asks}.",
@@ -69,17 +68,19 @@ def format_late_warning(deadline: MeetingDeadline) -> str:
     )
 
 
+def _format_days(count: int, *, is_clear: bool) -> str:
+    if is_clear:
+        return ngettext("{count} clear day", "{count} clear days", count)
+    return ngettext("{count} day", "{count} days", count)
+
+
 def format_deadline_rule(deadline: MeetingDeadline, held_on: date) -> str:
     """Describe the rule behind a deadline, e.g. « 15 jours francs avant le 17 juin 2027 (art. 9) »."""
     if deadline.step is PlanningStep.MEETING:
         return ""
     if deadline.is_chosen:
         return _("Date chosen for this meeting")
-    days = (
-        ngettext("{count} clear day", "{count} clear days", deadline.days)
-        if deadline.is_clear
-        else ngettext("{count} day", "{count} days", deadline.days)
-    )
+    days = _format_days(deadline.days, is_clear=deadline.is_clear)
     days = append_safety_day(days, deadline.is_cautious)
     text = _("{days} before {date}", days=days, date=format_date(held_on))
     if deadline.on != deadline.raw_on:
@@ -117,11 +118,7 @@ def format_second_meeting_dates(second: SecondMeetingWindow) -> str:
             "Your statutes set no waiting period before a second meeting. The notice period is the same as for "
             "the first."
         )
-    days = (
-        ngettext("{count} clear day", "{count} clear days", second.gap_days)
-        if second.is_clear
-        else ngettext("{count} day", "{count} days", second.gap_days)
-    )
+    days = _format_days(second.gap_days, is_clear=second.is_clear)
     text = _(
         "{days} after {date}, that is from {earliest}",
         days=capitalise_first(append_safety_day(days, second.is_cautious)),

@@ -157,6 +157,7 @@ def evaluate_proxies(
     overruled_ids = [proxy.id for proxy in received if proxy.overruled_at is not None and proxy.overruled_at <= at]
     waived = _waive_defects(overruled_ids, statuses)
     _apply_presence(received, holders, statuses, context, at)
+    # An absent holder becomes a defect only once nobody else can arrive, so the first pass could not waive it.
     if context.is_over:
         waived = _waive_defects(overruled_ids, statuses) | waived
     return tuple(
@@ -215,6 +216,7 @@ def _compute_giver_status(proxy: ReceivedProxy, context: ProxyContext, at: datet
         return ProxyStatus.FORBIDDEN
     if proxy.giver_id not in context.voter_ids and proxy.giver_id not in context.non_voting_giver_ids:
         return ProxyStatus.GIVER_REFUSED
+    # A stay that ended before the proxy was received does not cancel it: a member may give one on leaving.
     came_since = any(
         stay.arrived_at <= at and (stay.left_at is None or stay.left_at > proxy.received_at)
         for stay in context.stays.get(proxy.giver_id, ())
@@ -289,6 +291,7 @@ def _apply_limits(
             by_holder[holder].append(proxy)
     kept_at_opening: set[int] = set()
     if is_open and opened_at is not None and at > opened_at:
+        # Statuses are not stored (decision 017). The recursion ends there, since ``at`` is then the opening.
         status_at_opening = {
             judged.proxy_id: judged.standing for judged in evaluate_proxies(received, context, opened_at)
         }

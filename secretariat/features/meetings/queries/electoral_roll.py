@@ -129,13 +129,14 @@ def _build_entries(
     if statutes.one_vote_each:
         members = [voter if voter.votes <= 1 else replace(voter, votes=1) for voter in members]
     children = load_children(session, statutes.voting_age, meeting.held_on)
+
+    def add_guardian(voter: Voter) -> Voter:
+        if child := children.get(voter.party_id):
+            return replace(voter, is_under_age=True, is_female=child.is_female, representative=child.guardian)
+        return voter
+
     return build_electoral_roll(
-        (
-            replace(voter, is_under_age=True, is_female=child.is_female, representative=child.guardian)
-            if (child := children.get(voter.party_id))
-            else voter
-            for voter in members
-        ),
+        (add_guardian(voter) for voter in members),
         reference_on=reference_on,
         requires_up_to_date=statutes.requires_up_to_date,
         seniority_months=statutes.voting_seniority_months,

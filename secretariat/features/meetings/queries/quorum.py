@@ -50,6 +50,7 @@ def load_meeting_quorum(
     opening = load_opening_snapshot(session, meeting, detail)
     if not is_coming:
         return opening.quorum
+    # Before the meeting, a forecast must also count the proxies whose holder has yet to arrive.
     expected = {
         proxy.giver_id: proxy.holder_id for proxy in opening.evaluated_proxies if proxy.standing in VALID_PROXY_STATUSES
     }

@@ -5,8 +5,7 @@ from __future__ import annotations
 from dataclasses import dataclass
 from datetime import date, timedelta
 
-from secretariat.core.i18n import N_
-from secretariat.core.i18n import Reason as Reason
+from secretariat.core.i18n import N_, Reason
 from secretariat.features.association.rules import (
     NoticeMode,
     Statutes,

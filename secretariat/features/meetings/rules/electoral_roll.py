@@ -9,8 +9,7 @@ from fractions import Fraction
 from typing import Any
 
 from secretariat.core.date_parsing import add_months
-from secretariat.core.i18n import N_, get_choice_labels
-from secretariat.core.i18n import Reason as Reason
+from secretariat.core.i18n import N_, Reason, get_choice_labels
 from secretariat.features.association.rules import (
     Statutes,
     VotingRightsCutoff,
@@ -221,6 +220,7 @@ def _build_entry(
         reasons.append((_SUSPENDED, {}))
     if requires_up_to_date and voter.is_voting_category and voter.unpaid is not None:
         reasons.append(voter.unpaid)
+    # Decided before the guardian's note joins the reasons, because that note does not remove the vote.
     may_vote = not reasons
     if voter.is_under_age and not is_too_young_to_vote(reasons):
         note = _GUARDIAN_NOTES[voter.is_female, bool(voter.representative)]

@@ -6,7 +6,6 @@ from collections.abc import Iterable
 from dataclasses import dataclass
 from fractions import Fraction
 
-from secretariat.core.i18n import Reason as Reason
 from secretariat.features.association.rules import (
     QuorumBase,
     Statutes,
@@ -60,6 +59,7 @@ def compute_quorum_figures(roll: Iterable[RollEntry], statutes: Statutes) -> Quo
     entries = tuple(roll)
     voters = [entry for entry in entries if entry.may_vote]
     votes = sum(entry.votes for entry in voters)
+    # A late payer loses the vote but is still a member, so a quorum of all the members includes them.
     non_voter_ids = [
         entry.party_id
         for entry in entries
@@ -74,6 +74,7 @@ def compute_quorum_figures(roll: Iterable[RollEntry], statutes: Statutes) -> Quo
         share = compute_quorum_threshold(base, fraction, statutes.quorum_is_strict)
         threshold = clamp_quorum(share, base, statutes.quorum_floor, statutes.quorum_cap, statutes.quorum_floor_halved)
     counts_remote = statutes.quorum_counts_remote or threshold is None
+    # Statutes that are silent on video do not forbid it: it counts until the chair decides (decision 017).
     is_remote_assumed = not counts_remote and not statutes.specifies("remote_allowed", "quorum_counts_remote")
     return QuorumFigures(
         counts_remote=counts_remote or is_remote_assumed,

@@ -5,7 +5,6 @@ from __future__ import annotations
 import enum
 
 from secretariat.core.i18n import N_, TextChoices
-from secretariat.core.i18n import Reason as Reason
 from secretariat.features.association.rules import (
     MeetingKind,
 )

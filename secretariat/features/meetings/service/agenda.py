@@ -222,11 +222,10 @@ def insert_agenda_item(unit: WriteUnit, meeting: Meeting, item: MeetingAgendaIte
 
 def _find_default_index(items: Sequence[MeetingAgendaItem], new: MeetingAgendaItem) -> int:
     """Return the index at the end of the item's part, before formalities and other business."""
-    closing = (
-        _CLOSING_SUBJECTS[_CLOSING_SUBJECTS.index(new.subject) + 1 :]
-        if new.subject in _CLOSING_SUBJECTS
-        else _CLOSING_SUBJECTS
-    )
+    if new.subject in _CLOSING_SUBJECTS:
+        closing = _CLOSING_SUBJECTS[_CLOSING_SUBJECTS.index(new.subject) + 1 :]
+    else:
+        closing = _CLOSING_SUBJECTS
     index = len(items)
     while index and (items[index - 1].subject in closing or _comes_later(items[index - 1], new)):
         index -= 1

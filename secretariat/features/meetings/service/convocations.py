@@ -90,6 +90,11 @@ class ConvocationActions(MeetingsServiceBase, LetterServiceBase):
             association = association_queries.load_association_detail(unit.session)
             # These letters are sent today at the earliest, even if others were sent before.
             sending = compute_convocation_deadline(detail.held_on, detail.statutes, association.territory, detail.today)
+            extraordinary = None
+            if meeting.kind is MeetingKind.MIXED:
+                extraordinary = association_queries.load_statutes_on(
+                    unit.session, MeetingKind.EXTRAORDINARY, meeting.held_on
+                )
             return ConvocationDraft(
                 meeting=replace(detail, sending=sending),
                 association=association,
@@ -102,11 +107,7 @@ class ConvocationActions(MeetingsServiceBase, LetterServiceBase):
                 ),
                 failed_on=find_failed_quorum_date(unit.session, meeting),
                 departing=load_departing_members(unit.session, meeting),
-                extraordinary=(
-                    association_queries.load_statutes_on(unit.session, MeetingKind.EXTRAORDINARY, meeting.held_on)
-                    if meeting.kind is MeetingKind.MIXED
-                    else None
-                ),
+                extraordinary=extraordinary,
                 templates={
                     template.name: association_queries.load_template_body(unit.session, template.name)
                     for template in (get_convocation_template(is_informal=detail.is_informal), PROXY)

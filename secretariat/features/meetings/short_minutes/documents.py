@@ -48,11 +48,10 @@ def build_short_minutes_document(
     if signed_on is not None:
         state = format_version_line(earlier, signed_on)
         day = format_date(signed_on)
-        parts.append(
-            _("Written in {city}, on {date}.", city=escape_markdown_inline(association.city), date=day)
-            if association.city
-            else _("Written on {date}.", date=day)
-        )
+        if association.city:
+            parts.append(_("Written in {city}, on {date}.", city=escape_markdown_inline(association.city), date=day))
+        else:
+            parts.append(_("Written on {date}.", date=day))
         signers = [
             DocumentSignatory(role=person.title, name=person.name)
             for person in content.people
@@ -100,12 +99,12 @@ def _format_person(person: ListedPerson) -> str:
 
 def _iter_attendance_lines(page: ShortMinutesPage) -> Iterator[str]:
     void_ids = {proxy.giver_id for _name, proxy in page.void_proxies}
-    listed = [
-        replace(person, presence=AttendanceStatus.ABSENT, represented_by="")
-        if person.represented_by and person.party_id in void_ids
-        else person
-        for person in page.content.people
-    ]
+    listed = []
+    for person in page.content.people:
+        if person.represented_by and person.party_id in void_ids:
+            listed.append(replace(person, presence=AttendanceStatus.ABSENT, represented_by=""))
+        else:
+            listed.append(person)
     members = [person for person in listed if not person.is_guest]
     present = [person for person in members if person.is_present]
     guests = [person for person in listed if person.is_guest and person.is_present]

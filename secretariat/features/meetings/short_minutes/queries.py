@@ -113,15 +113,17 @@ def load_page(session: Session, meeting: Meeting) -> ShortMinutesPage:
     proxies = {} if is_new else _load_proxies(session, meeting)
     names = {person.party_id: person.name for person in people}
     people = [_add_holder(session, person, proxies.get(person.party_id), names) for person in people]
+    if minutes and versions:
+        followed = read_followed_tasks(minutes)
+    else:
+        followed = _load_followed_tasks(session, meeting, earlier)
     content = ShortMinutes(
         body=body,
         held_on=meeting.held_on,
         starts=model.starts,
         place=format_place(model),
         people=tuple(people),
-        followed=read_followed_tasks(minutes)
-        if minutes and versions
-        else _load_followed_tasks(session, meeting, earlier),
+        followed=followed,
         text="\n".join(topics) if minutes is None else minutes.body,
     )
     bodies = load_bodies(session)

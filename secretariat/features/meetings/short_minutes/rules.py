@@ -41,7 +41,11 @@ class TodoLine:
 def find_line_mark(line: str) -> str:
     """Return the mark of a plain line that starts with « Décision : » or « À faire : », else an empty string."""
     match = _LABEL.match(line)
-    return "" if match is None else DECISION_MARK if match["decision"] else TODO_MARK
+    if match is None:
+        return ""
+    if match["decision"]:
+        return DECISION_MARK
+    return TODO_MARK
 
 
 def read_topic_number(line: str) -> int | None:

@@ -194,13 +194,15 @@ def preview_answer_effects(
     assemblies = select(Meeting).where(Meeting.kind.in_(ASSEMBLIES), Meeting.state != MeetingState.CANCELLED)
     latest = session.scalars(assemblies.order_by(Meeting.held_on.desc())).all()
     last = next((assembly for assembly in latest if assembly.statutes is not None), None)
+    if answer is None:
+        after = before
+    else:
+        after = calculator.compute_for_rules((*recorded, *answer.iter_rule_commands()), held_on, meeting)
     return StatuteEffectsPreview(
         title=meeting.title if meeting else "",
         held_on=held_on,
         before=before,
-        after=before
-        if answer is None
-        else calculator.compute_for_rules((*recorded, *answer.iter_rule_commands()), held_on, meeting),
+        after=after,
         frozen_held_on=last.held_on if last else None,
         frozen=calculator.compute_for_meeting(last) if last else {},
     )

@@ -130,11 +130,10 @@ def _describe_quorum(key: str, title: str, roll: Sequence[RollEntry], rules: Sta
     if figures.threshold is None or figures.fraction is None:
         return _build_effect(key, title, _("no quorum"), "", rules, "quorum")
     count = figures.threshold
-    value = (
-        ngettext("{count} vote", "{count} votes", count)
-        if figures.counts_votes
-        else ngettext("{count} member", "{count} members", count)
-    )
+    if figures.counts_votes:
+        value = ngettext("{count} vote", "{count} votes", count)
+    else:
+        value = ngettext("{count} member", "{count} members", count)
     detail = _("{share}, of {count}", share=format_quorum_share(figures), count=figures.base)
     if bounds := format_quorum_bounds(figures.floor, figures.cap):
         detail += bounds
@@ -147,11 +146,10 @@ def _describe_quorum(key: str, title: str, roll: Sequence[RollEntry], rules: Sta
 
 def _describe_second_meeting(scenario: StatutesScenario, rules: Statutes) -> StatuteEffect:
     quorum = _describe_quorum("second", "", scenario.roll, rules.for_second_meeting())
-    detail = (
-        _("from {day} on", day=_format_date(compute_earliest_second_meeting(scenario.held_on, rules)))
-        if rules.second_gap_days
-        else ""
-    )
+    if rules.second_gap_days:
+        detail = _("from {day} on", day=_format_date(compute_earliest_second_meeting(scenario.held_on, rules)))
+    else:
+        detail = ""
     return _build_effect("second", _("Second assembly"), quorum.value, detail, rules, "second_without_quorum")
 
 

@@ -230,20 +230,19 @@ def format_sending_deadline(limit: ConvocationDeadline, held_on: date) -> str:
     if not limit.is_late:
         return text
     actual_notice = ngettext("{count} day", "{count} days", limit.notice_given)
-    warning = (
-        _(
+    if limit.article:
+        warning = _(
             "If you send the convocation today, the notice will be {given}, but {article} requires {asked}.",
             given=actual_notice,
             article=format_article(limit.article),
             asked=required_notice,
         )
-        if limit.article
-        else _(
+    else:
+        warning = _(
             "If you send the convocation today, the notice will be {given}, but the statutes require {asked}.",
             given=actual_notice,
             asked=required_notice,
         )
-    )
     return f"{text} {warning}"
 
 
@@ -294,11 +293,9 @@ def format_quorum_share(figures: QuorumFigures) -> str:
     if figures.is_plus_one:
         return _("half plus one")
     fraction_label = format_fraction(figures.fraction)
-    return (
-        _("more than {fraction}", fraction=fraction_label)
-        if figures.is_strict
-        else _("at least {fraction}", fraction=fraction_label)
-    )
+    if figures.is_strict:
+        return _("more than {fraction}", fraction=fraction_label)
+    return _("at least {fraction}", fraction=fraction_label)
 
 
 def format_quorum_bounds(floor: int | None, cap: int | None) -> str:
@@ -381,11 +378,9 @@ def format_majorities(statutes: Statutes, dissolving: Statutes | None) -> str:
 
 def format_second_meeting_delay(statutes: Statutes) -> str:
     """Format the minimum delay between a failed quorum and the second meeting, if any (AG-11)."""
-    return (
-        format_day_count(statutes.second_gap_days, is_clear=statutes.specifies_clear_days)
-        if statutes.second_gap_days
-        else ""
-    )
+    if statutes.second_gap_days:
+        return format_day_count(statutes.second_gap_days, is_clear=statutes.specifies_clear_days)
+    return ""
 
 
 def explain_quorum(figures: QuorumFigures) -> tuple[str, ...]:

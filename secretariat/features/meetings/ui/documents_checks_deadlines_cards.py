@@ -132,11 +132,10 @@ class DocumentsCard(CardPanel):
         name.setSizePolicy(QSizePolicy.Policy.Minimum, QSizePolicy.Policy.Fixed)
         name.clicked.connect(lambda _checked=False: self._show_menu(name, document))
         name.setAccessibleDescription(_("Attached") if is_attached else _("Expected"))
-        pill = (
-            Pill(_("Attached"), "ok", "done", small=True)
-            if is_attached
-            else Pill(_("Expected"), "warn", "part", small=True)
-        )
+        if is_attached:
+            pill = Pill(_("Attached"), "ok", "done", small=True)
+        else:
+            pill = Pill(_("Expected"), "warn", "part", small=True)
         return wrap_layout(row(name, None, pill, spacing=4))
 
     def _show_menu(self, anchor: QPushButton, document: DocumentRow) -> None:
@@ -236,11 +235,10 @@ def _evaluate_rules(detail: MeetingDetail, plan: MeetingPlan | None) -> list[tup
         article = detail.statutes.articles.get("convening_organ", "")
         checks.append(("info", "text2", _("Convened by {who}", who=detail.convened_by), article))
     if detail.video_link and not detail.statutes.remote_allowed:
-        reason = (
-            _("The chair decides whether members attending by video count towards the quorum.")
-            if detail.statutes.allows_remote
-            else _("Your statutes do not allow attendance by video.")
-        )
+        if detail.statutes.allows_remote:
+            reason = _("The chair decides whether members attending by video count towards the quorum.")
+        else:
+            reason = _("Your statutes do not allow attendance by video.")
         checks.append(("alert", "warn", _("The recorded rules do not provide for video attendance"), reason))
     if detail.latest_on is not None and detail.held_on > detail.latest_on:
         checks.append(

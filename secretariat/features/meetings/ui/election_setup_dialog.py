@@ -274,11 +274,9 @@ class ElectionSetupDialog(ModalDialog):
         if is_first:
             self.enable_draft(self._context.drafts, f"election:{self._item.id}", self.form)
             self.person.setFocus()
-        candidates = (
-            []
-            if election is None
-            else [candidate for candidate in election.candidates if candidate.withdrawn_at is None]
-        )
+        candidates = []
+        if election is not None:
+            candidates = [candidate for candidate in election.candidates if candidate.withdrawn_at is None]
         self.count.setText(ngettext("{count} candidate", "{count} candidates", len(candidates)))
         clear_layout(self._rows)
         for candidate in candidates:

@@ -54,6 +54,11 @@ _EXPORTED_VOTE_COLUMNS = (
 
 
 def _build_columns(has_organisations: bool) -> tuple[TableColumn, ...]:
+    def format_representative_cell(line: _RollTableRow) -> str:
+        if has_organisations:
+            return format_representative(line.entry.representative, line.entry.reasons)
+        return line.entry.representative
+
     columns = (
         TableColumn(
             key="number",
@@ -75,11 +80,7 @@ def _build_columns(has_organisations: bool) -> tuple[TableColumn, ...]:
         TableColumn(
             key="representative",
             title=lambda: _("Representative") if has_organisations else _("Legal guardian"),
-            text=lambda line: (
-                format_representative(line.entry.representative, line.entry.reasons)
-                if has_organisations
-                else line.entry.representative
-            ),
+            text=format_representative_cell,
             width=160,
             min_width=92,
             stretch=1,

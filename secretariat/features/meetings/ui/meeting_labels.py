@@ -47,11 +47,9 @@ def format_short_title(row: MeetingRow | MeetingDetail) -> str:
 def format_list_subtitle(row: MeetingRow) -> str:
     """Format a meeting's time and venue or, once it is past or has minutes, the state of its minutes."""
     if row.is_past or row.minutes_state is not MinutesState.NONE:
-        return (
-            format_minutes_state(row.minutes_state, row.has_short_minutes)
-            if row.state is not MeetingState.CANCELLED
-            else _("Cancelled")
-        )
+        if row.state is MeetingState.CANCELLED:
+            return _("Cancelled")
+        return format_minutes_state(row.minutes_state, row.has_short_minutes)
     venue = row.place or (_("by video link") if row.has_video else "")
     if row.place and row.has_video:
         venue = _("{place} and video", place=row.place)
@@ -228,7 +226,11 @@ def is_held_today(meeting: MeetingDetail) -> bool:
 
 
 def _get_step_state(is_done: bool | None, is_current: bool) -> StepState:
-    return "done" if is_done else "current" if is_current else "later"
+    if is_done:
+        return "done"
+    if is_current:
+        return "current"
+    return "later"
 
 
 def _format_convocation_status(meeting: MeetingDetail, is_convened: bool) -> str:

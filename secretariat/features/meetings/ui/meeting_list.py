@@ -98,7 +98,13 @@ class MeetingDelegate(QStyledItemDelegate):
             return
         is_selected = bool(option.state & QStyle.StateFlag.State_Selected)
         is_hovered = bool(option.state & QStyle.StateFlag.State_MouseOver)
-        painter.fillRect(box, look.color("selected" if is_selected else "hover" if is_hovered else "surface"))
+        if is_selected:
+            background = "selected"
+        elif is_hovered:
+            background = "hover"
+        else:
+            background = "surface"
+        painter.fillRect(box, look.color(background))
         if is_selected:
             painter.fillRect(QRect(box.left(), box.top(), 3, box.height()), look.color("accent"))
         model = index.model()
@@ -148,7 +154,13 @@ class MeetingDelegate(QStyledItemDelegate):
         for text, font, part in lines:
             height = (box.height() - 2 * margin) * part // parts
             painter.setFont(look.font(font))
-            painter.setPen(look.color("accent_text" if is_selected else "text" if font == "sub" else "text2"))
+            if is_selected:
+                color = "accent_text"
+            elif font == "sub":
+                color = "text"
+            else:
+                color = "text2"
+            painter.setPen(look.color(color))
             flags = int(Qt.AlignmentFlag.AlignCenter) | int(Qt.TextFlag.TextDontClip)
             painter.drawText(QRect(box.left() + 12, top, 42, height), flags, text)
             top += height
@@ -292,7 +304,9 @@ class MeetingList(QFrame):
 
     def _apply_filters(self, keep_id: int | None = None) -> None:
         current = self.current()
-        wanted = keep_id if keep_id is not None else current.id if current else None
+        wanted = keep_id
+        if wanted is None and current:
+            wanted = current.id
         query = self.search.text()
         kind = self._kind or self.chips.current()
         matches = [

@@ -128,11 +128,12 @@ class MeetingQuorumCard(CardPanel):
         self.legend.setVisible(bool(attending_count))
         self.heading.text.setText(_("Quorum") if attending_count or quorum.threshold is None else _("Quorum to reach"))
         self.article.setText(_("{article} of the statutes", article=quorum.article) if quorum.article else "")
-        figure, caption = (
-            (str(attending_count), _("for {needed} required", needed=needed))
-            if attending_count
-            else (str(needed), _("required of {base}", base=quorum.base))
-        )
+        if attending_count:
+            figure = str(attending_count)
+            caption = _("for {needed} required", needed=needed)
+        else:
+            figure = str(needed)
+            caption = _("required of {base}", base=quorum.base)
         sentence = format_quorum_summary(quorum)
         self.gauge.set_gauge(
             labelled_parts,
@@ -594,11 +595,10 @@ class MeetingView(QFrame):
         names = list(minors_without_guardian.values())
         self._minor_id = next(iter(minors_without_guardian), 0)
         title = ngettext("{count} minor has no legal guardian", "{count} minors have no legal guardian", len(names))
-        advice = (
-            _("Enter the legal guardian before convening: {names}.", names=format_truncated_names(names))
-            if names
-            else ""
-        )
+        if names:
+            advice = _("Enter the legal guardian before convening: {names}.", names=format_truncated_names(names))
+        else:
+            advice = ""
         self.guardian_warning.set_result("warn", title if names else "", advice)
         self.guardian_warning.setVisible(bool(names))
 

@@ -50,11 +50,11 @@ def purge_removed_vote_imports(unit: WriteUnit, owner: InstrumentedAttribute[int
         if row.get(owner.key) == id_
     }
     removed_ids = {import_id for import_id in ids if session.get(OnlineVote, import_id) is None}
-    files = (
-        [(entry, row) for entry, file_id, row in _load_journalled_rows(session, OnlineVote) if file_id in removed_ids]
-        if removed_ids
-        else []
-    )
+    if not removed_ids:
+        return
+    files = [
+        (entry, row) for entry, file_id, row in _load_journalled_rows(session, OnlineVote) if file_id in removed_ids
+    ]
     if not files:
         return
     entries = {entry for entry, _row in files}

@@ -105,11 +105,10 @@ def _parse_task(phrase: str, today: date, contact_name: str) -> ParsedTask | Non
     if instruction is not None and not _NEGATION.search(plain[: instruction.start("verb")]):
         text = _rephrase_as_task(instruction, text, contact_name)
     elif day is not None and (appointment := _APPOINTMENT.match(plain)):
-        title = (
-            _("Appointment with {name}", name=contact_name)
-            if contact_name and "avec" not in plain.split()
-            else _("Appointment")
-        )
+        if contact_name and "avec" not in plain.split():
+            title = _("Appointment with {name}", name=contact_name)
+        else:
+            title = _("Appointment")
         text = collapse_spaces(f"{title} {text[appointment.end() :]}")
     else:
         waiting = _WAITING.search(plain)

@@ -15,9 +15,8 @@ from secretariat.core.locale_formatting import (
 )
 from secretariat.core.text_normalization import is_same_name, name_key
 
-# characters
-MAX_NOTE_LENGTH = 20_000
-MAX_TASK_LENGTH = 200
+MAX_NOTE_LENGTH = 20_000  # characters
+MAX_TASK_LENGTH = 200  # characters
 
 
 class NoteKind(TextChoices):

@@ -205,11 +205,9 @@ class ClubPage(QWidget):
     def shown_list(self) -> ExportableList:
         """Return the current table for export or printing, titled with the club's name."""
         table_list = build_exportable_list(self.tables[self.parts.current()])
-        return (
-            replace(table_list, title=f"{self._group.body.name} · {table_list.title}")
-            if self._group.body
-            else table_list
-        )
+        if self._group.body:
+            return replace(table_list, title=f"{self._group.body.name} · {table_list.title}")
+        return table_list
 
     def _show(self, group: ClubPageData) -> None:
         self._group = group

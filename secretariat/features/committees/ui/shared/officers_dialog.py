@@ -136,13 +136,15 @@ def ask_officers(
     def show(loaded: tuple[Sequence[CommitteePersonChoice], Sequence[tuple[MandateFunction, int]]]) -> None:
         other_title = "" if kind is CommitteeKind.BUREAU else pgettext("function", "Member")
         form = OfficersForm(*loaded, other_title=other_title, has_offices=has_offices)
+        if loaded[1]:
+            subtitle = _("These names come from your list of members. Check them, then save.")
+        else:
+            subtitle = _("Type the first letters of each name.")
         FormDialog(
             page,
             form,
             title=format_members_question(kind),
-            subtitle=_("These names come from your list of members. Check them, then save.")
-            if loaded[1]
-            else _("Type the first letters of each name."),
+            subtitle=subtitle,
             verb=_("Save"),
             make=lambda values: replace(form.build_command(values), kind=kind, body_id=body_id),
             send=service.name_officers,

@@ -90,15 +90,16 @@ def load_post_meeting_tasks(session: Session, meeting: Meeting, *, now: datetime
     )
     declared_on = select(func.min(Declaration.declared_on)).where(Declaration.changed_on >= day)
     mandates = select(func.count(Candidate.mandate_id)).join(Election).where(Election.meeting_id == meeting.id)
+    deadline = None
+    if must_declare:
+        deadline = compute_declaration_deadline(day, association_queries.load_association_detail(session).territory)
     return PostMeetingTasks(
         incoming_count=len(change.incoming),
         has_other_officers=not change.is_empty,
         moves_head_office=moves_head_office,
         amending=tuple(resolution.number for resolution in amending),
         articles=_find_outdated_articles(session, amending, day),
-        deadline=compute_declaration_deadline(day, association_queries.load_association_detail(session).territory)
-        if must_declare
-        else None,
+        deadline=deadline,
         declared_on=session.scalar(declared_on),
         reader_count=len(load_minutes_recipients(session, meeting, today)),
         sent_count=len(load_sent_minutes(session, meeting, today)),

@@ -344,6 +344,12 @@ class MinutesOutputActions(MeetingsServiceBase, LetterServiceBase):
         minutes = load_minutes_record(unit.session, meeting.id)
         secretary = facts.signing_secretary
         signatory = next((row for row in draft.signatories if row.is_default), None)
+        if signatory:
+            default_name = signatory.name
+        elif secretary:
+            default_name = secretary.text
+        else:
+            default_name = ""
         return build_certified_extract(
             draft,
             facts,
@@ -352,7 +358,7 @@ class MinutesOutputActions(MeetingsServiceBase, LetterServiceBase):
             notes=build_extract_source_notes(draft, load_current_documents(unit.session, meeting)),
             rewordings=minutes.rewordings if minutes and meeting.minutes_state in LOCKED_MINUTES else "",
             signed_on=draft.meeting.today,
-            name=name or (signatory.name if signatory else secretary.text if secretary else ""),
+            name=name or default_name,
             quality=quality or (signatory.title if signatory else _("Secretary of the meeting")),
         )
 

@@ -86,21 +86,26 @@ def _build_signing_rows(
             return _("remote, {hours}", hours=_format_time_spans(remote[party_id], detail, timeline))
         return ""
 
-    return tuple(
-        AttendanceSheetRow(
-            number=elector.number,
-            name=elector.name,
-            detail=_format_row_detail(elector, detail, titles.get(elector.party_id, "")),
-            votes=str(elector.votes + sum(votes.get(giver, 0) for giver in givers_by_holder.get(elector.party_id, ())))
-            if elector.may_vote and elector.party_id not in holder_by_giver
-            else NOTHING,
-            note=note(elector.party_id),
-            proxies=_format_proxies(
-                [_describe_giver(detail, giver, names) for giver in givers_by_holder.get(elector.party_id, ())]
-            ),
+    rows = []
+    for elector in detail.electors:
+        votes_held = NOTHING
+        if elector.may_vote and elector.party_id not in holder_by_giver:
+            votes_held = str(
+                elector.votes + sum(votes.get(giver, 0) for giver in givers_by_holder.get(elector.party_id, ()))
+            )
+        rows.append(
+            AttendanceSheetRow(
+                number=elector.number,
+                name=elector.name,
+                detail=_format_row_detail(elector, detail, titles.get(elector.party_id, "")),
+                votes=votes_held,
+                note=note(elector.party_id),
+                proxies=_format_proxies(
+                    [_describe_giver(detail, giver, names) for giver in givers_by_holder.get(elector.party_id, ())]
+                ),
+            )
         )
-        for elector in detail.electors
-    )
+    return tuple(rows)
 
 
 class _FilledAttendanceBuilder:

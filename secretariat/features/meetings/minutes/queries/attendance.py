@@ -160,13 +160,14 @@ class AttendanceTimeline:
             return self._names.format_parties(giver for giver, status in lost.items() if status in statuses)
 
         votes_later = vote_at is not None and row.party_id in self._detail.snapshot(vote_at).voters()
+        gives_to = None
+        if given_proxy is not None and given_proxy.holder_id is not None:
+            gives_to = self._names.format_party(given_proxy.holder_id)
         return MovementFact(
             at=self.to_local_time(row.at),
             who=who,
             moved=MovementFactKind.LEFT,
-            gives_to=self._names.format_party(given_proxy.holder_id)
-            if given_proxy is not None and given_proxy.holder_id is not None
-            else None,
+            gives_to=gives_to,
             lapsed=list_givers(ProxyStatus.LAPSED),
             suspended=list_givers(ProxyStatus.SUSPENDED),
             to_reassign=list_givers(ProxyStatus.TO_REASSIGN, ProxyStatus.UNUSED),
@@ -407,9 +408,8 @@ def load_speakers(session: Session, detail: LiveMeetingDetail, names: Participan
         if name
     ]
     name_counts = Counter(speaker.short_name for speaker in all_speakers if speaker.stays)
-    return tuple(
-        replace(speaker, short_name=names.format_with_title(speaker.name, in_full=True))
-        if name_counts[speaker.short_name] > bool(speaker.stays)
-        else speaker
-        for speaker in all_speakers
-    )
+    for index, speaker in enumerate(all_speakers):
+        has_namesake = name_counts[speaker.short_name] > bool(speaker.stays)
+        if has_namesake:
+            all_speakers[index] = replace(speaker, short_name=names.format_with_title(speaker.name, in_full=True))
+    return tuple(all_speakers)

@@ -164,14 +164,22 @@ def load_meeting_facts(session: Session, meeting: Meeting, *, now: datetime, tod
         roll_changes=timeline.list_roll_changes_before_opening(),
         absent_officers=_find_absent_officers(detail, names, opening),
     )
+    if association.street or association.locality:
+        seat = format_registered_address(association)
+    else:
+        seat = prefix_with_to(association.city)
+    if detail.closed_at:
+        closed_at = timeline.to_local_time(detail.closed_at)
+    elif attended:
+        closed_at = meeting.ends
+    else:
+        closed_at = None
     return copy_fields(
         MeetingFacts,
         meeting,
         association=association.name,
         has_organisations=association.member_kind.has_organisations,
-        seat=format_registered_address(association)
-        if association.street or association.locality
-        else prefix_with_to(association.city),
+        seat=seat,
         body=detail.meeting.body,
         place=detail.meeting.place,
         is_remote_possible=bool(meeting.video_link),
@@ -183,7 +191,7 @@ def load_meeting_facts(session: Session, meeting: Meeting, *, now: datetime, tod
         documents=detail.meeting.attached_titles,
         agenda=tuple(item.title for item in detail.meeting.agenda),
         opened_at=timeline.to_local_time(detail.opened_at) if detail.opened_at else None,
-        closed_at=timeline.to_local_time(detail.closed_at) if detail.closed_at else meeting.ends if attended else None,
+        closed_at=closed_at,
         chair=names.add_office(typed_chair or names.format_chair(first)),
         secretary=names.add_office(names.format_typed_name(first.secretary or last.secretary or minutes.secretary)),
         tellers=", ".join(
@@ -313,6 +321,10 @@ def _build_attendance(
     excused = [party_id for party_id in excused if party_id not in attending | advance]
     children = {elector.party_id for elector in detail.electors if find_guardian_note(elector.reasons)}
     absent = members - attending - advance - set(excused)
+    if detail.figures.counts_votes or detail.non_voter_ids:
+        without_vote = 0
+    else:
+        without_vote = detail.figures.base - detail.figures.voter_count
     return AttendanceFact(
         room=names.format_parties(room),
         remote=names.format_parties(remote),
@@ -333,9 +345,7 @@ def _build_attendance(
         vote_count=opening.votes,
         child_count=len(children.intersection((*room, *remote))),
         lists_names=lists_names,
-        without_vote=0
-        if detail.figures.counts_votes or detail.non_voter_ids
-        else detail.figures.base - detail.figures.voter_count,
+        without_vote=without_vote,
         non_voter_count=len(attending & detail.non_voter_ids),
     )
 
@@ -453,12 +463,11 @@ def _propose_chair_and_secretary(session: Session, meeting: Meeting) -> dict[str
         row
         for row in load_mandate_rows(session, meeting.held_on - timedelta(days=1))
         if row.is_sitting and row.person_id not in away
-        if (
-            row.body_id == meeting.body_id
-            if meeting.kind is MeetingKind.COMMISSION
-            else row.body_kind in GOVERNING_KINDS
-        )
     ]
+    if meeting.kind is MeetingKind.COMMISSION:
+        mandates = [row for row in mandates if row.body_id == meeting.body_id]
+    else:
+        mandates = [row for row in mandates if row.body_kind in GOVERNING_KINDS]
     wanted = {"chaired_by": {*PRESIDENCY, MandateFunction.LEADER}, "secretary": {MandateFunction.SECRETARY}}
     return {
         key: next((row.person for row in mandates if offices & {*list_held_offices(row.function, row.given_title)}), "")

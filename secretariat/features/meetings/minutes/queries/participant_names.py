@@ -94,12 +94,12 @@ class ParticipantNames:
             for row in select_in_office([row for row in held if row.function is function], self._held_on)
         }
         if not self._is_assembly and not find_record_by(self._session, Election.meeting_id, self._meeting_id):
-            titles |= {
-                name_key(elector.name): ""
-                if elector.college in _PLAIN_MEMBER_TITLES
-                else neutralise_title(elector.college, self._get_party(elector.party_id)[1])
-                for elector in self._electors.values()
-            }
+            for elector in self._electors.values():
+                if elector.college in _PLAIN_MEMBER_TITLES:
+                    title = ""
+                else:
+                    title = neutralise_title(elector.college, self._get_party(elector.party_id)[1])
+                titles[name_key(elector.name)] = title
         return {key: title[:1].lower() + title[1:] for key, title in titles.items()}
 
     def add_office(self, name: FormattedName | None) -> FormattedName | None:
@@ -117,7 +117,10 @@ class ParticipantNames:
             return FormattedName(text=f"{child.text} ({format_reasons((note,))})", gender=child.gender)
         if kind is PartyKind.PERSON or not self._is_assembly:
             person_name = build_formatted_name(elector.name if elector else name, civility)
-            office = "" if self._is_assembly else self._offices.get(name_key(elector.name if elector else name), "")
+            if self._is_assembly:
+                office = ""
+            else:
+                office = self._offices.get(name_key(elector.name if elector else name), "")
             return replace(person_name, office=office)
         person = self._persons.get(party_id) or (elector.representative if elector else "")
         organisation = elector.name if elector else name

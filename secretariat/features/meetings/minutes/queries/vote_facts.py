@@ -341,14 +341,18 @@ class VoteFactsLoader:
         of_election = (round_ for round_ in self._all_rounds if round_.election_id == record.election_id)
         following = next((round_ for round_ in of_election if round_.number == record.number + 1), None)
         declined, withdrawn = find_round_withdrawals(self._candidates, record, following)
+
+        def format_name(candidate: Candidate) -> FormattedName:
+            if kind is ElectionKind.LIST:
+                return FormattedName(text=candidate.list_name)
+            return self._format_candidate(candidate)
+
         return copy_fields(
             RoundFact,
             record,
             candidates=tuple(
                 CandidateFact(
-                    who=FormattedName(text=candidate.list_name)
-                    if kind is ElectionKind.LIST
-                    else self._format_candidate(candidate),
+                    who=format_name(candidate),
                     id=candidate.id,
                     person=self._names.format_candidate(candidate.name, candidate.person_id, "").text,
                     votes=votes[candidate.id],
@@ -399,10 +403,16 @@ class VoteFactsLoader:
         stated = StatedResult.from_json(record.stated)
         body = self._session.get_one(Committee, record.body_id)
         is_missing = self._is_typed_up and not record.is_closed and record.id not in self._rounds
+        if stated:
+            is_secret = stated.is_secret
+        elif is_missing:
+            is_secret = None
+        else:
+            is_secret = record.is_secret
         return copy_fields(
             ElectionFact,
             record,
-            is_secret=stated.is_secret if stated else None if is_missing else record.is_secret,
+            is_secret=is_secret,
             is_typed_up=stated is not None,
             is_unanimous=stated is not None and stated.is_unanimous,
             is_missing=is_missing,

@@ -39,11 +39,10 @@ def format_quorum_rule_sentence(quorum: QuorumFact, *, follows_verdict: bool = F
     if quorum.fraction is None:
         return ""
     words = spell_fraction_with_article(quorum.fraction)
-    share = (
-        pgettext("quorum", "more than {fraction}", fraction=words)
-        if quorum.is_strict
-        else pgettext("quorum", "at least {fraction}", fraction=prefix_with_to(words))
-    )
+    if quorum.is_strict:
+        share = pgettext("quorum", "more than {fraction}", fraction=words)
+    else:
+        share = pgettext("quorum", "at least {fraction}", fraction=prefix_with_to(words))
     if quorum.is_plus_one:
         share = prefix_with_to(_("half plus one"))
     if quorum.counts_votes:
@@ -262,16 +261,15 @@ def build_opening_blocks(facts: MeetingFacts) -> list[str]:
     when = format_date(facts.held_on)
     if (hour := facts.opened_at or facts.starts) is not None:
         when = _("{day} at {hour}", day=when, hour=format_time(hour))
-    met = (
-        _(
+    if facts.kind in ASSEMBLIES:
+        met = _(
             "On {when}, {who} met in {meeting}.",
             when=when,
             who=members,
             meeting=format_meeting_kind(facts.kind, facts.title),
         )
-        if facts.kind in ASSEMBLIES
-        else _("On {when}, {who} met.", when=when, who=members)
-    )
+    else:
+        met = _("On {when}, {who} met.", when=when, who=members)
     return [block for block in (join_sentences(met, _format_venue(facts)), _format_officers(facts)) if block]
 
 
@@ -304,11 +302,10 @@ def build_convocation_blocks(facts: MeetingFacts) -> list[str]:
             _format_sending_dates(facts.convened_on),
             format_list([_(CONVOCATION_WAYS[way]) for way in ways]),
         )
-        sentences.append(
-            _("Second convocation {details}.", details=details)
-            if facts.rank == 2
-            else _("Convocation {details}.", details=details)
-        )
+        if facts.rank == 2:
+            sentences.append(_("Second convocation {details}.", details=details))
+        else:
+            sentences.append(_("Convocation {details}.", details=details))
     if facts.documents:
         sentences.append(_("Documents provided: {names}.", names=", ".join(facts.documents)))
     return [join_sentences(*sentences)] if sentences else []

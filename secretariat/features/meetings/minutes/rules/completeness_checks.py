@@ -500,15 +500,17 @@ def _iter_winner_checks(
         )
     if fact.elected:
         usual = context.usual_ends.get(fact.id)
+        if usual:
+            hint = _format_item_hint(item, _("{date}, to be confirmed", date=format_date(usual)))
+        else:
+            hint = _format_item_hint(item)
         yield replace(
             advised,
             reason=(N_("the end date of the mandates"), {}),
             is_met=fact.mandate_ends_on is not None or fact.ends_at_next_assembly,
             suggestion=usual,
             goal=MinutesFixTarget.MANDATES,
-            hint=_format_item_hint(item, _("{date}, to be confirmed", date=format_date(usual)))
-            if usual
-            else _format_item_hint(item),
+            hint=hint,
         )
         people = context.undeclared.get(fact.id, ())
         names = _("{name} and {count} more", name=people[0][1], count=len(people) - 1) if len(people) > 1 else ""

@@ -136,17 +136,13 @@ def extract_rewordings(body: str) -> str:
 def apply_rewordings(body: str, entries: Sequence[MinutesEntry]) -> tuple[MinutesEntry, ...]:
     """Return the generated entries with the wording that the user gave them in ``body``."""
     rewordings = {parse_fact_reference(part): _parse_rewording(part) for part in reversed(split_paragraphs(body))}
-    return tuple(
-        replace(
-            entry,
-            blocks=tuple(rewording[1]),
-            proposed=entry.blocks,
-            is_outdated=rewording[0] != _compute_digest(entry.blocks),
-        )
-        if (rewording := rewordings.get(entry.key))
-        else entry
-        for entry in entries
-    )
+    reworded = list(entries)
+    for index, entry in enumerate(reworded):
+        if rewording := rewordings.get(entry.key):
+            digest, blocks = rewording
+            is_outdated = digest != _compute_digest(entry.blocks)
+            reworded[index] = replace(entry, blocks=tuple(blocks), proposed=entry.blocks, is_outdated=is_outdated)
+    return tuple(reworded)
 
 
 def replace_fact_paragraph(body: str, key: str, paragraph: str) -> str:

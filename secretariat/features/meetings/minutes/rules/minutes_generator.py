@@ -68,11 +68,9 @@ def is_linked_to_facts(facts: MeetingFacts, body: str) -> bool:
 
 def render_minutes(facts: MeetingFacts, body: str, entries: Sequence[MinutesEntry] | None = None) -> str:
     """Return the minutes as printed and signed, with references expanded; free text is unchanged."""
-    return (
-        expand_fact_references(body, entries or build_minutes_entries(facts))
-        if is_linked_to_facts(facts, body)
-        else body
-    )
+    if is_linked_to_facts(facts, body):
+        return expand_fact_references(body, entries or build_minutes_entries(facts))
+    return body
 
 
 def build_minutes_entries(facts: MeetingFacts) -> tuple[MinutesEntry, ...]:

@@ -102,7 +102,11 @@ def format_resolution_ordinal(number: int) -> str:
 def spell_ordinal(number: int) -> str:
     """Spell out a masculine ordinal such as « premier » or « deuxième », as used for rounds."""
     if get_language() == "fr":
-        return "premier" if number == 1 else _ORDINALS[number - 1] if number <= len(_ORDINALS) else f"{number}e"
+        if number == 1:
+            return "premier"
+        if number <= len(_ORDINALS):
+            return _ORDINALS[number - 1]
+        return f"{number}e"
     return {1: "first", 2: "second", 3: "third"}.get(number, f"{number}th")
 
 

@@ -146,10 +146,8 @@ def build_election_round_blocks(fact: RoundFact, *, of_several: bool = True, is_
     title = _("{rank} round", rank=capitalise_first(spell_ordinal(fact.number))) if of_several else _("Count")
     expressed = ngettext("{count} vote cast", "{count} votes cast", fact.expressed)
     # A show of hands has no ballots.
-    count_line = (
-        _("**{title}**: {counts}.", title=title, counts=expressed)
-        if not is_secret
-        else _(
+    if is_secret:
+        count_line = _(
             "**{title}**: {ballots}, {blank}, {null}, {expressed}.",
             title=title,
             ballots=ngettext("{count} ballot", "{count} ballots", fact.ballot_count),
@@ -157,7 +155,8 @@ def build_election_round_blocks(fact: RoundFact, *, of_several: bool = True, is_
             null=ngettext("{count} spoilt", "{count} spoilt", fact.null_count),
             expressed=expressed,
         )
-    )
+    else:
+        count_line = _("**{title}**: {counts}.", title=title, counts=expressed)
     summary = RoundSummary(
         is_absolute=fact.is_absolute,
         needed=fact.needed or 0,
@@ -405,11 +404,10 @@ def build_resolution_text_blocks(fact: ResolutionFact) -> list[str]:
     """Write a resolution's full text; if it was amended, the original and then the voted version."""
     if not fact.presented_text:
         return escape_markdown_lines(fact.text)
-    changed = (
-        _("**Text changed in the meeting**, as proposed by {name}:", name=fact.amended_by)
-        if fact.amended_by
-        else _("**Text changed in the meeting**:")
-    )
+    if fact.amended_by:
+        changed = _("**Text changed in the meeting**, as proposed by {name}:", name=fact.amended_by)
+    else:
+        changed = _("**Text changed in the meeting**:")
     return [
         _("**Text presented**:"),
         *escape_markdown_lines(fact.presented_text),
@@ -702,8 +700,6 @@ def format_short_result(fact: ResolutionFact) -> str:
     if is_adopted and fact.tally.is_unanimous and not fact.is_partial:
         return pgettext("resolution", "adopted unanimously")
     counts = format_vote_counts(fact.tally, is_in_brackets=True, empty_boxes=fact.empty_boxes)
-    return (
-        pgettext("resolution", "adopted ({counts})", counts=counts)
-        if is_adopted
-        else pgettext("resolution", "rejected ({counts})", counts=counts)
-    )
+    if is_adopted:
+        return pgettext("resolution", "adopted ({counts})", counts=counts)
+    return pgettext("resolution", "rejected ({counts})", counts=counts)

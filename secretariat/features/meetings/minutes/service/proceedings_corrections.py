@@ -135,11 +135,10 @@ class ProceedingsCorrectionActions(MinutesTextActions):
                     N_("A vote or another suspension is recorded at {time}. Check both times."),
                     time=format_meeting_local_time(min(conflicts), meeting),
                 )
-            pause = (
-                unit.get(LiveMeetingPause, command.pause_id)
-                if command.pause_id
-                else LiveMeetingPause(meeting_id=meeting.id)
-            )
+            if command.pause_id:
+                pause = unit.get(LiveMeetingPause, command.pause_id)
+            else:
+                pause = LiveMeetingPause(meeting_id=meeting.id)
             pause.from_at = command.from_at
             pause.to_at = command.to_at
             self._touch_minutes(

@@ -179,12 +179,11 @@ def _suggest_unvoted_items(session: Session, meeting: Meeting) -> list[AgendaSug
     suggestions = []
     for item in load_agenda_records(session, last.id):
         voted = states.get(item.id)
-        is_left = (
-            all(state in _UNDECIDED for state in voted)
-            if voted
+        if voted:
+            is_left = all(state in _UNDECIDED for state in voted)
+        else:
             # If no vote of that meeting was recorded, unvoted items cannot be identified.
-            else decided and item.ballot is not Ballot.NONE and not elections.get(item.id, False)
-        )
+            is_left = decided and item.ballot is not Ballot.NONE and not elections.get(item.id, False)
         if is_left and item.id not in carried_ids:
             suggestions.append(
                 copy_fields(
@@ -200,6 +199,12 @@ def _suggest_unvoted_items(session: Session, meeting: Meeting) -> list[AgendaSug
     return suggestions
 
 
+def _format_ratification_title(name: str, former: str) -> str:
+    if former:
+        return _("Ratification of the co-option of {name}, in place of {former}", name=name, former=former)
+    return _("Ratification of the co-option of {name}", name=name)
+
+
 def _suggest_ratifications(session: Session, meeting: Meeting) -> list[AgendaSuggestion]:
     """Suggest the board co-options that an ordinary assembly has to ratify (CA-4)."""
     if meeting.kind not in (MeetingKind.ORDINARY, MeetingKind.MIXED):
@@ -208,11 +213,7 @@ def _suggest_ratifications(session: Session, meeting: Meeting) -> list[AgendaSug
         AgendaSuggestion(
             key=f"{AgendaSuggestionKind.RATIFICATION.value}:{row.id}",
             kind=AgendaSuggestionKind.RATIFICATION,
-            title=_(
-                "Ratification of the co-option of {name}, in place of {former}", name=row.person, former=row.replaces
-            )
-            if row.replaces
-            else _("Ratification of the co-option of {name}", name=row.person),
+            title=_format_ratification_title(row.person, row.replaces),
             subject=AgendaSubject.RATIFICATION,
             about=f"{AgendaSuggestionKind.RATIFICATION.value}:{row.id}",
             details=get_standard_resolution_text(AgendaSubject.RATIFICATION, meeting.kind),
@@ -266,11 +267,10 @@ class MeetingPlanningService(BaseService):
         """
         with self._store.read() as unit:
             today = self._today(unit)
-            meetings = (
-                queries.load_upcoming_meetings(unit.session, today, _MAX_UPCOMING_MEETINGS)
-                if meeting_ids is None
-                else [unit.get(Meeting, meeting_id) for meeting_id in meeting_ids]
-            )
+            if meeting_ids is None:
+                meetings = queries.load_upcoming_meetings(unit.session, today, _MAX_UPCOMING_MEETINGS)
+            else:
+                meetings = [unit.get(Meeting, meeting_id) for meeting_id in meeting_ids]
             association = association_queries.load_association_detail(unit.session)
             entries = [
                 entry
@@ -343,10 +343,12 @@ class MeetingPlanningService(BaseService):
             if window.meeting_id is not None:
                 raise NoSecondMeetingError(N_("“{title}” has already been convened a second time."), title=first.title)
             if command.held_on < window.earliest_on:
+                if window.article:
+                    message = N_("The second meeting cannot be held before {date} ({article}). Choose another date.")
+                else:
+                    message = N_("The second meeting cannot be held before {date}. Choose another date.")
                 raise SecondMeetingTooEarlyError(
-                    N_("The second meeting cannot be held before {date} ({article}). Choose another date.")
-                    if window.article
-                    else N_("The second meeting cannot be held before {date}. Choose another date."),
+                    message,
                     date=format_long_date(window.earliest_on),
                     article=format_article(window.article),
                 )
@@ -398,15 +400,13 @@ def _filter_not_on_agenda(
     items = load_agenda_records(unit.session, meeting.id)
     existing_keys = {item.about or item.title for item in items}  # Typed and older items are matched by title.
     carried = {item.carried_from_id for item in items}
-    return [
-        suggestion
-        for suggestion in suggestions
-        if (
-            suggestion.item_id not in carried
-            if suggestion.item_id is not None
-            else existing_keys.isdisjoint((suggestion.about, suggestion.title))
-        )
-    ]
+
+    def is_new(suggestion: AgendaSuggestion) -> bool:
+        if suggestion.item_id is not None:
+            return suggestion.item_id not in carried
+        return existing_keys.isdisjoint((suggestion.about, suggestion.title))
+
+    return [suggestion for suggestion in suggestions if is_new(suggestion)]
 
 
 def _insert_suggestions(

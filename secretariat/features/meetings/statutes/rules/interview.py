@@ -177,6 +177,12 @@ def build_initial_values(line: FillInSentence, board: Mapping[str, Any]) -> dict
     }
 
 
+def _to_plain_value(value: object) -> int | str | None:
+    if value in (None, UNSPECIFIED):
+        return None
+    return value if isinstance(value, int) else str(value)
+
+
 def _find_blank_value(blank: SentenceBlank, values: Mapping[str, Any], kind: MeetingKind) -> BlankValue:
     """Return the value of a blank that matches the rules, using legal defaults for missing ones."""
     recorded = tuple(values.get(name, UNSPECIFIED) for name in blank.names)
@@ -186,9 +192,7 @@ def _find_blank_value(blank: SentenceBlank, values: Mapping[str, Any], kind: Mee
         PARAMETERS_BY_NAME[name].default_for(kind) if value is UNSPECIFIED and name in PARAMETERS_BY_NAME else value
         for name, value in zip(blank.names, recorded, strict=True)
     )
-    plain = tuple(
-        None if value in (None, UNSPECIFIED) else value if isinstance(value, int) else str(value) for value in completed
-    )
+    plain = tuple(_to_plain_value(value) for value in completed)
     if plain in blank.options or not blank.is_closed:
         return plain
     return next((option for option in blank.options if option[0] == plain[0]), blank.default)

@@ -200,9 +200,10 @@ def _filter_secret_ballot_values(candidates: Sequence[StatutesPassage]) -> list[
     passages = []
     for passage in (*with_request, *(candidate for candidate in candidates if candidate not in with_request)):
         is_valid = not with_request if NO_REQUESTERS in passage.blanks.values() else passage in with_request
-        passages.append(
-            passage if is_valid else replace(passage, blanks={}, marks=passage.marks if passage.added else ())
-        )
+        if is_valid:
+            passages.append(passage)
+        else:
+            passages.append(replace(passage, blanks={}, marks=passage.marks if passage.added else ()))
     return passages
 
 
@@ -240,11 +241,9 @@ def _is_relevant(question: StatuteQuestion, sentence: StatutesSentence) -> bool:
         return False
     if question.key.endswith(("quorum", "notice")) and is_second:
         return False
-    return (
-        is_extraordinary
-        if question.main.kind is MeetingKind.EXTRAORDINARY
-        else not is_extraordinary or question.key == "second"
-    )
+    if question.main.kind is MeetingKind.EXTRAORDINARY:
+        return is_extraordinary
+    return not is_extraordinary or question.key == "second"
 
 
 def _parse_passage(question: StatuteQuestion, sentence: StatutesSentence) -> StatutesPassage:

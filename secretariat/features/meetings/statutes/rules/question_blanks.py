@@ -356,15 +356,19 @@ AGENDA_DEADLINE = _build_open_blank(
     lambda count: _("until {days} before", days=_format_days(count)) if count else _("with no set time limit"),
     lambda _count: "",
 )
+
+
+def _format_board_notice(count: Any) -> str:
+    if count is UNSPECIFIED:
+        return _("with no set time limit")
+    return _("{days} after it is convened", days=_format_days(count))
+
+
 BOARD_NOTICE = _build_open_blank(
     "notice_days",
     ((option,) for option in (UNSPECIFIED, *range(1, 31))),
     (8,),
-    lambda count: (
-        _("with no set time limit")
-        if count is UNSPECIFIED
-        else _("{days} after it is convened", days=_format_days(count))
-    ),
+    _format_board_notice,
     _build_days_pattern,
 )
 

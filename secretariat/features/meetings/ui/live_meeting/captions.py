@@ -44,11 +44,10 @@ def format_quorum_caption(quorum: QuorumCount) -> str:
 def format_votes_held(snapshot: PresenceSnapshot, party_id: int, proxy_count: int) -> str:
     """Format an attendee's own votes and proxies, e.g. « 1 voix + 2 pouvoirs »."""
     elector = snapshot.electors.get(party_id)
-    own = (
-        format_vote_count(elector.votes)
-        if elector is not None and party_id in snapshot.present
-        else _("no voting right")
-    )
+    if elector is not None and party_id in snapshot.present:
+        own = format_vote_count(elector.votes)
+    else:
+        own = _("no voting right")
     if not proxy_count:
         return own
     return _("{votes} + {proxies}", votes=own, proxies=ngettext("{count} proxy", "{count} proxies", proxy_count))
@@ -78,17 +77,15 @@ def build_movement_lines(live: LiveMeetingState, limit: int = 400) -> list[Perso
 def _format_movement_detail(live: LiveMeetingState, row: MovementRow, proxy_count: int) -> str:
     organisation = row.name if row.person and row.person != row.name else ""
     if row.kind is MovementKind.LEFT:
-        text = (
-            pgettext("movement", "left, proxy to {name}", name=row.holder)
-            if row.holder
-            else pgettext("movement", "left")
-        )
+        if row.holder:
+            text = pgettext("movement", "left, proxy to {name}", name=row.holder)
+        else:
+            text = pgettext("movement", "left")
     else:
-        text = (
-            format_votes_held(live.snapshot, row.party_id, proxy_count)
-            if live.is_present(row.party_id)
-            else pgettext("movement", "arrived")
-        )
+        if live.is_present(row.party_id):
+            text = format_votes_held(live.snapshot, row.party_id, proxy_count)
+        else:
+            text = pgettext("movement", "arrived")
     return " · ".join(part for part in (organisation, text) if part)
 
 
@@ -220,15 +217,13 @@ def format_advance_voters_present(detail: VoteDetail, snapshot: PresenceSnapshot
     names = [
         voter.name for voter in detail.voters if voter.way in ADVANCE_CHANNELS and voter.party_id in snapshot.present
     ]
-    return (
-        ngettext(
-            "{names} voted in advance and does not vote again.",
-            "{names} voted in advance and do not vote again.",
-            len(names),
-            names=format_list(names),
-        )
-        if names
-        else ""
+    if not names:
+        return ""
+    return ngettext(
+        "{names} voted in advance and does not vote again.",
+        "{names} voted in advance and do not vote again.",
+        len(names),
+        names=format_list(names),
     )
 
 

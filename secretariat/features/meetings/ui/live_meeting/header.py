@@ -97,11 +97,10 @@ class LiveMeetingHeader(QFrame):
         self.venue.setText(" · ".join(part for part in (self._association, venue) if part))
         self.notice_warning.setText(format_notice_warning(detail.meeting))
         if detail.closed_at is not None:
-            text = (
-                _("Closed without a quorum at {time}")
-                if detail.meeting.state is MeetingState.QUORUM_FAILED
-                else _("Closed at {time}")
-            )
+            if detail.meeting.state is MeetingState.QUORUM_FAILED:
+                text = _("Closed without a quorum at {time}")
+            else:
+                text = _("Closed at {time}")
             self.pill.set_state(text.format(time=live.format_time(detail.closed_at)), "neutral", "done")
         elif live.is_paused:
             since = next(pause.from_at for pause in detail.pauses if pause.to_at is None)

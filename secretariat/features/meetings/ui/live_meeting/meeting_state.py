@@ -234,11 +234,17 @@ def load_live_meeting_data(app: Application, meeting_id: int, point_key: str) ->
         votes = [point for point in points if point.resolution is not None or point.election is not None]
         waiting = [point for point in votes if not point.is_done]
         first = next(iter(running or waiting or (() if votes or point_key == "end" else points)), None)
-        current = first.key if first is not None else ("end" if votes or point_key == "end" else "")
+        if first is not None:
+            current = first.key
+        elif votes or point_key == "end":
+            current = "end"
+        else:
+            current = ""
     point = next((candidate for candidate in points if candidate.key == current), None)
     vote = app.voting.vote_detail(point.resolution.id) if point is not None and point.resolution is not None else None
     allows_advance = bool(get_allowed_advance_channels(detail.statutes)) and detail.closed_at is None
     doubts = app.voting.advance_vote_issues(meeting_id) if allows_advance and point is not None else ()
+    election = point.election if point is not None else None
     return LiveMeetingData(
         advance_polls=app.voting.advance_polls_by_party(meeting_id) if allows_advance else {},
         doubt=next((doubt for doubt in doubts if point is not None and doubt.poll == point.poll), None),
@@ -249,10 +255,8 @@ def load_live_meeting_data(app: Application, meeting_id: int, point_key: str) ->
         elections=elections,
         current=current,
         vote=vote,
-        preview=_load_round_preview(app, point.election) if point is not None and point.election is not None else None,
-        round_voters=_load_round_voters(app, point.election)
-        if point is not None and point.election is not None
-        else (),
+        preview=_load_round_preview(app, election) if election is not None else None,
+        round_voters=_load_round_voters(app, election) if election is not None else (),
     )
 
 

@@ -171,11 +171,10 @@ class OpeningCard(CardPanel):
         is_open = live.is_open
         self.title.setText(_("Officers of the meeting") if is_open else _("Start the meeting"))
         if quorum.threshold is None:
-            title = (
-                _("No quorum is required")
-                if live.detail.statutes.specifies("quorum")
-                else _("No quorum rule is recorded")
-            )
+            if live.detail.statutes.specifies("quorum"):
+                title = _("No quorum is required")
+            else:
+                title = _("No quorum rule is recorded")
             self.strip.set_result("neutral", title, format_quorum_margin(quorum))
         elif quorum.is_in_doubt:
             self.strip.set_result(
@@ -202,14 +201,14 @@ class OpeningCard(CardPanel):
         self.premarked_strip.set_result("info", *((message, format_truncated_names(names)) if names else ("", "")))
         meeting = live.detail.meeting
         self.unsent.setVisible(not is_open and (meeting.convened_on is None or bool(meeting.to_send_count)))
-        self.hint.setText(
-            _(
+        if is_open:
+            hint = _(
                 "You can correct these names until the next vote or until the chair leaves. After that, a new name is"
                 " recorded in the minutes as a replacement."
             )
-            if is_open
-            else _("Check people in on the left, then open the meeting to start voting.")
-        )
+        else:
+            hint = _("Check people in on the left, then open the meeting to start voting.")
+        self.hint.setText(hint)
         self.advance.setVisible(not is_open and live.can_import_votes)
         is_sure = quorum.is_reached and not quorum.is_in_doubt
         shown = {self.open: is_sure, self._key: is_sure, self.anyway: not is_sure, self.failed: not is_sure}
@@ -314,7 +313,12 @@ class OpeningCard(CardPanel):
 
     def _focus_main_button(self) -> None:
         target = self.open if self.save_button.isHidden() else self.save_button
-        wanted = target if target.isEnabled() else self.anyway if self.failed.isHidden() else self.failed
+        if target.isEnabled():
+            wanted = target
+        elif self.failed.isHidden():
+            wanted = self.anyway
+        else:
+            wanted = self.failed
         # Defer the focus, so that this Enter key does not also press the button.
         QTimer.singleShot(0, wanted, wanted.setFocus)
 
@@ -391,17 +395,17 @@ class MeetingClosedCard(CardPanel):
         assert detail.closed_at is not None
         has_failed = detail.meeting.state is MeetingState.QUORUM_FAILED
         closed_time = live.format_time(detail.closed_at)
-        self.title.setText(
-            _("The quorum was not reached at {time}", time=closed_time)
-            if has_failed
-            else _("The meeting was closed at {time}", time=closed_time)
-        )
+        if has_failed:
+            title = _("The quorum was not reached at {time}", time=closed_time)
+        else:
+            title = _("The meeting was closed at {time}", time=closed_time)
+        self.title.setText(title)
         figures = live_meeting_text.format_quorum_progress(live.snapshot.quorum)
-        self.text.setText(
-            _("{figures} Convene a second meeting with the same agenda.", figures=figures)
-            if has_failed
-            else _("The minutes include the arrivals, departures, votes and your notes.")
-        )
+        if has_failed:
+            text = _("{figures} Convene a second meeting with the same agenda.", figures=figures)
+        else:
+            text = _("The minutes include the arrivals, departures, votes and your notes.")
+        self.text.setText(text)
         self.minutes.setVisible(not has_failed)
         self.second.setVisible(has_failed)
 

@@ -203,11 +203,13 @@ def _handle_election_letter(page: LiveMeetingPage, letter: str, key: Qt.Key) -> 
         return
     if shortcut_button is not None:
         page.setFocus()  # Keep a following digit out of the count fields.
+        if shortcut_button is election.voting_method_button:
+            action = page.method_actions.show_methods
+        else:
+            action = page.meeting_actions.import_online_votes
         spelling.defer_shortcut(
             letter,
-            page.method_actions.show_methods
-            if shortcut_button is election.voting_method_button
-            else page.meeting_actions.import_online_votes,
+            action,
         )
     else:
         spelling.record_shortcut(letter, election.fill_remainder())

@@ -269,9 +269,8 @@ class MeetingCheckInPanel(Panel):
         if self.isEnabled():
             previous_focus = self.window().focusWidget()
             self.begin_arrival()
-            # « A2 » may still be meant as a count
             self._previous_focus = previous_focus
-            self.arrival.has_shortcuts = False
+            self.arrival.has_shortcuts = False  # « A2 » may still be meant as a count
             self.arrival.field.insert(text)
         return self.isEnabled()
 

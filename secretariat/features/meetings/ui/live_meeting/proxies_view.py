@@ -73,6 +73,12 @@ def _format_holder(row: ProxyRow) -> str:
     return row.holder or _("Blank")
 
 
+def _format_status(row: ProxyRow) -> str:
+    if row.waived and row.standing in COUNTING_STATUSES:
+        return _("Counted anyway")
+    return capitalise_first(_(PROXY_STATUS_LABELS[row.standing]))
+
+
 def build_proxy_columns() -> tuple[TableColumn, ...]:
     """Build the columns of the proxies table: giver, holder, date and status."""
     return (
@@ -108,11 +114,7 @@ def build_proxy_columns() -> tuple[TableColumn, ...]:
         TableColumn(
             key="standing",
             title=lambda: pgettext("proxy", "Standing"),
-            text=lambda row: (
-                _("Counted anyway")
-                if row.waived and row.standing in COUNTING_STATUSES
-                else capitalise_first(_(PROXY_STATUS_LABELS[row.standing]))
-            ),
+            text=_format_status,
             kind="pill",
             width=320,
             max_width=320,
@@ -301,11 +303,10 @@ class ProxiesView(MeetingSubview, ScanHandler):
 
     def _format_subtitle(self, proxies: ProxiesDetail, live_detail: LiveMeetingDetail) -> str:
         assert self._detail is not None
-        limit = (
-            _("no limit of number")
-            if proxies.limit is None
-            else ngettext("{count} at most per person", "{count} at most per person", proxies.limit)
-        )
+        if proxies.limit is None:
+            limit = _("no limit of number")
+        else:
+            limit = ngettext("{count} at most per person", "{count} at most per person", proxies.limit)
         article = f" ({proxies.article})" if proxies.article else ""
         parts = [
             self._detail.title,

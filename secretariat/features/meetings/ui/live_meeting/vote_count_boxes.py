@@ -331,11 +331,10 @@ class VoteBreakdownTable(CardPanel):
             cell.setReadOnly(is_locked or group[1] in advance)
         for group, votes_label in self._votes.items():
             college, counted_as = group
-            votes = (
-                entry.voters.count_college_votes(college)
-                if entry.has_colleges
-                else entry.voters.count_channel_votes(counted_as)
-            )
+            if entry.has_colleges:
+                votes = entry.voters.count_college_votes(college)
+            else:
+                votes = entry.voters.count_channel_votes(counted_as)
             votes_label.setText(str(votes))
 
     def take_focus(self, choice: BallotChoice) -> None:

@@ -524,11 +524,10 @@ class VoteView(QWidget):
             has_reason=bool(self.explanation.text().strip()),
             slate=self.slate,
         )
-        ended = (
-            _("Some voters left during the vote. The result is calculated as before they left.")
-            if entry.detail.has_ended
-            else ""
-        )
+        if entry.detail.has_ended:
+            ended = _("Some voters left during the vote. The result is calculated as before they left.")
+        else:
+            ended = ""
         self.strip.set_result(content.tone, content.text, f"{content.detail} {ended}".strip())
         self.proclaim.setText(content.verb)
         self.proclaim.setEnabled(content.may_act)

@@ -45,21 +45,19 @@ class LiveVotingMethodActions:
         """Open the list of voting methods with the suggested one focused (M)."""
         page = self._page
         point = self._page.current_point()
-        tag = (
-            page.vote.card.voting_method_button
-            if page.centre.is_showing(page.vote)
-            else page.election.voting_method_button
-        )
+        if page.centre.is_showing(page.vote):
+            tag = page.vote.card.voting_method_button
+        else:
+            tag = page.election.voting_method_button
         if point is None or page.live is None or not tag.isEnabled():
             return
         election = point.election or point.slate
         if election is not None:
             current = election.voting_method
-            proposed = (
-                VotingMethod.WHOLE_LIST
-                if election.can_elect_as_slate and current is VotingMethod.FOR_AGAINST
-                else current
-            )
+            if election.can_elect_as_slate and current is VotingMethod.FOR_AGAINST:
+                proposed = VotingMethod.WHOLE_LIST
+            else:
+                proposed = current
             disabled: dict[VotingMethod, str] = {}
         elif point.resolution is not None:
             current = VotingMethod.FOR_AGAINST

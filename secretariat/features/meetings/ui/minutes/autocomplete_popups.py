@@ -61,11 +61,10 @@ class _MinutesSuggestionDelegate(QStyledItemDelegate):
             painter.drawRoundedRect(box, 6, 6)
         ratio = self._owner.devicePixelRatioF()
         size = look.px(16 if suggestion.icon else 28)
-        picture = (
-            icon_pixmap(suggestion.icon, "text2", size, ratio)
-            if suggestion.icon
-            else indicator_painting.avatar_pixmap(suggestion.text, size, ratio)
-        )
+        if suggestion.icon:
+            picture = icon_pixmap(suggestion.icon, "text2", size, ratio)
+        else:
+            picture = indicator_painting.avatar_pixmap(suggestion.text, size, ratio)
         painter.drawPixmap(round(box.left()) + 8, round(box.center().y() - size / 2), picture)
         text_rect = box.adjusted(size + 18, 0, -8, 0)
         if cap := suggestion.cap or (pgettext("key", "Enter") if is_current else ""):

@@ -177,11 +177,14 @@ class MissingItemsPanel(Panel):
             )
             card.add(row(self.first_button, None), row(restore, None))
             return card
-        fix_label = (
-            pgettext("missing", "Write") if needs_text else _("Choose another date") if is_date else _("Complete")
-        )
         if check.goal is MinutesFixTarget.ALTERED_RESULT:
             fix_label = _("Restore the proposed text")
+        elif needs_text:
+            fix_label = pgettext("missing", "Write")
+        elif is_date:
+            fix_label = _("Choose another date")
+        else:
+            fix_label = _("Complete")
         buttons = [
             button(
                 fix_label,

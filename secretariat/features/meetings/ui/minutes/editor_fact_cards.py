@@ -53,18 +53,22 @@ def build_fact_layout(entry: MinutesEntry) -> FactLayout:
     if is_result_missing(fact):
         return _build_empty_boxes_card(entry, fact)
     if isinstance(fact, ResolutionFact | ElectionFact):
-        tone = _TONES.get(fact.state) if isinstance(fact, ResolutionFact) else "ok" if fact.elected else None
+        if isinstance(fact, ResolutionFact):
+            tone = _TONES.get(fact.state)
+        elif fact.elected:
+            tone = "ok"
+        else:
+            tone = None
         lines = _parse_blocks(entry.blocks, RichLineStyle(key, left=18, right=14, bottom=3))
         return FactLayout(_add_padding(lines), tone=tone or "neutral")
     icon = (_ICONS[entry.kind], "text2") if entry.kind in _ICONS else None
     if isinstance(fact, MovementFact) and icon is None:
-        icon = (
-            ("door", "text2")
-            if fact.moved is MovementFactKind.LEFT
-            else ("video", "info")
-            if fact.is_remote
-            else ("user", "ok")
-        )
+        if fact.moved is MovementFactKind.LEFT:
+            icon = ("door", "text2")
+        elif fact.is_remote:
+            icon = ("video", "info")
+        else:
+            icon = ("user", "ok")
     return FactLayout(
         _parse_blocks(entry.blocks, RichLineStyle(key, colour="text2", left=24) if icon else RichLineStyle(key)),
         icon=icon,
@@ -79,7 +83,12 @@ def is_result_missing(fact: object) -> TypeGuard[AwaitedFact | ResolutionFact | 
 def _build_empty_boxes_card(entry: MinutesEntry, fact: AwaitedFact | ResolutionFact | ElectionFact) -> FactLayout:
     inside = RichLineStyle(entry.key, left=18, right=14, bottom=3)
     box = "[      ]".replace(" ", "\u00a0")
-    election = fact.election if isinstance(fact, ResolutionFact) else fact if isinstance(fact, ElectionFact) else None
+    if isinstance(fact, ResolutionFact):
+        election = fact.election
+    elif isinstance(fact, ElectionFact):
+        election = fact
+    else:
+        election = None
     is_election = election is not None or (isinstance(fact, AwaitedFact) and fact.is_election)
     if is_election:
         names = [candidate.text for candidate in election.candidates] if election else []

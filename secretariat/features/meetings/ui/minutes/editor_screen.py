@@ -229,13 +229,12 @@ class MinutesView(Panel):
         is_locked = is_signed or not self._app.store.can_write(Permission.SECRETARIAT)
         body = autosaver.saved_text if is_signed else autosaver.text
         has_fact_links = is_linked_to_facts(page.facts, body)
-        displayed_body = (
-            sync_fact_references(body, page.entries)
-            if has_fact_links
-            else restore_fact_references(body, page.entries)
-            if is_signed
-            else body
-        )
+        if has_fact_links:
+            displayed_body = sync_fact_references(body, page.entries)
+        elif is_signed:
+            displayed_body = restore_fact_references(body, page.entries)
+        else:
+            displayed_body = body
         titles = (
             _("Minutes {of_meeting}", of_meeting=format_of_meeting(meeting.kind, meeting.title)),
             " · ".join((page.facts.association, format_long_date(meeting.held_on))),
@@ -494,11 +493,10 @@ class MissingItemNavigator(QObject):
             elif check.person_id is not None:
                 self._context.go_to(OfficerDetailsRoute(check.subject_id, check.person_id))
             else:
-                self._context.go_to(
-                    MemberRoute(check.subject_id)
-                    if check.goal is MinutesFixTarget.PERSON
-                    else LiveMeetingRoute(detail.id)
-                )
+                if check.goal is MinutesFixTarget.PERSON:
+                    self._context.go_to(MemberRoute(check.subject_id))
+                else:
+                    self._context.go_to(LiveMeetingRoute(detail.id))
             self._show_return_bar(check)
 
     @needs(Permission.SECRETARIAT)

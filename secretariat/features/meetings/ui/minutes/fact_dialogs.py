@@ -237,15 +237,16 @@ def open_opening_dialog(location: MinutesLocation, focus_key: str = "") -> FactD
         form.add_text("title", _("Title"))
 
     def build_command(values: dict[str, Any]) -> CorrectOpening:
+        hours = None
+        if detail.opened_at is None:
+            hours = (values.get("opened_at", detail.meeting.starts), values["closed_at"])
         return CorrectOpening(
             meeting_id=location.meeting_id,
             tellers=values.get("tellers", ""),
             **{name: values.get(name) for name in TITLE_AND_PLACE_FIELDS},
             chaired_by=location.resolve_full_name("chaired_by", values["chaired_by"]),
             secretary=location.resolve_full_name("secretary", values["secretary"]),
-            hours=(values.get("opened_at", detail.meeting.starts), values["closed_at"])
-            if detail.opened_at is None
-            else None,
+            hours=hours,
             opened_at=location.to_instant(values["opened_at"], detail.opened_at) if is_closed else None,
             closed_at=location.to_instant(values["closed_at"], detail.closed_at) if is_closed else None,
             over=initial_values,

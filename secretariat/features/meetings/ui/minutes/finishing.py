@@ -36,7 +36,7 @@ from secretariat.ui.widgets.notice_bar import ResultStrip
 from secretariat.ui.widgets.validated_form_grid import FormWidget
 
 _SIZE = QSize(520, 340)
-# for the list of missing items
+# Size of the list of missing items.
 _MAX_VISIBLE_ITEMS = 5
 _ITEM_HEIGHT = 24
 
@@ -211,11 +211,10 @@ class FinishDialog(_StepDialog):
     def _show_missing(self, missing: Sequence[MinutesCheck]) -> None:
         listed = Panel("surface", margins=(0,), spacing=6)
         for check in sorted(missing, key=lambda check: not check.is_required):
-            listed.add(
-                build_icon_row("errorc", "bad", check.text)
-                if check.is_required
-                else build_icon_row("alert", "warn", check.text)
-            )
+            if check.is_required:
+                listed.add(build_icon_row("errorc", "bad", check.text))
+            else:
+                listed.add(build_icon_row("alert", "warn", check.text))
         content = Panel("surface", margins=(0,), spacing=0)
         content.add(listed, None)
         if required := sum(check.is_required for check in missing):

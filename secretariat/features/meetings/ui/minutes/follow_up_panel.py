@@ -282,8 +282,6 @@ def _format_approving_meeting(meeting: MeetingDetail, later: ApprovingMeeting | 
         if later is not None and later.held_on.year == meeting.held_on.year:
             return _("the general assembly of {date}", date=format_short_day_month(later.held_on))
         return _("the {year} general assembly", year=later.held_on.year) if later else _("the next general assembly")
-    return (
-        _("the meeting of {date}", date=format_short_day_month(later.held_on, meeting.today))
-        if later
-        else _("the next meeting")
-    )
+    if later:
+        return _("the meeting of {date}", date=format_short_day_month(later.held_on, meeting.today))
+    return _("the next meeting")

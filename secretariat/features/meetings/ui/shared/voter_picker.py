@@ -105,7 +105,11 @@ class VoterSearchIndex:
     def parse_card_number(self, text: str) -> str:
         """Return the card number in scanned or typed text; empty for a name."""
         code = self.codes.read(text)
-        return code.number if code is not None else text.strip() if is_card_number(text) else ""
+        if code is not None:
+            return code.number
+        if is_card_number(text):
+            return text.strip()
+        return ""
 
     def is_name_prefix(self, text: str) -> bool:
         """Return whether the text starts a word of a voter's name, or a scannable code."""
@@ -301,12 +305,10 @@ class VoterPicker(QWidget):
         """Show the voters that match the typed text."""
         matches = self.find_matches()
         lines = [self.describe(elector) for elector in matches]
-        keyed = [
-            line
-            if index >= MAX_NUMBERED_RESULTS or not self._digits_pick
-            else replace(line, key=str(index + 1) if len(lines) > 1 else "")
-            for index, line in enumerate(lines)
-        ]
+        keyed = list(lines)
+        if self._digits_pick:
+            for index, line in enumerate(lines[:MAX_NUMBERED_RESULTS]):
+                keyed[index] = replace(line, key=str(index + 1) if len(lines) > 1 else "")
         self.results.show_lines(keyed)
         self.results.setVisible(bool(keyed))
         if keyed:

@@ -262,9 +262,13 @@ class RuleChangeFooter(QWidget):
         else:
             self.correct.setText(_("Change from a date") if is_correction else _("Correct without changing the date"))
         self.save.setText(_("Correct the rule") if is_correction and self._since else _("Save the new rule"))
-        self.hint_label.setText(
-            self._format_affected_meetings() if is_correction else self._format_date_hint(day) if day else ""
-        )
+        if is_correction:
+            hint = self._format_affected_meetings()
+        elif day:
+            hint = self._format_date_hint(day)
+        else:
+            hint = ""
+        self.hint_label.setText(hint)
         self.changed.emit()
 
     def _format_date_hint(self, day: date) -> str:
@@ -272,11 +276,9 @@ class RuleChangeFooter(QWidget):
             return _("applies from {day}", day=format_date(day))
         assembly = next((adoption for adoption in self._interview.adoptions if adoption.held_on == day), None)
         text = _("Assembly of {day}", day=format_date(day)) if assembly else ""
-        return (
-            _("{assembly}, resolution {number}", assembly=text, number=assembly.number)
-            if assembly and assembly.number
-            else text
-        )
+        if assembly and assembly.number:
+            return _("{assembly}, resolution {number}", assembly=text, number=assembly.number)
+        return text
 
     def _format_affected_meetings(self) -> str:
         if self._since is None:

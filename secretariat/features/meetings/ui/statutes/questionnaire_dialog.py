@@ -235,7 +235,13 @@ class StatutesDialogBase(ModalDialog):
             self.set_subtitle(rules if hide_hints else rules + " " + _("Click a sentence to change it."))
             rewritten = _("If your statutes were completely rewritten, go through the questions again.")
             remaining_text = format_unanswered_count(unanswered_count)
-            self.status_label.setText("" if hide_hints else remaining_text if unanswered_count else rewritten)
+            if hide_hints:
+                status = ""
+            elif unanswered_count:
+                status = remaining_text
+            else:
+                status = rewritten
+            self.status_label.setText(status)
         self.next.setVisible(is_asking and is_narrow)
         self.resume_button.setVisible(not is_asking and not self.is_read_only and self.save.isHidden())
         self._review_tools.setVisible(not is_asking)

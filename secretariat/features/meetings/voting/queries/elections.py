@@ -304,20 +304,17 @@ def is_outgoing(mandate: Mandate, day: date) -> bool:
 def find_conflicting_mandates(session: Session, meeting: Meeting, election: Election) -> dict[int | None, Reason]:
     """Map person ids to a warning about an existing mandate that prevents their election (CA-1)."""
     day = meeting.held_on
-    return {
-        mandate.person_id: (_STILL_SEATED, {})
-        if mandate.starts_on == SINCE_ALWAYS
-        else (
-            _ALREADY_SEATED if mandate.starts_on < day else _HAS_FUTURE_MANDATE,
-            {"date": format_short_date(mandate.starts_on)},
-        )
-        for mandate in load_committee_mandates(session, election.body_id)
-        if not is_outgoing(mandate, day)
-        and do_periods_overlap(
-            (mandate.starts_on, get_mandate_end(mandate.planned_end_on, mandate.ended_on)),
-            (day, election.mandate_ends_on),
-        )
-    }
+    conflicts: dict[int | None, Reason] = {}
+    for mandate in load_committee_mandates(session, election.body_id):
+        period = (mandate.starts_on, get_mandate_end(mandate.planned_end_on, mandate.ended_on))
+        if is_outgoing(mandate, day) or not do_periods_overlap(period, (day, election.mandate_ends_on)):
+            continue
+        if mandate.starts_on == SINCE_ALWAYS:
+            conflicts[mandate.person_id] = (_STILL_SEATED, {})
+        else:
+            message = _ALREADY_SEATED if mandate.starts_on < day else _HAS_FUTURE_MANDATE
+            conflicts[mandate.person_id] = (message, {"date": format_short_date(mandate.starts_on)})
+    return conflicts
 
 
 _ALREADY_SEATED = N_("has held a mandate since {date} (end it first)")

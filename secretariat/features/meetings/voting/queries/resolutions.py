@@ -205,14 +205,15 @@ def find_late_resolution_ids(session: Session, resolutions: Sequence[Resolution]
 
 
 def _build_resolution_row(resolution: Resolution, recused: Iterable[RecusalRow], is_late: bool) -> ResolutionRow:
+    figures = None
+    if resolution.figures and not resolution.result_text:
+        figures = VoteFigures.from_json(resolution.figures)
     return copy_fields(
         ResolutionRow,
         resolution,
         rule=get_resolution_rule(resolution),
         is_late=is_late,
-        figures=VoteFigures.from_json(resolution.figures)
-        if resolution.figures and not resolution.result_text
-        else None,
+        figures=figures,
         recused=tuple(recused),
     )
 

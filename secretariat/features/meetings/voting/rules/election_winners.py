@@ -184,11 +184,10 @@ def compute_round_outcome(
     ]
     seat_count = min(1, seats) if kind is ElectionKind.LIST else seats
     winners, preferred, tie = _select_winners(qualified, count.votes, seat_count, tie_break)
-    elected = (
-        _select_list_members(winners, all_contenders, seats)
-        if kind is ElectionKind.LIST
-        else tuple(contender.id for contender in winners)
-    )
+    if kind is ElectionKind.LIST:
+        elected = _select_list_members(winners, all_contenders, seats)
+    else:
+        elected = tuple(contender.id for contender in winners)
     vacant = seats - len(elected)
     staying = tuple(contender.id for contender in all_contenders if contender.id not in elected)
     is_filled = bool(elected) if kind is ElectionKind.LIST else not vacant

@@ -9,7 +9,7 @@ from fractions import Fraction
 from typing import Any
 
 from secretariat.core.i18n import N_, Reason, TextChoices
-from secretariat.features.association.rules import MajorityBase
+from secretariat.features.association.rules import MajorityBase, compute_quorum_threshold
 from secretariat.features.meetings.voting.rules.enums import BallotChoice
 
 HALF = Fraction(1, 2)
@@ -189,8 +189,7 @@ def compute_majority_base(tally: VoteTally, base: MajorityBase, bases: MajorityB
 
 def compute_votes_needed(base: int, fraction: Fraction, is_strict: bool) -> int:
     """Compute the fewest votes that reach a fraction of a base, or exceed it if strict; at least 1."""
-    whole, rest = divmod(base * fraction.numerator, fraction.denominator)
-    return max(1, whole + 1 if is_strict or rest else whole)
+    return max(1, compute_quorum_threshold(base, fraction, is_strict))
 
 
 def decide_by_majority(
@@ -210,6 +209,7 @@ def decide_by_majority(
     is_reached = tally.for_count >= needed
     is_tie = 0 < tally.for_count == tally.against_count
     is_opposed = rule.base is MajorityBase.CONSENT and rule.fraction is not None and tally.against_count >= needed
+    # A casting vote only breaks a tie: it cannot make up for a qualified majority, such as two thirds.
     may_cast = (
         is_tie
         and not is_opposed

@@ -297,6 +297,10 @@ def _build_resolution(
     unit: WriteUnit, meeting: Meeting, part: AssemblyPart, item: MeetingAgendaItem | None, title: str
 ) -> Resolution:
     is_sent = meeting.state is not MeetingState.DRAFT
+    if item is not None and item.ballot is Ballot.SECRET:
+        method = VoteProcedure.SECRET
+    else:
+        method = VoteProcedure.SHOW_OF_HANDS
     resolution = Resolution(
         meeting_id=meeting.id,
         agenda_item_id=item.id if item is not None else None,
@@ -304,9 +308,7 @@ def _build_resolution(
         part=part,
         title=title,
         own_text="",
-        method=VoteProcedure.SECRET
-        if item is not None and item.ballot is Ballot.SECRET
-        else VoteProcedure.SHOW_OF_HANDS,
+        method=method,
         is_late=item.is_late if item is not None else is_sent,
         state=ResolutionState.PENDING,
         explanation="",

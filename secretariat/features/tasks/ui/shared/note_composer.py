@@ -379,11 +379,10 @@ class NoteComposer(Panel):
         ][:MAX_TASKS_PER_NOTE]
         for index, (line, task_label) in enumerate(self.tasks):
             line.setVisible(index < len(self._previewed_tasks))
-            task_label.setText(
-                format_task_preview(self._previewed_tasks[index][1], context.today())
-                if index < len(self._previewed_tasks)
-                else ""
-            )
+            if index < len(self._previewed_tasks):
+                task_label.setText(format_task_preview(self._previewed_tasks[index][1], context.today()))
+            else:
+                task_label.setText("")
         self.problem.setVisible(bool(self.problem.text()))
         self._feedback.setVisible(self._is_large or bool(self._previewed_tasks or self.problem.text()))
         self._top.setVisible(self._is_large or bool(text))

@@ -67,11 +67,10 @@ class _ObjectiveField(QComboBox):
 def _add_plan_fields(form: FormWidget, objectives: Sequence[ObjectiveRow], task: TaskRow | None) -> Callable[[], None]:
     """Add the objective, term, state and progress, hidden behind a link, and return the function that shows them."""
     terms = [(None, NOTHING), *((term, _(term.label)) for term in TaskTerm)]
-    progress_date = (
-        _("Written on {date}", date=format_short_date(task.progress_on))
-        if task and task.progress and task.progress_on
-        else ""
-    )
+    if task and task.progress and task.progress_on:
+        progress_date = _("Written on {date}", date=format_short_date(task.progress_on))
+    else:
+        progress_date = ""
     fields = (
         form.add(
             "objective", _("Objective"), _ObjectiveField(objectives), help=_("Choose an objective or type a new one.")
