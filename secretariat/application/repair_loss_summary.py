@@ -31,8 +31,6 @@ def format_repair_losses(repaired: RepairResult) -> str:
         summary = _("Lines lost, at most: {count}", count=format_number(sum(lost.values())))
     else:
         summary = _("Some data may be lost")
-    return (
-        _("{said}. Check this data against your paper records: {named}.", said=summary, named=labels)
-        if labels
-        else f"{summary}."
-    )
+    if not labels:
+        return f"{summary}."
+    return _("{said}. Check this data against your paper records: {named}.", said=summary, named=labels)

@@ -23,7 +23,9 @@ def spell_amount(amount: Decimal, currency: Currency) -> str:
     is_euro = currency.code == "EUR"
     if get_language() == "fr":
         unit = ("euro{s}" if is_euro else "franc{s} CFP").format(s="s" * (whole > 1))
-        of = ("d’" if is_euro else "de ") if whole and not whole % _MILLION else ""
+        of = ""
+        if whole and not whole % _MILLION:
+            of = "d’" if is_euro else "de "
         text = f"{_spell_french(whole)} {of}{unit}"
         return f"{text} et {_spell_french(cents)} centime{'s' * (cents > 1)}" if cents else text
     text = f"{_spell_english(whole)} {'euro' if is_euro else 'CFP franc'}{'s' * (whole != 1)}"
@@ -46,7 +48,10 @@ def _spell_french(number: int, *, is_final: bool = True) -> str:
     tens = min(number // 10, 6)
     word = _FRENCH_TENS.split()[tens - 1]
     rest = number - tens * 10
-    return f"{word}{' et ' if rest in (1, 11) else '-'}{_spell_french(rest)}" if rest else word
+    if not rest:
+        return word
+    separator = " et " if rest in (1, 11) else "-"
+    return f"{word}{separator}{_spell_french(rest)}"
 
 
 def _spell_english(number: int) -> str:

@@ -32,17 +32,17 @@ class KeyRequiredError(UserError):
     """Raised when something is encrypted with a key that this process was not given."""
 
     def __init__(self, identifier: bytes) -> None:
-        super().__init__(
-            N_(
+        if os.environ.get(KEY_VARIABLE):
+            message = N_(
                 "This key does not open this association. Open it in the window with your password, or put the key of"
                 " its recovery sheet in SECRETARIAT_KEY."
             )
-            if os.environ.get(KEY_VARIABLE)
-            else N_(
+        else:
+            message = N_(
                 "This association is protected. Open it in the window with your password, or put the key of its"
                 " recovery sheet in SECRETARIAT_KEY."
             )
-        )
+        super().__init__(message)
         self.identifier = identifier
 
 

@@ -95,7 +95,9 @@ def format_printed_address(text: str, link: str) -> str:
     bare_text, bare_address = (
         re.sub(r"^(https?://)?(www\.)?|/$", "", unquote(value).strip().lower()) for value in (text, address)
     )
-    return "" if bare_text == bare_address else f" ({link if ' ' in address else address})"
+    if bare_text == bare_address:
+        return ""
+    return f" ({link if ' ' in address else address})"
 
 
 @cache

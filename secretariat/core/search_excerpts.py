@@ -41,11 +41,9 @@ def highlight_matches(text: str, query: SearchQuery) -> HighlightedText:
     for start, end, token in find_token_spans(text):
         if not (token in exact or token.startswith(prefixes) or (dialled and token.endswith(dialled))):
             continue
-        word = (
-            next((candidate for candidate in query.words if candidate.matches(token)), None)
-            if token.isdigit()
-            else None
-        )
+        word = None
+        if token.isdigit():
+            word = next((candidate for candidate in query.words if candidate.matches(token)), None)
         if word is not None:
             ends = [index + 1 for index in range(start, end) if text[index].isdigit()]
             typed = ends[: len(ends) - len(token) + len(word.text)]
@@ -88,7 +86,8 @@ def iter_plain_paragraphs(markdown: str) -> Iterator[tuple[str, str]]:
     heading = ""
     for block in re.split(r"\n\s*\n|\n(?=#)", markdown):
         text = _MARKDOWN.sub(lambda match: match[1] or "", block.replace("&#10;", " ")).strip()
-        text = _CELLS.sub(lambda match: " · " if match[1] else "", text) if "|" in text else text
+        if "|" in text:
+            text = _CELLS.sub(lambda match: " · " if match[1] else "", text)
         if text and not _TIMESTAMP.fullmatch(text):
             if block.lstrip().startswith(("# ", "## ")):
                 heading = text.partition("\n")[0]

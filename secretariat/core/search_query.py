@@ -239,7 +239,10 @@ def _parse_date(folded: str) -> tuple[date, tuple[str, ...]] | None:
         day = date(int(year or 0) % 100 + 2000, int(month), int(number))
     except ValueError:
         return None
-    return day, (build_date_tokens(day)[0], *([year if len(year) == 4 else str(day.year)] if year else []))
+    date_token = build_date_tokens(day)[0]
+    if not year:
+        return day, (date_token,)
+    return day, (date_token, year if len(year) == 4 else str(day.year))
 
 
 def _find_number_readings(folded: str) -> list[tuple[Phrase, tuple[Phrase, ...]]]:
@@ -335,11 +338,9 @@ def _load_synonyms(code: str) -> dict[str, list[tuple[Phrase, tuple[Phrase, ...]
     file = resource_path("words", f"{code}.txt")
     by_first_word: dict[str, list[tuple[Phrase, tuple[Phrase, ...]]]] = {}
     for line in file.read_text(encoding="utf-8").splitlines() if file.is_file() else ():
-        phrases = (
-            []
-            if line.startswith("#")
-            else [entry_tokens for entry in line.split(",") if (entry_tokens := tuple(tokenize(entry)))]
-        )
+        if line.startswith("#"):
+            continue
+        phrases = [entry_tokens for entry in line.split(",") if (entry_tokens := tuple(tokenize(entry)))]
         for phrase in phrases:
             run = tuple(token for token in phrase if token not in get_stop_words()) or phrase
             for form in generate_word_forms(run[0]):

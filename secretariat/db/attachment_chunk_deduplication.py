@@ -26,7 +26,7 @@ _FAST_COMPRESSION = 1
 _MAX_CACHED = 64
 _SMALL_PIECE_SIZE = 1 << 18
 _STREAM = re.compile(rb"/Length (\d+)\b[^>]*>>\s*stream\r?\n")
-# first byte of a packed piece
+# The first byte of a packed piece says how it is stored.
 _PLAIN = b"p"
 _ZIPPED = b"z"
 _DELTA = b"l"

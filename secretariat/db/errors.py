@@ -52,12 +52,12 @@ class RoleError(ReadOnlyError):
 
     def __init__(self, role: Role, names: Sequence[str]) -> None:
         *others, last = names or [_("the person in charge of the file")]
+        if others:
+            people = pgettext("ask someone", "{names} or {name}").format(names=", ".join(others), name=last)
+        else:
+            people = last
         super().__init__(
-            N_("Your role, “{role}”, does not allow this change: ask {name}."),
-            role=_(role.label),
-            name=pgettext("ask someone", "{names} or {name}").format(names=", ".join(others), name=last)
-            if others
-            else last,
+            N_("Your role, “{role}”, does not allow this change: ask {name}."), role=_(role.label), name=people
         )
 
 
@@ -210,11 +210,9 @@ def translate_database_error(error: DBAPIError, target: str) -> SecretariatError
         return None  # a missing table or column is a bug, not a server failure
     if isinstance(error.orig, sqlite3.Error):
         file = Path(target)
-        return (
-            ReopenRequiredError(DAMAGED_FILE_MESSAGE, name=file.name)
-            if is_corruption_error(error.orig)
-            else translate_access_error(error.orig, file)
-        )
+        if is_corruption_error(error.orig):
+            return ReopenRequiredError(DAMAGED_FILE_MESSAGE, name=file.name)
+        return translate_access_error(error.orig, file)
     if error.connection_invalidated or isinstance(error, OperationalError):
         return InfrastructureError(_SERVER_LOST_MESSAGE)
     return None

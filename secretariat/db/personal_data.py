@@ -138,4 +138,8 @@ def get_erased_value(column: Column[Any]) -> Any:
     default: Any = column.default
     if column.nullable:
         return None
-    return "" if default is None else default.arg(None) if default.is_callable else default.arg
+    if default is None:
+        return ""
+    if default.is_callable:
+        return default.arg(None)
+    return default.arg

@@ -313,11 +313,9 @@ class _Salvager:
                     f'SELECT "{reference[3]}" FROM "{table}" WHERE rowid = ?', (row_id,)
                 ).fetchone()
                 columns = [row[1] for row in self._new.execute(f'PRAGMA table_info("{parent}")')]
-                parent_rows = (
-                    _read_id_range(backup, parent, columns, parent_key[0], parent_key[0])
-                    if backup is not None and parent_key
-                    else []
-                )
+                parent_rows = []
+                if backup is not None and parent_key:
+                    parent_rows = _read_id_range(backup, parent, columns, parent_key[0], parent_key[0])
                 if parent_rows and self._insert_row(parent, columns, parent_rows[0]):
                     self.copied = self.copied + 1
                     self._confirmed = self._confirmed + 1
@@ -359,9 +357,8 @@ def _find_next_readable(old: _DamagedFile, table: str, first: int) -> int:
         step *= 2
         if step >= _LAST_ID:
             return _LAST_ID
-    # low is unreadable, high is readable
-    low = first + step // 2
-    high = first + step
+    low = first + step // 2  # unreadable
+    high = first + step  # readable
     while high - low > 1:
         middle = (low + high) // 2
         low, high = (low, middle) if _can_read(old, table, middle) else (middle, high)

@@ -52,7 +52,7 @@ from secretariat.db.writer_note import get_note_file
 
 logger = logging.getLogger("secretariat")
 
-# at once; a backup soon holds the rest
+# Limits on what is logged at once; a backup soon holds the rest.
 _MAX_LOGGED_ENTRIES = 200
 _MAX_LOGGED_RECORDS = 500
 _FIRST_KEY = "SELECT id, at, seat FROM journal_entry ORDER BY id LIMIT 1"
@@ -238,12 +238,13 @@ def rewrite_action_details(file: Path, *, is_erasing: bool = False) -> None:
     """Put the details in an association's logs under the file's current key or, after an erasure, drop them."""
 
     def convert(key: EncryptionKey | None, actions: list[LoggedAction]) -> list[LoggedAction]:
-        return [
-            action._replace(details="")
-            if is_erasing or not action.details
-            else action.from_values(action.read_values(), key)
-            for action in actions
-        ]
+        converted = []
+        for action in actions:
+            if is_erasing or not action.details:
+                converted.append(action._replace(details=""))
+            else:
+                converted.append(action.from_values(action.read_values(), key))
+        return converted
 
     with _never_failing():
         get_former_wal(file).unlink(missing_ok=True)

@@ -61,9 +61,8 @@ logger = logging.getLogger("secretariat")
 _LINK_FILE = "link.json"
 _MAX_NOTE_SIZE = 4_096
 _MAX_NAME_LENGTH = 80
-# the note that announces a move outranks the others
 _SERVER = "server"
-_MANY_TAKEOVERS = 1_000
+_MANY_TAKEOVERS = 1_000  # the note that announces a move outranks the others
 _UNREACHABLE = N_("The shared folder “{folder}” cannot be reached. Plug in the stick, or check the connection.")
 _NOT_ARRIVED = N_("The latest version of the association has not arrived in the shared folder yet.")
 _OUTDATED = N_("A newer version of the association has arrived in the shared folder.")
@@ -376,7 +375,8 @@ class SharedFolder:
         self.local_file = Path(link.local_file)
         self.shared_file = Path(link.shared_file)
         self.obstacle: ReadOnlyError | None = None
-        self.is_writer = self.is_outdated = False
+        self.is_writer = False
+        self.is_outdated = False
         self.on_stopped: Callable[[ReadOnlyError], object] = lambda _obstacle: None
         self._workstation = workstation
         self._now = now
@@ -386,7 +386,8 @@ class SharedFolder:
         self._was_working = False  # this computer's note was there before the opening
         self._signature: str | None = None  # of the shared copy that was last examined
         self._shared_entry: JournalEntryKey | None = None  # how far that copy follows the local file; None if damaged
-        self._is_publication_due = self._is_closed = False
+        self._is_publication_due = False
+        self._is_closed = False
         self._is_copy_exposed = False  # the shared copy is less protected than the local file
         self._has_refused_copy = False
         self._lock = threading.RLock()
@@ -414,16 +415,17 @@ class SharedFolder:
             self._note = notes.get(self._note_file)
             self._was_working = self._note is not None and self._note.last_entry is None
             if takes_over or self.obstacle is None:
-                takeovers = (
-                    1 + max((note.takeovers for note in notes.values() if note), default=0) if self.obstacle else 0
-                )
+                takeovers = 0
+                if self.obstacle:
+                    takeovers = 1 + max((note.takeovers for note in notes.values() if note), default=0)
                 self._note = WorkNote(workstation=self._workstation, name="", since=self._now(), takeovers=takeovers)
                 self.is_writer = True
                 self.obstacle = None
             with suppress(OSError, InfrastructureError):  # the next refresh tries again
                 self._update_note()
-                for file in notes.keys() - {self._note_file} if self.is_writer else ():
-                    file.unlink(missing_ok=True)
+                if self.is_writer:
+                    for file in notes.keys() - {self._note_file}:
+                        file.unlink(missing_ok=True)
             if not self.link.is_restored:  # the caller first records the restoring in the journal
                 self.publish()
 
@@ -464,7 +466,8 @@ class SharedFolder:
         """Publish, tell the others that this computer has finished, and return whether the folder has everything."""
         with self._lock:
             self.publish()
-            is_published = self.is_writer = False
+            self.is_writer = False
+            is_published = False
             with suppress(OSError, InfrastructureError, sqlite3.Error):
                 is_published = self._shared_entry == self._read_local_entry()
                 if not (self._was_working and get_note_file(self.local_file).exists()):  # a command beside the window

@@ -74,11 +74,10 @@ class Store:
         self.engine = engine
         self._write_engine = engine.execution_options(secretariat_write=True)
         # On a server, each read sees one snapshot, as it always does with SQLite.
-        self._read_engine = (
-            engine.execution_options(isolation_level="REPEATABLE READ", postgresql_readonly=True)
-            if is_server(target)
-            else engine
-        )
+        if is_server(target):
+            self._read_engine = engine.execution_options(isolation_level="REPEATABLE READ", postgresql_readonly=True)
+        else:
+            self._read_engine = engine
         self.target = target
         self._private_copy: Path | None = None
         self.key: EncryptionKey | None = None if is_server(target) else read_file_key(Path(target))
@@ -307,11 +306,14 @@ class Store:
         operation = get_current_operation()
         number = operation.next_step(self._is_journaled)
         device = operation.device
-        actor, workstation, own_entry_ids = (
-            (device, f"{self.workstation} {device}", set())
-            if device
-            else (self.actor, self.workstation, self._own_entry_ids)
-        )
+        if device:
+            actor = device
+            workstation = f"{self.workstation} {device}"
+            own_entry_ids = set()
+        else:
+            actor = self.actor
+            workstation = self.workstation
+            own_entry_ids = self._own_entry_ids
         with (
             self._translate_errors(),
             WriteSession(self._write_engine, autoflush=True, expire_on_commit=False) as session,
@@ -331,11 +333,9 @@ class Store:
                 return
             for hook in (*self.before_commit_hooks, *self.commit_validators):
                 hook(unit)
-            notices = (
-                tuple(text for notice_hook in self.notice_hooks for text in notice_hook(unit))
-                if unit.kind != "undo"
-                else ()
-            )
+            notices: tuple[str, ...] = ()
+            if unit.kind != "undo":
+                notices = tuple(text for notice_hook in self.notice_hooks for text in notice_hook(unit))
             entry_id = unit.journal_entry_id or unit.write_journal()
             self._check_not_taken_over()
             if not self._commit(session, operation, number):

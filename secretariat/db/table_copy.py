@@ -113,12 +113,11 @@ def copy_tables(source: str, destination: str, progress: Progress | None = None)
         key = None if is_server(source) else read_file_key(Path(source))
         originals = _reflect_tables(origin)
         last_ids = _read_last_ids(origin)
-        with (
-            translating_database_errors(destination),
-            _fill_server(destination, revision)
-            if is_server(destination)
-            else _fill_file(Path(destination), revision, key) as copy,
-        ):
+        if is_server(destination):
+            filling = _fill_server(destination, revision)
+        else:
+            filling = _fill_file(Path(destination), revision, key)
+        with translating_database_errors(destination), filling as copy:
             tables = _reflect_tables(copy)
             summaries = {}
             for done, (name, table) in enumerate(tables.items()):

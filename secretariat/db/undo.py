@@ -261,11 +261,9 @@ def _replay_change(session: Session, change: RowChange, backwards: bool, deleted
     if change.operation == "update":
         return _replay_update(session, table, change, backwards)
     if change.operation == "block":
-        return (
-            _delete_block(session, table, change)
-            if backwards
-            else _reinsert_block(session, table, change, deleted_blocks)
-        )
+        if backwards:
+            return _delete_block(session, table, change)
+        return _reinsert_block(session, table, change, deleted_blocks)
     must_insert = (change.operation == "delete") == backwards
     row = change.before if change.operation == "delete" else change.after
     if must_insert:

@@ -119,7 +119,11 @@ def _strip_apostrophes(cell: str) -> str:
 
 def _decode_special_cell(cell: str) -> str:
     # Databases write NULL for an empty cell, and shops '01000 so that a spreadsheet keeps the zero.
-    return "" if cell == "NULL" else cell[1:] if REINTERPRETED_CELL.fullmatch(cell) else cell
+    if cell == "NULL":
+        return ""
+    if REINTERPRETED_CELL.fullmatch(cell):
+        return cell[1:]
+    return cell
 
 
 def _check_quotes_closed(rows: Iterator[Row]) -> Iterator[Row]:

@@ -88,12 +88,11 @@ def _normalize_headers(tool: str, headers: Sequence[str], above: Sequence[Row]) 
         return [*headers[:first], *(f"{title} [{answer}]" for answer in headers[first:] if answer)]
     if tool == "Framaforms" and above:
         groups = [(index, text) for index, text in enumerate(above[-1].cells) if index and text]
-        return [
-            f"{group} [{text}]"
-            if (group := next((group_title for since, group_title in groups[::-1] if since <= index), ""))
-            else text
-            for index, text in enumerate(headers)
-        ]
+        titles = []
+        for index, text in enumerate(headers):
+            group = next((group_title for since, group_title in groups[::-1] if since <= index), "")
+            titles.append(f"{group} [{text}]" if group else text)
+        return titles
     if tool == "Decidim":  # it numbers all its questions, including those that are not resolutions
         return [_QUESTION_NUMBER.sub("", header) for header in headers]
     return headers

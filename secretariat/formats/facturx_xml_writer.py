@@ -117,11 +117,17 @@ def build_facturx_xml(bill: FacturXInvoice) -> bytes:
 def _build_notes(bill: FacturXInvoice) -> Iterable[_OptionalElement]:
     """Build the three notes required by BR-FR-05 and, if known, the processing type (BR-FR-20)."""
     buyer = bill.buyer
+    if buyer.siren:
+        processing_type = "B2B"
+    elif buyer.is_person:
+        processing_type = "B2C"
+    else:
+        processing_type = ""
     text_by_code = {
         "PMT": _("Between professionals, a fixed indemnity of €40 for the costs of recovery is owed when late."),
         "PMD": _("Between professionals, late penalties are three times the legal rate of interest."),
         "AAB": _("No discount for early payment."),
-        "BAR": "B2B" if buyer.siren else "B2C" if buyer.is_person else "",
+        "BAR": processing_type,
     }
     return (
         _group("IncludedNote", _text("Content", text), _text("SubjectCode", code))

@@ -55,11 +55,9 @@ def _format_field(value: object) -> str:
     if isinstance(value, date):
         return f"{value:%Y%m%d}"
     text = " ".join(("" if value is None else str(value)).translate(_PLAIN).split())
-    return (
-        text
-        if text.isascii() and text.isprintable()
-        else "".join(map(_transliterate, unicodedata.normalize("NFC", text)))
-    )
+    if text.isascii() and text.isprintable():
+        return text
+    return "".join(map(_transliterate, unicodedata.normalize("NFC", text)))
 
 
 def _transliterate(character: str) -> str:

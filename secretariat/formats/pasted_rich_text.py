@@ -260,7 +260,12 @@ class _PastedHtmlReader(HTMLParser):
         is_continued = self._item is None and any(outer.tag == "li" for outer in self._open)
         self._item = None
         if element.heading:
-            label = f"{number}." if number else marker if any(map(str.isalnum, marker)) else ""
+            if number:
+                label = f"{number}."
+            elif any(map(str.isalnum, marker)):
+                label = marker
+            else:
+                label = ""
             plain = (run._replace(is_bold=False) for run in (MarkdownRun(f"{label} "), *runs))
             line = MarkdownLine(normalize_runs(plain), element.heading)
         elif marker and number is None:

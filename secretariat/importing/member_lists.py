@@ -400,8 +400,18 @@ class MemberListRules:
                     chosen.append(column)
         is_named = any(column.key in _NAMES for column in chosen)
         for column in chosen:
-            key = "name" if column.key in _NAMES else "phone" if column.key in _PHONES else column.key
-            own = self._find(*_PHONES) if key == "phone" else self._find("email") if key == "email" else ()
+            if column.key in _NAMES:
+                key = "name"
+            elif column.key in _PHONES:
+                key = "phone"
+            else:
+                key = column.key
+            if key == "phone":
+                own = self._find(*_PHONES)
+            elif key == "email":
+                own = self._find("email")
+            else:
+                own = []
             if is_named or any(other not in chosen and len(other.cells) >= len(column.cells) for other in own):
                 column.assign(f"guardian.{key}")
             elif self._has_only_persons and key in ("email", "phone"):

@@ -213,21 +213,17 @@ class LetterPageWriter:
         """Return the blocks of the title, the body, the signatures and the reply coupons."""
         accent = self._head.accent
         body = [part for part in letter.parts if not isinstance(part, ReplyCoupon)]
-        return [
-            self._get_cached_block(build_title_block, letter.subject, letter.subtitle),
-            *(
-                self._get_cached_block(build_image_block, part, self._pdf)
-                if isinstance(part, LetterImage)
-                else self._get_cached_block(build_part_block, part, accent, not rank, rank == len(body) - 1)
-                for rank, part in enumerate(body)
-            ),
-            self._get_cached_block(build_signature_block, letter.signatories, self._pdf),
-            *(
-                self._get_cached_block(build_coupon_block, part)
-                for part in letter.parts
-                if isinstance(part, ReplyCoupon)
-            ),
-        ]
+        blocks = [self._get_cached_block(build_title_block, letter.subject, letter.subtitle)]
+        for rank, part in enumerate(body):
+            if isinstance(part, LetterImage):
+                blocks.append(self._get_cached_block(build_image_block, part, self._pdf))
+            else:
+                blocks.append(self._get_cached_block(build_part_block, part, accent, not rank, rank == len(body) - 1))
+        blocks.append(self._get_cached_block(build_signature_block, letter.signatories, self._pdf))
+        blocks.extend(
+            self._get_cached_block(build_coupon_block, part) for part in letter.parts if isinstance(part, ReplyCoupon)
+        )
+        return blocks
 
     def _get_cached_block(self, make: Callable[..., Block], *arguments: Hashable) -> _CachedBlock:
         cached = self._pieces.get((make, arguments))

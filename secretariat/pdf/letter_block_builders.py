@@ -125,7 +125,13 @@ def build_coupon_block(part: ReplyCoupon) -> Block:
 def _lay_out_paragraphs(part: LetterParagraphs, *, is_first: bool) -> list[Strip]:
     strips: list[Strip] = []
     for rank, text in enumerate(part.paragraphs):
-        strips.append(gap(1.8 if rank else 3.8 if is_first else 3.6))
+        if rank:
+            space_above = 1.8
+        elif is_first:
+            space_above = 3.8
+        else:
+            space_above = 3.6
+        strips.append(gap(space_above))
         strips += paragraph(text, is_markup=True, keeps_with_next=is_first and not rank)
     return strips
 

@@ -120,12 +120,13 @@ def _render_text_table(part: LetterTable) -> str:
 
 def _render_text_news(item: NewsItem) -> str:
     """Render a news item, showing a web link by its URL and a mailto link by its subject."""
-    labels = [
-        _("{words} (subject “{subject}”)", words=label, subject=unquote(address.partition("?subject=")[2]))
-        if address.startswith("mailto:")
-        else label
-        for label, address in item.pieces
-    ]
+    labels = []
+    for label, address in item.pieces:
+        if address.startswith("mailto:"):
+            subject = unquote(address.partition("?subject=")[2])
+            labels.append(_("{words} (subject “{subject}”)", words=label, subject=subject))
+        else:
+            labels.append(label)
     pages = [address for _label, address in item.pieces if address and not address.startswith("mailto:")]
     return "\n".join(
         filter(None, (_wrap_flowed(" ".join(filter(None, (item.day, " · ".join(labels))))), item.detail, *pages))

@@ -194,8 +194,7 @@ class _MarkdownLayout:
         else:
             self.blocks.append(Block((header,)))
         self._strips.append(gap(1.2))
-        # a table is tagged outside any list
-        self._depth = 0
+        self._depth = 0  # a table is tagged outside any list
         self._pending = ()
 
     def _add_text(

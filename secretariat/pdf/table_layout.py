@@ -88,10 +88,9 @@ class PdfTableLayout:
         total_weight = sum(column.width for column in columns)
         self._left = left
         self._wide = wide
-        # above and below a row
         self._size = size
         self._pitch = pitch
-        self._padding = padding
+        self._padding = padding  # above and below a row
         self._line_limit = max(1, int((tallest - 2 * _PAD) / pitch))
         self._aligns = [column.align for column in columns]
         self._widths = [wide * column.width / total_weight for column in columns]

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import sys
 from collections.abc import Callable
+from functools import partial
 from typing import TYPE_CHECKING, Any, Protocol, TypeVar
 
 from PySide6.QtCore import QObject
@@ -132,10 +133,7 @@ class _RetryableAction:
         call: Callable[[], Any] = self.start
         if isinstance(error, ReopenRequiredError):
             verb = _("Reopen the file")
-
-            def call() -> None:
-                return context.go_to(ReopenFileRoute())
-
+            call = partial(context.go_to, ReopenFileRoute())
         context.notify(str(error), kind="warning", action=verb if context.app is self._app else "", on_action=call)
 
 

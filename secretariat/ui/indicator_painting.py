@@ -122,7 +122,13 @@ def avatar_pixmap(name: str, size: int, ratio: float, square: bool = False) -> Q
     radius = 8 if square else size / 2
     painter.drawRoundedRect(QRectF(0, 0, size, size), radius, radius)
     painter.setPen(look.color(tone))
-    painter.setFont(look.font("sub" if size >= 40 else "small" if size >= 30 else "caption", 600))
+    if size >= 40:
+        font_step = "sub"
+    elif size >= 30:
+        font_step = "small"
+    else:
+        font_step = "caption"
+    painter.setFont(look.font(font_step, 600))
     painter.drawText(QRect(0, 0, size, size), Qt.AlignmentFlag.AlignCenter, initials(name))
     painter.end()
     _pixmaps[key] = pixmap

@@ -42,11 +42,10 @@ def iter_backup_todos(copied_on: date | None, first_used_on: date | None, today:
     days = (today - since).days if since is not None else 0
     if days < _BACKUP_REMINDER_DAYS:
         return
-    detail = (
-        ngettext("The last backup is {count} day old", "The last backup is {count} days old", days)
-        if copied_on is not None
-        else _("No copy outside this computer has been made yet")
-    )
+    if copied_on is not None:
+        detail = ngettext("The last backup is {count} day old", "The last backup is {count} days old", days)
+    else:
+        detail = _("No copy outside this computer has been made yet")
     yield TodoItem(
         key="copy",
         urgency=Urgency.WEEK,

@@ -80,11 +80,12 @@ def import_participants(context: CommandContext, arguments: argparse.Namespace) 
     if doubt := format_import_warnings(preview):
         echo_error(doubt)
     result = None if arguments.dry_run else tickets.import_participants(request)
-    planned, promoted = (
-        (result.plan, result.promoted)
-        if result
-        else (plan_participant_import(preview.context, ParticipantImportAnswers()), ())
-    )
+    if result:
+        planned = result.plan
+        promoted = result.promoted
+    else:
+        planned = plan_participant_import(preview.context, ParticipantImportAnswers())
+        promoted = ()
     if arguments.json:
         lines = [_serialize_step(step) for step in planned.steps]
         echo_json(
@@ -108,9 +109,7 @@ def import_participants(context: CommandContext, arguments: argparse.Namespace) 
                 step.name,
                 planned_action_labels.format_step_firm(step),
                 planned_action_labels.format_match_reason(step),
-                format_money(step.registration.price, preview.currency)
-                if step.registration and step.registration.price
-                else "",
+                _format_step_price(step, preview.currency),
                 planned_action_labels.format_step_action(step, preview.currency)
                 + ("" if step.is_ticked == step.can_tick else f" ({_format_skipped_hint()})"),
             )
@@ -366,3 +365,9 @@ def copy_events(context: CommandContext, arguments: argparse.Namespace) -> None:
                 len(lines),
             )
         )
+
+
+def _format_step_price(step: ParticipantImportStep, currency: str) -> str:
+    if step.registration and step.registration.price:
+        return format_money(step.registration.price, currency)
+    return ""

@@ -112,16 +112,15 @@ def _format_event_summary(event: EventRow, *, with_time: bool = False) -> str:
     counts = event.counts
     people = ""
     if counts.registered:
-        people = (
-            ngettext(
+        if counts.present:
+            people = ngettext(
                 "{count} present of {registered}",
                 "{count} present of {registered}",
                 counts.present,
                 registered=counts.registered,
             )
-            if counts.present
-            else ngettext("{count} registered", "{count} registered", counts.registered)
-        )
+        else:
+            people = ngettext("{count} registered", "{count} registered", counts.registered)
     return join_details(locale_formatting.format_time(event.starts_at.time()) if with_time else "", location, people)
 
 

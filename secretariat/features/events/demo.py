@@ -61,7 +61,12 @@ def record_last_training_attendance(app: Application, today: date) -> None:
 def build_series_event(profile: DemoProfile, series: DemoEventSeries, day: date, city: str) -> EventFields:
     """Build the details of one event of a series, without prices."""
     is_filmed = series.kind in (EventKind.BREAKFAST, EventKind.CLUB, EventKind.CONFERENCE)
-    mode = EventMode.HYBRID if is_filmed else EventMode.ON_SITE if series.room else EventMode.REMOTE
+    if is_filmed:
+        mode = EventMode.HYBRID
+    elif series.room:
+        mode = EventMode.ON_SITE
+    else:
+        mode = EventMode.REMOTE
     return EventFields(
         title=series.format_title(day),
         kind=series.kind,
@@ -96,12 +101,14 @@ def _generate_event(
     is_free = series.kind not in (EventKind.TRAINING, EventKind.CONFERENCE)
     guest_price_euros = _GUEST_PRICES.get(series.kind, 0) if day < today else 0
     is_euro = profile.currency == "EUR"
+    if is_free:
+        member_price = Decimal(0)
+        guest_price = Decimal(guest_price_euros if is_euro else 120 * guest_price_euros)
+    else:
+        member_price = Decimal(25 if is_euro else 3000)
+        guest_price = Decimal(60 if is_euro else 7000)
     details = replace(
-        build_series_event(profile, series, day, city),
-        member_price=Decimal(0) if is_free else Decimal(25 if is_euro else 3_000),
-        guest_price=Decimal(guest_price_euros if is_euro else 120 * guest_price_euros)
-        if is_free
-        else Decimal(60 if is_euro else 7_000),
+        build_series_event(profile, series, day, city), member_price=member_price, guest_price=guest_price
     )
     is_past = day < today
     return BulkEvent(
@@ -127,18 +134,20 @@ def _generate_registrations(
         arrived = None
         chance = random.random()
         if day < today:
-            state = (
-                RegistrationState.PRESENT
-                if chance < 0.84
-                else RegistrationState.EXCUSED
-                if chance < 0.91
-                else RegistrationState.ABSENT
-            )
+            if chance < 0.84:
+                state = RegistrationState.PRESENT
+            elif chance < 0.91:
+                state = RegistrationState.EXCUSED
+            else:
+                state = RegistrationState.ABSENT
         elif chance < 0.05:
             state = RegistrationState.EXCUSED
         has_meal_option = details.kind is EventKind.TRAINING and position % 5 == 2
         if state is RegistrationState.PRESENT:
             arrived = datetime.combine(day, details.starts, zone) - timedelta(minutes=random.randint(0, 20))
+        options = None
+        if has_meal_option:
+            options = {"Repas": "sans gluten" if position % 3 else "végétarien"}
         rows.append(
             copy_fields(
                 BulkRegistration,
@@ -147,7 +156,7 @@ def _generate_registrations(
                 registered_at=(registered + timedelta(minutes=7 * position)).astimezone(UTC),
                 arrived_at=arrived.astimezone(UTC) if arrived else None,
                 paid_on=registered.date() if state in CHARGED_STATES and (day < today or position % 4) else None,
-                options={"Repas": "sans gluten" if position % 3 else "végétarien"} if has_meal_option else None,
+                options=options,
             )
         )
     return tuple(rows)
@@ -238,7 +247,13 @@ def _compute_affinities(guests: Sequence[DemoAttendee]) -> dict[int, float]:
 def _compute_draw_weight(affinity: float, *, has_joined: bool) -> int:
     if not has_joined:
         return int(affinity > _SELDOM)
-    return 0 if affinity < _NEVER else 1 if affinity < _SELDOM else 9 if affinity > _FAITHFUL - 0.08 else 5
+    if affinity < _NEVER:
+        return 0
+    if affinity < _SELDOM:
+        return 1
+    if affinity > _FAITHFUL - 0.08:
+        return 9
+    return 5
 
 
 def _generate_past_event(

@@ -298,11 +298,10 @@ class _AccountDelivery:
         # Logged first: after a crash, a colleague's copy may replace the file that holds the claim.
         self._sent_log.add(due.number)
         try:
-            answer = (
-                connection.send(self._account.address, recipient, content)
-                if content
-                else SmtpResult(SmtpOutcome.REFUSED, BAD_ADDRESS_REPLY)
-            )
+            if content:
+                answer = connection.send(self._account.address, recipient, content)
+            else:
+                answer = SmtpResult(SmtpOutcome.REFUSED, BAD_ADDRESS_REPLY)
         except MailConnectionError as fault:
             self._sent_log.discard(due.number)
             self._requeue(due.number, fault)

@@ -243,11 +243,10 @@ class PhoneActionHandler:
                 )
             else:
                 message = _("{name} is not registered", name=bearer.name)
-                hint = (
-                    bearer.organisation_name
-                    if is_one_person
-                    else _("Add the person who has arrived with “Add a guest”.")
-                )
+                if is_one_person:
+                    hint = bearer.organisation_name
+                else:
+                    hint = _("Add the person who has arrived with “Add a guest”.")
                 result = PhoneActionResult("warn", message, hint, may_add=is_one_person, is_missed=True)
         except UserError as error:
             result = _build_error_result(error)

@@ -149,11 +149,9 @@ class MobileCheckInServer:
             # Do not send the error message itself: it may reveal a folder or a server name.
             return {**response, "fault": _("The computer cannot record for now: look at its screen.")}
         response["answers"] = {action_id: asdict(result) for action_id, result in results.items()}
-        return (
-            response
-            if request.revision == self._revision
-            else {**response, "revision": self._revision, **self._attendee_list}
-        )
+        if request.revision == self._revision:
+            return response
+        return {**response, "revision": self._revision, **self._attendee_list}
 
     def _refresh_attendee_list(self) -> None:
         # a half-day can end with no data change

@@ -78,14 +78,15 @@ class NewsletterLetters(LetterCorrespondence):
         ):
             return self
         has_programme = any(block.kind is BlockKind.PROGRAMME for block in blocks)
-        addressees = tuple(
-            addressee
-            if addressee.exclusion_reason
-            or self.find_tenders(addressee)
-            or (has_programme and any(self._iter_programme(addressee)))
-            else replace(addressee, exclusion_reason=NOTHING_TO_READ)
-            for addressee in self.addressees
-        )
+
+        def exclude_if_empty(addressee: Addressee) -> Addressee:
+            if addressee.exclusion_reason or self.find_tenders(addressee):
+                return addressee
+            if has_programme and any(self._iter_programme(addressee)):
+                return addressee
+            return replace(addressee, exclusion_reason=NOTHING_TO_READ)
+
+        addressees = tuple(map(exclude_if_empty, self.addressees))
         return replace(self, addressees=addressees)
 
     def _is_news_for_all(self, block: BlockRow, default_greeting: str) -> bool:
@@ -105,11 +106,9 @@ class NewsletterLetters(LetterCorrespondence):
 
     def build_attachments(self, addressee: Addressee, keys: Collection[str]) -> tuple[MailAttachment, ...]:
         """Return a reader's attachments. The issue's own files go by e-mail only, to keep paper to one page."""
-        return (
-            super().build_attachments(addressee, keys)
-            if addressee.channel is Channel.EMAIL
-            else self.build_enclosures(addressee, keys)
-        )
+        if addressee.channel is Channel.EMAIL:
+            return super().build_attachments(addressee, keys)
+        return self.build_enclosures(addressee, keys)
 
     def build_letter(self, addressee: Addressee, *, by_email: bool) -> Letter:
         """Build one reader's newsletter from the enabled blocks, followed by the unsubscribe notice."""
@@ -202,11 +201,9 @@ class NewsletterLetters(LetterCorrespondence):
         reader = self.readers[addressee.party_id]
         has_place = people.get(reader.representative if reader.is_organisation else reader.name)
         if has_place is None:
-            return (
-                _("{names} will be there", names=locale_formatting.format_list([*people]))
-                if any(people.values())
-                else ""
-            )
+            if not any(people.values()):
+                return ""
+            return _("{names} will be there", names=locale_formatting.format_list([*people]))
         if not has_place:
             return _("you are on the waiting list")
         return {

@@ -119,11 +119,13 @@ def load_newsletter_audience(session: Session, on: date) -> Audience:
     domains: dict[int, set[int]] = defaultdict(set)
     for party_id, domain_id in session.execute(select(PartyDomain.party_id, PartyDomain.domain_id)):
         domains[party_id].add(domain_id)
+    if agreed:
+        subscribed_contacts = {person: member for person, member in session.execute(works_for) if member in members}
+    else:
+        subscribed_contacts = {}
     return Audience(
         members=members - refusing,
-        subscribed_contacts={person: member for person, member in session.execute(works_for) if member in members}
-        if agreed
-        else {},
+        subscribed_contacts=subscribed_contacts,
         refusing=refusing,
         without_tenders=frozenset(
             party_id for party_id, agrees in load_consent_states(session, Purpose.TENDERS).items() if not agrees
@@ -302,11 +304,9 @@ def load_block_rows(
         )
     query = select(IssueBlock).where(IssueBlock.issue_id == issue.id).order_by(IssueBlock.position, IssueBlock.id)
     blocks = [block for block in session.scalars(query) if issue.week == week or block.kind in STANDARD_BLOCKS]
-    editors = (
-        _find_active_editors(session, {block.id for block in blocks}, workstation, now)
-        if now and issue.week == week
-        else {}
-    )
+    editors = {}
+    if now and issue.week == week:
+        editors = _find_active_editors(session, {block.id for block in blocks}, workstation, now)
     rows = tuple(
         copy_fields(
             BlockRow,
@@ -404,7 +404,12 @@ def load_issue_detail(
     since = previous_mailing.created_at.astimezone(zone) if previous_mailing else as_of - PROGRAMME_HORIZON
     coming = load_programme(session, first, as_of, latest.left_out if latest else ())
     association = association_queries.load_association_detail(session).name
-    state = IssueState.SENT if sent else IssueState.SKIPPED if issue and issue.is_skipped else IssueState.DRAFT
+    if sent:
+        state = IssueState.SENT
+    elif issue and issue.is_skipped:
+        state = IssueState.SKIPPED
+    else:
+        state = IssueState.DRAFT
     template = (issue.subject if issue else "") or association_queries.load_template_subject(session, NEWSLETTER.name)
     return IssueDetail(
         week=week,

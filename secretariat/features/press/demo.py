@@ -109,11 +109,10 @@ def create_demo_press(services: Application, profile: DemoProfile, today: date, 
                 note="Une demi-page, avec la photo du conseil." if rank == 1 else "",
             )
         )
-    start = (
-        services.service(PressDocumentsService).build_release_defaults()
-        if is_full_demo
-        else ReleaseDefaults(figures="", about=f"{profile.tagline}.", contact="")
-    )
+    if is_full_demo:
+        start = services.service(PressDocumentsService).build_release_defaults()
+    else:
+        start = ReleaseDefaults(figures="", about=f"{profile.tagline}.", contact="")
     press.save_release(
         replace(
             _build_release(start, profile, today),

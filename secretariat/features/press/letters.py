@@ -43,11 +43,15 @@ class PressDocumentsService(LetterServiceBase):
             association = load_association_detail(session)
             current, approved = load_press_release_figures(session, now)
             is_caledonian = association.territory is Territory.CALEDONIE
+            if approved:
+                approved_figures = format_press_figures(
+                    association.name, approved, is_caledonian=is_caledonian, is_past=True
+                )
+            else:
+                approved_figures = ""
             about = (
                 association.tagline and f"{association.tagline.rstrip('.')}.",
-                format_press_figures(association.name, approved, is_caledonian=is_caledonian, is_past=True)
-                if approved
-                else "",
+                approved_figures,
                 association.website,
             )
             contact = next((release.contact for release in queries.load_releases(session, now) if release.contact), "")

@@ -69,30 +69,26 @@ def format_coverage_counts(rows: Collection[CoverageRow]) -> str:
     """Count press mentions and distinct agency dispatches: « 3 retombées · 1 dépêche »."""
     text = ngettext("{count} press mention", "{count} press mentions", len(rows))
     dispatches = len({name_key(row.dispatch) for row in rows if row.dispatch})
-    return (
-        " · ".join((text, ngettext("{count} agency story", "{count} agency stories", dispatches)))
-        if dispatches
-        else text
-    )
+    if not dispatches:
+        return text
+    return " · ".join((text, ngettext("{count} agency story", "{count} agency stories", dispatches)))
 
 
 def format_press_figures(name: str, figures: PressFigures, *, is_caledonian: bool, is_past: bool = False) -> str:
     """Describe the association's key figures in dated sentences (NET-3), omitting zero counts."""
     members = ngettext("{number} member", "{number} members", figures.members, number=format_number(figures.members))
-    areas = (
-        ngettext("in {count} province", "in {count} provinces", figures.areas)
-        if is_caledonian
-        else ngettext("in {count} département", "in {count} départements", figures.areas)
-    )
+    if is_caledonian:
+        areas = ngettext("in {count} province", "in {count} provinces", figures.areas)
+    else:
+        areas = ngettext("in {count} département", "in {count} départements", figures.areas)
     jobs = ngettext("{number} job", "{number} jobs", figures.jobs, number=format_number(figures.jobs))
     gathered = " ".join(
         filter(None, (format_list([members, *[jobs] * bool(figures.jobs)]), areas * bool(figures.areas)))
     )
-    text = (
-        _("On {date}, the association {name} represented {what}.")
-        if is_past
-        else _("As of {date}, the association {name} represents {what}.")
-    )
+    if is_past:
+        text = _("On {date}, the association {name} represented {what}.")
+    else:
+        text = _("As of {date}, the association {name} represents {what}.")
     text = text.format(date=format_date(figures.on), name=name, what=gathered)
     events = ngettext(
         "It held {count} event in {year}.", "It held {count} events in {year}.", figures.events, year=figures.year

@@ -240,11 +240,9 @@ class _DossierBuilder:
         if column is get_mapped_column(Mandate.starts_on) and value == SINCE_ALWAYS:
             return ""
         if isinstance(value, datetime):
-            return (
-                locale_formatting.format_time(value.astimezone(self._zone).time())
-                if fact.label == "Hour"
-                else self._format_date(value)
-            )
+            if fact.label == "Hour":
+                return locale_formatting.format_time(value.astimezone(self._zone).time())
+            return self._format_date(value)
         if value and column.name.endswith("phone"):
             return locale_formatting.format_phone(value)
         return self._format_value(value)

@@ -159,16 +159,14 @@ def anonymise_people(context: CommandContext, arguments: Namespace) -> None:
     elif plan.firm_details:
         hint = _("If these are personal, add --firm-details to erase them too.")
         parts.append((_("Contact details that stay on the organisation’s record"), [*plan.firm_details, hint]))
-    result = (
-        app.anonymise(
+    result = None
+    if arguments.yes:
+        result = app.anonymise(
             ids,
             with_documents=arguments.documents,
             with_firm_details=arguments.firm_details,
             progress=ConsoleProgress(),
         )
-        if arguments.yes
-        else None
-    )
     if arguments.json:
         echo_json(
             {
@@ -302,16 +300,14 @@ def _find_person(app: Application, identifier: str) -> DataSubjectRow | None:
 
     A partial name never matches, because the person may be erased. Raises ``UserError`` if several people match.
     """
-    matches = (
-        [
+    matches = []
+    if search_key(identifier):
+        matches = [
             person
             for person in app.privacy.people()
             if is_same_name(identifier, person.name)
             or identifier.casefold() in (person.email, person.number.casefold(), f"#{person.id}")
         ]
-        if search_key(identifier)
-        else []
-    )
     if len(matches) > 1:
         message = N_("Several people match “{text}”. Give one of these ids: {ids}.")
         raise UserError(message, text=identifier, ids=", ".join(f"#{person.id}" for person in matches))

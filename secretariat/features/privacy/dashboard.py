@@ -23,15 +23,17 @@ def iter_privacy_todos(reminders: PrivacyReminders, today: date) -> Iterator[Tod
     for request in reminders.requests:
         days_left = (request.due_on - today).days
         day = locale_formatting.format_short_day_month(request.due_on, today)
+        if days_left <= _URGENT_DAYS:
+            urgency = Urgency.URGENT
+        elif days_left <= _SOON_DAYS:
+            urgency = Urgency.TODAY
+        else:
+            urgency = Urgency.WEEK
         yield TodoItem(
             key=f"data-request:{request.id}",
             icon="lock",
             tone="bad" if days_left < 0 else "warn",
-            urgency=Urgency.URGENT
-            if days_left <= _URGENT_DAYS
-            else Urgency.TODAY
-            if days_left <= _SOON_DAYS
-            else Urgency.WEEK,
+            urgency=urgency,
             title=_("Answer {name} about personal data", name=request.name),
             detail=_(request.kind.label),
             when=_("too late since {day}", day=day) if days_left < 0 else _("until {date}", date=day),

@@ -18,10 +18,9 @@ from secretariat.pdf.styles import TEXT_WIDTH
 from secretariat.pdf.table_layout import PdfColumn, fit_column_widths
 
 _MAX_COLUMNS = 5
-# characters
-_MIN_COLUMN_WIDTH = 12
-_MAX_COLUMN_WIDTH = 48
-_LINE_WIDTH = 105
+_MIN_COLUMN_WIDTH = 12  # characters
+_MAX_COLUMN_WIDTH = 48  # characters
+_LINE_WIDTH = 105  # characters
 
 
 def format_dossier_title(dossier: PersonalDataDossier) -> str:

@@ -55,7 +55,11 @@ class DataSubjectRow:
     @property
     def standing(self) -> str:
         """Return the label of the person's role, such as « Adhérent » or « Ancien contact »."""
-        return _(self.tie.label) if self.tie else _(self.is_still) if self.is_still else ""
+        if self.tie:
+            return _(self.tie.label)
+        if self.is_still:
+            return _(self.is_still)
+        return ""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -61,11 +61,10 @@ def search(context: CommandContext, arguments: Namespace) -> None:
         heading = _(section.group.label)
         shown_count = len(section.results)
         is_complete = shown_count == section.count
-        echo(
-            heading
-            if is_complete
-            else _("{group} · {shown} of {total}", group=heading, shown=shown_count, total=section.count)
-        )
+        if is_complete:
+            echo(heading)
+        else:
+            echo(_("{group} · {shown} of {total}", group=heading, shown=shown_count, total=section.count))
         for answer in section.results:
             day = answer.entry.day if answer.group is not SearchGroup.OCCASIONS else None
             echo(f"  {answer.line.text}")

@@ -191,11 +191,10 @@ def _iter_registration_lines(
             title=title,
         )
         if person_id != caller_id:
-            other = (
-                N_("{name} is attending “{title}”")
-                if state in EXPECTED
-                else N_("{name} is on the waiting list for “{title}”")
-            )
+            if state in EXPECTED:
+                other = N_("{name} is attending “{title}”")
+            else:
+                other = N_("{name} is on the waiting list for “{title}”")
             text = _(other, name=name, title=title)
         yield CallerBriefingLine(
             "calendar", "info", text, format_short_day_month(starts_at.astimezone(ZoneInfo(zone)).date(), today)

@@ -23,14 +23,16 @@ class AmountColumn(NamedTuple):
 
     def read(self, cells: Sequence[str]) -> int | None:
         """Return a row's signed amount in hundredths: 0 for an empty cell, None if unreadable."""
-        amount = (
-            parse_amount_cell(cells[self.position], self.mark)
-            if self.position < len(cells) and cells[self.position]
-            else 0
-        )
+        if self.position >= len(cells) or not cells[self.position]:
+            return 0
+        amount = parse_amount_cell(cells[self.position], self.mark)
         if amount is None:
             return None
-        return -abs(amount) if self.direction == "out" else -amount if self.direction == "less" else amount
+        if self.direction == "out":
+            return -abs(amount)
+        if self.direction == "less":
+            return -amount
+        return amount
 
 
 AmountColumns = Sequence[AmountColumn]
@@ -79,11 +81,11 @@ def score_running_balance(balances: Sequence[int | None], amounts: Sequence[int 
     if len(steps) < min_steps:
         return 0
     match_counts = [sum(1 for step in steps if step[0] == step[direction]) for direction in (1, 2)]
-    return (
-        0
-        if max(match_counts) * 5 < len(steps) * 4
-        else (match_counts[0] if match_counts[0] >= match_counts[1] else -match_counts[1]) / len(steps)
-    )
+    if max(match_counts) * 5 < len(steps) * 4:
+        return 0
+    if match_counts[0] >= match_counts[1]:
+        return match_counts[0] / len(steps)
+    return -match_counts[1] / len(steps)
 
 
 def do_balances_contradict(

@@ -141,7 +141,11 @@ def rank_date_header(tokens: Collection[str]) -> int:
 def parse_debit_credit_sign(cell: str) -> int:
     """Return -1 for a debit indicator, 1 for a credit indicator, otherwise 0."""
     word = normalize(cell)
-    return -1 if word in _DEBIT_MARKS else 1 if word in _CREDIT_MARKS else 0
+    if word in _DEBIT_MARKS:
+        return -1
+    if word in _CREDIT_MARKS:
+        return 1
+    return 0
 
 
 @lru_cache(maxsize=100)
@@ -150,7 +154,13 @@ def is_booked(state: str) -> bool | None:
     if is_offline(state) or normalize(state) == "a venir":
         return False
     tokens = set(split_header_words(state))
-    return None if tokens & _QUALIFIERS else False if tokens & _NOT_BOOKED else True if tokens & _DONE else None
+    if tokens & _QUALIFIERS:
+        return None
+    if tokens & _NOT_BOOKED:
+        return False
+    if tokens & _DONE:
+        return True
+    return None
 
 
 def is_offline(state: str) -> bool:

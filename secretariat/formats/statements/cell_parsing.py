@@ -88,7 +88,9 @@ def _compute_span(days: Sequence[date]) -> int:
 
 
 def _expand_year(year: int) -> int:
-    return year if year > 99 else year + (2000 if year <= _PIVOT else 1900)
+    if year > 99:
+        return year
+    return year + (2000 if year <= _PIVOT else 1900)
 
 
 def _parse_with_month_name(day: str, month: str, year: int) -> date | None:

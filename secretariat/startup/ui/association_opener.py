@@ -462,11 +462,12 @@ class AssociationOpener(QObject):
         def on_closed(fault: InfrastructureError | None) -> None:
             from secretariat.db.shared_folder import NotPublishedError
 
-            title, verb = (
-                (_("Your changes are not shared yet"), _("Close anyway"))
-                if isinstance(fault, NotPublishedError)
-                else (_("The backup could not be made"), _("Close without a backup"))
-            )
+            if isinstance(fault, NotPublishedError):
+                title = _("Your changes are not shared yet")
+                verb = _("Close anyway")
+            else:
+                title = _("The backup could not be made")
+                verb = _("Close without a backup")
             if fault is None or window.context.ask(window, title, str(fault), verb=verb, safe=_("Go back")):
                 # Deferred until this job has ended, because closing the window waits for all jobs.
                 QTimer.singleShot(0, then)

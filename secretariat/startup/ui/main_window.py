@@ -716,7 +716,13 @@ class MainWindow(QMainWindow, WindowPagesMixin, ScanHandler):
             self.overlay.notice.dismiss()
         user = self.context.app.users.current if self.context.app else None
         is_unknown = self.context.app is not None and self.context.app.users.must_ask
-        self.header.show_actor(user.name if user else "" if is_unknown else self.settings.actor)
+        if user:
+            actor = user.name
+        elif is_unknown:
+            actor = ""
+        else:
+            actor = self.settings.actor
+        self.header.show_actor(actor)
 
     def choose_user(self) -> None:
         """Ask which user is working or, if there is no choice, open the settings that hold the user's name."""

@@ -17,11 +17,11 @@ def install_translator() -> None:
     for old in _installed:
         QCoreApplication.removeTranslator(old)
     _installed.clear()
-    QLocale.setDefault(
-        QLocale(QLocale.Language.French, QLocale.Country.France)
-        if get_language() == "fr"
-        else QLocale(QLocale.Language.English)
-    )
+    if get_language() == "fr":
+        locale = QLocale(QLocale.Language.French, QLocale.Country.France)
+    else:
+        locale = QLocale(QLocale.Language.English)
+    QLocale.setDefault(locale)
     translator = QTranslator()
     folder = QLibraryInfo.path(QLibraryInfo.LibraryPath.TranslationsPath)
     if translator.load(f"qtbase_{get_language()}", folder):

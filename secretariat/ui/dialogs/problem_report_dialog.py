@@ -67,7 +67,12 @@ def build_report(window: QWidget, context: UiContext, trace: str = "") -> str:
     ]
     if context.app is not None:
         store = context.app.store
-        storage = "server" if store.is_server else "encrypted file" if store.key else "file"
+        if store.is_server:
+            storage = "server"
+        elif store.key:
+            storage = "encrypted file"
+        else:
+            storage = "file"
         lines.append(f"Storage: {storage}{', read-only' if store.is_read_only else ''}")
         lines.append(f"Features: {', '.join(sorted(context.features))}")
     errors = read_recent_errors()

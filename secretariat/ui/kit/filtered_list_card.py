@@ -65,11 +65,10 @@ class FilteredListCard(CardPanel):
             self.chips.add_state(key, title)
         self.columns = icon_button("columns", _("Choose the columns"), on=self._choose_columns)
         self.model = RowTableModel(columns)
-        self.table = (
-            RowTableView(self.model, row_height=32, name=name, several=several)
-            if is_ticked is None
-            else CheckableTableView(self.model, is_ticked, row_height=32, name=name)
-        )
+        if is_ticked is None:
+            self.table = RowTableView(self.model, row_height=32, name=name, several=several)
+        else:
+            self.table = CheckableTableView(self.model, is_ticked, row_height=32, name=name)
         self.footer = StatusFooter()
         self.empty = EmptyState("search", "")
         self._stack = make_stack(self.table, make_centred_panel(self.empty))
@@ -161,11 +160,10 @@ class FilteredListCard(CardPanel):
             self._update_counts()
 
     def _update_counts(self) -> None:
-        counts = (
-            self._count_by_filter(self.model.matching_rows(ignoring="state"))
-            if self.search.text()
-            else self._total_counts
-        )
+        if self.search.text():
+            counts = self._count_by_filter(self.model.matching_rows(ignoring="state"))
+        else:
+            counts = self._total_counts
         self.chips.set_counts({key: counts[key] for key in self._filters})
         self.shown_changed.emit()
 

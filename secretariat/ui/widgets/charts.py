@@ -154,7 +154,12 @@ class Gauge(_DescribedChart):
         box = QRectF((self.width() - self._width) / 2, 8, self._width, half)
         thickness = max(12.0, self._width * 0.085)
         indicator_painting.draw_gauge(painter, box, self._parts, self._total, self._threshold, thickness)
-        step = "giant" if self._width >= 220 else "hero" if self._width >= 140 else "fig"
+        if self._width >= 220:
+            step = "giant"
+        elif self._width >= 140:
+            step = "hero"
+        else:
+            step = "fig"
         painter.setPen(look.color("text"))
         painter.setFont(look.font(step))
         centre = int(Qt.AlignmentFlag.AlignHCenter | Qt.AlignmentFlag.AlignBottom)

@@ -244,7 +244,7 @@ class ComboField(QComboBox):
                 if index != self.currentIndex():  # otherwise an open popup would jump back
                     self.setCurrentIndex(index)
                 return
-        self.setCurrentIndex(-1 if value is not None else (0 if self.count() else -1))
+        self.setCurrentIndex(0 if value is None and self.count() else -1)
 
     def showPopup(self) -> None:
         """Widen the popup to its longest option, however narrow the field is."""

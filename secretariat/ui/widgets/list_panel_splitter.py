@@ -119,7 +119,12 @@ class ListPanelSplitter(QWidget):
             self._edge.hide()
             self._set_right_margin(0)
             self._lay_out_side_by_side()
-        name = "narrow" if is_narrow else "wide" if self.is_wide else "plain"
+        if is_narrow:
+            name = "narrow"
+        elif self.is_wide:
+            name = "wide"
+        else:
+            name = "plain"
         if name != self._layout_name:
             self._layout_name = name
             self.layout_changed.emit()

@@ -160,7 +160,10 @@ class PdfPreview(QWidget):
         current = self._scale() * 72 / 96
         larger = [z for z in ZOOMS if z > current + 0.01]
         smaller = [z for z in ZOOMS if z < current - 0.01]
-        self._zoom = (larger[0] if larger else ZOOMS[-1]) if by > 0 else (smaller[-1] if smaller else ZOOMS[0])
+        if by > 0:
+            self._zoom = larger[0] if larger else ZOOMS[-1]
+        else:
+            self._zoom = smaller[-1] if smaller else ZOOMS[0]
         self._render()
 
     def resizeEvent(self, event: Any) -> None:

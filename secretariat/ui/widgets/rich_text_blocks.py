@@ -229,11 +229,9 @@ def get_list_number(block: QTextBlock) -> int | None:
     if text_list is None:
         return None
     text_format = text_list.format()
-    return (
-        text_format.start() + text_list.itemNumber(block)
-        if text_format.style() == QTextListFormat.Style.ListDecimal
-        else BULLET
-    )
+    if text_format.style() == QTextListFormat.Style.ListDecimal:
+        return text_format.start() + text_list.itemNumber(block)
+    return BULLET
 
 
 def get_list_depth(block: QTextBlock) -> int:

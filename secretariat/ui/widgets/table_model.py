@@ -564,11 +564,9 @@ def find_updated_rows(before: Sequence[Any], after: Sequence[Any]) -> list[int] 
     if len(before) != len(after):
         return None
     indices = list(compress(range(len(after)), map(is_not, before, after)))
-    return (
-        indices
-        if 0 < len(indices) <= _FEW and all(before[row_index].id == after[row_index].id for row_index in indices)
-        else None
-    )
+    if 0 < len(indices) <= _FEW and all(before[row_index].id == after[row_index].id for row_index in indices):
+        return indices
+    return None
 
 
 _SUPPORTED_ROLES = frozenset(

@@ -252,11 +252,10 @@ class RecentChangesCard(Panel):
         for change in changes:
             local = change.at.astimezone(zone)
             same_day = local.date() == today
-            when = (
-                locale_formatting.format_time(local.time())
-                if same_day
-                else locale_formatting.format_short_day_month(local.date(), today)
-            )
+            if same_day:
+                when = locale_formatting.format_time(local.time())
+            else:
+                when = locale_formatting.format_short_day_month(local.date(), today)
             undo = button(_("Undo"), "link", compact=True, needs=Permission.COMMON)
             undo.setAccessibleName(_("Undo: {label}", label=change.label))
             undo.clicked.connect(lambda _checked=False, entry=change.id: self.undo_requested.emit(entry))

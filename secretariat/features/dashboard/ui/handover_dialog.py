@@ -68,11 +68,10 @@ class HandoverDialog(ModalDialog):
         self.form.submitted.connect(self.submit)
         if app.store.key is not None:
             advice.append(_("The password does not protect the note. Hand over the recovery sheet separately."))
-        warning = (
-            _("Give your successor access to the shared association. No copy of the file is made.")
-            if self._is_shared
-            else _("Afterwards, stop working in your own file: your successor would not get your changes.")
-        )
+        if self._is_shared:
+            warning = _("Give your successor access to the shared association. No copy of the file is made.")
+        else:
+            warning = _("Afterwards, stop working in your own file: your successor would not get your changes.")
         self.warning = ResultStrip("warn", warning, " ".join(advice), self)
         for widget in (label(summary, wrap=True), self.form, self.warning):
             self.body.addWidget(widget)
@@ -111,9 +110,8 @@ class HandoverDialog(ModalDialog):
 
     def _finish(self, note: Path) -> None:
         self.accept()
-        message = (
-            _("The folder “{name}” is ready for your successor.")
-            if self._is_shared
-            else _("The folder “{name}” is ready for your successor. Do not work in your own file any more.")
-        )
+        if self._is_shared:
+            message = _("The folder “{name}” is ready for your successor.")
+        else:
+            message = _("The folder “{name}” is ready for your successor. Do not work in your own file any more.")
         notify_file_saved(self._context, self._window, message.format(name=note.parent.name), note)

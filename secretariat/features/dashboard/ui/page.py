@@ -190,11 +190,11 @@ class HomePage(Page):
         self._is_sending = False
         self._sending_timer = make_debounce_timer(self, _SENDING_PAUSE_MS, self._reload_after_sending)
         self.context.feed.changed.connect(self._on_changed)  # before the queries, which read ``_is_sending``
-        self._steps_query = (
-            self._add_query(lambda app, _now: _load_first_steps(app, settings), self._show_first_steps)
-            if self._are_first_steps_wanted()
-            else None
-        )
+        self._steps_query = None
+        if self._are_first_steps_wanted():
+            self._steps_query = self._add_query(
+                lambda app, _now: _load_first_steps(app, settings), self._show_first_steps
+            )
         for source in self._figure_sources:
             self._add_query(source.load, self.figures[source.key].show_figure)
         dates = _Collector[UpcomingDate](lambda entries: self.dates.show_dates(select_nearest_dates(entries)))

@@ -46,6 +46,10 @@ def build_event_attendance_sheet(
         days = f"{days} – {format_long_date(event.ends_on)}"
     venue = format_event_venue(detail)
     people = sorted((row for row in detail.registrations if row.state in OCCUPYING_STATES), key=last_name_sort_key)
+    if members and not people:
+        headcount = (_("Members"), str(len(members)))
+    else:
+        headcount = (pgettext("events", "Registered"), str(len(people)))
     return AttendanceSheetContent(
         letterhead=build_letterhead(association, logo),
         title=_("Attendance sheet: {meeting}", meeting=event.title),
@@ -59,9 +63,7 @@ def build_event_attendance_sheet(
         or tuple(AttendanceSheetRow(number=str(number), name=name) for number, name in enumerate(members, start=1)),
         spare_line_count=max(SPARE_LINES, FIRST_PAGE_LINES - len(people or members)),
         totals=(
-            (_("Members"), str(len(members)))
-            if members and not people
-            else (pgettext("events", "Registered"), str(len(people))),
+            headcount,
             (pgettext("events", "Present"), str(event.counts.present or "")),
         ),
         headings=(

@@ -103,6 +103,10 @@ def build_completion_certificates(
     association = stationery.association
     signer = min(stationery.signatories, key=lambda signatory: not signatory.is_default, default=None)
     day = format_date(stationery.on)
+    if signer:
+        signatory = DocumentSignatory(role=signer.title, name=signer.name, image=signer.signature)
+    else:
+        signatory = DocumentSignatory(role=_("Name, capacity, stamp and signature"), name="")
     return TrainingCertificates(
         letterhead=build_letterhead(association, stationery.logo),
         title=_("Certificate of completion"),
@@ -123,9 +127,7 @@ def build_completion_certificates(
             " payment. Where European funds have a part, they are kept as long as the agreements with them ask."
         ),
         dated=_("Signed at {city}, on {day}", city=association.city or _BLANK_LINE, day=day),
-        signatory=DocumentSignatory(role=signer.title, name=signer.name, image=signer.signature)
-        if signer
-        else DocumentSignatory(role=_("Name, capacity, stamp and signature"), name=""),
+        signatory=signatory,
         certificates=[_build_certificate(detail, row) for row in sorted(people, key=last_name_sort_key)],
     )
 

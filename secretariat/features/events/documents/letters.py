@@ -42,11 +42,9 @@ class EventLetters(LetterCorrespondence):
         link = self.event_detail.link
         if placeholder != LINK or not link or (person is not None and person.state is RegistrationState.WAITING):
             return None
-        return (
-            None
-            if self.event_detail.row.state in CALLED_OFF_STATES
-            else LetterLink(label=_("To take part remotely:"), address=link)
-        )
+        if self.event_detail.row.state in CALLED_OFF_STATES:
+            return None
+        return LetterLink(label=_("To take part remotely:"), address=link)
 
     def is_member(self, addressee: Addressee) -> bool:
         return addressee.party_id not in self.people

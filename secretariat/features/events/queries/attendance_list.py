@@ -113,15 +113,19 @@ def _load_members(session: Session, on: date) -> list[AttendanceListRow]:
         .where(Party.is_archived.is_(False), or_(Membership.state == State.ACTIVE, Membership.left_on > on))
         .order_by(Party.id, Contact.id)
     )
-    return [
-        AttendanceListRow(
-            name=(contact or member).name,
-            sort_key=(contact or member).sort_key,
-            person_id=contact.id if contact else member.id if member.kind is PartyKind.PERSON else None,
-            organisation_id=None if member.kind is PartyKind.PERSON else member.id,
-            organisation_name=member.name if contact else "",
-            email=contact_email or (contact or member).email,
-            is_member=True,
+    rows = []
+    for member, contact, contact_email in session.execute(query):
+        attendee = contact or member
+        is_person = member.kind is PartyKind.PERSON
+        rows.append(
+            AttendanceListRow(
+                name=attendee.name,
+                sort_key=attendee.sort_key,
+                person_id=attendee.id if contact or is_person else None,
+                organisation_id=None if is_person else member.id,
+                organisation_name=member.name if contact else "",
+                email=contact_email or attendee.email,
+                is_member=True,
+            )
         )
-        for member, contact, contact_email in session.execute(query)
-    ]
+    return rows

@@ -100,12 +100,14 @@ def format_frequency(frequency: Frequency, first: date) -> str:
         4: _("4th {weekday}", weekday=weekday),
         _LAST_IN_MONTH: _("last {weekday}", weekday=weekday),
     }
+    if first.day > 1:
+        monthly_date = _("On day {number} of the month", number=first.day)
+    else:
+        monthly_date = _("On the first day of the month")
     return {
         Frequency.WEEKLY: _("Every week"),
         Frequency.FORTNIGHTLY: _("Every two weeks"),
-        Frequency.MONTHLY_DATE: _("On day {number} of the month", number=first.day)
-        if first.day > 1
-        else _("On the first day of the month"),
+        Frequency.MONTHLY_DATE: monthly_date,
         Frequency.MONTHLY_WEEKDAY: _(
             "On the {weekday} of the month", weekday=ranks[NthWeekday.from_date(first).number]
         ),

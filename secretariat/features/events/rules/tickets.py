@@ -65,13 +65,11 @@ class EventPrices:
     def get_base_price(self, pricing_status: ParticipantPriceCategory, tariff: str = "") -> Decimal:
         """Return the price without options: the tariff's if it exists, else the member or guest price."""
         event_tariff = self.find_tariff(tariff)
-        return (
-            event_tariff.price
-            if event_tariff
-            else self.member
-            if pricing_status is ParticipantPriceCategory.MEMBER
-            else self.guest
-        )
+        if event_tariff:
+            return event_tariff.price
+        if pricing_status is ParticipantPriceCategory.MEMBER:
+            return self.member
+        return self.guest
 
     def compute_options_price(self, answers: Mapping[str, str]) -> Decimal:
         """Sum the prices of the options selected by ``answers`` ({question: answer})."""

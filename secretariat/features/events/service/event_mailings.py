@@ -58,12 +58,11 @@ class EventLettersService(LetterServiceBase):
             kinds = (CHANGE,) if detail.row.state in CALLED_OFF_STATES else TEMPLATES
             kind = kind or _choose_template_type(session, detail, on).name
             chosen = next((template_type for template_type in kinds if template_type.name == kind), CHANGE)
-            already_sent = (
-                load_previous_messages(session, chosen.name, Event.__tablename__, event_id, on)
-                if chosen != CHANGE
-                else {}
-            )
-            already_sent = {} if only and chosen != INVITATION else already_sent
+            already_sent = {}
+            if chosen != CHANGE:
+                already_sent = load_previous_messages(session, chosen.name, Event.__tablename__, event_id, on)
+            if only and chosen != INVITATION:
+                already_sent = {}
             people: dict[int, RegistrationRow] = {}
             exclusions: dict[int, Reason] = {}
             if chosen == INVITATION:

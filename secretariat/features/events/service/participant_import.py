@@ -176,6 +176,10 @@ class ParticipantImportActions(BaseService):
             _set_journal_label(unit, event, planned)
             waiting = (step.registration for step in planned.steps if step.line.is_waiting and step.registration)
             waiting_ids = {ids.get(row.key) or row.id or 0 for row in waiting}
+            if planned.count(ParticipantImportAction.WITHDRAW):
+                promoted = promote_waiting(unit, event, waiting_ids)
+            else:
+                promoted = ()
             return ParticipantImportResult(
                 plan=planned,
                 added_ids=tuple(
@@ -183,9 +187,7 @@ class ParticipantImportActions(BaseService):
                     for step in planned.ticked
                     if step.registration and step.action in ADDING_ACTIONS
                 ),
-                promoted=promote_waiting(unit, event, waiting_ids)
-                if planned.count(ParticipantImportAction.WITHDRAW)
-                else (),
+                promoted=promoted,
             )
 
 

@@ -207,12 +207,10 @@ class EventCheckInPanel(QWidget):
         free = detail.row.free_count
         if free is None or self.is_check_in:
             return ""
-        return (
-            _("no place left")
-            if free == 0
-            else ngettext(
-                "{count} place free of {total}", "{count} places free of {total}", free, total=detail.row.capacity
-            )
+        if free == 0:
+            return _("no place left")
+        return ngettext(
+            "{count} place free of {total}", "{count} places free of {total}", free, total=detail.row.capacity
         )
 
     def _today(self) -> date:
@@ -318,11 +316,9 @@ class EventCheckInPanel(QWidget):
         self._typed = text
         # there is no time for a dialog during check-in
         should_parse = "," in text and not self.is_check_in and self.can_import
-        command = (
-            ImportParticipants(event_id=self._detail.row.id, text=text)
-            if should_parse and self._detail is not None
-            else None
-        )
+        command = None
+        if should_parse and self._detail is not None:
+            command = ImportParticipants(event_id=self._detail.row.id, text=text)
 
         def find_choices(_progress: object) -> Sequence[ParticipantSuggestion] | None:
             lines = app.tickets.preview_import(command).context.lines if command is not None else ()

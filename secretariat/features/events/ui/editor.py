@@ -286,11 +286,9 @@ class EventForm(FormWidget):
         return self.defaults.today
 
     def _check_first_day(self, day: date) -> tuple[str, str] | None:
-        return (
-            None
-            if day == self.saved_start_date
-            else check_upcoming_date(day, self.defaults.today, self.defaults.territory)
-        )
+        if day == self.saved_start_date:
+            return None
+        return check_upcoming_date(day, self.defaults.today, self.defaults.territory)
 
     def _check_venue_conflict(self, place: str) -> tuple[str, str] | None:
         start = self._get_datetime("starts")

@@ -36,15 +36,11 @@ class EventsSection(SettingsSection):
         )
         self.add_kind = button(_("Add a type"), icon="plus", on=self.kinds.add)
         hint = _("You can rename event types. Their family sets the colour and the filter in the calendar.")
+        if not context.member_kind.has_organisations:
+            hint = _("Rename the event types, or untick those you do not use.")
         self.body.add(
             row(label(_("Event types"), "sub"), None, self.add_kind),
-            label(
-                hint
-                if context.member_kind.has_organisations
-                else _("Rename the event types, or untick those you do not use."),
-                "muted",
-                wrap=True,
-            ),
+            label(hint, "muted", wrap=True),
             self.kinds,
             None,
         )

@@ -79,11 +79,12 @@ class PresenceModel(QAbstractTableModel):
         assert self.detail is not None
         person = self.get_person(index)
         hours = self.get_half_day(index)
-        people = (
-            [person]
-            if person
-            else [registration for registration in self.people if registration.state is not RegistrationState.ABSENT]
-        )
+        if person:
+            people = [person]
+        else:
+            people = [
+                registration for registration in self.people if registration.state is not RegistrationState.ABSENT
+            ]
         return [registration.id for registration in people], (hours,) if hours else self.detail.begun
 
     def is_ticked(self, index: Index) -> bool:
@@ -152,7 +153,12 @@ class _PresenceDelegate(QStyledItemDelegate):
         model = grid.presences
         current = grid.currentIndex()
         painter.save()
-        background = "selected" if index.row() == current.row() else "surface" if index.row() else "window"
+        if index.row() == current.row():
+            background = "selected"
+        elif index.row():
+            background = "surface"
+        else:
+            background = "window"
         painter.fillRect(cell, look.color(background))
         painter.fillRect(cell.left(), cell.bottom(), cell.width(), 1, look.color("border"))
         if index.column() != 1 and model.detail is not None:

@@ -127,11 +127,8 @@ class MonthView(QWidget):
         self._short_titles = shorten_similar_titles(entry for day in self._days.values() for entry in day)
         entries = self.entries_on(self._day)
         count = ngettext("{count} event", "{count} events", len(entries))
-        descriptions = [
-            f"{locale_formatting.format_long_date(self._day)} : {count}"
-            if entries
-            else locale_formatting.format_long_date(self._day)
-        ]
+        long_date = locale_formatting.format_long_date(self._day)
+        descriptions = [f"{long_date} : {count}" if entries else long_date]
         descriptions += [f"{entry.hour} {entry.title}".strip() for entry in entries]
         self.setAccessibleName(_("Month of {month}", month=locale_formatting.format_month_year(self._day)))
         self.setAccessibleDescription(", ".join(descriptions))
@@ -229,7 +226,12 @@ class MonthView(QWidget):
             painter.setPen(Qt.PenStyle.NoPen)
             painter.setBrush(look.color("accent"))
             painter.drawEllipse(disc)
-        token = "on_accent" if day == self._today else "text3" if is_outside else "text"
+        if day == self._today:
+            token = "on_accent"
+        elif is_outside:
+            token = "text3"
+        else:
+            token = "text"
         painter.setPen(look.color(token))
         painter.setFont(look.font("bodyb" if day in (self._today, self._day) else "bodym"))
         painter.drawText(disc.adjusted(-6, 0, 6, 0), int(Qt.AlignmentFlag.AlignCenter), str(day.day))
@@ -245,11 +247,9 @@ class MonthView(QWidget):
         visible = entries if len(entries) <= slot_count else entries[: max(0, slot_count - 1)]
         top = cell.top() + first
         second_line_height = entry_height * 3 // 4
-        spare = (
-            (cell.height() - first - 2 - len(entries) * (entry_height + gap)) // second_line_height
-            if len(visible) == len(entries)
-            else 0
-        )
+        spare = 0
+        if len(visible) == len(entries):
+            spare = (cell.height() - first - 2 - len(entries) * (entry_height + gap)) // second_line_height
         for entry in visible:
             box = QRect(cell.left() + 5, top, cell.width() - 9, entry_height)
             lines = self._wrap_title(painter, entry, day, box.width() - 12, may_have_two=spare > 0)

@@ -99,7 +99,12 @@ class _RegistrationForm:
             typed = values[f"option_{index}"]
             before = find_form_answer(question, self._answers)
             if isinstance(typed, bool):
-                typed = before if typed == is_affirmative_answer(before) else _(YES) if typed else ""
+                if typed == is_affirmative_answer(before):
+                    typed = before
+                elif typed:
+                    typed = _(YES)
+                else:
+                    typed = ""
             answers[
                 next(
                     (
@@ -134,11 +139,10 @@ class _RegistrationForm:
             and base_price in (prices.member, prices.guest)
         ):
             base_price = None
-        price = (
-            None
-            if base_price is None
-            else max(ZERO, base_price + prices.compute_options_price(self._collect_answers(values)))
-        )
+        if base_price is None:
+            price = None
+        else:
+            price = max(ZERO, base_price + prices.compute_options_price(self._collect_answers(values)))
         set_control_value(self.form.fields["price"].control, price)
 
     def build_command(self, values: dict[str, Any]) -> EditRegistration:

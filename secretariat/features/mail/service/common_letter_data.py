@@ -104,11 +104,9 @@ def build_previous_documents_enclosure(
                 )
             )
 
-    return (
-        (Enclosure(key="sent", label=label, detail=_("The document already sent to each recipient"), make=make),)
-        if messages
-        else ()
-    )
+    if not messages:
+        return ()
+    return (Enclosure(key="sent", label=label, detail=_("The document already sent to each recipient"), make=make),)
 
 
 def fall_back_on_sending_address(unit: ReadUnit, stationery: Stationery) -> Stationery:

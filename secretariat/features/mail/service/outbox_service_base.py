@@ -87,7 +87,12 @@ def build_message_columns(message: OutgoingMessage, sender: str) -> dict[str, An
     An e-mail gets a ``Message-ID``, except a draft (no ``sender``), which gets it from the mail client.
     """
     is_email = message.channel is Channel.EMAIL
-    state = MessageState.PRINTED if not is_email else MessageState.WAITING if sender else MessageState.DRAFTED
+    if not is_email:
+        state = MessageState.PRINTED
+    elif sender:
+        state = MessageState.WAITING
+    else:
+        state = MessageState.DRAFTED
     number = generate_message_id(sender) if is_email and sender else ""
     party_id = message.party_id if message.party_id > 0 else None
     return Message.column_values(message) | {"party_id": party_id, "state": state, "number": number}

@@ -132,12 +132,10 @@ def find_custom_merge_fields(text: str) -> dict[str, MergeField]:
 @cache
 def with_custom_merge_fields(kind: TemplateType, titles: tuple[str, ...]) -> TemplateType:
     """Return the template type extended with the custom fields that have these titles."""
-    return (
-        replace(
-            kind, fields={**kind.fields, **find_custom_merge_fields(" ".join(map(encode_custom_field_name, titles)))}
-        )
-        if titles
-        else kind
+    if not titles:
+        return kind
+    return replace(
+        kind, fields={**kind.fields, **find_custom_merge_fields(" ".join(map(encode_custom_field_name, titles)))}
     )
 
 

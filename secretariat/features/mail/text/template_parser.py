@@ -264,7 +264,9 @@ def _split_test(test: nodes.Node, holds: bool, joint: type[nodes.Node]) -> list[
 def _describe_test(test: nodes.Node, holds: bool) -> str:
     if isinstance(test, nodes.Name):
         field = find_merge_field(test.name)
-        return _(field.if_so if holds else field.if_not) if field is not None and field.if_so else ""
+        if field is not None and field.if_so:
+            return _(field.if_so if holds else field.if_not)
+        return ""
     if isinstance(test, nodes.Not):
         return _describe_test(test.node, not holds)
     if isinstance(test, (nodes.And, nodes.Or)):

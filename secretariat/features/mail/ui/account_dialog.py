@@ -401,14 +401,11 @@ class MailAccountDialog(ModalDialog):
         self._is_password_known = has_password
         self.password = QLineEdit()
         self.password.setEchoMode(QLineEdit.EchoMode.Password)
-        field = form.add(
-            "password",
-            _("Password of this mailbox"),
-            self.password,
-            help=_("Already saved. You can leave this field empty.")
-            if has_password
-            else self._describe_password_storage(),
-        )
+        if has_password:
+            password_help = _("Already saved. You can leave this field empty.")
+        else:
+            password_help = self._describe_password_storage()
+        field = form.add("password", _("Password of this mailbox"), self.password, help=password_help)
         self.reveal = button(_("Show"), "link", compact=True)
         field.add_link(self.reveal)
         form.add_text("name", _("Sender name"), missing=missing)

@@ -95,11 +95,10 @@ class FailedDeliveryRow(QWidget):
         self.message = message
         name = ElidedLabel(message.name, "medium")
         is_deferred = message.state in IN_PROGRESS_STATES
-        reason = (
-            mailing_text.format_delivery_status(message, context.to_local_time, context.today())
-            if is_deferred
-            else mailing_text.format_failure_reason(message)
-        )
+        if is_deferred:
+            reason = mailing_text.format_delivery_status(message, context.to_local_time, context.today())
+        else:
+            reason = mailing_text.format_failure_reason(message)
         reason_label = label(mailing_text.format_corrected_address(message) or reason, "small", wrap=True)
         self.fix_button = button("", "link", on=self._on_fix_clicked, compact=True)
         self.fix_button.setAccessibleDescription(message.name)

@@ -326,16 +326,16 @@ class MobileCheckInWindow(QWidget, ScanHandler):
         count = len(phones) - len(silent)
         connected = ngettext("{count} phone connected", "{count} phones connected", count)
         self.phones.setText(connected if count else _("No phone is connected"))
-        self.silent.setText(
-            ngettext(
+        if silent:
+            warning = ngettext(
                 "{names} is not responding. Reopen its page before you stop, to receive its last check-ins.",
                 "{names} are not responding. Reopen their pages before you stop, to receive their last check-ins.",
                 len(silent),
                 names=format_list(silent),
             )
-            if silent
-            else ""
-        )
+        else:
+            warning = ""
+        self.silent.setText(warning)
         self.silent.setVisible(bool(silent))
         is_blocked = not phones and now - server.opened_at >= _FIREWALL_ADVICE_AFTER
         if is_blocked and self._firewall_advice.isHidden():

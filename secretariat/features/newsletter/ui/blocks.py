@@ -445,11 +445,9 @@ def format_programme_summary(issue: IssueDetail) -> str:
 def format_newcomer_count(issue: IssueDetail) -> str:
     """Format the number of new members: « 3 depuis la dernière lettre »."""
     count = len(issue.newcomers)
-    return (
-        ngettext("{count} since the last letter", "{count} since the last letter", count)
-        if count
-        else _("no new member since the last newsletter")
-    )
+    if not count:
+        return _("no new member since the last newsletter")
+    return ngettext("{count} since the last letter", "{count} since the last letter", count)
 
 
 def format_tender_summary(tender: TenderRow) -> str:

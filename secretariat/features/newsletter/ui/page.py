@@ -214,11 +214,9 @@ class NewsletterPage(BaseComposerPage):
         if self.page_data is None:
             return
         reader = self.current_recipient()
-        values = (
-            dict(self.correspondence.build_merge_values(reader.addressee))
-            if self.correspondence is not None and reader is not None
-            else {}
-        )
+        values = {}
+        if self.correspondence is not None and reader is not None:
+            values = dict(self.correspondence.build_merge_values(reader.addressee))
         left_out_count = sum(exclusion.reason == NOTHING_TO_READ for exclusion in self.recipients.exclusions())
         self.head.show_issue(self.issue, left_out_count, has_recipients=bool(self.recipients.selected()))
         self.sent_footer.show_issue(self.issue)

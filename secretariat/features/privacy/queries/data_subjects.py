@@ -249,9 +249,8 @@ class _DataSubjectLoader:
 
     def _collect_registrations(self) -> None:
         """Collect the guests, and each known person's last event without walking through years of registrations."""
-        # anonymised registrations have no name
         model = Registration
-        is_named = Registration.folded_name != ""
+        is_named = Registration.folded_name != ""  # anonymised registrations have no name
         last_events = select(model.person_id, func.max(Event.ends_at)).join(Event, Event.id == model.event_id)
         # The retention of a person with an active role has not begun, whatever events they attended.
         for ids in chunk_ids([party_id for party_id, known in self._by_party.items() if not known.active_role]):

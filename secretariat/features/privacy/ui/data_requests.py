@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
+from datetime import date
 from typing import TYPE_CHECKING, Any
 
 from PySide6.QtCore import QSize, Qt
@@ -105,6 +106,10 @@ def open_data_request_dialog(
             }
         return SaveDataRequest(person_id=requester.id if requester else None, **values)
 
+    if row:
+        draft_name = f"data-request:{row.id}"
+    else:
+        draft_name = f"data-request:new:{person.id if person else ''}"
     dialog = FormDialog(
         page,
         form,
@@ -113,7 +118,7 @@ def open_data_request_dialog(
         make=build_command,
         send=privacy.save_request,
         size=QSize(720, 400 if row is None else 500),
-        draft_name=f"data-request:{row.id}" if row else f"data-request:new:{person.id if person else ''}",
+        draft_name=draft_name,
     )
     if row is not None:
 
@@ -211,8 +216,8 @@ class GdprRequestsSection(PrivacySection):
                 min_width=270,
                 text=lambda row: format_request_state(row, today()),
                 sort=lambda row: (bool(row.answered_on), row.due_on),
-                tone=lambda row: "ok" if row.answered_on else "bad" if row.due_on < today() else "warn",
-                sign=lambda row: "done" if row.answered_on else "act" if row.due_on < today() else "wait",
+                tone=lambda row: _get_pill_style(row, today())[0],
+                sign=lambda row: _get_pill_style(row, today())[1],
             ),
         )
 
@@ -252,3 +257,12 @@ class GdprRequestsSection(PrivacySection):
 
 def _load_data(app: Application) -> tuple[tuple[DataRequestRow, ...], tuple[DataSubjectRow, ...]]:
     return app.privacy.requests(), app.privacy.people()
+
+
+def _get_pill_style(request: DataRequestRow, today: date) -> tuple[str, str]:
+    """Return the tone and the sign that show a request's state."""
+    if request.answered_on:
+        return "ok", "done"
+    if request.due_on < today:
+        return "bad", "act"
+    return "warn", "wait"

@@ -34,11 +34,10 @@ class ErasureDialog(ModalDialog):
         self, parent: QWidget, context: UiContext, people: Sequence[DataSubjectRow], then: Callable[[], Any]
     ) -> None:
         names = [person.name for person in people]
-        title = (
-            _("Anonymise {name}?", name=names[0])
-            if len(names) == 1
-            else _("Anonymise {count} people?", count=len(names))
-        )
+        if len(names) == 1:
+            title = _("Anonymise {name}?", name=names[0])
+        else:
+            title = _("Anonymise {count} people?", count=len(names))
         name_list = (
             format_list(names) if len(names) <= _MAX_LISTED_NAMES else ", ".join((*names[:_MAX_LISTED_NAMES], "…"))
         )
@@ -98,11 +97,9 @@ class ErasureDialog(ModalDialog):
             self.plan_panel.add(*(label(obstacle, wrap=True) for obstacle in plan.obstacles), None)
             self.cancel.setText(_("Close"))
         else:
-            reminder = (
-                _("If you owe this person an answer, send it first. The address will be erased.")
-                if len(self._ids) == 1
-                else ""
-            )
+            reminder = ""
+            if len(self._ids) == 1:
+                reminder = _("If you owe this person an answer, send it first. The address will be erased.")
             self.strip.set_result("warn", _("This cannot be undone."), reminder)
             parts = describe_erasure_plan(plan, backups, is_server=self._context.opened.store.is_server)
             if plan.firm_details:
@@ -163,18 +160,15 @@ class ErasureDialog(ModalDialog):
 
 
 def _offer_wipe_retry(context: UiContext) -> None:
+    def report(is_done: bool) -> None:
+        if is_done:
+            context.notify(_("The traces of the erased data were removed"))
+        else:
+            _offer_wipe_retry(context)
+
     def retry() -> None:
         app = context.opened
-        act(
-            context,
-            lambda _progress: app.privacy.wipe(),
-            title=_("Erasing"),
-            on_done=lambda is_done: (
-                context.notify(_("The traces of the erased data were removed"))
-                if is_done
-                else _offer_wipe_retry(context)
-            ),
-        )
+        act(context, lambda _progress: app.privacy.wipe(), title=_("Erasing"), on_done=report)
 
     if (rights := context.opened.store.login_rights) is not None and not rights.is_owner:
         message = _(

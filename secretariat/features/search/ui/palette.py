@@ -241,12 +241,15 @@ class SearchPalette(QWidget):
             self.message.setText(results.message)
             self.message.setVisible(bool(results.message))
         hits = results.listing.hits
-        same = (
-            next((index for index, hit in enumerate(hits) if hit.identity == selected.identity), None)
-            if selected
-            else None
-        )
-        index = same if same is not None else -1 if results.has_no_match else 0
+        same = None
+        if selected:
+            same = next((index for index, hit in enumerate(hits) if hit.identity == selected.identity), None)
+        if same is not None:
+            index = same
+        elif results.has_no_match:
+            index = -1
+        else:
+            index = 0
         self.results_view.show_listing(results.listing, index=index, keeps_position=same is not None)
         self.keys.status.setText(self.controller.status_text)
         if (

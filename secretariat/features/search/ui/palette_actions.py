@@ -23,7 +23,13 @@ from secretariat.core.routes import (
 from secretariat.core.search_query import QueryTerm, QueryWord, SearchQuery, get_stop_words
 from secretariat.core.search_words import tokenize
 from secretariat.features.search.rules import MatchQuality
-from secretariat.hookspecs.palette import PALETTE_COMMANDS, PALETTE_DETAILS, PALETTE_SUGGESTIONS, PaletteSuggestion
+from secretariat.hookspecs.palette import (
+    PALETTE_COMMANDS,
+    PALETTE_DETAILS,
+    PALETTE_SUGGESTIONS,
+    PaletteCommand,
+    PaletteSuggestion,
+)
 from secretariat.hookspecs.window import MenuCommand, find_page
 from secretariat.ui.context import UiContext
 from secretariat.ui.widgets.ampersand_safe_controls import PlainMenu, strip_menu_markup
@@ -155,12 +161,8 @@ def collect_palette_actions(
             route=command.route,
             is_common=command.is_common,
             instructions=_(command.instructions) if command.instructions else "",
-            detail=_(command.instructions)
-            if command.instructions
-            else dynamic.details.get(command.route) or _get_tab_label(command.route),
-            about=_("meeting assembly board")
-            if isinstance(command.route, MeetingsRoute)
-            else _get_tab_label(command.route),
+            detail=_format_command_detail(command, dynamic.details),
+            about=_format_command_topic(command),
         )
         for list_commands in PALETTE_COMMANDS.enabled(context.features)
         for command in list_commands()
@@ -181,6 +183,18 @@ def collect_palette_actions(
         [action for action in record_actions if bool(action.keywords) is has_keywords] for has_keywords in (True, False)
     )
     return PaletteActionIndex((*timely, *with_keywords, *direct, *lasting, *_iter_menu_actions(menus), *others, *hints))
+
+
+def _format_command_detail(command: PaletteCommand, details: Mapping[Route, str]) -> str:
+    if command.instructions:
+        return _(command.instructions)
+    return details.get(command.route) or _get_tab_label(command.route)
+
+
+def _format_command_topic(command: PaletteCommand) -> str:
+    if isinstance(command.route, MeetingsRoute):
+        return _("meeting assembly board")
+    return _get_tab_label(command.route)
 
 
 def _get_tab_label(route: Route) -> str:
@@ -206,11 +220,10 @@ def iter_record_actions(name: str, menu: QMenu, parent_title: str = "") -> Itera
     Only entries that open a form are triggered directly; the others are highlighted in the menu.
     """
     for action in menu.actions():
-        title = (
-            _("{name}: {value}", name=parent_title, value=strip_menu_markup(action.text()))
-            if parent_title
-            else strip_menu_markup(action.text())
-        )
+        if parent_title:
+            title = _("{name}: {value}", name=parent_title, value=strip_menu_markup(action.text()))
+        else:
+            title = strip_menu_markup(action.text())
         if isinstance(submenu := action.menu(), QMenu):
             is_group = isinstance(submenu, PlainMenu) and submenu.is_group
             yield from iter_record_actions(name, submenu, "" if is_group else title)
@@ -243,7 +256,12 @@ def match_palette_actions(actions: PaletteActionIndex, query: SearchQuery) -> li
     for term in query.terms:
         # The last word may be unfinished; another one is a prefix only as an abbreviation.
         is_known = not actions.words.isdisjoint(term.words[-1].forms)
-        min_prefix = 1 if term.words[-1] == query.typed[-1] else _NO_PREFIX if is_known else _MIN_KEYWORD_PREFIX
+        if term.words[-1] == query.typed[-1]:
+            min_prefix = 1
+        elif is_known:
+            min_prefix = _NO_PREFIX
+        else:
+            min_prefix = _MIN_KEYWORD_PREFIX
         literal = actions.find_shares(term.words, min_prefix)
         near = _find_synonym_shares(actions, term)
         shares = {

@@ -146,11 +146,9 @@ class PaletteController(QObject):
                 matches = []
         parts = build_palette_sections(results, matches, RESULTS_PER_GROUP)
         if not parts:
-            return (
-                PaletteResults(PaletteResultsLayout(()), message=_("Searching…"))
-                if self.is_indexing
-                else self._build_no_match_results(text)
-            )
+            if self.is_indexing:
+                return PaletteResults(PaletteResultsLayout(()), message=_("Searching…"))
+            return self._build_no_match_results(text)
         counts = {part.group: part.count for part in parts if part.group is not None}
         # The first two sections share the top rows: a word that either one answers was not ignored.
         matched = [

@@ -65,11 +65,9 @@ class PaletteItem:
     @cached_property
     def title(self) -> HighlightedText:
         """Return the title with the query's matches highlighted."""
-        return (
-            self.target.line
-            if isinstance(self.target, SearchResult)
-            else highlight_matches(self.target.title, self.query)
-        )
+        if isinstance(self.target, SearchResult):
+            return self.target.line
+        return highlight_matches(self.target.title, self.query)
 
     @cached_property
     def detail(self) -> HighlightedText:

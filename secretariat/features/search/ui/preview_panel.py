@@ -158,7 +158,13 @@ class SearchPreviewPanel(Panel):
         self.note.setVisible(may_note)
         is_sentence = entry is not None and not entry.title
         self.copy.setVisible(is_sentence)
-        self.open.setText(_("Open the record") if member else _("Open at this place") if is_sentence else _("Open"))
+        if member:
+            verb = _("Open the record")
+        elif is_sentence:
+            verb = _("Open at this place")
+        else:
+            verb = _("Open")
+        self.open.setText(verb)
         theme.set_prop(self.open, kind="secondary" if may_note else "primary")
         set_icon(self.open, "user" if member else hit.icon)
         self._follow_up = self._context.opened.search.find_follow_up_decision(result) if result is not None else None

@@ -103,15 +103,15 @@ class BackupsSection(SettingsSection):
 
     def __init__(self, context: UiContext, window: Any) -> None:
         is_server = context.app is not None and context.app.store.is_server
-        super().__init__(
-            context,
-            _("Backups"),
-            _("The server is backed up to this computer every day. Automatic backups go back up to twelve months.")
-            if is_server
-            else _(
+        if is_server:
+            description = _(
+                "The server is backed up to this computer every day. Automatic backups go back up to twelve months."
+            )
+        else:
+            description = _(
                 "Your data is backed up automatically on this computer. Automatic backups go back up to twelve months."
-            ),
-        )
+            )
+        super().__init__(context, _("Backups"), description)
         self.main_window = window
         self._state: _BackupsState | None = None
         self._new_backup: Backup | None = None  # to select once it is listed
@@ -170,11 +170,12 @@ class BackupsSection(SettingsSection):
         self.stop_button.setVisible(mirror is not None)
         if mirror is not None:
             is_mirrored = state.copies.is_mirror_available and state.copies.mirrored_at is not None
-            tone, title = (
-                ("info", _("Backups will also be copied to the second location"))
-                if is_mirrored
-                else ("warn", _("Backups are no longer copied to the second location"))
-            )
+            if is_mirrored:
+                tone = "info"
+                title = _("Backups will also be copied to the second location")
+            else:
+                tone = "warn"
+                title = _("Backups are no longer copied to the second location")
             if state.copies.is_on_same_disk:
                 tone = "warn"
                 title = _(_SAME_DISK)

@@ -119,13 +119,11 @@ class _ParticipantImportPlanner:
                 and registration.is_imported
                 and registration.listed_state is not _CANCELLED
             )
-            return (
-                self._finish_step(
+            if was_withdrawn:
+                return self._finish_step(
                     new_step, is_ticked_by_default=False, unticked_action=ParticipantImportAction.WITHDRAWN
                 )
-                if was_withdrawn
-                else self._finish_step(new_step)
-            )
+            return self._finish_step(new_step)
         is_first_ticket = (
             registration.ticket in ("", line.ticket) or registration.ticket in self._ended_tickets or not line.ticket
         )
@@ -154,11 +152,9 @@ class _ParticipantImportPlanner:
             # Equal refunds of one ticket look like the tickets of one order.
             line = replace(line, ticket=line.ticket.partition("+")[0])
             step = replace(step, line=line)
-        refund = (
-            registration.by_ticket.get(line.ticket, ZERO)
-            if line.ticket and line.order is TicketOrderState.REFUNDED
-            else ZERO
-        )
+        refund = ZERO
+        if line.ticket and line.order is TicketOrderState.REFUNDED:
+            refund = registration.by_ticket.get(line.ticket, ZERO)
         refund = max(ZERO, min(refund, registration.paid))
         if line.is_given_back and refund and (part := self._compute_refund(line, registration, refund)) < refund:
             return self._finish_step(_plan_partial_refund(step, registration, part))
@@ -166,11 +162,10 @@ class _ParticipantImportPlanner:
             registration, paid=registration.paid - refund, by_ticket={**registration.by_ticket, line.ticket: ZERO}
         )
         step = replace(step, registration=registration)
-        may_leave = (
-            registration.state in _COMING
-            if line.order is TicketOrderState.DECLINED
-            else registration.state is not _CANCELLED
-        )
+        if line.order is TicketOrderState.DECLINED:
+            may_leave = registration.state in _COMING
+        else:
+            may_leave = registration.state is not _CANCELLED
         if may_leave and registration.key not in self.matched_keys and registration.ticket in ("", line.ticket):
             withdrawal = replace(
                 step,
@@ -183,14 +178,10 @@ class _ParticipantImportPlanner:
         if registration.state is _CANCELLED and not line.ticket and _is_later_answer(line, registration):
             step = replace(step, action=ParticipantImportAction.UPDATE, before=registration)
             return self._finish_step(replace(step, registration=_record_answer(registration, line)))
-        return (
-            self._finish_step(
-                replace(
-                    step, action=ParticipantImportAction.UPDATE, registration=after, before=registration, money=-refund
-                )
-            )
-            if refund
-            else step
+        if not refund:
+            return step
+        return self._finish_step(
+            replace(step, action=ParticipantImportAction.UPDATE, registration=after, before=registration, money=-refund)
         )
 
     def plan_dropped_companions(self, steps: Sequence[ParticipantImportStep]) -> list[ParticipantImportStep]:
@@ -369,14 +360,13 @@ class _ParticipantImportPlanner:
             step = replace(step, action=ParticipantImportAction.REGISTER, before=registration)
             return _add_payment(step, after)
         step = _add_payment(replace(step, before=registration), after)
-        return replace(
-            step,
-            action=ParticipantImportAction.PRESENT
-            if is_present
-            else ParticipantImportAction.ALREADY
-            if step.registration == registration
-            else ParticipantImportAction.UPDATE,
-        )
+        if is_present:
+            action = ParticipantImportAction.PRESENT
+        elif step.registration == registration:
+            action = ParticipantImportAction.ALREADY
+        else:
+            action = ParticipantImportAction.UPDATE
+        return replace(step, action=action)
 
     def _plan_duplicate(
         self, step: ParticipantImportStep, registration: PlannedRegistration, *, has_other_email: bool
@@ -498,11 +488,10 @@ def _add_payment(step: ParticipantImportStep, registration: PlannedRegistration)
     """
     line: ParticipantLine = step.line
     listed_amount = registration.price if line.is_settled else line.paid
-    money = (
-        (ZERO if line.ticket in registration.by_ticket else listed_amount)
-        if line.ticket
-        else max(ZERO, listed_amount - registration.paid)
-    )
+    if line.ticket:
+        money = ZERO if line.ticket in registration.by_ticket else listed_amount
+    else:
+        money = max(ZERO, listed_amount - registration.paid)
     if not money:
         return replace(step, registration=registration)
     by_ticket: Mapping[str, Decimal] = (

@@ -286,11 +286,10 @@ def match_participants(lines: Sequence[ParticipantLine], directory: DirectoryInd
         if match.is_sure and match.choices[0].organisation_id is not None:
             firms[_get_group_key(match.line)].add(match.choices[0].organisation_id)
     for index, match in enumerate(matches):
-        group_firm_ids = (
-            firms[_get_group_key(match.line)]
-            if match.reason is ParticipantMatchReason.NAMESAKES and _get_group_key(match.line) is not None
-            else ()
-        )
+        if match.reason is ParticipantMatchReason.NAMESAKES and _get_group_key(match.line) is not None:
+            group_firm_ids = firms[_get_group_key(match.line)]
+        else:
+            group_firm_ids = set()
         if (
             len(
                 colleagues := [
@@ -431,21 +430,17 @@ def _match_line(line: ParticipantLine, directory: DirectoryIndex) -> Participant
     if email_owners := [
         person for person in at_address if line.own_email and _may_be_same_person(line.name, person.name)
     ]:
-        return (
-            build_match(ParticipantMatchReason.EMAIL, email_owners)
-            if split_words(line.name)[0] in split_words(email_owners[0].name)
-            else build_match(ParticipantMatchReason.NEAR, email_owners, is_sure=False)
-        )
+        if split_words(line.name)[0] in split_words(email_owners[0].name):
+            return build_match(ParticipantMatchReason.EMAIL, email_owners)
+        return build_match(ParticipantMatchReason.NEAR, email_owners, is_sure=False)
     if same := filter_by_firm(namesakes):
         return build_match(ParticipantMatchReason.NAME_AND_FIRM, same)
     buyer_firm_ids = {person.organisation_id for person in at_address} - {None}
     if compatible := [person for person in namesakes if not line.organisation or person.organisation_id is None]:
         colleagues = [person for person in compatible if person.organisation_id in buyer_firm_ids]
-        return (
-            build_match(ParticipantMatchReason.COLLEAGUES, colleagues)
-            if colleagues and len(compatible) > 1
-            else build_match(ParticipantMatchReason.NAME, compatible)
-        )
+        if colleagues and len(compatible) > 1:
+            return build_match(ParticipantMatchReason.COLLEAGUES, colleagues)
+        return build_match(ParticipantMatchReason.NAME, compatible)
     if namesakes:
         return build_match(ParticipantMatchReason.OTHER_FIRM, namesakes, is_sure=False)
     if not line.organisation and (

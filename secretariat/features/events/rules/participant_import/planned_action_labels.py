@@ -38,7 +38,12 @@ def format_step_action(step: ParticipantImportStep, currency: str) -> str:
         return pgettext("she", "Already registered") if is_feminine else pgettext("he", "Already registered")
     if step.action is ParticipantImportAction.UPDATE:
         paying = _("Record the payment") if step.money > 0 else pgettext("place", "Note the refund")
-        verb = _("Payment already recorded") if step.replaced_payment else paying if step.money else _("Update")
+        if step.replaced_payment:
+            verb = _("Payment already recorded")
+        elif step.money:
+            verb = paying
+        else:
+            verb = _("Update")
     elif step.action is ParticipantImportAction.PRESENT:
         verb = pgettext("she", "Mark as present") if is_feminine else pgettext("he", "Mark as present")
     else:

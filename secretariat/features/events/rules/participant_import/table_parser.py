@@ -157,11 +157,9 @@ class _ParticipantTableReader:
 
     def get_cell(self, row: Row, role: ParticipantColumn) -> str:
         """Return the cleaned text of the row's cell for a role; empty if no column has that role."""
-        return (
-            collapse_spaces(row.cells[self._index_by_role[role]])[:_MAX_CELL_LENGTH]
-            if role in self._index_by_role
-            else ""
-        )
+        if role not in self._index_by_role:
+            return ""
+        return collapse_spaces(row.cells[self._index_by_role[role]])[:_MAX_CELL_LENGTH]
 
     def is_footer(self, row: Row) -> bool:
         """Return whether a row holds totals rather than a participant."""

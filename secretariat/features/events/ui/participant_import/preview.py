@@ -118,11 +118,17 @@ class ParticipantPreviewTable(CheckableTableView):
             width=104,
             sort=lambda step: step.registration.price if step.registration else None,
         )
+        if is_tight:
+            action_width = 120
+        elif shows_price and shows_reason:
+            action_width = 200
+        else:
+            action_width = 180
         action = TableColumn(
             key="deed",
             title=lambda: _("What will be done"),
             kind="pill",
-            width=120 if is_tight else 200 if shows_price and shows_reason else 180,
+            width=action_width,
             text=self._format_action,
             tip=self._format_action,
             tone=lambda step: _get_pill_style(step)[0],
@@ -140,11 +146,9 @@ class ParticipantPreviewTable(CheckableTableView):
 
     def _format_price(self, step: ParticipantImportStep) -> str:
         price = step.registration.price if step.registration else step.line.amount
-        return (
-            ""
-            if price is None or step.action is ParticipantImportAction.CANCELLED
-            else format_money(price, self.currency)
-        )
+        if price is None or step.action is ParticipantImportAction.CANCELLED:
+            return ""
+        return format_money(price, self.currency)
 
     def _format_paid(self, step: ParticipantImportStep) -> str:
         paid = step.registration.paid if step.registration else step.line.paid
@@ -170,17 +174,21 @@ def _get_pill_style(step: ParticipantImportStep) -> tuple[str, str]:
         return "warn", "act"
     if not step.is_ticked and step.action is not ParticipantImportAction.WITHDRAW:
         return "neutral", "none"
-    return (
-        ("warn", "part")
-        if planned_action_labels.has_balance(step) or step.action is ParticipantImportAction.WITHDRAW
-        else ("info", "wait")
-    )
+    if planned_action_labels.has_balance(step) or step.action is ParticipantImportAction.WITHDRAW:
+        return "warn", "part"
+    return "info", "wait"
 
 
 def rank_step_urgency(step: ParticipantImportStep) -> int:
     """Return the sort rank of an import step: questions, warnings, ordinary steps, then skipped lines."""
     tone, sign = _get_pill_style(step)
-    return 0 if sign == "act" else 1 if tone == "warn" else 2 if step.can_tick else 3
+    if sign == "act":
+        return 0
+    if tone == "warn":
+        return 1
+    if step.can_tick:
+        return 2
+    return 3
 
 
 class EventCapacityCard(CardPanel):
@@ -238,9 +246,12 @@ class PastedPane(Panel):
         for step in steps[:_MAX_HIGHLIGHTS]:
             if step.line.span is None:
                 continue
-            tone = (
-                "warn" if step.action is ParticipantImportAction.CHOOSE else "accent" if step.is_ticked else "neutral"
-            )
+            if step.action is ParticipantImportAction.CHOOSE:
+                tone = "warn"
+            elif step.is_ticked:
+                tone = "accent"
+            else:
+                tone = "neutral"
             cursor = QTextCursor(self.edit.document())
             start, end = (len(text[:offset].encode("utf-16-le", "surrogatepass")) // 2 for offset in step.line.span)
             cursor.setPosition(start)
@@ -281,11 +292,11 @@ class ParticipantCandidateCard(CardPanel):
         title, second = _format_card_titles(candidate, step)
         self.title = label(title, "strong", wrap=True)
         names = column(self.title, *([ElidedLabel(second, "small")] if second else []), spacing=0)
-        avatar = (
-            Avatar(candidate.organisation_name or candidate.name, square=True)
-            if candidate.sort is ParticipantCandidateKind.KNOWN
-            else ThemedIcon("user")
-        )
+        avatar: QWidget
+        if candidate.sort is ParticipantCandidateKind.KNOWN:
+            avatar = Avatar(candidate.organisation_name or candidate.name, square=True)
+        else:
+            avatar = ThemedIcon("user")
         self.add(row(avatar, (names, 1), (KeyCap(str(rank)), Qt.AlignmentFlag.AlignTop), spacing=10))
         for sign, text in _iter_hints(candidate, step.line, detail):
             self.add(row((ThemedIcon(*sign, 14), Qt.AlignmentFlag.AlignTop), (label(text, "small", wrap=True), 1)))
@@ -388,18 +399,16 @@ def _iter_hints(
         underpaid_text = _("{kind}: {price}, {left} left", **values)
         yield _WARNING, underpaid_text if price > line.paid else _("{kind}: {price}, {left} to refund", **values)
     elif price:
-        yield (
-            (_POSITIVE, _("{kind}: {price}, paid", **values))
-            if line.paid
-            else (_NEUTRAL, _("{kind}: {price}", **values))
-        )
+        if line.paid:
+            yield _POSITIVE, _("{kind}: {price}, paid", **values)
+        else:
+            yield _NEUTRAL, _("{kind}: {price}", **values)
     if candidate.person_id is not None and line.own_email:
         is_known = line.own_email.lower() in map(str.lower, candidate.emails)
-        yield (
-            (_POSITIVE, _("Same e-mail as in their record"))
-            if is_known
-            else (_NEUTRAL, _("E-mail not in their record"))
-        )
+        if is_known:
+            yield _POSITIVE, _("Same e-mail as in their record")
+        else:
+            yield _NEUTRAL, _("E-mail not in their record")
 
 
 def _build_source_box(line: ParticipantLine, currency: str) -> QWidget:

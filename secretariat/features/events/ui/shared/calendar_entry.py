@@ -50,11 +50,9 @@ class EventCalendarEntry:
     @property
     def hour(self) -> str:
         """Return the start time, such as « 8 h 30 »; empty for an all-day entry or a meeting without an hour."""
-        return (
-            ""
-            if self.starts_at == self.ends_at or event_text.is_whole_day(self.starts_at, self.ends_at)
-            else locale_formatting.format_time(self.starts_at.time())
-        )
+        if self.starts_at == self.ends_at or event_text.is_whole_day(self.starts_at, self.ends_at):
+            return ""
+        return locale_formatting.format_time(self.starts_at.time())
 
     @property
     def sentence(self) -> str:

@@ -49,14 +49,16 @@ def build_registered_message(result: RegistrationResult) -> CheckInMessage:
         late = _("The guest price applies because their dues are late.") if result.is_late else ""
         return CheckInMessage("warn" if late else "ok", _("{name} is registered", name=result.name), late)
     before = result.rank - 1
+    if before:
+        detail = ngettext(
+            "{count} person is ahead on the waiting list.", "{count} people are ahead on the waiting list.", before
+        )
+    else:
+        detail = _("They will get the first place that becomes free.")
     return CheckInMessage(
         "warn",
         _("{name} is on the waiting list, no. {rank}", name=result.name, rank=result.rank),
-        ngettext(
-            "{count} person is ahead on the waiting list.", "{count} people are ahead on the waiting list.", before
-        )
-        if before
-        else _("They will get the first place that becomes free."),
+        detail,
     )
 
 

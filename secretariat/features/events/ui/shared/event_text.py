@@ -157,11 +157,10 @@ def format_prices(detail: EventDetail) -> str:
         (_("{amount} to refund"), -sum((row.left for row in detail.registrations if row.left < 0), Decimal(0))),
     )
     result = money.received - money.spent
-    template = (
-        _("spent {spent} · result so far {result} · expected result {expected}")
-        if money.owed or money.payable
-        else _("spent {spent} · result {result}")
-    )
+    if money.owed or money.payable:
+        template = _("spent {spent} · result so far {result} · expected result {expected}")
+    else:
+        template = _("spent {spent} · result {result}")
     spending = template.format(
         spent=format_amount(money.spent),
         result=format_amount(result),

@@ -134,11 +134,12 @@ class LetterDraftsMenu:
         if sum(other["title"] == draft["title"] for other in letters) == 1:
             return str(draft["title"])
         body = (self._context.drafts.get(build_typed_text_key(name)) or {}).get("text") or "".join(draft["text"][1:])
-        default_body = (
-            ""
-            if draft["kind"].startswith(CUSTOM_TEMPLATE_PREFIX)
-            else load_default_template(draft["kind"], has_organisations=self._context.member_kind.has_organisations)
-        )
+        if draft["kind"].startswith(CUSTOM_TEMPLATE_PREFIX):
+            default_body = ""
+        else:
+            default_body = load_default_template(
+                draft["kind"], has_organisations=self._context.member_kind.has_organisations
+            )
         custom_lines = (line for line in body.splitlines() if line not in default_body)
         excerpt = shorten(_TEMPLATE_SYNTAX.sub("", " ".join(custom_lines)), _EXCERPT_LENGTH, placeholder="…")
         return " · ".join(filter(None, (draft["title"], excerpt)))

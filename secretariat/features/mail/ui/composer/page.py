@@ -380,11 +380,12 @@ class MailComposerPage(BaseComposerPage):
             return
         self.list.update_counts()
         sole_recipient = self.current_recipient() if self._has_single_recipient() else None
-        self.options.show_channels(
-            *(self.recipients.list_channel_options(sole_recipient), self.recipients.get_channels(sole_recipient))
-            if sole_recipient
-            else ((), ())
-        )
+        if sole_recipient:
+            self.options.show_channels(
+                self.recipients.list_channel_options(sole_recipient), self.recipients.get_channels(sole_recipient)
+            )
+        else:
+            self.options.show_channels((), ())
         by_default = (recipient.addressee.channel is Channel.EMAIL for recipient in chosen)
         self.options.all_on_paper.setVisible(sole_recipient is None and any(by_default))
         emailed = [recipient.addressee for recipient in chosen if self.recipients.gets_email(recipient)]
@@ -913,11 +914,12 @@ class ComposerEditMode(QObject):
         if not saves_template:
             self.close()
             return
-        name, over = (
-            (f"{CUSTOM_TEMPLATE_PREFIX}{collapse_spaces(text.mailing_title)}", ("", ""))
-            if is_new_template
-            else (text.kind, self._base_template)
-        )
+        if is_new_template:
+            name = f"{CUSTOM_TEMPLATE_PREFIX}{collapse_spaces(text.mailing_title)}"
+            over = ("", "")
+        else:
+            name = text.kind
+            over = self._base_template
         self._save_template(
             SetTemplate(name=name, body=text.body, subject=text.subject, previous=over), is_new_template=is_new_template
         )
@@ -1028,13 +1030,11 @@ class ComposerEditMode(QObject):
         kind = (
             self._composer.correspondence.kind if self._composer.correspondence is not None else CUSTOM_TEMPLATE_PREFIX
         )
+        if kind.startswith(CUSTOM_TEMPLATE_PREFIX):
+            return "", ""
         return (
-            ("", "")
-            if kind.startswith(CUSTOM_TEMPLATE_PREFIX)
-            else (
-                load_default_subject(kind),
-                load_default_template(kind, has_organisations=self._context.member_kind.has_organisations),
-            )
+            load_default_subject(kind),
+            load_default_template(kind, has_organisations=self._context.member_kind.has_organisations),
         )
 
     def _go_to_origin(self, name: str) -> None:

@@ -89,7 +89,9 @@ def draw_tile(painter: QPainter, rect: QRectF, text: str, tone: str, *, strong: 
 
 
 def tile_font(tone: str, *, strong: bool = False) -> Any:
-    return theme.current().font("bodyb" if strong else "bodym" if tone == "accent" else "body")
+    if strong:
+        return theme.current().font("bodyb")
+    return theme.current().font("bodym" if tone == "accent" else "body")
 
 
 def tile_width(text: str, tone: str, *, strong: bool = False) -> float:

@@ -83,9 +83,8 @@ _BOLD = re.compile(r"<b>(.*?)</b>", re.S)
 _SCROLL_KEYS = (Qt.Key.Key_Up, Qt.Key.Key_Down, Qt.Key.Key_PageUp, Qt.Key.Key_PageDown)
 _NARROW_WIDTH = 420
 _MAX_NARROW_COLUMNS = 3
-# two tiles stand side by side on a small window
 _MAX_WIDTH = 760
-_MAX_TILE_WIDTH = 240
+_MAX_TILE_WIDTH = 240  # two tiles stand side by side on a small window
 _SCROLL_MARGIN = 48  # pixels kept visible above and below a change
 PAUSE_MS = 150
 PREVIEW_HEADER_HEIGHT = 49  # pixels
@@ -180,9 +179,12 @@ def build_attachment_previews(request: MailPreviewRequest) -> tuple[AttachmentPr
                 for file in request.text.build_attachments(addressee, (enclosure.key,))
             }
             for file, owner in files.values():
-                pages = (
-                    b"" if not file.is_pdf else file.content if enclosure.is_personal else sanitize_pdf(file.content)
-                )
+                if not file.is_pdf:
+                    pages = b""
+                elif enclosure.is_personal:
+                    pages = file.content
+                else:
+                    pages = sanitize_pdf(file.content)
                 previews.append(
                     AttachmentPreview(
                         label=enclosure.label,
@@ -317,7 +319,12 @@ class EmailBodyView(QTextBrowser):
             if item.day:
                 cursor.insertText(item.day + ("\t" if item.text else " "), _build_char_format(token="text2"))
             for index, (text, address) in enumerate(item.pieces):
-                token = "accent_text" if address else "ok" if text == item.note else "text"
+                if address:
+                    token = "accent_text"
+                elif text == item.note:
+                    token = "ok"
+                else:
+                    token = "text"
                 cursor.insertText(" · " if index else "", _build_char_format(token="text2"))
                 cursor.insertText(text, _build_char_format(token=token, strong=bool(item.detail)))
             if item.detail:
@@ -735,11 +742,10 @@ class MailPreviewPane(QFrame):
         QTimer.singleShot(0, self.pages, self._size_pages)
 
     def _size_pages(self) -> None:
-        (
-            self.pages.fit
-            if self._request is not None and self._request.fits_whole_page
-            else self.pages.zoom_to_reading_size
-        )()
+        if self._request is not None and self._request.fits_whole_page:
+            self.pages.fit()
+        else:
+            self.pages.zoom_to_reading_size()
 
     def _show_file(self, attachment: AttachmentPreview) -> None:
         """Show an attachment's pages instead of the message."""

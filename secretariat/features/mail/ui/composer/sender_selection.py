@@ -112,8 +112,6 @@ class SenderSettings:
             return ""
         account = next((saved for saved in self._storage.list_confirmed() if saved.address == self.current_key()), None)
         provider = find_provider_by_smtp_server(account.server) if account is not None else None
-        return (
-            format_sending_duration(emails, now, max_emails=provider.max_emails, hours=provider.hours)
-            if provider is not None
-            else format_sending_duration(emails, now)
-        )
+        if provider is None:
+            return format_sending_duration(emails, now)
+        return format_sending_duration(emails, now, max_emails=provider.max_emails, hours=provider.hours)

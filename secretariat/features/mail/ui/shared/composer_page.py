@@ -559,11 +559,11 @@ class ComposerSendActions(QObject):
         folder = (page.senders.folder or ask_folder(page, _("Folder for the drafts"))) if has_drafts else None
         if has_drafts and folder is None:
             return
-        pages = (
-            register_temp_path(ensure_private_temp_folder("letters") / safe_file_name(f"{text.mailing_title}.pdf"))
-            if letters
-            else None
-        )
+        pages = None
+        if letters:
+            pages = register_temp_path(
+                ensure_private_temp_folder("letters") / safe_file_name(f"{text.mailing_title}.pdf")
+            )
 
         with_copies = page.wants_parent_copies()
 

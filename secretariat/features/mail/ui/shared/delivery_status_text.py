@@ -6,7 +6,7 @@ from collections.abc import Callable, Collection, Mapping
 from datetime import date, datetime, timedelta
 
 from secretariat.core import locale_formatting
-from secretariat.core.i18n import N_, _, ngettext, pgettext
+from secretariat.core.i18n import _, ngettext, pgettext
 from secretariat.core.locale_formatting import format_weekday
 from secretariat.core.registry import get_features
 from secretariat.features.mail.hookspecs import MAILING_TOPICS, MailingTopic
@@ -149,11 +149,9 @@ def format_delivery_status(message: MessageRow, local: ToLocalTime, today: date)
     changed_at = local(message.state_at)
     day = format_day_and_month(message.sent_on or changed_at.date(), today)
     if state in NEEDS_REVIEW_STATES:
-        return (
-            f"{format_failure_reason(message)} · {message.address}"
-            if message.channel is Channel.EMAIL
-            else format_failure_reason(message)
-        )
+        if message.channel is Channel.EMAIL:
+            return f"{format_failure_reason(message)} · {message.address}"
+        return format_failure_reason(message)
     match state:
         case MessageState.ACCEPTED:
             return _("Sent {at} to {address}", at=format_timestamp(changed_at, today), address=message.address)
@@ -177,11 +175,9 @@ def format_delivery_status(message: MessageRow, local: ToLocalTime, today: date)
         case MessageState.PRINTED:
             return _("Registered letter to post") if message.channel is Channel.REGISTERED else _("Letter to post")
         case MessageState.WITHDRAWN:
-            return _(
-                StaleReason(message.reply).label
-                if message.reply in tuple(StaleReason)
-                else N_("Cancelled before sending")
-            )
+            if message.reply in tuple(StaleReason):
+                return _(StaleReason(message.reply).label)
+            return _("Cancelled before sending")
     return _(state.label)
 
 
@@ -207,11 +203,9 @@ def format_failure_reason(message: MessageRow) -> str:
     if message.state is MessageState.RETURNED:
         return _("Letter returned: {reason}", reason=format_return_reason(message.return_reason))
     if message.state is MessageState.UNCERTAIN:
-        return (
-            _("Connection lost while sending")
-            if message.attempts
-            else _("May have been sent after the restored backup")
-        )
+        if message.attempts:
+            return _("Connection lost while sending")
+        return _("May have been sent after the restored backup")
     text = _(message.trouble.label) if message.trouble is not None else _(MessageState.REFUSED.label)
     if message.attempts > 1:
         return ngettext("{said}, {count} attempt", "{said}, {count} attempts", message.attempts, said=text)
@@ -221,11 +215,9 @@ def format_failure_reason(message: MessageRow) -> str:
 def format_server_reply(message: MessageRow) -> str:
     """Quote the server's own words about a refused or deferred e-mail, unless its address was corrected."""
     has_words = message.trouble is not None and any(map(str.isalpha, message.reply))
-    return (
-        _("Server’s reply: “{reply}”", reply=message.reply)
-        if has_words and not format_corrected_address(message)
-        else ""
-    )
+    if has_words and not format_corrected_address(message):
+        return _("Server’s reply: “{reply}”", reply=message.reply)
+    return ""
 
 
 def format_time_left(seconds: float) -> str:
@@ -269,7 +261,11 @@ def format_sending_duration(emails: int, now: datetime, *, max_emails: int = 0, 
 def format_send_label(emails: int, letters: int, *, are_drafts: bool = False) -> str:
     """Return the send button's label, with counts unless there is only one message."""
     if emails + letters == 1:
-        return _("Print the letter") if letters else _("Prepare the draft") if are_drafts else _("Send")
+        if letters:
+            return _("Print the letter")
+        if are_drafts:
+            return _("Prepare the draft")
+        return _("Send")
     sent = ngettext("{count} e-mail", "{count} e-mails", emails)
     if are_drafts:
         sent = ngettext("{count} draft", "{count} drafts", emails)
@@ -279,7 +275,9 @@ def format_send_label(emails: int, letters: int, *, are_drafts: bool = False) ->
         return text.format(emails=sent, letters=printed)
     if letters:
         return _("Print {letters}", letters=printed)
-    return (_("Prepare {emails}") if are_drafts else _("Send {emails}")).format(emails=sent) if emails else _("Send")
+    if not emails:
+        return _("Send")
+    return (_("Prepare {emails}") if are_drafts else _("Send {emails}")).format(emails=sent)
 
 
 def format_queued_notice(emails: int, letters: int, seconds: int) -> str:

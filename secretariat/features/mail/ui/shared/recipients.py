@@ -207,7 +207,11 @@ class RecipientSelection:
     def _resolve_channels(self, recipient: ComposerRecipient) -> DeliveryChannels:
         preferred = self._channels.get(recipient.id, (recipient.addressee.channel,))
         options = self.list_channel_options(recipient)
-        return preferred if preferred in options else options[0] if len(options) > 1 else ()
+        if preferred in options:
+            return preferred
+        if len(options) > 1:
+            return options[0]
+        return ()
 
     def list_channel_options(self, recipient: ComposerRecipient) -> list[DeliveryChannels]:
         """List the channel combinations available for a recipient; hand delivery always is."""
