@@ -4,9 +4,9 @@ from __future__ import annotations
 
 from guide_builder.scene import Scene, Subject, picture
 from secretariat.core.routes import MembersRoute
+from secretariat.features.member_import.ui.shared.import_wizard import open_member_import
 from secretariat.features.members.routes import CustomFieldsRoute
 from secretariat.features.members_tab.routes import PrintCardsRoute, PrintLabelsRoute
-from secretariat.features.members_tab.ui.import_wizard import open_member_import
 from secretariat.features.members_tab.ui.merge_dialogs import merge_records_in_sequence
 from secretariat.features.members_tab.ui.page import MembersPage
 from secretariat.features.privacy.routes import DataRequestsRoute

@@ -59,8 +59,8 @@ if TYPE_CHECKING:
     from secretariat.features.meetings.short_minutes.service import ShortMinutesService
     from secretariat.features.meetings.statutes.service import StatutesService
     from secretariat.features.meetings.voting.service.voting import VotingService
+    from secretariat.features.member_import.service import MemberImportService
     from secretariat.features.members.cards_service import CardsService, PrintedCards
-    from secretariat.features.members.importing.service import MemberImportService
     from secretariat.features.members.photos_service import PhotosService
     from secretariat.features.members.service.members import MembersService
     from secretariat.features.members_tab.service.member_letters import MemberLettersService
@@ -137,7 +137,7 @@ class Application:
 
     @cached_property
     def imports(self) -> MemberImportService:
-        from secretariat.features.members.importing.service import MemberImportService
+        from secretariat.features.member_import.service import MemberImportService
 
         return self.service(MemberImportService)
 

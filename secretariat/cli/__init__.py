@@ -1,1 +1,1 @@
-"""Expose the services on the command line, for scripts and headless machines."""
+"""Provide the toolkit that commands are built from: their context, common options and console output."""

@@ -1,1 +1,1 @@
-"""Generate the demonstration association through the same services as a real one."""
+"""Provide what the demonstration steps of the features share: profiles, names, dates and a context."""

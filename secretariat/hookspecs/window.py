@@ -9,6 +9,7 @@ from __future__ import annotations
 import enum
 from collections.abc import Callable, Collection, Iterable
 from dataclasses import dataclass
+from pathlib import Path
 from typing import TYPE_CHECKING, Any, Generic, Protocol, TypeVar
 
 from secretariat.core.registry import Hook
@@ -198,3 +199,7 @@ def find_page(route: Route, features: Collection[str]) -> PageSpec | None:
 def _find_closest(route: Route, pages: Iterable[PageSpec]) -> PageSpec | None:
     by_route = {route_type: spec for spec in pages for route_type in spec.routes}
     return next((by_route[route_type] for route_type in type(route).__mro__ if route_type in by_route), None)
+
+
+TICKET_FILE_DIALOGS: Hook[Callable[[QWidget, UiContext, Path], None]] = Hook()
+"""Open, over a window, the import of a file of tickets that was given as a list of members."""

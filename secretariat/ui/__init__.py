@@ -1,1 +1,1 @@
-"""Provide the graphical interface. No other package imports Qt."""
+"""Provide the toolkit that screens are built from: theme, widgets, forms, dialogs and background jobs."""

@@ -34,7 +34,7 @@ import secretariat.features.bank.reading.sandboxed_statement_reader
 import secretariat.features.dues.service.declared_headcounts
 import secretariat.features.events.service.participant_import
 import secretariat.features.grants.service
-import secretariat.features.members.importing.service
+import secretariat.features.member_import.service
 import secretariat.formats.bounce_parser
 import secretariat.formats.eml_reader
 import secretariat.formats.evoting_results_reader
@@ -292,7 +292,7 @@ TAKERS = {
 
 def test_whatever_takes_a_table_is_given_damaged_ones() -> None:
     takers = find_importers(open_table, open_list_file)
-    assert takers == {*TAKERS, secretariat.features.members.importing.service}  # that one above, in every format
+    assert takers == {*TAKERS, secretariat.features.member_import.service}  # that one above, in every format
 
 
 @pytest.mark.parametrize("module", TAKERS)

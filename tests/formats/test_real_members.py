@@ -15,11 +15,11 @@ import pytest
 
 from secretariat.core.text_normalization import normalize
 from secretariat.features.association.rules import Territory
-from secretariat.features.members.importing.column_mapping import detect_column_mapping, list_skipped_columns
-from secretariat.features.members.importing.deciding_columns import DecidingColumns
-from secretariat.features.members.importing.importable_fields import FIELDS
-from secretariat.features.members.importing.imported_line_draft import MemberImportDraft
-from secretariat.features.members.importing.row_parser import MemberRowParser
+from secretariat.features.member_import.column_mapping import detect_column_mapping, list_skipped_columns
+from secretariat.features.member_import.deciding_columns import DecidingColumns
+from secretariat.features.member_import.imported_line_draft import MemberImportDraft
+from secretariat.features.member_import.row_parser import MemberRowParser
+from secretariat.features.members.fields.importable_fields import FIELDS
 from secretariat.formats.table_reader import read_table
 
 REAL = Path(__file__).resolve().parents[3] / "shared" / "real"

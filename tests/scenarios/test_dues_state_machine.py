@@ -33,8 +33,8 @@ from secretariat.features.dues.rows.dues import DueRow
 from secretariat.features.dues.rules.rates import PricedActivity, Rate
 from secretariat.features.dues.service.enrolments import NobodyToEnrolError
 from secretariat.features.ledger.rules.kinds import PaymentMethod, PaymentReversal
+from secretariat.features.member_import.rows import ImportAnswers
 from secretariat.features.members.commands import EditMember
-from secretariat.features.members.importing.rows import ImportAnswers
 from secretariat.features.members.rules.discounts import Discount
 from secretariat.features.merge.commands import MergeRecords
 from tests.helpers.club import create_club

@@ -35,8 +35,8 @@ from secretariat.features.meetings.rules.states import AttendanceStatus
 from secretariat.features.meetings.voting.rules.for_against_majority import VoteTally
 from secretariat.features.meetings.voting.rules.result_snapshots import GroupTally
 from secretariat.features.meetings.voting.rules.stated_result import StatedResult
+from secretariat.features.member_import.rows import ImportAnswers
 from secretariat.features.members.commands import BulkChange, ChangeState
-from secretariat.features.members.importing.rows import ImportAnswers
 from secretariat.features.members.rules.members import Channel, State
 from tests.helpers.club import create_club
 from tests.helpers.mail_server import USER

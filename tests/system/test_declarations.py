@@ -15,7 +15,7 @@ import secretariat.application  # noqa: F401 (declares every table)
 from secretariat.db.migrate import get_migrations_folder
 from secretariat.db.model_base import Base
 from secretariat.db.unit_of_work import WriteUnit
-from secretariat.features.members.importing.importable_fields import FIELDS
+from secretariat.features.members.fields.importable_fields import FIELDS
 from secretariat.hookspecs.window import MENU_ENTRIES
 from secretariat.startup.ui import main_window
 from tests.helpers.discovery import (

@@ -7,26 +7,26 @@ from collections import Counter
 from importlib import import_module
 
 import pytest
+import secretariat.features.dues.cli.dues_basis
 
 import secretariat.core.text_normalization
 import secretariat.features.bank.cli
 import secretariat.features.dues.cli.dues
-import secretariat.features.dues.cli.dues_basis
 import secretariat.features.dues.cli.enrolments
 import secretariat.features.dues.service.activities
 import secretariat.features.dues.service.member_list_enrolments
 import secretariat.features.dues.service.rates
 import secretariat.features.events.rules.participant_import.table_parser
 import secretariat.features.evoting.rules.import_context
-import secretariat.features.members.importing.dues_options
-import secretariat.features.members.importing.importer
-import secretariat.features.members.importing.member_builder
+import secretariat.features.member_import.dues_options
+import secretariat.features.member_import.importer
+import secretariat.features.member_import.member_builder
+import secretariat.features.member_import.ui.import_columns_step
 import secretariat.features.members.mutations.bulk_insert
 import secretariat.features.members.mutations.edit_member
 import secretariat.features.members.service.bulk_changes
 import secretariat.features.members.service.categories
 import secretariat.features.members_tab.cli
-import secretariat.features.members_tab.ui.import_columns_step
 import secretariat.features.newsletter.service
 import secretariat.formats.workbook_reader
 import secretariat.formats.workbook_writer
@@ -64,9 +64,9 @@ ALLOWED = {
     secretariat.features.dues.cli.enrolments: 3,
     secretariat.features.dues.service.activities: 2,
     secretariat.features.dues.service.member_list_enrolments: 2,
-    secretariat.features.members.importing.dues_options: 2,
+    secretariat.features.member_import.dues_options: 2,
     secretariat.features.dues.service.rates: 3,
-    secretariat.features.members.importing.importer: 1,
+    secretariat.features.member_import.importer: 1,
     secretariat.features.dues.cli.dues_basis: 1,
     secretariat.features.events.rules.participant_import.table_parser: 1,
     secretariat.formats.workbook_reader: 1,  # the name of a sheet
@@ -76,8 +76,8 @@ ALLOWED = {
     secretariat.features.members.service.bulk_changes: 3,
     secretariat.features.members.service.categories: 4,
     secretariat.features.newsletter.service: 1,
-    secretariat.features.members_tab.ui.import_columns_step: 1,
-    secretariat.features.members.importing.member_builder: 1,  # words that stand in the place of a name
+    secretariat.features.member_import.ui.import_columns_step: 1,
+    secretariat.features.member_import.member_builder: 1,  # words that stand in the place of a name
     secretariat.features.evoting.rules.import_context: 1,  # an exact name, or the user is asked
 }
 

@@ -18,7 +18,7 @@ from secretariat.core.clock import FixedClock
 from secretariat.core.date_parsing import DateTense, parse_date
 from secretariat.features.accounts_tab.ui.transaction_forms import ReceivableForm
 from secretariat.features.dues.ui.side_forms import build_bounce_form, build_cancel_payment_form
-from secretariat.features.members.importing.importable_fields import FIELDS, MemberImportField
+from secretariat.features.members.fields.importable_fields import FIELDS, MemberImportField
 from secretariat.startup.ui.main_window import MainWindow
 from secretariat.ui.widgets.date_time_fields import DateEdit
 from secretariat.ui.widgets.validated_form_grid import FormWidget

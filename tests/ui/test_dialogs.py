@@ -66,11 +66,11 @@ from secretariat.features.meetings.ui.minutes.finishing import ApproveDialog, Fi
 from secretariat.features.meetings.ui.minutes.generic_fact_dialog import FactDialog
 from secretariat.features.meetings.ui.print_dialogs import ExtractDialog, PrefecturePackDialog
 from secretariat.features.meetings.ui.statutes.questionnaire_dialog import StatutesDialog
+from secretariat.features.member_import.ui.shared.import_wizard import MemberImportWizard
 from secretariat.features.members.rules.members import Channel
 from secretariat.features.members_tab.ui.address_labels_dialog import AddressLabelsDialog
 from secretariat.features.members_tab.ui.bulk_edit_dialogs import AdmissionDialog, BulkEditDialog
 from secretariat.features.members_tab.ui.edit_conflict_dialog import MemberConflictDialog
-from secretariat.features.members_tab.ui.import_wizard import MemberImportWizard
 from secretariat.features.members_tab.ui.membership_cards_dialog import MembershipCardsDialog
 from secretariat.features.members_tab.ui.merge_dialogs import (
     MergeDialog,

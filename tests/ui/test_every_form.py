@@ -49,8 +49,8 @@ from secretariat.features.mail.ui.account_dialog import DraftsFolderForm, MailAc
 from secretariat.features.mail.ui.composer.sender_dialog import ask_missing_sender
 from secretariat.features.meetings.ui.print_dialogs import ExtractDialog
 from secretariat.features.meetings.ui.statutes.other_rules_form import StatutesSection
+from secretariat.features.member_import.ui.import_questions import ImportRateRow
 from secretariat.features.members.ui.shared.label_printing_dialog_base import LabelSheetDialog
-from secretariat.features.members_tab.ui.import_questions import ImportRateRow
 from secretariat.features.members_tab.ui.membership_cards_dialog import MembershipCardsDialog
 from secretariat.features.projects.ui.workflow_step_forms import ProjectForms
 from secretariat.startup.ui.main_window import MainWindow

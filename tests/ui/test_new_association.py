@@ -18,10 +18,10 @@ from secretariat.core.member_kind import MemberKind
 from secretariat.features.association.rules import MembershipYearKind, Territory
 from secretariat.features.dues.queries.payments import load_called_dues
 from secretariat.features.dues.queries.rates import load_rates
+from secretariat.features.member_import.ui.shared import import_wizard
 from secretariat.features.members.commands import NewMemberData, SaveCollege
 from secretariat.features.members.queries.dues_options import load_discounts
 from secretariat.features.members.rules.discounts import Discount
-from secretariat.features.members_tab.ui import import_wizard
 from secretariat.startup.ui.main_window import MainWindow
 from secretariat.startup.ui.new_association_dialog import NewAssociationDialog
 from tests.helpers.ui.layout_checks import assert_accessible, assert_no_cut_text

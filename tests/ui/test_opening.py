@@ -25,8 +25,8 @@ from secretariat.db.errors import WrongPasswordError
 from secretariat.features.association.commands import CreateAssociation, SetTemplate
 from secretariat.features.association.ui.identity_settings import IdentitySection
 from secretariat.features.mail.ui.shared.background_sender import BackgroundMailSender
+from secretariat.features.member_import.ui.shared import import_wizard
 from secretariat.features.members.commands import SaveCollege
-from secretariat.features.members_tab.ui import import_wizard
 from secretariat.startup.ui.database_recovery import report_missing_file
 from secretariat.startup.ui.main_window import MainWindow
 from secretariat.startup.ui.new_association_dialog import NewAssociationDialog, NewAssociationRequest

@@ -7,7 +7,7 @@ from pathlib import Path
 
 import pytest
 
-from secretariat.features.members_tab.ui.import_wizard import open_member_import
+from secretariat.features.member_import.ui.shared.import_wizard import open_member_import
 from secretariat.startup.ui.main_window import MainWindow
 from secretariat.startup.ui.new_association_dialog import NewAssociationDialog
 from secretariat.ui.theme import Theme

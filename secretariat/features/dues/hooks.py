@@ -31,14 +31,8 @@ from secretariat.features.dues.routes import (
 from secretariat.features.mail.composer_hookspecs import COMPOSER_LETTERS
 from secretariat.features.mail.hookspecs import MAILING_KINDS, MAILING_TOPICS, MailingKind, MailingTopic
 from secretariat.features.mail.routes import ComposerRoute
-from secretariat.features.members.hookspecs import (
-    BEFORE_DELETION,
-    LATER_JOINERS,
-    LISTED_PAYMENTS,
-    SEASON_ENROLMENTS,
-    WRITE_OFF_DEBTS,
-    ListedPayments,
-)
+from secretariat.features.member_import.hookspecs import LISTED_PAYMENTS, ListedPayments
+from secretariat.features.members.hookspecs import BEFORE_DELETION, LATER_JOINERS, SEASON_ENROLMENTS, WRITE_OFF_DEBTS
 from secretariat.hookspecs.cli import CLI_COMMANDS, CliCommands, Subparsers
 from secretariat.hookspecs.dashboard import KEY_FIGURES, TODO_ITEMS, KeyFigure, KeyFigureSource, TodoItem
 from secretariat.hookspecs.database import BEFORE_COMMIT, COMMIT_VALIDATORS, MODELS, NOTICES, UNDO_HANDLERS
@@ -59,7 +53,7 @@ if TYPE_CHECKING:
     from secretariat.db.unit_of_work import WriteUnit
     from secretariat.demo.context import DemoContext
     from secretariat.features.mail.correspondence import Correspondence
-    from secretariat.features.members.hookspecs import ListedDuesSource
+    from secretariat.features.member_import.hookspecs import ListedDuesSource
     from secretariat.ui.context import UiContext
     from secretariat.ui.page_base import Page
 

@@ -5,6 +5,6 @@ from secretariat.core.roles import Permission
 
 FEATURE = Feature(
     package=__name__,
-    depends_on=("association", "dues", "ledger", "mail", "members"),
+    depends_on=("association", "dues", "ledger", "mail", "member_import", "members"),
     permission=Permission.SECRETARIAT,
 )

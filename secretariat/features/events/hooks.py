@@ -20,7 +20,7 @@ from secretariat.features.events.routes import (
 from secretariat.features.mail.composer_hookspecs import COMPOSER_LETTERS
 from secretariat.features.mail.hookspecs import MAILING_KINDS, MAILING_TOPICS, MailingKind, MailingTopic
 from secretariat.features.mail.routes import ComposerRoute
-from secretariat.features.members.hookspecs import TICKET_LIST_CHECKS
+from secretariat.features.member_import.hookspecs import TICKET_LIST_CHECKS
 from secretariat.hookspecs.cli import CLI_COMMANDS, CliCommands, Subparsers
 from secretariat.hookspecs.dashboard import (
     KEY_FIGURES,
@@ -36,11 +36,13 @@ from secretariat.hookspecs.demo import DEMO_STEPS
 from secretariat.hookspecs.palette import PALETTE_COMMANDS, PALETTE_SUGGESTIONS, PaletteCommand, PaletteSuggestion
 from secretariat.hookspecs.people import PERSONAL_DATA
 from secretariat.hookspecs.search import SEARCH_SOURCES, SearchEntry
-from secretariat.hookspecs.window import PAGES, SETTINGS_SECTIONS, PageSpec, SectionSpec, Tab
+from secretariat.hookspecs.window import PAGES, SETTINGS_SECTIONS, TICKET_FILE_DIALOGS, PageSpec, SectionSpec, Tab
 
 if TYPE_CHECKING:
     from collections.abc import Callable
+    from pathlib import Path
 
+    from PySide6.QtWidgets import QWidget
     from sqlalchemy.orm import Session
 
     from secretariat.application import Application
@@ -314,3 +316,10 @@ def _iter_reminder_suggestions(app: Application) -> Iterable[PaletteSuggestion]:
     from secretariat.features.events.search import iter_reminder_suggestions
 
     return iter_reminder_suggestions(app)
+
+
+@TICKET_FILE_DIALOGS.implement(FEATURE)
+def _open_ticket_file(window: QWidget, context: UiContext, file: Path) -> None:
+    from secretariat.features.events.ui.shared.event_picker import ask_which_event
+
+    ask_which_event(window, context, file)

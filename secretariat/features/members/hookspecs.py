@@ -2,11 +2,9 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, Sequence
-from dataclasses import dataclass
+from collections.abc import Callable, Collection, Mapping, Sequence
 from datetime import date
-from decimal import Decimal
-from typing import TYPE_CHECKING, Any, NamedTuple, Protocol
+from typing import TYPE_CHECKING
 
 from secretariat.core.registry import Hook
 
@@ -14,17 +12,6 @@ if TYPE_CHECKING:
     from sqlalchemy.orm import Session
 
     from secretariat.db.unit_of_work import WriteUnit
-    from secretariat.features.members.importing.order_columns import OrderColumns
-    from secretariat.features.members.importing.rows import (
-        Difference,
-        ImportAnswers,
-        ListedPaymentsSummary,
-        ListedSeasonSummary,
-        RateAnswer,
-    )
-    from secretariat.features.members.rules.discounts import Discount
-    from secretariat.formats.table_reader import ParsedTable
-    from secretariat.importing.values import ValueQuestion
 
 
 WRITE_OFF_DEBTS: Hook[Callable[[WriteUnit, int, date, str], None]] = Hook()
@@ -41,134 +28,3 @@ SEASON_ENROLMENTS: Hook[Callable[[Session, int], Mapping[int, Collection[int]]]]
 
 ADD_TASKS: Hook[Callable[[WriteUnit, int, Sequence[tuple[str, date | None]]], None]] = Hook()
 """Create the tasks, given as (text, due date), that were typed in the form of the party with this id."""
-
-TICKET_LIST_CHECKS: Hook[Callable[[Sequence[str]], bool]] = Hook()
-"""Return whether a file with these column headers holds tickets, and must not be imported as members."""
-
-
-class ListedMember(NamedTuple):
-    """Hold one imported line, whose cells may tell of a payment.
-
-    Persons are given by reference: the party id, or a negative number for a new member.
-
-    Attributes:
-        values: The member's imported fields. A known member's rate and state are there only if they change.
-        rate_sharers: The persons who owe one household rate with this member, this member included.
-        couple: The two people of a line that was split; else empty.
-        own_columns: The columns of a split line that held one value for each person.
-        former_rate: The rate on a known member's record.
-        activities: The names of the member's activities, if the list changes them.
-        discount: The member's discount, if the list changes it.
-        has_discount: Whether the line gives a discount, changed or not.
-        new_household: The persons of the member's household, if the list changes it.
-        imported_hashes: The hashes of the values that were last imported for this member.
-        may_have_paid: False under a heading such as « Impayés ».
-    """
-
-    position: int
-    cells: Sequence[str]
-    ref: int
-    values: Mapping[str, Any]
-    rate_sharers: frozenset[int]
-    couple: frozenset[int] = frozenset()
-    own_columns: frozenset[int] = frozenset()
-    name: str = ""
-    former_rate: str = ""
-    activities: tuple[str, ...] | None = None
-    discount: Discount | None = None
-    has_discount: bool = False
-    new_household: frozenset[int] = frozenset()
-    imported_hashes: str = ""
-    may_have_paid: bool = True
-
-
-class NewPrices(NamedTuple):
-    """Hold the rates and the activities that an import creates."""
-
-    rates: Sequence[RateAnswer] = ()
-    activities: Sequence[RateAnswer] = ()
-
-
-@dataclass(frozen=True, slots=True, kw_only=True)
-class ListedDuesSource:
-    """Hold a member list with the field key of each column, and what the user has said about its dues.
-
-    ``amount_column`` is the column that she chose for the amounts due. ``records_payments`` is None until she is asked.
-    Without ``may_set_amounts``, which is a matter of role, dues only follow the records.
-    """
-
-    table: ParsedTable
-    keys: Sequence[str]
-    today: date
-    answers: ImportAnswers
-    amount_column: int | None
-    records_payments: bool | None
-    may_set_amounts: bool
-    was_imported: bool
-    order_columns: OrderColumns | None = None
-
-
-@dataclass(frozen=True, slots=True, kw_only=True)
-class LinePaymentsPreview:
-    """Hold the dues, payments and warnings that one imported line yields; ``columns`` are fully used by them.
-
-    ``hashes`` stand for its amount due at the next import.
-    """
-
-    columns: tuple[int, ...] = ()
-    payments: tuple[Difference, ...] = ()
-    warnings: tuple[str, ...] = ()
-    hashes: tuple[str, ...] = ()
-
-
-class ListedPayments(Protocol):
-    """Read the amounts due and the payments of an imported member list, and enrol its members."""
-
-    @property
-    def notes(self) -> Collection[str]: ...
-
-    @property
-    def recorded(self) -> int: ...
-
-    @property
-    def columns(self) -> frozenset[int]:
-        """Return the columns that describe the payments of years that can take them."""
-
-    @property
-    def rate_amounts(self) -> Mapping[str, Decimal]:
-        """Return the amount of each rate of the list's season, by name, in display order."""
-
-    @property
-    def activity_names(self) -> Sequence[str]:
-        """Return the activities that the list's season offers."""
-
-    def is_known_order(self, party_id: int, cells: Sequence[str]) -> bool:
-        """Return whether a line is an online order that was already imported for a member."""
-
-    def read_price(self, cells: Sequence[str]) -> Decimal | None:
-        """Return the amount asked of a member, if a column other than that of the payment gives it."""
-
-    def compare(
-        self, iter_lines: Callable[[], Iterable[ListedMember]], new_prices: NewPrices
-    ) -> Iterator[tuple[int, LinePaymentsPreview]]:
-        """Yield the position and the preview of each line that tells of dues."""
-
-    def list_value_questions(self) -> Sequence[ValueQuestion]:
-        """Return one question per value of the compared lines that says neither paid nor unpaid."""
-
-    def summarize(self) -> ListedPaymentsSummary: ...
-
-    def summarize_season(self) -> ListedSeasonSummary: ...
-
-    def add_prices(self, unit: WriteUnit) -> None:
-        """Create the new rates and activities, before any record is written."""
-
-    def record(self, unit: WriteUnit, new_ids: Mapping[int, int], file_name: str, paid_on: date) -> dict[int, str]:
-        """Enrol, record the payments, and return why some lines could not be recorded, by position.
-
-        ``new_ids`` gives the party ids of the new members by reference. ``paid_on`` dates the undated payments.
-        """
-
-
-LISTED_PAYMENTS: Hook[Callable[[Session, ListedDuesSource], ListedPayments]] = Hook()
-"""Return the reader of the dues in a member list. Raises ``UserError`` if the named season takes no enrolments."""

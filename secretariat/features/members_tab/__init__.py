@@ -15,6 +15,7 @@ FEATURE = Feature(
         "ledger",
         "mail",
         "meetings",
+        "member_import",
         "members",
         "merge",
         "privacy",

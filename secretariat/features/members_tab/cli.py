@@ -21,7 +21,7 @@ from secretariat.core.fuzzy import find_similar_names
 from secretariat.core.i18n import N_, _, ngettext, pgettext
 from secretariat.core.locale_formatting import format_money, format_number, format_phone, format_short_date
 from secretariat.core.text_normalization import matches_search_key, normalize
-from secretariat.features.members.rules.errors import NoNameColumnError, NotMemberListError, TicketListError
+from secretariat.features.member_import.errors import NoNameColumnError, NotMemberListError, TicketListError
 from secretariat.features.members_tab.member_display_status import STATUS_LABELS, MemberStatus, format_payment_status
 from secretariat.hookspecs.cli import Subparsers
 
@@ -29,7 +29,7 @@ if TYPE_CHECKING:
     from datetime import date
 
     from secretariat.application import Application
-    from secretariat.features.members.importing.rows import ImportAnswers, ImportReport, RateAnswer
+    from secretariat.features.member_import.rows import ImportAnswers, ImportReport, RateAnswer
     from secretariat.features.members_tab.member_filter_evaluation import MemberPredicate
     from secretariat.features.members_tab.rows import MemberRow
     from secretariat.importing.values import ValueQuestion
@@ -237,8 +237,8 @@ def _echo_persons(app: Application, rows: Sequence[MemberRow]) -> None:
 
 def import_members(context: CommandContext, arguments: Namespace) -> None:
     """Import members from a spreadsheet or vCard file and print a report of the changes."""
-    from secretariat.features.members.importing.rate_matching import UnknownActivitiesError, UnknownRatesError
-    from secretariat.features.members.importing.rows import get_default_payment_date
+    from secretariat.features.member_import.rate_matching import UnknownActivitiesError, UnknownRatesError
+    from secretariat.features.member_import.rows import get_default_payment_date
 
     answers = _parse_import_answers(context.app, arguments)
     overrides = {}
@@ -327,7 +327,7 @@ def _format_value_question(question: ValueQuestion) -> str:
 
 def _parse_price_options(app: Application, options: Sequence[str]) -> dict[str, RateAnswer]:
     from secretariat.core.money import get_currency, parse_amount
-    from secretariat.features.members.importing.rows import RateAnswer
+    from secretariat.features.member_import.rows import RateAnswer
 
     rates = {}
     for option in options:
@@ -345,7 +345,7 @@ def _parse_price_options(app: Application, options: Sequence[str]) -> dict[str, 
 
 def _parse_import_answers(app: Application, arguments: Namespace) -> ImportAnswers:
     from secretariat.core.date_parsing import DateTense, parse_date
-    from secretariat.features.members.importing.rows import ImportAnswers
+    from secretariat.features.member_import.rows import ImportAnswers
     from secretariat.importing.values import normalize_value
 
     values = {}

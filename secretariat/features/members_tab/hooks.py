@@ -1,4 +1,4 @@
-"""Register what the member directory feature contributes to the rest of the program."""
+"""Register what the members tab contributes to the rest of the program."""
 
 from __future__ import annotations
 
@@ -35,12 +35,10 @@ from secretariat.hookspecs.dashboard import (
 from secretariat.hookspecs.demo import DEMO_STEPS
 from secretariat.hookspecs.members_tab import MEMBER_RECORD_SECTIONS, MemberRecordSection
 from secretariat.hookspecs.palette import PALETTE_COMMANDS, PaletteCommand
-from secretariat.hookspecs.window import DIALOGS, MENU_ENTRIES, PAGES, DialogSpec, Menu, MenuEntry, PageSpec, Tab
+from secretariat.hookspecs.window import PAGES, PageSpec, Tab
 
 if TYPE_CHECKING:
     from collections.abc import Callable
-
-    from PySide6.QtWidgets import QWidget
 
     from secretariat.application import Application
     from secretariat.core.workstation_settings import Settings
@@ -75,27 +73,6 @@ def _load_page() -> Callable[[UiContext], Page]:
 
 PAGES.add(
     FEATURE, PageSpec(key="members", tab=Tab.MEMBERS, label=N_("Members"), routes=(MembersRoute,), load=_load_page)
-)
-
-
-def _open_import(window: QWidget, context: UiContext, route: MembersImportRoute) -> None:
-    from secretariat.features.members_tab.ui.import_wizard import open_member_import
-
-    open_member_import(window, context, route.file, route.payers, is_kind_unknown=route.is_kind_unknown)
-
-
-DIALOGS.add(FEATURE, DialogSpec(MembersImportRoute, _open_import))
-MENU_ENTRIES.add(
-    FEATURE,
-    MenuEntry(
-        name="import_members",
-        menu=Menu.LIST,
-        text=N_("&Import members…"),
-        route=MembersImportRoute(),
-        keys=("Ctrl+I",),
-        keywords=N_("excel spreadsheet csv file list take over bring in"),
-    ),
-    order=10,
 )
 
 

@@ -18,21 +18,21 @@ from secretariat.core.progress import Progress
 from secretariat.core.text_normalization import matches_search_key
 from secretariat.features.association.queries import load_currency, load_member_kind, load_year_starting_in
 from secretariat.features.mail.text.merge_fields import format_civility_call
-from secretariat.features.members.importing.cell_parsers import format_consent_cells
-from secretariat.features.members.importing.existing_member_values import (
+from secretariat.features.member_import.vcard_to_table import EXTRA_KEY_PREFIX, extract_vcard_cells
+from secretariat.features.members.fields.cell_parsers import format_consent_cells
+from secretariat.features.members.fields.existing_member_values import (
     MAX_IDS_IN_QUERY,
     ExistingMember,
     format_field_value,
     load_existing_members,
 )
-from secretariat.features.members.importing.importable_fields import (
+from secretariat.features.members.fields.importable_fields import (
     FIELDS,
     MAX_CONTACTS,
     format_extra_header,
     get_export_header,
     get_mail_merge_headers,
 )
-from secretariat.features.members.importing.vcard_to_table import EXTRA_KEY_PREFIX, extract_vcard_cells
 from secretariat.features.members.queries.addressees import load_addressees
 from secretariat.features.members.queries.dues_options import load_current_discounts, load_taken_activities
 from secretariat.features.members.rows import ContactRow

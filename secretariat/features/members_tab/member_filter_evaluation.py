@@ -21,7 +21,7 @@ from secretariat.core.i18n import N_, _
 from secretariat.core.locale_formatting import format_number, format_short_date
 from secretariat.core.member_kind import MemberKind
 from secretariat.core.text_normalization import collapse_spaces, matches_search_key, name_key
-from secretariat.features.members.importing.importable_fields import BY_KEY
+from secretariat.features.members.fields.importable_fields import BY_KEY
 from secretariat.features.members.rules.extra_fields import ExtraField, ExtraKind
 from secretariat.features.members.rules.field_definitions import OrganisationField
 from secretariat.features.members.rules.filter_criteria import Criterion, CriterionOperator

@@ -41,8 +41,8 @@ from secretariat.features.mail.models import Message
 from secretariat.features.meetings.models import Attendance, Meeting, Roll, RollLine
 from secretariat.features.meetings.proxies.models import Proxy
 from secretariat.features.meetings.queries.members_to_convene import load_convened_ids
-from secretariat.features.members.importing.existing_member_values import format_field_value
-from secretariat.features.members.importing.importable_fields import BILLING, BY_KEY, POSTAL
+from secretariat.features.members.fields.existing_member_values import format_field_value
+from secretariat.features.members.fields.importable_fields import BILLING, BY_KEY, POSTAL
 from secretariat.features.members.models import (
     Category,
     College,

@@ -14,7 +14,7 @@ from secretariat.features.association.commands import CreateAssociation
 from secretariat.features.dues.commands import CancelPayment, RecordPayment
 from secretariat.features.dues.rules.rates import Rate
 from secretariat.features.ledger.rules.kinds import PaymentMethod
-from secretariat.features.members.importing.rows import ImportReport
+from secretariat.features.member_import.rows import ImportReport
 from tests.helpers.services.dues_sample import prepare_with_dues
 from tests.helpers.services.import_files import create_association, csv_file
 from tests.helpers.tables import assert_undoable

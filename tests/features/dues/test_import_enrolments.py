@@ -14,8 +14,8 @@ from secretariat.features.dues.commands import RecordPayment
 from secretariat.features.dues.queries.payments import load_called_dues
 from secretariat.features.dues.rules.rates import PricedActivity, Rate
 from secretariat.features.dues.rules.settlement import Prorata
-from secretariat.features.members.importing.rate_matching import UnknownActivitiesError
-from secretariat.features.members.importing.rows import ImportAnswers, ImportReport, RateAnswer
+from secretariat.features.member_import.rate_matching import UnknownActivitiesError
+from secretariat.features.member_import.rows import ImportAnswers, ImportReport, RateAnswer
 from secretariat.features.members.mutations.dues_options import set_discount
 from secretariat.features.members.queries.dues_options import load_discounts
 from secretariat.features.members.rules.discounts import Discount

@@ -20,8 +20,8 @@ from secretariat.features.dues.rules.rates import Rate
 from secretariat.features.ledger.bank_models import BankLine
 from secretariat.features.ledger.models import Payment
 from secretariat.features.ledger.rules.kinds import PaymentMethod
+from secretariat.features.member_import.rows import ImportReport, RateAnswer
 from secretariat.features.members.commands import ChangeState
-from secretariat.features.members.importing.rows import ImportReport, RateAnswer
 from secretariat.features.members.models import Party
 from secretariat.features.members.queries.dues_options import load_discounts
 from secretariat.features.members.rules.members import State

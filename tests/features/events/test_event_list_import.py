@@ -21,8 +21,8 @@ from secretariat.features.events.rules.participant_import.plan_types import (
 )
 from secretariat.features.events.rules.participant_import.table_parser import InvalidParticipantListError
 from secretariat.features.events.service.registrations import RegistrationsClosedError
+from secretariat.features.member_import.errors import TicketListError
 from secretariat.features.members.models import Contact, Membership
-from secretariat.features.members.rules.errors import TicketListError
 from secretariat.formats.table_writer import write_table
 from tests.helpers.services.events import PARIS, draft
 from tests.helpers.services.tickets_sample import (

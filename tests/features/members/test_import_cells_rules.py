@@ -10,8 +10,8 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from secretariat.core.errors import UserError
-from secretariat.features.members.importing.cell_parsers import parse_column
-from secretariat.features.members.importing.importable_fields import BY_KEY
+from secretariat.features.members.fields.cell_parsers import parse_column
+from secretariat.features.members.fields.importable_fields import BY_KEY
 
 _TEXTS = st.lists(st.text("aé’ \u00a0\t\u202f", max_size=6), max_size=8)
 

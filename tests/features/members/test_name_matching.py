@@ -11,8 +11,8 @@ from secretariat.application import Application
 from secretariat.core.text_normalization import matches_search_key
 from secretariat.features.meetings.live_meeting.rules import Elector
 from secretariat.features.meetings.ui.shared.voter_picker import VoterSearchIndex
+from secretariat.features.member_import.rows import LineStatus
 from secretariat.features.members.commands import SaveCategory
-from secretariat.features.members.importing.rows import LineStatus
 from tests.helpers.services.import_files import counts, create_association, csv_file
 
 pytestmark = pytest.mark.both_databases

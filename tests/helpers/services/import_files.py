@@ -9,7 +9,7 @@ from pathlib import Path
 
 from secretariat.application import Application
 from secretariat.features.association.commands import CreateAssociation
-from secretariat.features.members.importing.rows import ImportReport, LineStatus
+from secretariat.features.member_import.rows import ImportReport, LineStatus
 
 Rows = Sequence[Sequence[str]]
 

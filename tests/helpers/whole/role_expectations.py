@@ -39,6 +39,7 @@ _PERFORMERS = {
     "meetings/": SECRETARY,
     "meetings/service/agenda:remove_document": BOTH,
     "meetings/service/agenda:save_document": BOTH,
+    "member_import/": BOTH,
     "members/": BOTH,
     "members/service/categories:remove_college": SECRETARY,
     "members/service/categories:save_college": SECRETARY,
@@ -75,7 +76,7 @@ def find_expected_roles(
     if site in _SENDING:  # a letter is for whoever keeps its subject
         performers = _find_performers(f"{feature}/") or BOTH
         either_way = BOTH
-    is_import = site == "members/importing/service:run"  # which leaves the payments out
+    is_import = site == "member_import/service:run"  # which leaves the payments out
     if adds_rates or adds_iban or (adds_payments and not is_import):
         performers = performers - SECRETARY
     return {Role.FULL} | performers, set(Role) - {Role.FULL} - performers - either_way

@@ -10,7 +10,7 @@ from secretariat.features.dues.importing.payment_columns import (
     DuesColumns,
     expand_short_years,
 )
-from secretariat.features.members.importing.importable_fields import KEPT_AS_EXTRA
+from secretariat.features.members.fields.importable_fields import KEPT_AS_EXTRA
 from secretariat.formats.header_detection import split_header_words
 from secretariat.formats.table_reader import ParsedTable
 from secretariat.importing.cells import SAMPLE_ROW_COUNT

@@ -13,8 +13,8 @@ from secretariat.core.locale_formatting import format_list
 from secretariat.core.text_normalization import build_firm_key, name_key, normalize, search_key
 from secretariat.features.dues.rows.headcounts import DueHeadcountRow, HeadcountAnswers
 from secretariat.features.dues.rules.headcount_corrections import HeadcountOutcome
-from secretariat.features.members.importing import cell_parsers
-from secretariat.features.members.importing.importable_fields import BY_KEY
+from secretariat.features.members.fields import cell_parsers
+from secretariat.features.members.fields.importable_fields import BY_KEY
 from secretariat.features.members.queries.former_identities import FormerIdentities
 from secretariat.features.members.rows import PayerRow
 from secretariat.formats.table_types import ParsedTable

@@ -19,8 +19,8 @@ from secretariat.core.money import Currency, parse_amount
 from secretariat.core.text_normalization import NO_WORDS, YES_WORDS, normalize
 from secretariat.features.association.rules import MembershipPeriod
 from secretariat.features.ledger.rules.kinds import ZERO, PaymentMethod
-from secretariat.features.members.importing.cell_parsers import has_month_first, swap_month_and_day
-from secretariat.features.members.importing.importable_fields import KEPT_AS_EXTRA
+from secretariat.features.members.fields.cell_parsers import has_month_first, swap_month_and_day
+from secretariat.features.members.fields.importable_fields import KEPT_AS_EXTRA
 from secretariat.formats.header_detection import split_header_words
 from secretariat.formats.table_reader import ParsedTable
 from secretariat.importing.cells import DITTO_MARKS, SAMPLE_ROW_COUNT

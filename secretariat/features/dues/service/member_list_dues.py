@@ -18,9 +18,9 @@ from secretariat.features.dues.rules.listed_amounts import PriceFunction, fit_to
 from secretariat.features.dues.rules.pricing import Enrollee, put_holder_first
 from secretariat.features.dues.service.due_changes import compute_new_total
 from secretariat.features.ledger.rules.kinds import ZERO
-from secretariat.features.members.hookspecs import ListedMember, NewPrices
-from secretariat.features.members.importing.apply_import import build_category_finder
-from secretariat.features.members.importing.rows import RateAnswer
+from secretariat.features.member_import.apply_import import build_category_finder
+from secretariat.features.member_import.hookspecs import ListedMember, NewPrices
+from secretariat.features.member_import.rows import RateAnswer
 from secretariat.features.members.queries.dues_options import load_activity_names
 from secretariat.features.members.rules.age import AGE_OF_MAJORITY, is_younger_than
 from secretariat.features.members.rules.members import State

@@ -16,9 +16,9 @@ from secretariat.features.dues.rules.listed_amounts import fit_to_amount
 from secretariat.features.dues.service.member_list_dues import ListedDue, ListedSeason, compute_price
 from secretariat.features.dues.service.repricing import Repricing
 from secretariat.features.ledger.rules.kinds import ZERO
-from secretariat.features.members.hookspecs import ListedMember
-from secretariat.features.members.importing.imported_value_hashes import hash_imported_value
-from secretariat.features.members.importing.rows import Difference, ImportAnswers
+from secretariat.features.member_import.hookspecs import ListedMember
+from secretariat.features.member_import.imported_value_hashes import hash_imported_value
+from secretariat.features.member_import.rows import Difference, ImportAnswers
 from secretariat.features.members.models import Membership
 from secretariat.features.members.mutations.dues_options import set_discount
 from secretariat.features.members.queries.dues_options import load_activity_names, load_discounts

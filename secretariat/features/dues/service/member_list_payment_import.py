@@ -65,9 +65,9 @@ from secretariat.features.ledger.queries.allocations import (
     select_splits,
 )
 from secretariat.features.ledger.rules.kinds import ZERO, PaymentMethod, TransactionKind
-from secretariat.features.members.hookspecs import LinePaymentsPreview, ListedDuesSource, ListedMember, NewPrices
-from secretariat.features.members.importing.imported_value_hashes import hash_imported_value
-from secretariat.features.members.importing.rows import (
+from secretariat.features.member_import.hookspecs import LinePaymentsPreview, ListedDuesSource, ListedMember, NewPrices
+from secretariat.features.member_import.imported_value_hashes import hash_imported_value
+from secretariat.features.member_import.rows import (
     Difference,
     ListedPaymentsSummary,
     ListedSeasonSummary,

@@ -23,10 +23,10 @@ from secretariat.features.dues.queries.online_orders import (
 from secretariat.features.dues.service.member_list_payment_import import DuesPaymentImporter, ListedClaim
 from secretariat.features.dues.service.online_orders import OrderRecorder
 from secretariat.features.ledger.rules.kinds import ZERO, PaymentMethod
-from secretariat.features.members.hookspecs import ListedDuesSource, ListedMember
-from secretariat.features.members.importing.cell_parsers import parse_cancelled_status
-from secretariat.features.members.importing.order_columns import OrderColumns
-from secretariat.features.members.importing.rows import ListedPaymentsSummary, ListedSeasonSummary
+from secretariat.features.member_import.hookspecs import ListedDuesSource, ListedMember
+from secretariat.features.member_import.order_columns import OrderColumns
+from secretariat.features.member_import.rows import ListedPaymentsSummary, ListedSeasonSummary
+from secretariat.features.members.fields.cell_parsers import parse_cancelled_status
 from secretariat.formats.statements import bank_keywords
 
 

@@ -25,22 +25,6 @@ class TwoRepresentativesError(UserError):
     """Raised when an organisation would have more than one representative at a time."""
 
 
-class NoNameColumnError(UserError):
-    """Raised when no column of an imported file holds a member's name."""
-
-
-class NotMemberListError(UserError):
-    """Raised when an imported file seems to list something other than members. The user may import it anyway."""
-
-
-class StatementListError(NotMemberListError):
-    """Raised when an imported table looks like a bank statement."""
-
-
-class TicketListError(NotMemberListError):
-    """Raised when an imported file lists an event's tickets, whose holders are not members."""
-
-
 class NoCategoryError(UserError):
     """Raised when a member has no existing category."""
 

@@ -12,7 +12,7 @@ from secretariat.core.text_normalization import normalize
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.base_service import BaseService, query_method
 from secretariat.features.members.commands import SaveCustomField
-from secretariat.features.members.importing.importable_fields import BY_KEY
+from secretariat.features.members.fields.importable_fields import BY_KEY
 from secretariat.features.members.models import CustomField, Party, SavedList
 from secretariat.features.members.queries import custom_fields as queries
 from secretariat.features.members.rules.errors import NameTakenError

@@ -23,7 +23,7 @@ from secretariat.core.money import get_currency
 from secretariat.core.name_matching import NameChoice
 from secretariat.core.postcode_lookup import check_postcode
 from secretariat.core.text_normalization import collapse_spaces
-from secretariat.features.members.importing.importable_fields import ADDRESS, BY_KEY, IDENTITY, MEMBERSHIP, REACH
+from secretariat.features.members.fields.importable_fields import ADDRESS, BY_KEY, IDENTITY, MEMBERSHIP, REACH
 from secretariat.features.members.rules.extra_fields import SECOND_EMAIL, SPONSOR, ExtraField, ExtraKind
 from secretariat.features.members.rules.members import (
     CHANNEL_LABELS,

@@ -422,14 +422,14 @@ class MemberActions(QObject):
     @needs(Permission.COMMON)
     def import_file(self) -> None:
         """Open the dialog that imports members from a file."""
-        from secretariat.features.members_tab.ui.import_wizard import open_member_import
+        from secretariat.features.member_import.ui.shared.import_wizard import open_member_import
 
         open_member_import(self.page.window(), self.page.context, None)
 
     @needs(Permission.COMMON)
     def paste_list(self) -> None:
         """Import members from the spreadsheet cells on the clipboard, if there are any."""
-        from secretariat.features.members_tab.ui.import_wizard import open_member_import, read_clipboard_table
+        from secretariat.features.member_import.ui.shared.import_wizard import open_member_import, read_clipboard_table
 
         if cells := read_clipboard_table():
             open_member_import(self.page.window(), self.page.context, cells)

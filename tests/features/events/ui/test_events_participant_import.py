@@ -27,7 +27,7 @@ from secretariat.features.events.rules.events import RegistrationState
 from secretariat.features.events.ui.participant_actions import build_caterer_list, build_participant_list
 from secretariat.features.events.ui.participant_import.dialog import ParticipantImportDialog
 from secretariat.features.events.ui.participant_import.preview import ParticipantPreviewTable
-from secretariat.features.members_tab.ui.import_wizard import open_member_import
+from secretariat.features.member_import.ui.shared.import_wizard import open_member_import
 from secretariat.ui.list_export import write_list_pdf, write_list_spreadsheet
 from secretariat.ui.theme import Theme
 from tests.helpers.proofreading import extract_pdf_text

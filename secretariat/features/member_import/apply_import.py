@@ -1,0 +1,237 @@
+"""Save a member import in the caller's write unit: new members in bulk, changes one by one."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterable, Mapping, Sequence
+from dataclasses import dataclass
+from datetime import date
+from operator import itemgetter
+from typing import Any
+
+from sqlalchemy import select
+from sqlalchemy.orm import Session
+
+from secretariat.core.i18n import _
+from secretariat.core.progress import Progress
+from secretariat.core.text_normalization import group_key, name_key
+from secretariat.db.unit_of_work import WriteUnit
+from secretariat.features.association.rules import Territory
+from secretariat.features.member_import.imported_line_draft import MemberImportDraft
+from secretariat.features.member_import.member_comparison import MemberImportUpdate
+from secretariat.features.members.commands import EditMember, NewAddress, NewContact
+from secretariat.features.members.models import Category, College, Contact, Membership, Party
+from secretariat.features.members.mutations.bulk_insert import DEFAULTS, assign_member_numbers, insert_member_columns
+from secretariat.features.members.mutations.edit_member import (
+    edit_party,
+    load_latest_membership,
+    set_headcount,
+    set_roles,
+    update_party_names,
+)
+from secretariat.features.members.mutations.find_or_create_persons import (
+    build_contact_values,
+    build_person_key,
+    build_person_values,
+    find_existing_persons,
+)
+from secretariat.features.members.mutations.membership_states import change_membership_state
+from secretariat.features.members.queries.members import select_absorbed_ids
+from secretariat.features.members.rules.field_definitions import ADDRESS_FACTS, MEMBERSHIP_FACTS, PARTY_FACTS
+from secretariat.features.members.rules.members import AddressKind
+
+_CHUNK_SIZE = 5_000
+_DEFERRED_CHUNK_SIZE = 250
+_EDITABLE_FIELDS = frozenset((*PARTY_FACTS, *MEMBERSHIP_FACTS, "domains"))
+
+
+@dataclass(slots=True)
+class ImportGroupIds:
+    """Hold the ids of the categories, colleges and parent groups of an import, by normalized name."""
+
+    categories: dict[str, int]
+    colleges: dict[str, int]
+    parents: dict[str, int]
+    default_category: int
+
+    @classmethod
+    def load_or_create(cls, unit: WriteUnit, lines: Iterable[Mapping[str, Any]]) -> ImportGroupIds:
+        """Load the category and college ids, creating those that the imported lines name but do not exist."""
+        categories = _categories(unit.session)
+        colleges = {group_key(row.name): row.id for row in unit.session.query(College)}
+        wanted: dict[str, dict[str, str]] = {"category": {}, "college": {}, "parent": {}}
+        all_lines = list(lines)
+        for key, names in wanted.items():
+            for name in dict.fromkeys([values[key] for values in all_lines if key in values]):
+                if name:
+                    names.setdefault(group_key(name), name)
+        ids = {folded: row.id for folded, row in categories.items()}
+        for folded, name in wanted["category"].items():
+            if folded not in ids:
+                ids[folded] = unit.add(Category(name=name, position=len(ids))).id
+        for folded, name in wanted["college"].items():
+            if folded not in colleges:
+                colleges[folded] = unit.add(College(name=name, position=len(colleges))).id
+        default = _find_default_category_id(categories.values()) or next(iter(ids.values()), None)
+        if default is None:
+            default = unit.add(Category(name=_("Member"), position=0)).id
+        return cls(ids, colleges, {}, default)
+
+
+def _categories(session: Session) -> dict[str, Category]:
+    return {group_key(row.name): row for row in session.query(Category).order_by(Category.position, Category.id)}
+
+
+def _find_default_category_id(categories: Iterable[Category]) -> int | None:
+    """Return the id of the first non-honorary category, used when a line names no category."""
+    return next((row.id for row in categories if not row.is_honorary), None)
+
+
+def build_category_finder(session: Session) -> Callable[[str], tuple[int, str]]:
+    """Return a function that maps a cell's text to the ``(id, name)`` of a new member's category.
+
+    The id is 0 for a category that does not exist yet. An empty cell gives the default category.
+    """
+    categories = _categories(session)
+    default_id = _find_default_category_id(categories.values())
+    by_key = {key: (row.id, row.name) for key, row in categories.items()}
+    by_key[""] = next(
+        (entry for entry in by_key.values() if entry[0] == default_id), next(iter(by_key.values()), (0, ""))
+    )
+    return lambda name: by_key.get(group_key(name), (0, name))
+
+
+def find_new_categories(session: Session, created: Sequence[Mapping[str, Any]]) -> list[str]:
+    """Return the sorted names of the categories that the imported members would create.
+
+    The list is empty if the association has no category yet.
+    """
+    names = dict.fromkeys(values["category"] for values in created if values.get("category"))
+    existing_keys = set(map(group_key, session.scalars(select(Category.name)))) if names else ()
+    wanted = {group_key(name): name for name in reversed(names)} if existing_keys else {}
+    return sorted(name for key, name in wanted.items() if key not in existing_keys)
+
+
+def insert_imported_members(
+    unit: WriteUnit, drafts: Sequence[MemberImportDraft], groups: ImportGroupIds, today: date, progress: Progress
+) -> list[int]:
+    """Insert the drafted members and return their ids in the same order.
+
+    Raises ``OperationCancelledError`` if the user cancels.
+    """
+    ids: list[int] = []
+    numbers = assign_member_numbers(unit, [draft.values.get("number", "") for draft in drafts])
+    chunk = _DEFERRED_CHUNK_SIZE if drafts and drafts[0].is_spooled else _CHUNK_SIZE
+    for start in range(0, len(drafts), chunk):
+        progress.update(start, len(drafts), _("Saving the members"))
+        part = slice(start, start + chunk)
+        columns = _build_column_values([draft.with_all_values() for draft in drafts[part]], groups)
+        ids += insert_member_columns(unit, columns | {"number": numbers[part]}, today)
+    progress.update(len(drafts), len(drafts), _("Saving the members"))
+    return ids
+
+
+def _build_column_values(drafts: Sequence[MemberImportDraft], groups: ImportGroupIds) -> dict[str, list[Any]]:
+    lines = [draft.values for draft in drafts]
+    present_keys = set[str]().union(*lines)
+    columns: dict[str, list[Any]] = {}
+    for name in present_keys & DEFAULTS.keys():
+        try:
+            columns[name] = list(map(itemgetter(name), lines))
+        except KeyError:
+            columns[name] = [values.get(name, DEFAULTS[name]) for values in lines]
+    columns["kind"] = [draft.kind for draft in drafts]
+    columns["folded_name"] = [draft.folded_name for draft in drafts]
+    columns["match_key"] = [draft.match_key for draft in drafts]
+    columns["category_id"] = [groups.default_category] * len(lines)
+    if "category" in present_keys:
+        columns["category_id"] = [
+            groups.categories[group_key(values["category"])] if values.get("category") else groups.default_category
+            for values in lines
+        ]
+    if "college" in present_keys:
+        columns["college_id"] = [
+            groups.colleges[group_key(values["college"])] if values.get("college") else None for values in lines
+        ]
+    return columns
+
+
+def link_to_parent_groups(unit: WriteUnit, parent_names: Sequence[tuple[int, str]]) -> list[str]:
+    """Set the parent organisation of members from ``(party id, parent name)`` pairs.
+
+    Return the parent names that match no party.
+    """
+    if not parent_names:
+        return []
+    wanted = {name_key(name) for _id, name in parent_names}
+    ids_by_name: dict[str, list[int]] = {}
+    for row in unit.session.query(Party.id, Party.folded_name).filter(Party.id.not_in(select_absorbed_ids())):
+        if row.folded_name in wanted:
+            ids_by_name.setdefault(row.folded_name, []).append(row.id)
+    unknown = []
+    for party_id, name in parent_names:
+        parents = [candidate_id for candidate_id in ids_by_name.get(name_key(name), ()) if candidate_id != party_id]
+        if parents:
+            unit.get(Party, party_id).parent_id = parents[0]
+        else:
+            unknown.append(name)
+    return unknown
+
+
+def apply_member_change(
+    unit: WriteUnit, change: MemberImportUpdate, groups: ImportGroupIds, territory: Territory, today: date
+) -> None:
+    """Apply an imported change to one existing member and its contacts.
+
+    Raises ``ValidationError``, or an error if the member number is taken or the record was changed meanwhile.
+    """
+    current = change.current
+    values = change.values
+    edited_values = {key: value for key, value in values.items() if key in _EDITABLE_FIELDS}
+    if "category" in values:
+        edited_values["category_id"] = groups.categories[group_key(values["category"])]
+    if "college" in values:
+        edited_values["college_id"] = groups.colleges[group_key(values["college"])]
+    if "postcode" in edited_values:
+        edited_values.setdefault("country", values.get("country") or current.values.get("country") or "FR")
+    if any(key.startswith(("postal.", "billing.")) for key in values):
+        edited_values["addresses"] = tuple(_iter_addresses({**current.values, **values}))
+    if edited_values:
+        edit_party(
+            unit, EditMember(party_id=current.party_id, version=current.version, territory=territory, **edited_values)
+        )
+    if "headcount" in values:
+        set_headcount(unit, current.party_id, values["headcount"], values["headcount_on"])
+    if "state" in values:
+        membership: Membership = load_latest_membership(unit, current.party_id)
+        change_membership_state(unit, membership, values["state"], values["state_since"], "", _("Import"), today=today)
+    for contact in change.new_contacts:
+        _add_contact(unit, current.party_id, contact, len(current.contacts), today)
+    for row, edits in change.contacts:
+        contact_record = unit.get(Contact, row.id)
+        person = unit.get(Party, row.person_id)
+        for key, value in edits.items():
+            if key == "roles":
+                set_roles(unit, contact_record, value, today)
+            else:
+                setattr(contact_record if hasattr(Contact, key) else person, key, value)
+        update_party_names(person)
+        unit.session.flush()
+
+
+def _iter_addresses(values: Mapping[str, Any]) -> Iterable[NewAddress]:
+    for kind in AddressKind:
+        address_values = {name: values.get(f"{kind.value}.{name}") or "" for name in ADDRESS_FACTS}
+        address_values["country"] = address_values["country"] or "FR"
+        if any(value for name, value in address_values.items() if name != "country"):
+            yield NewAddress(kind=kind, **address_values)
+
+
+def _add_contact(unit: WriteUnit, party_id: int, contact: NewContact, position: int, today: date) -> None:
+    person_ids = find_existing_persons(unit, [contact])
+    person_id = person_ids.get(build_person_key(contact)) if contact.email else None
+    if person_id is None:
+        row = build_person_values(0, contact)
+        del row["id"]
+        person_id = unit.add(Party(**row)).id
+    added = unit.add(Contact(**build_contact_values(party_id, person_id, contact, position, contact.since or today)))
+    set_roles(unit, added, contact.roles, contact.since or today)

@@ -1,0 +1,85 @@
+"""Name what is special to a list of persons: no company fields, the rates, the payment and guardian columns."""
+
+from __future__ import annotations
+
+import enum
+import re
+from collections.abc import Iterable
+
+from secretariat.core.i18n import N_
+from secretariat.core.member_kind import MemberKind
+from secretariat.core.text_normalization import group_key
+from secretariat.features.members.fields.importable_fields import BILLING, BY_KEY
+from secretariat.features.members.rules.field_definitions import OrganisationField
+from secretariat.features.members.rules.members import PartyKind
+from secretariat.formats.header_detection import split_header_words
+from secretariat.importing.cells import is_yes_no
+
+
+class ColumnRole(enum.StrEnum):
+    """Enumerate the uses of a column that fills no field of the member's own record."""
+
+    PAYMENT = "payment"
+    AMOUNT_DUE = "amount_due"
+    ACTIVITIES = "activities"
+    DISCOUNT = "discount"
+    HOUSEHOLD = "household"
+    GUARDIAN = "guardian"
+    GUARDIAN_FIRST_NAME = "guardian_first_name"
+    GUARDIAN_EMAIL = "guardian_email"
+    GUARDIAN_PHONE = "guardian_phone"
+
+
+COLUMN_ROLE_LABELS = {
+    ColumnRole.PAYMENT: N_("Payment of the dues"),
+    ColumnRole.AMOUNT_DUE: N_("Amount due"),
+    ColumnRole.ACTIVITIES: N_("Activities"),
+    ColumnRole.DISCOUNT: N_("Discount"),
+    ColumnRole.HOUSEHOLD: N_("Household"),
+    ColumnRole.GUARDIAN: N_("Legal guardian – name"),
+    ColumnRole.GUARDIAN_FIRST_NAME: N_("Legal guardian – first name"),
+    ColumnRole.GUARDIAN_EMAIL: N_("Legal guardian – e-mail"),
+    ColumnRole.GUARDIAN_PHONE: N_("Legal guardian – telephone"),
+}
+
+GUARDIAN_ROLES = frozenset(role for role in ColumnRole if role.startswith(ColumnRole.GUARDIAN))
+
+COMPANY_KEYS = frozenset(
+    (
+        *OrganisationField,
+        *(key for key, field in BY_KEY.items() if field.form is PartyKind.ORGANISATION),
+        *(key for key, field in BY_KEY.items() if field.number or field.group is BILLING),
+    )
+) | {"name", "function"}
+"""Fields that an association of persons is never offered."""
+
+_ROLES_BY_HEADER = {
+    "activites": ColumnRole.ACTIVITIES,
+    "activite s": ColumnRole.ACTIVITIES,
+    "activities": ColumnRole.ACTIVITIES,
+    "reduction": ColumnRole.DISCOUNT,
+    "reductions": ColumnRole.DISCOUNT,
+    "discount": ColumnRole.DISCOUNT,
+    "foyer": ColumnRole.HOUSEHOLD,
+    "household": ColumnRole.HOUSEHOLD,
+}
+_RATE_FILLER_WORDS = frozenset(("adhesion", "cotisation", "e", "eur", "euro", "formule", "tarif"))
+_FEMININE_ENDING = re.compile(r"(\w)\1?e$")  # « réduite », « individuelle »
+_PRICE = re.compile(r"\d+(?:[.,]\d+)? ?(?:€|euros?\b)")
+
+
+def build_rate_key(name: str) -> str:
+    """Return the comparison key of a rate: « Tarif étudiante (25 €) » and « ÉTUDIANT » have the same."""
+    words = [word for word in group_key(_PRICE.sub(" ", name)).split() if word not in _RATE_FILLER_WORDS]
+    return " ".join(_FEMININE_ENDING.sub(r"\1", word) for word in words) or group_key(name)
+
+
+def detect_option_role(header: str, cells: Iterable[str], member_kind: MemberKind) -> ColumnRole | None:
+    """Return the role of a column « Activités », « Réduction » or « Foyer », or None for any other."""
+    role = _ROLES_BY_HEADER.get(" ".join(split_header_words(header)))
+    if role is None or all(is_yes_no(cell) for cell in cells if cell):
+        return None
+    # A company's activities are its trade.
+    if role is ColumnRole.ACTIVITIES and member_kind.has_organisations:
+        return None
+    return role if member_kind.has_persons else None

@@ -1,0 +1,287 @@
+"""Hold, detect, override and describe the mapping of a file's columns to member fields."""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Sequence
+from collections.abc import Mapping as Dictionary
+from dataclasses import dataclass, field
+from functools import lru_cache
+from itertools import count
+
+from secretariat.core.errors import UserError
+from secretariat.core.i18n import N_, _
+from secretariat.core.member_kind import MemberKind
+from secretariat.features.member_import.club_columns import (
+    COLUMN_ROLE_LABELS,
+    COMPANY_KEYS,
+    ColumnRole,
+    build_rate_key,
+    detect_option_role,
+)
+from secretariat.features.members.fields.enum_parsing import are_dues_statuses
+from secretariat.features.members.fields.importable_fields import (
+    ADDRESS,
+    BY_KEY,
+    CONTACT,
+    KEPT_AS_EXTRA,
+    MATCHED_FIELDS,
+    REACH,
+    MultiColumnMode,
+    format_extra_header,
+    get_mail_merge_headers,
+)
+from secretariat.formats.header_detection import split_header_words
+from secretariat.formats.table_reader import ParsedTable, compute_header_signature
+from secretariat.importing.cells import SAMPLE_ROW_COUNT, is_yes_no
+from secretariat.importing.columns import ImportColumn
+from secretariat.importing.fields import ImportField, Subject
+from secretariat.importing.headers import get_vocabulary, normalize_header
+from secretariat.importing.matcher import match_columns
+from secretariat.importing.member_lists import MemberListRules
+
+_MAX_LISTED_COLUMNS = 12
+_CUSTOM_PREFIX_WORDS = frozenset(("champ", "custom", "field"))
+_GUARDIAN_ROLES = {
+    "guardian.name": ColumnRole.GUARDIAN,
+    "guardian.first_name": ColumnRole.GUARDIAN_FIRST_NAME,
+    "guardian.email": ColumnRole.GUARDIAN_EMAIL,
+    "guardian.phone": ColumnRole.GUARDIAN_PHONE,
+}
+_GUARDIAN_FIELDS = tuple(ImportField(key=key, title="") for key in _GUARDIAN_ROLES)
+
+
+class InvalidMemberMappingError(UserError):
+    """Raised when a mapping names a column or a field that does not exist."""
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class MemberColumnMapping:
+    """Hold the field key of each column in order; ``""`` marks a skipped column."""
+
+    keys: tuple[str, ...]
+    is_remembered: bool = False
+    records_dues: bool | None = None
+    """Whether amounts listed as paid are recorded as payments; None until the user is asked."""
+    own: Dictionary[int, str] = field(default_factory=dict)
+    """Custom field filled by an otherwise unmapped column, by position. It is created if necessary."""
+    roles: Dictionary[int, ColumnRole] = field(default_factory=dict)
+    """Use of the otherwise unmapped columns that hold dues, a household or a guardian, by position."""
+    unsure: frozenset[int] = field(default=frozenset(), compare=False)
+    """Positions of the columns whose detected field should be checked."""
+
+    @property
+    def is_empty(self) -> bool:
+        return not any(self.keys)
+
+    def with_column(
+        self, position: int, key: str, own: str = "", role: ColumnRole | None = None
+    ) -> MemberColumnMapping:
+        """Return a copy in which one column maps to ``key``, to the custom field ``own`` or to a ``role``.
+
+        A field that takes a single column is removed from its previous one.
+        """
+        single = key in BY_KEY and BY_KEY[key].several is MultiColumnMode.FIRST_ONLY
+        keys = ["" if single and other_key == key else other_key for other_key in self.keys]
+        keys[position] = key
+        custom_fields = {index: name for index, name in {**self.own, position: own}.items() if name}
+        roles = {index: use for index, use in {**self.roles, position: role}.items() if use}
+        return MemberColumnMapping(
+            keys=tuple(keys),
+            records_dues=self.records_dues,
+            own=custom_fields,
+            roles=roles,
+            unsure=self.unsure - {position},
+        )
+
+    def get_extra_field_name(self, table: ParsedTable, position: int) -> str:
+        """Return the unique name under which an unmapped column's cells are stored on the record."""
+        return (
+            self.own.get(position) or _build_extra_titles(table.headers)[position] or get_column_title(table, position)
+        )
+
+
+def detect_column_mapping(
+    table: ParsedTable,
+    custom_titles: Collection[str] = (),
+    member_kind: MemberKind = MemberKind.ORGANISATIONS,
+    rate_names: Collection[str] = (),
+) -> MemberColumnMapping:
+    """Detect the mapping from headers and cells. ``custom_titles`` are the titles of the custom fields.
+
+    Unrecognized filled columns are kept as extra information, except technical or redundant ones.
+    """
+    rate_keys = set(map(build_rate_key, rate_names))
+    custom_names = set(map(normalize_header, custom_titles))
+    names = [normalize_header(title) for title in _build_extra_titles(table.headers)]
+    exported = _find_exported_columns(table)
+    option_roles = {}
+    for index, header in enumerate(table.headers):
+        cells = (row.cells[index] for row in table.rows)
+        if index not in exported and (role := detect_option_role(header, cells, member_kind)):
+            option_roles[index] = role
+    exported |= dict.fromkeys(option_roles, KEPT_AS_EXTRA)
+
+    def refine(columns: list[ImportColumn]) -> None:
+        for column, name in zip(columns, names, strict=True):
+            if name in custom_names and not _outranks_custom_field(name, column.key):
+                column.assign(KEPT_AS_EXTRA)
+        is_rate = (lambda cell: build_rate_key(cell) in rate_keys) if rate_keys else None
+        MemberListRules(columns, member_kind, is_rate).apply()
+
+    headers = [header if table.has_header else "" for header in table.headers]
+    rows = [row.cells for row in table.rows[:SAMPLE_ROW_COUNT]]
+    if exported:  # hide them from the matcher
+        headers = ["" if index in exported else header for index, header in enumerate(headers)]
+        rows = [tuple("" if index in exported else cell for index, cell in enumerate(row)) for row in rows]
+    matches = match_columns(headers, rows, (*MATCHED_FIELDS, *_GUARDIAN_FIELDS), refine)
+    hidden = COMPANY_KEYS if member_kind is MemberKind.PERSONS else ()
+    keys = [match.key if match.key in BY_KEY and match.key not in hidden else "" for match in matches]
+    roles = {index: _GUARDIAN_ROLES[match.key] for index, match in enumerate(matches) if match.key in _GUARDIAN_ROLES}
+    for index, match in enumerate(matches):
+        if index in exported:
+            keys[index] = exported[index]
+        elif not keys[index] and index in table.first_filled:
+            is_useless = match.is_technical or match.subject is Subject.PAYER or match.key == "kind"
+            is_skipped = index not in roles and (
+                (is_useless and names[index] not in custom_names) or _is_redundant_column(table, keys, index)
+            )
+            keys[index] = "" if is_skipped else KEPT_AS_EXTRA
+    unsure = frozenset(index for index, match in enumerate(matches) if not match.is_sure and match.key == keys[index])
+    return MemberColumnMapping(keys=tuple(keys), roles=roles | option_roles, unsure=unsure)
+
+
+def _find_exported_columns(table: ParsedTable) -> dict[int, str]:
+    """Return, by position, the key of the columns of our own exports that hold a custom field or a computed value."""
+    computed = set(get_mail_merge_headers())
+    if computed <= set(table.headers):
+        computed |= {_("Household"), _("Legal guardian")}
+    keys = {index: KEPT_AS_EXTRA for index, header in enumerate(table.headers) if _is_extra_header(header)}
+    keys |= {index: "" for index, header in enumerate(table.headers) if header in computed}
+    names = [normalize_header(header) for header in table.headers]
+    state_header = "statut" if "statut" in names else "etat"  # version 1.0 exported « Statut »
+    if {"organisation", "representant", state_header} <= set(names):  # the member list as shown
+        index = names.index(state_header)
+        if are_dues_statuses([row.cells[index] for row in table.rows[:SAMPLE_ROW_COUNT] if row.cells[index]]):
+            keys[index] = ""
+            if "".join(names[index + 1 : index + 2]).startswith("cotisation"):
+                keys[index + 1] = ""
+    return keys
+
+
+def _outranks_custom_field(name: str, key: str) -> bool:
+    """Return whether a column keeps its field despite a custom field of its name, which an import may have created."""
+    if key not in BY_KEY or name in ("parent", "parents"):
+        return True  # it may yet prove to hold the rates or a guardian
+    is_essential = BY_KEY[key].group in (ADDRESS, REACH, CONTACT) or key.endswith(("name", "category"))
+    return is_essential or name == normalize_header(BY_KEY[key].label)
+
+
+def _is_extra_header(header: str) -> bool:
+    """Return whether a header has this program's prefix for extra fields: « Champ : Date de la commande »."""
+    return ":" in header and normalize_header(header.partition(":")[0]) == normalize_header(format_extra_header(""))
+
+
+def _is_redundant_column(table: ParsedTable, keys: Sequence[str], index: int) -> bool:
+    """Return whether a column only repeats a mapped column on every line."""
+    first = table.first_filled[index].cells
+    return not is_yes_no(first[index]) and any(
+        all(row.cells[index] in ("", row.cells[other]) for row in table.rows)
+        for other, key in enumerate(keys)
+        if key not in ("", KEPT_AS_EXTRA) and first[other] == first[index]
+    )
+
+
+def apply_saved_choices(
+    saved_keys: Sequence[str], previously_detected: Sequence[str], detected: MemberColumnMapping
+) -> tuple[str, ...]:
+    """Return the detected field keys, overridden where the user changed the detection at the last import."""
+    return tuple(
+        now if key == before or (key and key not in BY_KEY) else key
+        for key, before, now in zip(saved_keys, previously_detected, detected.keys, strict=True)
+    )
+
+
+def apply_mapping_overrides(
+    table: ParsedTable, mapping: MemberColumnMapping, overrides: Dictionary[str, str], hidden: Collection[str] = ()
+) -> MemberColumnMapping:
+    """Return the mapping changed by ``{header: field}``. An empty field skips the column.
+
+    Headers and fields are compared normalized, and a column may be given by its number. The fields in ``hidden`` are
+    not suggested. Raises ``InvalidMemberMappingError``.
+    """
+    names = [normalize_header(header) for header in table.headers]
+    for header, wanted in overrides.items():
+        wanted_name = normalize_header(header)
+        if wanted_name in names:
+            index = names.index(wanted_name)
+        elif header.strip().isdecimal() and 1 <= int(header) <= len(names):
+            index = int(header) - 1
+        else:
+            raise InvalidMemberMappingError(
+                N_("The file has no column “{header}”: check its first line."), header=header
+            )
+        if role := next((role for role in ColumnRole if role == wanted), None):
+            mapping = mapping.with_column(index, KEPT_AS_EXTRA, role=role)
+        else:
+            mapping = mapping.with_column(index, resolve_field_key(wanted, hidden))
+    return mapping
+
+
+def resolve_field_key(wanted: str, hidden: Collection[str] = ()) -> str:
+    """Return the key of a field given by key, title or known header. Raises ``InvalidMemberMappingError``."""
+    if not wanted.strip() or wanted in BY_KEY:
+        return wanted.strip()
+    match = get_vocabulary(MATCHED_FIELDS).find_field(wanted)
+    if match is None:
+        raise InvalidMemberMappingError(
+            N_("There is no field “{field}”: choose one of {fields}."),
+            field=wanted,
+            fields=", ".join((*(key for key in BY_KEY if not BY_KEY[key].number and key not in hidden), *ColumnRole)),
+        )
+    return match.key
+
+
+def compute_layout_signature(table: ParsedTable, mapping: MemberColumnMapping) -> str:
+    """Return the key under which a file layout is saved: from its headers, or its field keys if it has none."""
+    return compute_header_signature(table.headers if table.has_header else ("#", *mapping.keys))
+
+
+def get_column_title(table: ParsedTable, position: int) -> str:
+    """Return a column's header, or « Column N » if it has none."""
+    return table.headers[position] or _("Column {number}", number=position + 1)
+
+
+@lru_cache(8)
+def _build_extra_titles(headers: tuple[str, ...]) -> list[str]:
+    titles: list[str] = []
+    for header in headers:
+        before, _colon, label = header.partition(":")
+        title = first = (
+            label.strip() if label.strip() and _CUSTOM_PREFIX_WORDS & set(split_header_words(before)) else header
+        )
+        for number in count(2):
+            if not title or title not in titles:
+                break
+            title = f"{first} ({number})"
+        titles.append(title)
+    return titles
+
+
+def describe_mapping(table: ParsedTable, mapping: MemberColumnMapping) -> list[tuple[str, str]]:
+    """Return ``(column title, field title)`` for each column. The field title is empty for a skipped column."""
+    titles = {index: _(COLUMN_ROLE_LABELS[role]) for index, role in mapping.roles.items()} | dict(mapping.own)
+    return [
+        (get_column_title(table, index), titles.get(index) or (BY_KEY[key].label if key in BY_KEY else ""))
+        for index, key in enumerate(mapping.keys)
+    ]
+
+
+def list_skipped_columns(table: ParsedTable, mapping: MemberColumnMapping) -> list[str]:
+    """Return the titles of up to twelve filled columns that are not imported, numbering ambiguous ones."""
+    titles = [
+        title if table.headers.count(title) < 2 else _("{header} (column {number})", header=title, number=index + 1)
+        for index, key in enumerate(mapping.keys)
+        if not key and index in table.first_filled and table.headers[index] not in get_mail_merge_headers()
+        for title in [get_column_title(table, index)]
+    ]
+    return titles if len(titles) <= _MAX_LISTED_COLUMNS else [*titles[:_MAX_LISTED_COLUMNS], "…"]

@@ -1,0 +1,112 @@
+"""Split a line that names two people, such as « Michel et Annie DUVAL », into one line for each."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Collection, Sequence
+from typing import NamedTuple
+
+from secretariat.core.name_recognition import is_civility, is_first_name
+from secretariat.features.members.fields.importable_fields import KEPT_AS_EXTRA
+from secretariat.features.members.rules.field_definitions import CONTACT_DETAIL, PERSONAL_ID, list_fields_tagged
+from secretariat.features.members.rules.name_parsing import FullName, split_full_name
+
+_AND = re.compile(r"\s+(?:et|and)\s+|\s*[&+/]\s*", re.IGNORECASE)
+_TWO_CIVILITIES = re.compile(r"(\w+\.?)(?:\s+et\s+|\s*[&+/]\s*)(\w+\.?)(?:\s+(.*))?", re.IGNORECASE)
+_TWO_VALUES = re.compile(r"\s+(?:/|et|&)\s+|\s*[\n;]\s*|(?<=[^\W\d])/(?=[^\W\d])")
+WHOLE_NAME_KEYS = ("listed_name", "full_name")
+_PERSONAL_KEYS = (*list_fields_tagged(PERSONAL_ID), "mobile", "profession")
+"""Fields whose single value cannot belong to both people."""
+_SPLIT_KEYS = frozenset((*_PERSONAL_KEYS, *list_fields_tagged(CONTACT_DETAIL), "category", KEPT_AS_EXTRA))
+
+
+class CoupleLine(NamedTuple):
+    """Hold the names and cells of the two people of a line.
+
+    ``own_columns`` held one value for each. ``unassigned`` lists the ``(field key, cell)`` that go to neither.
+    """
+
+    names: tuple[FullName, FullName]
+    cells: tuple[tuple[str, ...], tuple[str, ...]]
+    own_columns: frozenset[int]
+    unassigned: tuple[tuple[str, str], ...]
+
+
+def split_couple_line(keys: Sequence[str], cells: Sequence[str], family_first: Collection[str]) -> CoupleLine | None:
+    """Split a line in two, or return None if it names one person.
+
+    ``family_first`` holds the keys of the full-name columns that begin with the family name.
+    """
+    by_key = dict(zip(keys, cells, strict=True))
+    whole_key = next((key for key in WHOLE_NAME_KEYS if by_key.get(key)), "")
+    civility = by_key.get("civility", "")
+    first_name = by_key.get("first_name", "")
+    name = by_key[whole_key] if whole_key else by_key.get("last_name", "")
+    if not _AND.search(f"{civility} {first_name} {name}"):
+        return None
+    civilities: Sequence[str] = ()
+    texts = []
+    for text in (civility, first_name, name):
+        match = _TWO_CIVILITIES.fullmatch(text)
+        if match and is_civility(match[1]) and is_civility(match[2]):
+            civilities = (match[1], match[2])
+            text = match[3] or ""
+        texts.append(text)
+    _civility, first_name, name = texts
+    if whole_key or (not first_name and _AND.search(name)):
+        names = _split_whole_name(name, is_family_first=whole_key in family_first)
+    else:
+        first_names = _AND.split(first_name)
+        last_names = _AND.split(name)
+        names = [FullName("", first_names[0], last_names[0], "")]
+        if len(first_names) == 2 and len(last_names) <= 2:
+            names.append(FullName("", first_names[1], last_names[-1], ""))
+    if civilities and len(names) == 1:  # the first name of « M. et Mme Michel DUVAL » is his
+        names.append(FullName("", "", names[0].last_name, ""))
+    if len(names) != 2 or not all(person.last_name and (person.first_name or civilities) for person in names):
+        return None
+    if civilities:
+        names = [person._replace(civility=title) for person, title in zip(names, civilities, strict=True)]
+    return _share_cells(keys, cells, (names[0], names[1]))
+
+
+def _split_whole_name(text: str, *, is_family_first: bool) -> list[FullName]:
+    """Return the names in « Michel et Annie DUVAL », « DUVAL Michel et Annie » or « Paul ROY et Eva GUY »."""
+    parts = _AND.split(text)
+    if len(parts) != 2:
+        return [split_full_name(text, family_first=is_family_first)] if len(parts) == 1 and text else []
+    left, right = parts
+    if _is_only_first_name(left):
+        second = split_full_name(right)
+        return [FullName("", left, second.last_name, ""), second]
+    if _is_only_first_name(right):
+        first = split_full_name(left, family_first=True)
+        return [first, FullName("", right, first.last_name, "")]
+    return [split_full_name(part, family_first=is_family_first) for part in parts]
+
+
+def _is_only_first_name(text: str) -> bool:
+    words = text.split()
+    return len(words) == 1 or (text.istitle() and all(map(is_first_name, words)) and words[0] in ("Jean", "Marie"))
+
+
+def _share_cells(keys: Sequence[str], cells: Sequence[str], names: tuple[FullName, FullName]) -> CoupleLine:
+    """Give « Basse / Alto » one value to each person, and copy the other cells unless they are personal."""
+    pairs: list[Sequence[str]] = []
+    own_columns = set()
+    unassigned = []
+    for index, (key, cell) in enumerate(zip(keys, cells, strict=True)):
+        if key in FullName._fields:
+            pairs.append([getattr(name, key) for name in names])
+        elif key in WHOLE_NAME_KEYS:
+            pairs.append([f"{name.first_name} {name.last_name}".strip() for name in names])
+        elif key in _SPLIT_KEYS and len(parts := _TWO_VALUES.split(cell)) == 2:
+            pairs.append(parts)
+            own_columns.add(index)
+        elif key in ("born_on", "profession") and cell:
+            pairs.append(("", ""))
+            unassigned.append((key, cell))
+        else:
+            pairs.append((cell, "" if key in _PERSONAL_KEYS else cell))
+    first, second = zip(*pairs, strict=True)
+    return CoupleLine(names, (first, second), frozenset(own_columns), tuple(unassigned))

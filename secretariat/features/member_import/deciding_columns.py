@@ -1,0 +1,158 @@
+"""Read the cells that decide whether somebody is a member, is alive and may be written to. None has a default."""
+
+from __future__ import annotations
+
+import re
+from collections import defaultdict
+from collections.abc import Sequence
+from datetime import date
+from functools import cache, partial
+from pathlib import PurePath
+
+from secretariat.core.date_parsing import DateTense, parse_date
+from secretariat.core.errors import UserError
+from secretariat.core.i18n import _
+from secretariat.features.member_import.imported_line_draft import MemberImportDraft
+from secretariat.features.member_import.newsletter_answers import NEWSLETTER_KEY, NewsletterAnswer
+from secretariat.features.members.fields.cell_parsers import has_month_first, swap_month_and_day
+from secretariat.features.members.fields.deciding_values import CONSENT, NOTHING, REFUSAL, REFUSES, UNSUBSCRIBED
+from secretariat.features.members.fields.enum_parsing import parse_member_state
+from secretariat.features.members.fields.importable_fields import BY_KEY, KEPT_AS_EXTRA
+from secretariat.features.members.rules.members import ENDED, Channel, PartyKind, State, adapt_state_to_kind
+from secretariat.formats.table_reader import ParsedTable
+from secretariat.importing.values import (
+    ValueAnswers,
+    ValueQuestion,
+    check_answer,
+    list_value_questions,
+    normalize_value,
+    read_choice,
+)
+
+_YEAR = re.compile(r"\b(?:19|20)\d\d\b")
+_MIN_OPT_OUT_LINES = 3  # fewer may be new members who all happen to refuse
+
+
+class DecidingColumns:
+    """Apply the state, death and refusal columns of a list to its lines, and collect the values to ask about."""
+
+    def __init__(
+        self, table: ParsedTable, keys: Sequence[str], answers: ValueAnswers, today: date, file_name: str
+    ) -> None:
+        self._table = table
+        self._answers = answers
+        self._today = today
+        self._keys = {index: key for index, key in enumerate(keys) if key in BY_KEY and BY_KEY[key].choices}
+        self._status_columns = [
+            index
+            for index, key in enumerate(keys)
+            if key in ("state", KEPT_AS_EXTRA) and self._is_mailing_status(index)
+        ]
+        self._keys |= dict.fromkeys(self._status_columns, "unsubscribed")
+        self._date_parsers = {
+            index: cache(partial(self._parse_date, has_month_first(row.cells[index] for row in table.rows)))
+            for index in self._keys
+        }
+        self._unknown: defaultdict[int, list[str]] = defaultdict(list)
+        name = f" {normalize_value(PurePath(file_name).stem)} "
+        # « membres avec désinscrits.csv » has a column of states; a mailing tool's file has none.
+        self._is_named_opt_out = {"state", "deceased"}.isdisjoint(self._keys.values()) and any(
+            f" {header} " in name for header in BY_KEY["unsubscribed"].headers if "opposition" not in header
+        )
+        self._has_names = any(key.endswith("name") for key in keys)
+        self.has_held_lines = False
+        """Whether a line is left out until a question is answered."""
+
+    def _is_mailing_status(self, index: int) -> bool:
+        """Return whether a column holds a mailing tool's « subscribed » and « unsubscribed », whatever its header."""
+        texts = {normalize_value(cell) for cell in {row.cells[index] for row in self._table.rows[:200]} if cell}
+        return bool(texts & UNSUBSCRIBED) and len(texts - REFUSAL - CONSENT) <= 2 and "actif" not in texts
+
+    def is_opt_out_list(self) -> bool:
+        """Return whether the file lists those who unsubscribed, as mailing tools write it, rather than members."""
+        rows = self._table.rows
+        columns = [index for index, key in self._keys.items() if key == "unsubscribed"]
+        if self._is_named_opt_out or (columns and not self._has_names):
+            return True
+        return len(rows) >= _MIN_OPT_OUT_LINES and all(
+            any(row.cells[index] and self._read(index, row.cells[index]) == REFUSES for index in columns)
+            for row in rows
+        )
+
+    def apply(self, draft: MemberImportDraft, cells: Sequence[str]) -> None:
+        """Set a line's state and refusals. A line with a value that is not understood is rejected until it is."""
+        if self._is_named_opt_out and not self._keys:
+            draft.values[NEWSLETTER_KEY] = NewsletterAnswer(refuses=True)
+        for index, key in self._keys.items():
+            cell = cells[index]
+            if not cell or (key == "state" and parse_member_state(cell)):
+                continue
+            choice = self._read(index, cell)
+            day = self._date_parsers[index](cell)
+            if self._read_known(index, cell) is None:
+                self._unknown[index].append(cell)
+                if choice == NOTHING:
+                    continue
+                draft.add_note(self._table.headers[index], cell)
+            if choice is None:
+                self.has_held_lines = True
+                message = _("Say what “{value}” means in the column “{column}”.")
+                draft.reject(message.format(value=cell, column=self._table.headers[index]))
+            elif key == "state":
+                draft.values["state"] = adapt_state_to_kind(draft.kind, State(choice))
+                draft.has_left = False
+            elif choice == State.DECEASED:
+                self._apply_death(draft, index, cell, day)
+            elif choice == REFUSES or (key == "accepts_newsletter" and day):  # members need no consent
+                answer = NewsletterAnswer(refuses=choice == REFUSES, on=day)
+                draft.values[NEWSLETTER_KEY] = answer.combine(draft.values.get(NEWSLETTER_KEY))
+                if key == "refuses_email":
+                    draft.values.setdefault("channel", Channel.PAPER)
+
+    def _apply_death(self, draft: MemberImportDraft, index: int, cell: str, day: date | None) -> None:
+        values = draft.values
+        header = self._table.headers[index]
+        is_too_early = day is not None and day < values.get("joined_on", day)
+        has_left_before = values.get("state") in ENDED and values.get("left_on", date.max) < (day or self._today)
+        if is_too_early or has_left_before or (day is None and _YEAR.search(cell)):
+            draft.add_note(header, cell)
+        if draft.kind is not PartyKind.PERSON:  # it is the contact who died
+            draft.add_warning(_("{field}: {value}. Record this death on the contact.", field=header, value=cell))
+            draft.add_note(header, cell)
+        elif not has_left_before:
+            values["state"] = State.DECEASED
+            draft.has_left = False
+            values.pop("left_on", None)
+            if day and not is_too_early:
+                values["left_on"] = values["state_since"] = day
+
+    def _read(self, index: int, cell: str) -> str | None:
+        answer = self._answers.get((index, normalize_value(cell)))
+        check_answer(answer, BY_KEY[self._keys[index]].choices)
+        return answer or self._read_known(index, cell)
+
+    def _read_known(self, index: int, cell: str) -> str | None:
+        """Return the choice that a cell means without asking. A date means yes."""
+        key = self._keys[index]
+        is_dated = key != "state" and (self._date_parsers[index](cell) or (key == "deceased" and _YEAR.fullmatch(cell)))
+        return read_choice(index, "oui" if is_dated else cell, BY_KEY[key].choices, {})
+
+    def _parse_date(self, is_month_first: bool, cell: str) -> date | None:
+        for text in (cell, cell.partition(" ")[0], cell.rpartition(" ")[2]) if not cell.isdecimal() else ():
+            try:
+                text_in_order = swap_month_and_day(text) if is_month_first else text
+                day = parse_date(text_in_order, DateTense.ORIGIN, self._today, require_year=True)
+            except UserError:
+                continue
+            return day if day <= self._today else None
+        return None
+
+    def list_unknown_values(self) -> list[ValueQuestion]:
+        """Return one question per value that is not understood, answered or not."""
+        return [
+            question
+            for index, cells in sorted(self._unknown.items())
+            for question in list_value_questions(
+                index, self._table.headers[index], cells, BY_KEY[self._keys[index]].choices
+            )
+        ]

@@ -1,0 +1,128 @@
+"""Read, preview and save the activities and the lasting discounts of an imported list."""
+
+import re
+from collections import defaultdict
+from collections.abc import Mapping, Sequence
+from dataclasses import replace
+from decimal import Decimal
+
+from sqlalchemy.orm import Session
+
+from secretariat.core.errors import UserError
+from secretariat.core.i18n import N_, _
+from secretariat.core.money import Currency
+from secretariat.core.text_normalization import normalize
+from secretariat.db.unit_of_work import WriteUnit
+from secretariat.features.association.queries import load_currency
+from secretariat.features.member_import.imported_value_hashes import hash_imported_value
+from secretariat.features.member_import.rate_matching import RateMatcher
+from secretariat.features.member_import.rows import Difference
+from secretariat.features.members.mutations.dues_options import set_activities, set_discount
+from secretariat.features.members.queries.dues_options import load_activity_names, load_discounts, load_taken_activities
+from secretariat.features.members.rules.discounts import Discount
+from secretariat.features.members.text import format_discount
+
+_DISCOUNT = re.compile(r"(\D*?)[-−–]?\s*(\d[\d\s]*(?:[.,]\d+)?)\s*(%|€|euros?\b|eur\b|f ?cfp\b)?(.*)", re.IGNORECASE)
+_ONLY_SEASON = re.compile(r"(?:, )?(20\d\d)\S* (?:seulement|only)$")  # as the export of members writes it
+_NOTHING = frozenset(("", "-", "0", "non", "aucun", "aucune", "neant", "sans"))
+
+
+def is_blank(cell: str) -> bool:
+    """Return whether a cell is empty or says « aucune »."""
+    return normalize(cell) in _NOTHING
+
+
+def parse_discount(cell: str, header: str, currency: Currency) -> Discount | None:
+    """Parse « 10 % », « −15 € » or « 50 % (arbitre) »; None for no discount. Raises ``UserError``.
+
+    A bare number is a sum, unless the header has « % » or it is a fraction, as spreadsheets store percentages.
+    """
+    if is_blank(cell):
+        return None
+    match = _DISCOUNT.fullmatch(cell)
+    reason = f"{match[1]} {match[4]}".strip(" ()-–:,·") if match else ""
+    if match is None or (reason and not match[3]):  # « 2e enfant » is not 2 €
+        raise UserError(N_("Write a percentage or a sum, for example 10 % or 15 €."))
+    number = Decimal("".join(match[2].split()).replace(",", "."))
+    if not number:
+        return None
+    is_fraction = not match[3] and number <= 1
+    if is_fraction:
+        number *= 100
+    discount = Discount(amount=number, reason=reason)
+    if is_fraction or "%" in (match[3] or header):
+        discount = Discount(percent=None if number % 1 else int(number), reason=reason)
+    discount.check(currency)
+    if season := _ONLY_SEASON.search(reason):
+        return replace(discount, reason=reason[: season.start()], year=int(season[1]))
+    return discount
+
+
+class ListedOptions:
+    """Hold by reference the ``activities`` and the ``discounts`` that a list changes; an empty cell changes nothing.
+
+    A value that was imported before and differs from the record was changed by hand since, and is not imported again.
+    """
+
+    def __init__(self, session: Session, matcher: RateMatcher, imported_hashes: Mapping[int, str]) -> None:
+        self._matcher = matcher
+        self._imported_hashes = imported_hashes
+        self._currency = load_currency(session)
+        self._stored_activities = load_taken_activities(session)
+        self._stored_discounts = load_discounts(session)
+        self.activities: dict[int, tuple[str, ...]] = {}
+        self.discounts: dict[int, Discount] = {}
+        self.discounted_refs: set[int] = set()
+        self.hashes: dict[int, list[str]] = defaultdict(list)
+
+    def remember(self, ref: int, *fact: object) -> bool:
+        """Note a value of a member's line for the next import, and return whether the last one did not have it."""
+        mark = hash_imported_value(*fact)
+        self.hashes[ref].append(mark)
+        return mark not in self._imported_hashes.get(ref, "")
+
+    def read_activities(self, ref: int, cells: Sequence[str]) -> None:
+        """Read a member's activities, separated by commas, from the filled cells of all her lines."""
+        written = (" ".join(part.split()) for cell in cells for part in re.split(r"[,;\n]", cell))
+        names = sorted({self._matcher.resolve(name, asks=True) for name in written if not is_blank(name)})
+        if self.remember(ref, "activities", *names) and names != sorted(self._stored_activities.get(ref, {}).values()):
+            self.activities[ref] = tuple(names)
+
+    def read_ordered_options(self, ref: int, prices: Mapping[str, Decimal | None], offered: Sequence[str]) -> None:
+        """Give a member the options that she ordered. She keeps the activities that the form did not offer."""
+        taken = {self._matcher.resolve(name, asks=True, price=price) for name, price in prices.items()}
+        stored = set(self.activities.get(ref, self._stored_activities.get(ref, {}).values()))
+        names = taken | (stored - {self._matcher.resolve(name, asks=False) for name in offered})
+        if self.remember(ref, "options", *sorted(taken)) and names != stored:
+            self.activities[ref] = tuple(sorted(names))
+
+    def read_discount(self, ref: int, cell: str, header: str) -> None:
+        """Read a member's discount. Raises ``UserError`` if it is not understood."""
+        discount = parse_discount(cell, header, self._currency)
+        if discount is None:
+            return
+        self.discounted_refs.add(ref)
+        stored = self._stored_discounts.get(ref)
+        is_stored = stored is not None and replace(stored, reason=discount.reason) == discount
+        if self.remember(ref, "discount", cell) and not is_stored:
+            self.discounts[ref] = discount
+
+    def describe(self, ref: int) -> list[Difference]:
+        """Return the changes to a member's activities and discount, for the preview."""
+        differences = []
+        if ref in self.activities:
+            before = ", ".join(self._stored_activities.get(ref, {}).values())
+            differences.append(Difference(label=_("Activities"), before=before, after=", ".join(self.activities[ref])))
+        if ref in self.discounts:
+            before = format_discount(self._stored_discounts.get(ref), self._currency)
+            after = format_discount(self.discounts[ref], self._currency)
+            differences.append(Difference(label=_("Discount"), before=before, after=after))
+        return differences
+
+    def write(self, unit: WriteUnit, new_ids: Mapping[int, int]) -> None:
+        """Save the changes on the records. ``new_ids`` gives the party ids of the new members."""
+        ids = {normalize(name): id_ for id_, name in load_activity_names(unit.session).items()}
+        for ref, names in self.activities.items():
+            set_activities(unit, new_ids.get(ref, ref), {ids[normalize(name)] for name in names})
+        for ref, discount in self.discounts.items():
+            set_discount(unit, new_ids.get(ref, ref), discount)

@@ -1,0 +1,336 @@
+"""Find imported lines that may duplicate a member or an earlier line, by shared details or similar names."""
+
+from __future__ import annotations
+
+from collections import Counter, defaultdict
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from itertools import chain, combinations, compress, product
+from operator import itemgetter
+from typing import Any, TypeVar
+
+from secretariat.core.i18n import _
+from secretariat.core.name_recognition import LEGAL_FORMS, is_first_name
+from secretariat.core.progress import Progress
+from secretariat.core.text_normalization import name_key, normalize, town_key
+from secretariat.features.member_import.exact_matching import (
+    MemberIdentity,
+    build_member_candidate,
+    match_existing_members,
+)
+from secretariat.features.member_import.imported_line_draft import MemberImportDraft
+from secretariat.features.member_import.manual_edits import ManualEditsByParty
+from secretariat.features.member_import.repeated_lines import (
+    MemberImportMatches,
+    SuspectedDuplicate,
+    build_line_candidate,
+    flag_repeated_lines,
+    has_conflicting_values,
+    is_shortened_name,
+)
+from secretariat.features.members.rules.members import PartyKind
+
+_NEIGHBOURS = 5
+_PUNCTUATION = {ord(sign): None for sign in "."} | {ord(sign): " " for sign in "'-,;:()/&\""}
+# newlines separate the names
+_NON_DIGITS = bytes(code for code in range(256) if code not in b"0123456789\n")
+_MAX_MEMBERS_PER_WORD = 60  # a word in more members' names is too common to match on
+_MIN_SIMILARITY = 88
+_MIN_SIMILARITY_SAME_PHONE = 70
+_PREFIX_LENGTH = 4
+_Value = TypeVar("_Value")
+
+
+def match_drafts(
+    drafts: Sequence[MemberImportDraft],
+    existing: Sequence[MemberIdentity],
+    manual_edits: ManualEditsByParty,
+    merged: Mapping[str, int],
+    progress: Progress,
+) -> MemberImportMatches:
+    """Match the valid lines with each other and with the existing members, without writing anything.
+
+    ``merged`` maps line hashes to the members that the user chose for those lines in earlier imports.
+    """
+    matches = MemberImportMatches()
+    flag_repeated_lines(drafts, matches)
+    if existing:
+        match_existing_members(drafts, existing, matches, manual_edits, merged)
+    for index in matches.namesakes.keys() - matches.party_ids.keys():
+        first = drafts[matches.namesakes[index]]
+        reason = _("Same name as “{name}”, but different contact details.", name=first.name)
+        matches.doubts.setdefault(index, SuspectedDuplicate(candidate=build_line_candidate(first, 95), reason=reason))
+    progress.update(0, 0, _("Looking for duplicates"))
+    unmatched = matches.list_unmatched(drafts)
+    _flag_shared_details(drafts, unmatched, existing, matches)
+    _flag_similar_names(drafts, unmatched, existing, matches, progress)
+    if existing:
+        _flag_approximate_names(drafts, existing, matches)
+        _flag_changed_family_names(drafts, existing, matches)
+    return matches
+
+
+def _flag_shared_details(
+    drafts: Sequence[MemberImportDraft],
+    unmatched: Sequence[int],
+    existing: Sequence[MemberIdentity],
+    matches: MemberImportMatches,
+) -> None:
+    """Flag lines that share a SIRET, RIDET, e-mail or phone. A shared SIRET is skipped by default."""
+    reasons = {
+        "siret": _("Same SIRET as “{name}”."),
+        "ridet": _("Same RIDET as “{name}”."),
+        "email": _("Same e-mail as “{name}”."),
+        "phone": _("Same telephone as “{name}”."),
+    }
+    # For speed, visit each line once rather than once per key.
+    flat_values = [*chain.from_iterable([map(drafts[index].values.get, reasons) for index in unmatched])]
+    for offset, (key, reason) in enumerate(reasons.items()):
+        members_by_value = {getattr(row, key): row for row in existing if getattr(row, key)}
+        if key == "email":
+            members_by_value |= {email: row for row in existing for email in row.former_emails}
+        values = flat_values[offset :: len(reasons)]
+        shared = _find_repeated(chain(members_by_value, filter(None, values)))
+        first_line_by_value: dict[Any, int] = {}
+        is_shared = map(shared.__contains__, values if shared else ())
+        for index, value in compress(zip(unmatched, values, strict=True), is_shared):
+            if index in matches.doubts:
+                continue
+            draft = drafts[index]
+            row = members_by_value.get(value)
+            if row is not None and _may_be_duplicate(key, draft, row.kind, normalize(row.name)):
+                text = reason.format(name=row.name)
+                matches.doubts[index] = SuspectedDuplicate(
+                    candidate=build_member_candidate(row, 95), reason=text, is_repeat=key == "siret"
+                )
+                continue
+            other = first_line_by_value.setdefault(value, index)
+            if other != index:
+                first = drafts[other]
+                if _may_be_duplicate(key, draft, first.kind, first.folded_name):
+                    text = reason.format(name=first.name)
+                    matches.doubts[index] = SuspectedDuplicate(
+                        candidate=build_line_candidate(first, 95), reason=text, is_repeat=key == "siret"
+                    )
+
+
+def _find_repeated(values: Iterable[_Value]) -> set[_Value]:
+    """Return the values that occur more than once."""
+    times = Counter(values)
+    return {value for value, count in times.items() if count > 1} if len(times) < times.total() else set()
+
+
+def _may_be_duplicate(key: str, draft: MemberImportDraft, kind: PartyKind, name: str) -> bool:
+    """Return whether a shared value suggests a duplicate.
+
+    Households share e-mails and phones, and one person may answer for several organisations.
+    """
+    if key in ("siret", "ridet"):
+        return True
+    if key == "email" and not (draft.kind is PartyKind.PERSON and kind is PartyKind.PERSON):
+        return True
+    from rapidfuzz import fuzz
+
+    if draft.kind is PartyKind.PERSON and _are_relatives(draft.folded_name, name):
+        return False
+    return fuzz.token_sort_ratio(draft.folded_name, name) >= _MIN_SIMILARITY_SAME_PHONE
+
+
+def _are_relatives(name: str, other: str) -> bool:
+    """Return whether two names share a word but have clearly different first names, e.g. « Léo » and « Léa »."""
+    name_words = set(name.split())
+    other_words = set(other.split())
+    name_rest = " ".join(sorted(name_words - other_words))
+    other_rest = " ".join(sorted(other_words - name_words))
+    if not name_words & other_words or not name_rest or not other_rest:
+        return False
+    from rapidfuzz import fuzz
+
+    return (is_first_name(name_rest) and is_first_name(other_rest)) or fuzz.partial_ratio(
+        name_rest, other_rest
+    ) < _MIN_SIMILARITY_SAME_PHONE
+
+
+def _flag_similar_names(
+    drafts: Sequence[MemberImportDraft],
+    unmatched: Sequence[int],
+    existing: Sequence[MemberIdentity],
+    matches: MemberImportMatches,
+    progress: Progress,
+) -> None:
+    """Flag similar names that have the same location and contain the same digits.
+
+    Only alphabetical neighbours are compared, in either word order.
+    """
+    blocks: dict[tuple[str, bytes], list[tuple[str, int]]] = defaultdict(list)
+    lines = [index for index in unmatched if index not in matches.doubts]
+    block_keys = _build_block_keys([drafts[index] for index in lines])
+    members = [
+        ((town, _extract_digits(row.folded_name)), position)
+        for position, row in enumerate(existing)
+        for town in {row.postcode, name_key(row.city) or row.postcode}  # many lists have no postcodes
+    ]
+    shared = _find_repeated(chain(block_keys, (key for key, _rank in members)))
+    for index, key in zip(lines, block_keys, strict=True) if shared else ():
+        if key in shared:
+            blocks[key].append((drafts[index].folded_name, index))
+    for key, position in members:
+        if key in blocks:
+            blocks[key].append((normalize(existing[position].name), -1 - position))
+    several = [block for block in blocks.values() if len(block) > 1]
+    progress.update(0, len(several), _("Looking for duplicates"))
+    if not several:
+        return
+    from rapidfuzz import fuzz
+
+    ratio = fuzz.ratio
+    for done, block in enumerate(several, start=1):
+        if done % 50 == 0:
+            progress.update(done, len(several), _("Looking for duplicates"))
+        for (name, _key, owner), (other_name, _other_key, other_owner) in _iter_neighbour_pairs(
+            [_build_entry(*item) for item in block]
+        ):
+            if owner >= 0 or other_owner >= 0:
+                score = ratio(name, other_name, score_cutoff=_MIN_SIMILARITY)
+                if score or (
+                    name[:_PREFIX_LENGTH] == other_name[:_PREFIX_LENGTH] and is_shortened_name(name, other_name)
+                ):
+                    _flag_similar_pair(
+                        drafts,
+                        existing,
+                        matches,
+                        min(owner, other_owner),
+                        max(owner, other_owner),
+                        int(score) or _MIN_SIMILARITY,
+                    )
+
+
+def _build_block_keys(drafts: Sequence[MemberImportDraft]) -> list[tuple[str, bytes]]:
+    """Return ``(postcode or town, digits of the name)`` for each line."""
+    towns = [draft.values.get("postcode") or name_key(draft.values.get("city", "")) for draft in drafts]
+    figures = _extract_digits("".join([f"{draft.folded_name}\n" for draft in drafts])).splitlines()
+    return list(zip(towns, figures, strict=True))
+
+
+def _extract_digits(name: str) -> bytes:
+    return name.encode().translate(None, _NON_DIGITS)
+
+
+# (sorted words, words in their original order, index of the line or negative index of the member)
+_Entry = tuple[str, str, int]
+
+
+def _build_entry(name: str, owner: int) -> _Entry:
+    words = name.replace(" et ", " & ").translate(_PUNCTUATION).split()
+    parts = [word for word in words if word not in LEGAL_FORMS]
+    return " ".join(sorted(parts)), " ".join(parts), owner
+
+
+def _iter_neighbour_pairs(block: list[_Entry]) -> Iterator[tuple[_Entry, _Entry]]:
+    if len(block) <= _NEIGHBOURS:
+        yield from combinations(block, 2)
+        return
+    for order in (sorted(block), sorted(block, key=itemgetter(1))):
+        for distance in range(1, _NEIGHBOURS):
+            yield from zip(order, order[distance:], strict=False)
+
+
+def _flag_similar_pair(
+    drafts: Sequence[MemberImportDraft],
+    existing: Sequence[MemberIdentity],
+    matches: MemberImportMatches,
+    low: int,
+    high: int,
+    score: int,
+) -> None:
+    """Flag line ``high`` as similar to ``low``, which is a line index or a member counted from -1 downwards."""
+    if high in matches.doubts:
+        return
+    if low < 0:
+        row = existing[-1 - low]
+        candidate = build_member_candidate(row, score)
+        name = row.name
+    else:
+        candidate = build_line_candidate(drafts[low], score)
+        name = drafts[low].name
+    if drafts[high].kind is PartyKind.PERSON and _are_relatives(drafts[high].folded_name, normalize(name)):
+        return
+    matches.doubts[high] = SuspectedDuplicate(
+        candidate=candidate, reason=_("The name resembles “{name}”, in the same town.", name=name)
+    )
+
+
+def _flag_approximate_names(
+    drafts: Sequence[MemberImportDraft], existing: Sequence[MemberIdentity], matches: MemberImportMatches
+) -> None:
+    """Flag shortened or misremembered names, e.g. « MARTIN P. », of members whose location is compatible."""
+    lines = matches.list_unmatched(drafts)
+    postcodes = {drafts[index].values.get("postcode") or "" for index in lines}
+    taken = set(matches.party_ids.values())
+    by_word: dict[tuple[str, str], list[tuple[str, MemberIdentity]]] = defaultdict(list)
+    for row in existing:
+        match_postcodes = postcodes & {"", row.postcode} if row.id not in taken else ()
+        for member_name in (row.name, *row.former_names) if match_postcodes else ():
+            name = _build_entry(normalize(member_name), 0)[0]
+            for key in product(name.split(), match_postcodes):
+                by_word[key].append((name, row))
+    for index in lines if by_word else ():
+        draft = drafts[index]
+        name = _build_entry(draft.folded_name, 0)[0]
+        postcode = draft.values.get("postcode") or ""
+        bearers = (by_word.get((word, postcode), []) for word in name.split())
+        candidates = (entry for group in bearers if len(group) <= _MAX_MEMBERS_PER_WORD for entry in group)
+        if candidate := next(
+            (row for other, row in candidates if _is_approximate_match(draft, name, row, other)), None
+        ):
+            reason = _("The name resembles “{name}”.", name=candidate.name)
+            matches.doubts[index] = SuspectedDuplicate(
+                candidate=build_member_candidate(candidate, _MIN_SIMILARITY), reason=reason
+            )
+
+
+def _flag_changed_family_names(
+    drafts: Sequence[MemberImportDraft], existing: Sequence[MemberIdentity], matches: MemberImportMatches
+) -> None:
+    """Flag lines with the first name and birth date of an unmatched member, who may have married."""
+    taken = set(matches.party_ids.values())
+    free = (row for row in existing if row.born_on and row.id not in taken)
+    born: dict[object, MemberIdentity] = {(row.born_on, normalize(row.name).partition(" ")[0]): row for row in free}
+    for index in matches.list_unmatched(drafts) if born else ():
+        draft = drafts[index]
+        if row := born.get((draft.values.get("born_on"), draft.folded_name.partition(" ")[0])):
+            reason = _("Same first name and date of birth as “{name}”.", name=row.name)
+            matches.doubts[index] = SuspectedDuplicate(
+                candidate=build_member_candidate(row, _MIN_SIMILARITY), reason=reason
+            )
+
+
+def _is_approximate_match(draft: MemberImportDraft, name: str, row: MemberIdentity, other: str) -> bool:
+    """Return whether a line may be a member. ``name`` and ``other`` are their names with sorted words."""
+    from rapidfuzz import fuzz
+
+    postcode = draft.values.get("postcode")
+    town = draft.values.get("city")
+    if _extract_digits(name) != _extract_digits(other) or has_conflicting_values(draft.values, row._asdict(), ()):
+        return False
+    if town and row.city and not postcode and not _normalize_town(row.city).startswith(_normalize_town(town)):
+        return False
+    short, whole = sorted((name.split(), other.split()), key=lambda words: len("".join(words)))
+    is_like = fuzz.ratio(name, other) >= _MIN_SIMILARITY
+    if row.kind is PartyKind.PERSON:  # similar names at the same location are relatives
+        return not (postcode or town) and (is_like or _are_word_prefixes(short, whole))
+    return is_like or (len(short) > 1 and _are_word_prefixes(short, whole))
+
+
+def _normalize_town(name: str) -> str:
+    return min(map(name_key, town_key(normalize(name)).split("\n")), key=len)  # « stetienne »
+
+
+def _are_word_prefixes(short: Sequence[str], whole: list[str]) -> bool:
+    """Return whether each word of ``short`` begins a different word of ``whole``, which is consumed."""
+    for word in sorted(short, key=len, reverse=True):
+        if (
+            index := next((index for index, full_word in enumerate(whole) if full_word.startswith(word)), None)
+        ) is None:
+            return False
+        del whole[index]
+    return True

@@ -1,0 +1,21 @@
+"""Define the reasons why a file is refused as a list of members."""
+
+from __future__ import annotations
+
+from secretariat.core.errors import UserError
+
+
+class NoNameColumnError(UserError):
+    """Raised when no column of an imported file holds a member's name."""
+
+
+class NotMemberListError(UserError):
+    """Raised when an imported file seems to list something other than members. The user may import it anyway."""
+
+
+class StatementListError(NotMemberListError):
+    """Raised when an imported table looks like a bank statement."""
+
+
+class TicketListError(NotMemberListError):
+    """Raised when an imported file lists an event's tickets, whose holders are not members."""

@@ -1,0 +1,245 @@
+"""Match imported lines to existing members by current details, former details or earlier user choices."""
+
+from __future__ import annotations
+
+import hashlib
+from collections import defaultdict
+from collections.abc import Iterator, Mapping, Sequence
+from datetime import date
+from itertools import islice, product
+from typing import Any, NamedTuple
+
+from sqlalchemy import select
+from sqlalchemy.orm import Session
+
+from secretariat.core.i18n import _
+from secretariat.core.text_normalization import name_key
+from secretariat.features.member_import.imported_line_draft import MemberImportDraft
+from secretariat.features.member_import.manual_edits import ManualEditsByParty
+from secretariat.features.member_import.member_builder import CONTACT_DETAIL_KEYS, MOBILE_PREFIXES
+from secretariat.features.member_import.repeated_lines import (
+    ALL_DISTINGUISHING_KEYS,
+    DISTINGUISHING_KEYS,
+    MemberImportMatches,
+    SuspectedDuplicate,
+    has_conflicting_values,
+    strip_leading_zeros,
+)
+from secretariat.features.member_import.rows import ImportDuplicateCandidate
+from secretariat.features.members.models import ImportMapping, Membership, Party
+from secretariat.features.members.queries.former_identities import FormerIdentities
+from secretariat.features.members.queries.members import load_former_numbers, select_current_memberships
+from secretariat.features.members.rules.field_definitions import REGISTRY_ID, list_fields_tagged
+from secretariat.features.members.rules.members import PartyKind
+
+_BLOCK = 1_000
+
+MERGED_LINES_KEY = "merged"
+"""Key under which a saved layout stores the lines that the user matched to members; see :func:`hash_draft`."""
+
+
+class MemberIdentity(NamedTuple):
+    """Hold the fields that distinguish one member from the others."""
+
+    id: int
+    kind: PartyKind
+    name: str
+    folded_name: str
+    siret: str
+    ridet: str
+    email: str
+    phone: str
+    mobile: str
+    street: str
+    postcode: str
+    city: str
+    born_on: date | None
+    number: str
+    former_names: Sequence[str]
+    former_emails: Sequence[str]
+    former_numbers: Sequence[str]
+
+
+_PARTY_COLUMNS = MemberIdentity._fields[: MemberIdentity._fields.index("number")]
+
+
+def load_member_identities(session: Session, former: FormerIdentities) -> list[MemberIdentity]:
+    """Load the identifying fields of every member."""
+    columns = (getattr(Party, name) for name in _PARTY_COLUMNS)
+    query = select_current_memberships(*columns, Membership.number).join(Party, Party.id == Membership.party_id)
+    past = (former.names, former.emails, former.numbers)
+    rows = session.execute(query.order_by(Party.id)).yield_per(_BLOCK)
+    return [MemberIdentity._make((*row, *[texts.get(row[0], ()) for texts in past])) for row in rows]
+
+
+def redirect_merged_numbers(session: Session, drafts: Sequence[MemberImportDraft]) -> None:
+    """Replace the member number of a merged record with the surviving record's number in the drafts."""
+    numbers = {strip_leading_zeros(old): now for old, now in load_former_numbers(session).items()}
+    for values in (draft.values for draft in drafts if draft.values.get("number")) if numbers else ():
+        values["number"] = numbers.get(strip_leading_zeros(values["number"]), values["number"])
+
+
+def load_previous_matches(session: Session) -> dict[str, int]:
+    """Load the party id that the user chose for lines of earlier imports, by line hash; 0 means skipped."""
+    layouts = session.scalars(select(ImportMapping.fields).order_by(ImportMapping.id))
+    return {mark: party_id for fields in layouts for mark, party_id in fields.get(MERGED_LINES_KEY, {}).items()}
+
+
+def hash_draft(draft: MemberImportDraft) -> str:
+    """Return a hash of name, postcode and birth date that finds the line in later lists without storing them."""
+    parts = (draft.match_key, *(str(draft.values.get(key, "")) for key in ("postcode", "born_on")))
+    parts += ("second",) if draft.is_second else ()
+    return hashlib.sha256("\n".join(parts).encode()).hexdigest()[:20]
+
+
+def match_existing_members(
+    drafts: Sequence[MemberImportDraft],
+    existing: Sequence[MemberIdentity],
+    matches: MemberImportMatches,
+    manual_edits: ManualEditsByParty,
+    merged: Mapping[str, int],
+) -> None:
+    """Record in ``matches`` the existing member of each line, strongest key first, one line per member."""
+    lookup: dict[tuple[Any, ...], list[MemberIdentity]] = defaultdict(list)
+    for member in existing:
+        for row in _iter_identity_versions(member, manual_edits):
+            for key in filter(None, _build_match_keys(row.folded_name, row._asdict())):
+                lookup[key].append(row)
+    pending = matches.list_unmatched(drafts)
+    for draft in (drafts[index] for index in pending if drafts[index].kind is PartyKind.PERSON):
+        swapped_key = name_key(draft.values["last_name"] + draft.values["first_name"])
+        if ("name", draft.match_key) not in lookup and ("name", swapped_key) in lookup:
+            draft.swap_first_and_last_name()
+    match_keys = {index: _build_match_keys(drafts[index].match_key, drafts[index].values) for index in pending}
+    taken: set[int] = set()
+    for rank in range(len(_build_match_keys("", {}))):
+        for index in [index for index in match_keys if match_keys[index][rank] in lookup]:
+            match_key = match_keys[index][rank] or ()
+            matched = _pick_unique_match(
+                [candidate for candidate in lookup[match_key] if candidate.id not in taken],
+                match_key,
+                drafts[index].values,
+            )
+            namesakes = lookup.get(("name", drafts[index].match_key), ()) if match_key[0] == "register" else ()
+            if matched is not None and namesakes and all(namesake.id != matched.id for namesake in namesakes):
+                reason = _(
+                    "The name matches one member, but the SIRET or RIDET belongs to “{name}”.", name=matched.name
+                )
+                matches.doubts[index] = SuspectedDuplicate(
+                    candidate=build_member_candidate(namesakes[0], 90), reason=reason, is_repeat=True
+                )
+                for fact in list_fields_tagged(REGISTRY_ID):  # never import another member's SIRET or RIDET
+                    drafts[index].values.pop(fact, None)
+                del match_keys[index]
+            elif matched is not None:
+                matches.party_ids[index] = matched.id
+                taken.add(matched.id)
+                del match_keys[index]
+    free = {row.id for row in existing} - taken if merged else set()
+    for index in list(match_keys) if merged else ():
+        if (party_id := merged.get(hash_draft(drafts[index]), 0)) in free:
+            matches.party_ids[index] = party_id
+            matches.matched_by_user.add(index)
+            free.remove(party_id)
+            del match_keys[index]
+    numbers = {strip_leading_zeros(row.number): row for row in existing if row.number}
+    for index in match_keys:
+        if (suspicion := _find_possible_duplicate(drafts[index], numbers, lookup)) is not None:
+            matches.doubts[index] = suspicion
+
+
+def _iter_identity_versions(member: MemberIdentity, manual_edits: ManualEditsByParty) -> Iterator[MemberIdentity]:
+    """Yield a member as it is, under former identities and before manual edits, since lists repeat old values."""
+    yield member
+    names = (member.folded_name, *map(name_key, member.former_names))
+    versions = product(names, (member.email, *member.former_emails), (member.number, *member.former_numbers))
+    for name, email, number in islice(versions, 1, None):
+        yield member._replace(folded_name=name, email=email, number=number)
+    replaced = {
+        key: edits.replaced for key, edits in manual_edits.get(member.id, {}).items() if key in _PARTY_COLUMNS[3:]
+    }
+    for index in (0, -1) if replaced else ():
+        before = {key: values[index] for key, values in replaced.items() if values[index]}
+        if "born_on" in before:
+            before["born_on"] = date.fromisoformat(before["born_on"])
+        yield member._replace(**before)
+
+
+def _build_match_keys(name: str, values: Mapping[str, Any]) -> tuple[tuple[Any, ...] | None, ...]:
+    """Return the lookup keys, strongest first: the name with one detail, SIRET or RIDET alone, the name alone."""
+    get = values.get
+    register = get("siret") or get("ridet")
+    details = (
+        ("number", strip_leading_zeros(get("number") or "")),
+        ("register", register),
+        ("email", (get("email") or "").lower()),
+        ("born_on", get("born_on")),
+        ("phone", get("mobile")),
+        ("phone", get("phone")),
+        ("street", name_key(get("street") or "")),
+        ("postcode", get("postcode")),
+    )
+    return (
+        *((key_type, value, name) if value else None for key_type, value in details),
+        ("register", register) if register else None,
+        ("name", name),
+    )
+
+
+def _pick_unique_match(
+    rows: Sequence[MemberIdentity], key: tuple[Any, ...], values: Mapping[str, Any]
+) -> MemberIdentity | None:
+    """Return the member that a key points to, or None if the line conflicts or two distinct members fit."""
+    key_type = key[0]
+    is_alone = len(key) == 2
+    is_personal = key_type in ("email", "born_on") or (key_type == "phone" and key[1].startswith(MOBILE_PREFIXES))
+
+    def get_distinguishing_keys(row: MemberIdentity) -> Sequence[str]:
+        if is_alone:  # a contact's e-mail or phone does not identify the organisation
+            return [
+                field
+                for field in ALL_DISTINGUISHING_KEYS
+                if field not in CONTACT_DETAIL_KEYS or not values.get("contacts")
+            ]
+        return ("born_on",) if is_personal else DISTINGUISHING_KEYS[row.kind]
+
+    if key_type not in ("number", "register"):
+        rows = [
+            row
+            for row in rows
+            if not has_conflicting_values(
+                values, row._asdict(), get_distinguishing_keys(row), by_register=not is_personal
+            )
+        ]
+    rows = [row for row in rows if row.siret and row.siret[:9] == values.get("siren")] or rows
+    others = [row for row in rows if row.id != rows[0].id]
+    is_ambiguous = any(
+        is_alone or has_conflicting_values(rows[0]._asdict(), row._asdict(), ALL_DISTINGUISHING_KEYS) for row in others
+    )
+    return rows[0] if rows and not is_ambiguous else None
+
+
+def _find_possible_duplicate(
+    draft: MemberImportDraft,
+    numbers: Mapping[str, MemberIdentity],
+    lookup: Mapping[tuple[Any, ...], list[MemberIdentity]],
+) -> SuspectedDuplicate | None:
+    """Return a possible duplicate of an unmatched line: a member with the same number or name."""
+    values = draft.values
+    is_registered = ("register", values.get("siret")) in lookup
+    namesakes = lookup.get(("name", draft.match_key))
+    row = numbers.get(strip_leading_zeros(number)) if (number := values.get("number")) else None
+    if row is not None and (not namesakes or row in namesakes):
+        reason = _("The number {number} belongs to “{name}”.", number=number, name=row.name)
+        return SuspectedDuplicate(candidate=build_member_candidate(row, 90), reason=reason, is_repeat=is_registered)
+    if namesakes:
+        row = next((row for row in namesakes if row.postcode == values.get("postcode", "")), namesakes[0])
+        reason = _("Same name as “{name}”, but different contact details.", name=row.name)
+        return SuspectedDuplicate(candidate=build_member_candidate(row, 95), reason=reason, is_repeat=is_registered)
+    return None
+
+
+def build_member_candidate(row: MemberIdentity, score: int) -> ImportDuplicateCandidate:
+    """Describe an existing member as a possible duplicate of a line."""
+    location = f"{row.postcode} {row.city}".strip()
+    return ImportDuplicateCandidate(name=row.name, place=location, number=row.number, party_id=row.id, score=score)

@@ -1,0 +1,349 @@
+"""Plan and save the households and guardians that go with an imported list."""
+
+from __future__ import annotations
+
+import re
+from collections import defaultdict
+from collections.abc import Iterable, Mapping, Sequence
+from contextlib import suppress
+from dataclasses import fields, replace
+from datetime import date
+from typing import Any
+
+from sqlalchemy import select
+from sqlalchemy.orm import Session
+
+from secretariat.core.errors import UserError
+from secretariat.core.i18n import _
+from secretariat.core.identifier_validation import check_email, check_phone
+from secretariat.core.locale_formatting import format_list
+from secretariat.core.text_normalization import group_key, name_key, normalize
+from secretariat.db.unit_of_work import WriteUnit
+from secretariat.features.association.queries import load_territory
+from secretariat.features.member_import.club_columns import ColumnRole
+from secretariat.features.member_import.couples import split_couple_line
+from secretariat.features.member_import.household_detection import (
+    PersonGroups,
+    Resident,
+    find_guardian,
+    iter_probable_households,
+)
+from secretariat.features.member_import.imported_line_draft import MemberImportDraft
+from secretariat.features.member_import.order_columns import OrderColumns
+from secretariat.features.member_import.rows import Difference, ImportAnswers, ImportProposal
+from secretariat.features.members.commands import NewContact
+from secretariat.features.members.models import Category, Membership, Party
+from secretariat.features.members.mutations.find_or_create_persons import build_person_values
+from secretariat.features.members.mutations.households import group_into_household, set_guardian
+from secretariat.features.members.queries.households import load_guardian_ids, load_household_ids
+from secretariat.features.members.queries.members import select_absorbed_ids, select_current_memberships
+from secretariat.features.members.rules.age import AGE_OF_MAJORITY, is_minor, is_younger_than
+from secretariat.features.members.rules.field_definitions import PARTY_FACTS
+from secretariat.features.members.rules.members import ENDED, PartyKind
+from secretariat.features.members.rules.name_parsing import split_full_name
+
+_RESIDENT_KEYS = tuple(spec.name for spec in fields(Resident) if spec.name in PARTY_FACTS and spec.name != "name")
+_EMAIL = re.compile(r"[^\s(),;]+@[^\s(),;]+")
+_PHONE = re.compile(r"\+?\d[\d .-]{7,}\d")
+_RELATION = re.compile(r"\(.*?\)|\b(?:(?:sa|son|ses|la|le|les) )?(?:m[eè]re|p[eè]re|maman|papa|parents?)\b", re.I)
+_CHILD_RATE = re.compile(
+    r"\b(?:ado|adolescent|baby|enfant|eveil|jeune|junior|mineur|u ?1?\d)e?s?\b|(?:moins de|-) ?1[0-8] ans"
+)
+_PAYER_KEYS = {
+    ColumnRole.GUARDIAN: "payer_last_name",
+    ColumnRole.GUARDIAN_FIRST_NAME: "payer_first_name",
+    ColumnRole.GUARDIAN_EMAIL: "payer_email",
+}
+_NO_NAME = frozenset(("", "non", "oui", "x", "majeur", "majeure", "adulte", "aucun", "neant", "lui meme", "elle meme"))
+
+
+class FamilyLinks:
+    """Propose households and guardians for the persons of a list, among themselves and with existing members.
+
+    ``drafts`` holds the imported persons by reference: the party id, or a negative number for a new member.
+    """
+
+    def __init__(
+        self,
+        session: Session,
+        drafts: Mapping[int, MemberImportDraft],
+        default_rate: str,
+        answers: ImportAnswers,
+        today: date,
+    ) -> None:
+        self._session = session
+        self._drafts = drafts
+        self._answers = answers
+        self._today = today
+        rates = session.scalars(select(Category.name).where(Category.is_per_household))
+        new_rates = (rate.name for rate in answers.rates.values() if rate.is_per_household)
+        self._household_rates = set(map(group_key, (*rates, *new_rates)))
+        self._persons: dict[int, Resident] = {}
+        self._member_refs: list[int] = []
+        self._load_persons(default_rate)
+        by_household: dict[int, list[int]] = defaultdict(list)
+        for party_id, household_id in load_household_ids(session).items():
+            by_household[household_id].append(party_id)
+        self._existing = PersonGroups(by_household.values())
+        self._probable = PersonGroups(by_household.values())
+        self._accepted = PersonGroups(by_household.values())
+        self._guarded = set(load_guardian_ids(session))
+        self._guardians: dict[int, int | NewContact] = {}
+        self._listed_guardians: dict[int, NewContact] = {}  # as written on each child's line
+        self._ordered_children: set[int] = set()
+        self._persons_by_name: dict[str, list[Resident]] = defaultdict(list)
+        self.proposals: list[ImportProposal] = []
+
+    def _load_persons(self, default_rate: str) -> None:
+        """Load the stored persons, members or not, then lay the imported values over them."""
+        query = select_current_memberships(Membership.party_id, Category.name, Membership.state)
+        members = self._session.execute(query.join(Category, Category.id == Membership.category_id))
+        rates = {party_id: rate for party_id, rate, state in members if state not in ENDED}
+        persons = select(Party.id, Party.name, *(getattr(Party, key) for key in _RESIDENT_KEYS)).where(
+            Party.kind == PartyKind.PERSON, Party.is_archived.is_(False), Party.id.not_in(select_absorbed_ids())
+        )
+        for party_id, name, *values in self._session.execute(persons):
+            self._persons[party_id] = Resident(
+                ref=party_id,
+                name=name,
+                household_rate=self._get_household_rate(rates.get(party_id, "")),
+                **dict(zip(_RESIDENT_KEYS, values, strict=True)),
+            )
+        for ref, draft in self._drafts.items():
+            changes: dict[str, Any] = {key: draft.values[key] for key in _RESIDENT_KEYS if draft.values.get(key)}
+            rate = draft.values.get("category") or rates.get(ref) or default_rate
+            changes |= {"name": format_person_name(draft), "household_rate": self._get_household_rate(rate)}
+            self._persons[ref] = replace(self._persons.get(ref) or Resident(ref=ref, name=""), **changes)
+        joining = (ref for ref, draft in self._drafts.items() if ref < 0 and draft.values.get("state") not in ENDED)
+        self._member_refs = [ref for ref in (*rates, *joining) if ref in self._persons]
+
+    def _get_household_rate(self, name: str) -> str:
+        return key if self._household_rates and (key := group_key(name)) in self._household_rates else ""
+
+    def read_guardian(self, ref: int, cells: Mapping[ColumnRole, str]) -> bool:
+        """Plan the guardian named on a line, and return whether its cells are thereby used up."""
+        child = self._persons[ref]
+        if child.born_on and not is_younger_than(AGE_OF_MAJORITY, child.born_on, self._today):
+            return False
+        guardian, is_complete = self._parse_guardian(cells, child)
+        if guardian is not None and ref not in self._guarded:
+            self._plan_guardian(child, guardian)
+        elif ref < 0 and not child.email and (email := cells.get(ColumnRole.GUARDIAN_EMAIL)):
+            # The address of a parent who is not named is still the way to reach the child.
+            with suppress(UserError), self._drafts[ref].edit_values():
+                self._drafts[ref].values["email"] = check_email(email)
+        return is_complete
+
+    def _plan_guardian(self, child: Resident, guardian: NewContact) -> None:
+        self._guardians[child.ref] = self._find_person(guardian, child) or guardian
+        self._listed_guardians[child.ref] = guardian
+
+    def propose_payers(self, lines: Mapping[int, Sequence[str]], columns: OrderColumns) -> None:
+        """Propose each payer as the guardian of the children who have none. ``lines`` holds cells by reference."""
+        children = [
+            self._persons[ref] for ref, cells in lines.items() if self._is_child(ref, columns.get_cell(cells, "rate"))
+        ]
+        self._ordered_children = {child.ref for child in children}
+        # Parents often type a child's name as the payer's.
+        child_names = {name_key(child.first_name + child.last_name) for child in children}
+        child_names |= {name_key(child.last_name + child.first_name) for child in children}
+        families: dict[tuple[str, str], tuple[NewContact, list[Resident]]] = {}
+        for child in children:
+            if child.ref in self._guarded or child.ref in self._guardians:
+                continue
+            cells = {role: columns.get_cell(lines[child.ref], key) for role, key in _PAYER_KEYS.items()}
+            payer, _is_complete = self._parse_guardian(cells, child)
+            if payer and name_key(payer.name) not in child_names:
+                families.setdefault((name_key(payer.name), payer.email.lower()), (payer, []))[1].append(child)
+        for payer, paid_for in families.values():
+            self._propose_payer(payer, paid_for)
+
+    def _is_child(self, ref: int, rate: str) -> bool:
+        """Return whether a person is a minor or, without a date of birth, has a child's rate."""
+        if born_on := self._persons[ref].born_on:
+            return is_minor(born_on, self._today)
+        return bool(_CHILD_RATE.search(normalize(rate)))
+
+    def _propose_payer(self, payer: NewContact, children: Sequence[Resident]) -> None:
+        line = min(self._drafts[child.ref].line for child in children)
+        names = format_list([child.name for child in children])
+        text = _("{payer} (payer): legal guardian of {names}", payer=payer.name, names=names)
+        key = f"guardian:{line}"
+        is_accepted = self._answers.accepts(key)
+        self.proposals.append(ImportProposal(key=key, line=line, text=text, is_accepted=is_accepted, is_guardian=True))
+        if is_accepted:
+            for child in children:
+                self._plan_guardian(child, payer)
+
+    def _parse_guardian(self, cells: Mapping[ColumnRole, str], child: Resident) -> tuple[NewContact | None, bool]:
+        """Return the person in cells such as « Marc LOUVEL (père) 06 12… », and whether nothing else is in them."""
+        text = cells.get(ColumnRole.GUARDIAN, "")
+        email = cells.get(ColumnRole.GUARDIAN_EMAIL) or "".join(_EMAIL.findall(text)[:1])
+        phone = cells.get(ColumnRole.GUARDIAN_PHONE) or "".join(_PHONE.findall(text)[:1])
+        name = " ".join(_RELATION.sub(" ", _PHONE.sub(" ", _EMAIL.sub(" ", text))).split()).strip(" -–,;:/?")
+        if normalize(name).replace("-", " ") in _NO_NAME:
+            return None, False
+        couple = split_couple_line(("full_name",), (name,), ())
+        is_family_first = name_key(name).startswith(name_key(child.last_name))
+        parts = couple.names[0] if couple else split_full_name(name, family_first=is_family_first)
+        if first_name := cells.get(ColumnRole.GUARDIAN_FIRST_NAME):
+            parts = parts._replace(first_name=first_name, last_name=name)
+        details: dict[str, Any] = {}
+        with suppress(UserError):
+            details["email"] = email and check_email(email)
+        with suppress(UserError):
+            details["mobile"] = phone and check_phone(phone, load_territory(self._session).value, child.postcode)
+        guardian = NewContact(
+            civility=parts.civility, first_name=parts.first_name, last_name=parts.last_name, **details
+        )
+        return guardian, couple is None and len(details) == 2
+
+    def _find_person(self, guardian: NewContact, child: Resident) -> int | None:
+        """Return the reference of the adult whom a guardian's name stands for, or None."""
+        if not self._persons_by_name:
+            for person in self._persons.values():
+                if not is_younger_than(AGE_OF_MAJORITY, person.born_on, self._today):
+                    self._persons_by_name[name_key(person.first_name + person.last_name)].append(person)
+        first = guardian.first_name
+        last = guardian.last_name
+        names = (first + last, last + first) if first else (last + child.last_name,)  # « Sophie » alone
+        namesakes = [
+            person
+            for key in dict.fromkeys(map(name_key, names))
+            for person in self._persons_by_name.get(key, ())
+            if person.ref != child.ref and not _is_other_family(guardian, child, person.email, person)
+        ]
+        if len(namesakes) > 1:
+            emails = {child.email, guardian.email} - {""}
+            namesakes = [person for person in namesakes if person.street == child.street or person.email in emails]
+        return namesakes[0].ref if namesakes else None
+
+    def propose_households(self, stated: Iterable[Sequence[int]]) -> None:
+        """Fill ``proposals`` and plan the accepted ones. ``stated`` are the households that the list gives."""
+        for household in stated:
+            self._accepted.join(household)
+            self._probable.join(household)
+        for refs in iter_probable_households([self._persons[ref] for ref in self._member_refs]):
+            self._probable.join(refs)
+        for group in self._probable.list_groups():
+            if lines := [self._drafts[ref].line for ref in group if ref in self._drafts]:
+                self._propose_household(group, min(lines))
+
+    def _propose_household(self, group: frozenset[int], line: int) -> None:
+        persons = sorted((self._persons[ref] for ref in group if ref in self._persons), key=lambda person: person.name)
+        # A brother without a date of birth would pass for the household's adult.
+        others = [
+            person
+            for person in persons
+            if person.ref not in self._ordered_children and person.ref not in self._guardians
+        ]
+        guardians = {
+            minor: guardian
+            for minor in persons
+            if is_younger_than(AGE_OF_MAJORITY, minor.born_on, self._today)
+            and minor.ref not in self._guarded
+            and minor.ref not in self._guardians
+            and (guardian := find_guardian(minor, others, self._today))
+        }
+        if self._accepted.get(min(group)) == group and not guardians:
+            return
+        text = _("One household: {names}", names=format_list([person.name for person in persons]))
+        if guardians:
+            names = format_list(list(dict.fromkeys(guardian.name for guardian in guardians.values())))
+            text = _("{household} (legal guardian: {names})", household=text, names=names)
+        key = f"household:{line}"
+        is_accepted = self._answers.accepts(key)
+        self.proposals.append(ImportProposal(key=key, line=line, text=text, is_accepted=is_accepted))
+        if is_accepted:
+            self._accepted.join(group)
+            self._guardians |= {minor.ref: guardian.ref for minor, guardian in guardians.items()}
+
+    def list_minors_without_guardian(self) -> list[str]:
+        """Return the names of the imported minors who will have no guardian, given the accepted proposals."""
+        return [
+            self._persons[ref].name
+            for ref in self._drafts
+            if ref not in self._guarded
+            and ref not in self._guardians
+            and is_younger_than(AGE_OF_MAJORITY, self._persons[ref].born_on, self._today)
+        ]
+
+    def list_rate_sharers(self, ref: int) -> frozenset[int]:
+        """Return the persons who owe one household rate together with a person, that person included.
+
+        A household that is only proposed counts, so that a payment written on two lines is never doubled.
+        """
+        rate = self._persons[ref].household_rate if ref in self._persons else ""
+        housemates = (other for other in self._probable.get(ref) if other in self._persons)
+        return frozenset(
+            (ref, *(other for other in housemates if rate and self._persons[other].household_rate == rate))
+        )
+
+    def get_new_household(self, ref: int) -> frozenset[int]:
+        """Return the persons of a person's household if the import changes it; else an empty set."""
+        group = self._accepted.get(ref)
+        return frozenset() if group == self._existing.get(ref) else group
+
+    def describe(self, ref: int) -> list[Difference]:
+        """Return the changes to a person's household and guardian, for the preview."""
+        differences = []
+        if group := self.get_new_household(ref):
+            after = self._format_names(group - {ref})
+            before = self._format_names(self._existing.get(ref) - {ref})
+            differences.append(Difference(label=_("Household"), before=before, after=after))
+        if (guardian := self._guardians.get(ref)) is not None:
+            name = self._persons[guardian].name if isinstance(guardian, int) else guardian.name
+            differences.append(Difference(label=_("Legal guardian"), before="", after=name))
+        return differences
+
+    def _format_names(self, refs: Iterable[int]) -> str:
+        names = sorted(self._persons[ref].name for ref in refs if ref in self._persons)
+        return format_list(names) if names else ""
+
+    def write(self, unit: WriteUnit, new_ids: Mapping[int, int]) -> None:
+        """Save the accepted households and the guardians. ``new_ids`` gives the party ids of the new members."""
+        for group in self._accepted.list_groups():
+            if group != self._existing.get(min(group)):
+                group_into_household(unit, [new_ids.get(ref, ref) for ref in group])
+        created: dict[tuple[str, ...], list[tuple[Party, Resident]]] = defaultdict(list)
+        for ref, guardian in self._guardians.items():
+            if isinstance(guardian, int):
+                party = unit.get(Party, new_ids.get(guardian, guardian))
+            else:
+                child = self._persons[ref]
+                # Two « Mme MARTIN » are one person only if their children live together.
+                home = "" if guardian.first_name else guardian.email or child.street or str(ref)
+                party = _find_or_add_guardian(unit, guardian, child, created[name_key(guardian.name), home])
+            if listed := self._listed_guardians.get(ref):
+                party.email = party.email or listed.email
+                if not party.mobile and party.phone != listed.mobile:
+                    party.mobile = listed.mobile
+            set_guardian(unit, new_ids.get(ref, ref), party.id)
+
+
+def _find_or_add_guardian(
+    unit: WriteUnit, guardian: NewContact, child: Resident, namesakes: list[tuple[Party, Resident]]
+) -> Party:
+    """Return the guardian among the ``namesakes`` just created, each with a child, or add one to them."""
+    for party, other_child in namesakes:
+        if not _is_other_family(guardian, child, party.email, other_child):
+            return party
+    values = build_person_values(0, guardian)
+    del values["id"]
+    party = unit.add(Party(**values))
+    namesakes.append((party, child))
+    return party
+
+
+def _is_other_family(guardian: NewContact, child: Resident, email: str, relative: Resident) -> bool:
+    """Return whether a guardian's namesake, who has ``email`` and is or lives with ``relative``, is somebody else."""
+    if not guardian.email or email.lower() in ("", guardian.email.lower()):
+        return False
+    if child.street and relative.street:
+        return name_key(child.street) != name_key(relative.street)
+    return name_key(child.last_name) != name_key(relative.last_name)
+
+
+def format_person_name(draft: MemberImportDraft) -> str:
+    """Return an imported person's name, with the civility if the first name is unknown: « Mme DUVAL »."""
+    return draft.name if draft.values.get("first_name") else f"{draft.values.get('civility', '')} {draft.name}".strip()

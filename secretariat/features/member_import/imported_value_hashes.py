@@ -1,0 +1,68 @@
+"""Remember the values last imported for each member, so that importing them again keeps manual edits.
+
+This covers contacts, domains, additional addresses and the state; the journal covers the record's own fields. Only
+hashes are stored, never names.
+"""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from collections.abc import Iterator, Mapping
+from itertools import starmap
+from typing import Any
+from zlib import crc32
+
+from sqlalchemy import select
+from sqlalchemy.orm import Session
+
+from secretariat.core.text_normalization import normalize
+from secretariat.features.member_import.imported_line_draft import MemberImportDraft
+from secretariat.features.member_import.member_builder import CONTACT_DETAIL_KEYS
+from secretariat.features.members.fields.importable_fields import BY_KEY
+from secretariat.features.members.models import ImportMapping
+from secretariat.features.members.rules.field_definitions import ADDRESS_FACTS
+
+IMPORTED_HASHES_KEY = "said"
+"""Key under which a saved layout stores the hashes, as one string per party id."""
+
+CONTACT_VALUE_KEYS = tuple(
+    key.rpartition(".")[2] for key in BY_KEY if key.startswith("contact.1.") and not key.endswith("name")
+)
+"""Importable fields of a contact, other than the name."""
+
+_HASHED_KEYS = frozenset(("state", "domains", "addresses", "contacts"))
+
+
+def hash_imported_value(*fact: object) -> str:
+    """Return a short hash of the normalized parts, to recognize the same value in a later import."""
+    return f"{crc32(normalize(' '.join(map(str, fact))).encode()):08x}"
+
+
+def hash_draft_values(draft: MemberImportDraft) -> str:
+    """Return the space-separated hashes of a line's tracked values and warnings; empty for most simple lists."""
+    if not draft.warnings and _HASHED_KEYS.isdisjoint(draft.values):
+        return ""
+    return " ".join(
+        (*starmap(hash_imported_value, _iter_tracked_values(draft.values)), *map(hash_imported_value, draft.warnings))
+    )
+
+
+def _iter_tracked_values(values: Mapping[str, Any]) -> Iterator[tuple[object, ...]]:
+    for key in ("state", *(CONTACT_DETAIL_KEYS if values.get("contacts") else ())):
+        if values.get(key):
+            yield key, values[key]
+    yield from (("domains", tag) for tag in values.get("domains", ()))
+    for address in values.get("addresses", ()):
+        yield from ((address.kind, name, getattr(address, name)) for name in ADDRESS_FACTS)
+    for contact in values.get("contacts", ()):
+        yield (contact.name,)
+        yield from ((contact.name, key, value) for key in CONTACT_VALUE_KEYS if (value := getattr(contact, key)))
+
+
+def load_imported_hashes(session: Session) -> dict[int, str]:
+    """Load the hashes of the values last imported with each file layout, by party id."""
+    hashes: dict[int, str] = defaultdict(str)
+    for fields in session.scalars(select(ImportMapping.fields)):
+        for party_id, marks in fields.get(IMPORTED_HASHES_KEY, {}).items():
+            hashes[int(party_id)] += f" {marks}"
+    return hashes

@@ -1,0 +1,300 @@
+"""Find imported lines that repeat an earlier line, or only add a contact to its organisation."""
+
+from __future__ import annotations
+
+from collections import Counter, defaultdict
+from collections.abc import Mapping as Dictionary
+from collections.abc import Sequence
+from dataclasses import dataclass, field, replace
+from itertools import zip_longest
+from typing import Any
+
+from secretariat.core.i18n import _
+from secretariat.core.name_recognition import LEGAL_FORMS
+from secretariat.core.postcode_lookup import matches_any_town
+from secretariat.core.text_normalization import is_same_name, name_key_from_normalized, normalize, split_words
+from secretariat.features.member_import.imported_line_draft import LARGE_VALUE_KEYS, MemberImportDraft
+from secretariat.features.member_import.member_builder import CONTACT_DETAIL_KEYS
+from secretariat.features.member_import.newsletter_answers import NEWSLETTER_KEY
+from secretariat.features.member_import.rows import ImportDuplicateCandidate
+from secretariat.features.members.commands import NewContact
+from secretariat.features.members.fields.importable_fields import KEPT_AS_EXTRA
+from secretariat.features.members.rules.field_definitions import LOCATION, PERSONAL_ID, REGISTRY_ID, list_fields_tagged
+from secretariat.features.members.rules.members import ContactRoleKind, PartyKind, State
+from secretariat.features.members.rules.name_parsing import FullName
+
+# Fields that distinguish two namesakes at the same location, and at any location. An organisation's e-mail is not
+# among the former: it changes more often than a namesake appears next door.
+_IDENTIFIER_KEYS = list_fields_tagged(REGISTRY_ID, PERSONAL_ID)
+DISTINGUISHING_KEYS = {PartyKind.ORGANISATION: _IDENTIFIER_KEYS, PartyKind.PERSON: (*_IDENTIFIER_KEYS, "email")}
+ALL_DISTINGUISHING_KEYS = (*_IDENTIFIER_KEYS, *CONTACT_DETAIL_KEYS, "postcode", "city")
+_STATE_DATE_KEYS = ("state_since", "left_on")  # the first that is filled dates the state
+_PER_CONTACT_KEYS = frozenset((*CONTACT_DETAIL_KEYS, "contacts", NEWSLETTER_KEY, *LARGE_VALUE_KEYS))
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class SuspectedDuplicate:
+    """Explain why a line may be a duplicate. With ``is_repeat``, the line is skipped by default."""
+
+    candidate: ImportDuplicateCandidate
+    reason: str
+    is_repeat: bool = False
+
+
+@dataclass(slots=True)
+class MemberImportMatches:
+    """Hold the match results by draft index. ``folded`` lines were merged into an earlier draft."""
+
+    party_ids: dict[int, int] = field(default_factory=dict)
+    doubts: dict[int, SuspectedDuplicate] = field(default_factory=dict)
+    folded: set[int] = field(default_factory=set)
+    repeated: dict[int, int] = field(default_factory=dict)
+    """Index of the earlier draft that a line repeats."""
+    namesakes: dict[int, int] = field(default_factory=dict)
+    """Index of the earlier organisation of the same name, for lines with no location or registry number."""
+    matched_by_user: set[int] = field(default_factory=set)
+    """Lines that the user once matched to a member although the names differ."""
+
+    def list_unmatched(self, drafts: Sequence[MemberImportDraft]) -> list[int]:
+        """Return the indexes of the valid lines that are not yet matched, flagged or merged."""
+        handled = self.party_ids.keys() | self.doubts.keys() | self.folded
+        return [index for index, draft in enumerate(drafts) if not draft.reasons and index not in handled]
+
+
+def flag_repeated_lines(drafts: Sequence[MemberImportDraft], matches: MemberImportMatches) -> None:
+    """Flag lines that have an earlier line's name and no conflicting details.
+
+    A line that only adds a contact is merged into the earlier one.
+    """
+    names = _build_comparison_names(drafts)
+    times = Counter(names)
+    if len(times) == len(drafts):
+        return
+    by_name: dict[str, list[int]] = defaultdict(list)
+    for index, draft in enumerate(drafts):
+        if draft.reasons or times[names[index]] == 1:
+            continue
+        same = by_name[names[index]]
+        for other in same:
+            first = drafts[other]
+            if first.line == draft.line:  # « M. et Mme DUVAL », split in two
+                continue
+            if _adds_another_contact(draft, first):
+                with first.edit_values(), draft.edit_values():
+                    _merge_contact_line(first, draft)
+                matches.folded.add(index)
+                break
+            if not has_conflicting_values(
+                draft.values, first.values, ALL_DISTINGUISHING_KEYS
+            ) and not _have_different_streets(draft, first):
+                reason = _("This line repeats line {line}.", line=first.line)
+                matches.doubts[index] = SuspectedDuplicate(
+                    candidate=build_line_candidate(first, 100), reason=reason, is_repeat=True
+                )
+                matches.repeated[index] = other
+                _keep_earliest_joining_date(first, draft)
+                break
+        else:
+            if same and draft.kind is PartyKind.ORGANISATION and not _has_location_or_registry_id(draft):
+                matches.namesakes[index] = same[0]
+            same.append(index)
+
+
+def _have_different_streets(draft: MemberImportDraft, first: MemberImportDraft) -> bool:
+    """Return whether two persons have different streets, not merely two spellings of one."""
+    street_words, other_words = (set(split_words(line.values.get("street", ""))) for line in (draft, first))
+    return (
+        draft.kind is PartyKind.PERSON
+        and bool(street_words and other_words)
+        and len(street_words & other_words) * 2 < min(len(street_words), len(other_words))
+    )
+
+
+def _has_location_or_registry_id(draft: MemberImportDraft) -> bool:
+    """Return whether a line has an address or a registry number, which distinguish namesakes."""
+    return any(map(draft.values.get, list_fields_tagged(REGISTRY_ID, LOCATION)))
+
+
+def _build_comparison_names(drafts: Sequence[MemberImportDraft]) -> list[str]:
+    """Return each line's name key, without the legal form if another line uses that shorter name."""
+    names = [draft.match_key for draft in drafts]
+    shorter = {
+        index: name_key_from_normalized("".join(word for word in name.split(" ") if word not in LEGAL_FORMS))
+        for index, name in enumerate([draft.folded_name for draft in drafts])
+        if name.partition(" ")[0] in LEGAL_FORMS or name.rpartition(" ")[2] in LEGAL_FORMS
+    }
+    used_names = set(shorter.values()).intersection(names) if shorter else ()
+    for index, short in shorter.items():
+        names[index] = short if short in used_names else names[index]
+    return names
+
+
+def merge_repeated_draft(first: MemberImportDraft, draft: MemberImportDraft) -> None:
+    """Fill the empty fields of ``first`` from a later line of the same member.
+
+    Conflicting extra values go to the notes. Of two states, and of two answers about the newsletter, the later wins.
+    """
+    first_values = first.values
+    if answer := draft.values.get(NEWSLETTER_KEY):
+        first_values[NEWSLETTER_KEY] = answer.combine(first_values.get(NEWSLETTER_KEY))
+    if _has_later_state(draft, first):
+        for key in ("state", *_STATE_DATE_KEYS):
+            first_values.pop(key, None)
+        first.has_left = False
+    new_extra = draft.values.get(KEPT_AS_EXTRA, {})
+    first_extra = first_values.get(KEPT_AS_EXTRA, {})
+    notes = draft.values.get("notes", "").splitlines()
+    notes += [
+        _("{field}: {value}", field=title, value=text)
+        for title, text in new_extra.items()
+        if first_extra.get(title, text) != text
+    ]
+    if new_extra:
+        first_values[KEPT_AS_EXTRA] = {**new_extra, **first_extra}
+    _append_notes(first_values, notes)
+    for key, value in draft.values.items():
+        if value and not first_values.get(key) and key not in ("name", *FullName._fields):
+            first_values[key] = value
+
+
+def _has_later_state(draft: MemberImportDraft, first: MemberImportDraft) -> bool:
+    """Return whether a line's state replaces that of an earlier line: by their dates, or else by their order."""
+    state = draft.values.get("state")
+    first_state = first.values.get("state")
+    if not state or draft.has_left or first_state in (None, state, State.DECEASED):
+        return False
+    day, first_day = (next(filter(None, map(line.values.get, _STATE_DATE_KEYS)), None) for line in (draft, first))
+    return state is State.DECEASED or not (day and first_day) or day >= first_day
+
+
+def _append_notes(values: dict[str, Any], notes: Sequence[str]) -> None:
+    existing = values.get("notes", "").splitlines()
+    if new_notes := [note for note in notes if note not in existing]:
+        values["notes"] = "\n".join((*existing, *new_notes))
+
+
+def _keep_earliest_joining_date(first: MemberImportDraft, draft: MemberImportDraft) -> None:
+    """Keep the earlier joining date, since a file may hold a member's orders of several years."""
+    current = first.values.get("joined_on")
+    other = draft.values.get("joined_on")
+    if other and (current is None or other < current):
+        first.values["joined_on"] = other
+
+
+def has_conflicting_values(
+    values: Dictionary[str, Any], other: Dictionary[str, Any], keys: Sequence[str], *, by_register: bool = True
+) -> bool:
+    """Return whether two records have different non-empty values for any of ``keys``.
+
+    With ``by_register``, different SIRENs also conflict.
+    """
+    siren = _get_siren(values)
+    other_siren = _get_siren(other)
+    if by_register and siren and other_siren and siren != other_siren:
+        return True
+    return any(
+        (value := values.get(key)) and (other_value := other.get(key)) and not is_same_value(key, value, other_value)
+        for key in keys
+    )
+
+
+def is_same_value(key: str, value: Any, other_value: Any) -> bool:
+    """Return whether two field values are equal, ignoring e-mail case, town spelling and leading zeros.
+
+    Spreadsheets strip the leading zeros of member numbers.
+    """
+    if value == other_value:
+        return True
+    if key == "email":
+        return bool(value.lower() == other_value.lower())
+    if key == "city":
+        return matches_any_town(value, (other_value,))
+    return key == "number" and strip_leading_zeros(value) == strip_leading_zeros(other_value)
+
+
+def is_shortened_name(name: str, other: str) -> bool:
+    """Return whether two names match word by word as prefixes, e.g. « Écume Carto » and « Écume Cartographie »."""
+    pairs = list(zip_longest(name.split(), other.split(), fillvalue=""))
+    return all(
+        min(left, right, key=len) and (left.startswith(right) or right.startswith(left)) for left, right in pairs
+    )
+
+
+def strip_leading_zeros(number: str) -> str:
+    """Return a member number without its leading zeros."""
+    return number.lstrip("0") or number
+
+
+def build_line_candidate(draft: MemberImportDraft, score: int) -> ImportDuplicateCandidate:
+    """Describe an earlier line as a possible duplicate of another line."""
+    return ImportDuplicateCandidate(
+        name=draft.name, place=format_postcode_and_city(draft.values), line=draft.line, score=score
+    )
+
+
+def format_postcode_and_city(values: dict[str, Any]) -> str:
+    """Format the location of an imported line, e.g. « 16000 Angoulême »."""
+    return f"{values.get('postcode', '')} {values.get('city', '')}".strip()
+
+
+def _get_siren(values: Dictionary[str, Any]) -> str:
+    """Return the SIREN, from its own field or from the start of the SIRET."""
+    return values.get("siren") or (values.get("siret") or "")[:9]
+
+
+def _adds_another_contact(draft: MemberImportDraft, first: MemberImportDraft) -> bool:
+    """Return whether a line describes the same organisation as ``first``, with a new contact."""
+    values = draft.values
+    others = first.values
+    if draft.kind is not PartyKind.ORGANISATION or first.kind is not draft.kind or not others.get("contacts"):
+        return False
+    if not _find_new_contacts(draft, first) or has_conflicting_values(values, others, ()):
+        return False
+    if not any(values.get(key) and values.get(key) == others.get(key) for key in ("siret", "ridet")):
+        is_here = values.get("postcode") in (None, "", others.get("postcode"))
+        if not is_here and has_conflicting_values(values, others, ALL_DISTINGUISHING_KEYS):
+            return False
+    return all(
+        is_same_value(key, value, other_value)
+        or (isinstance(value, str) and normalize(value) == normalize(other_value))
+        for key, value in values.items()
+        if key not in _PER_CONTACT_KEYS and key != "name" and (other_value := others.get(key)) and value
+    )
+
+
+def _find_new_contacts(draft: MemberImportDraft, first: MemberImportDraft) -> list[NewContact]:
+    existing_names = [contact.name for contact in first.values["contacts"]]
+    new = draft.values.get("contacts", ())
+    return [contact for contact in new if not any(is_same_name(contact.name, name) for name in existing_names)]
+
+
+def _merge_contact_line(first: MemberImportDraft, draft: MemberImportDraft) -> None:
+    """Add a line's contacts, with its e-mail and phones, to an earlier line, and fill that line's empty fields."""
+    values = draft.values
+    first_values = first.values
+    contacts = _find_new_contacts(draft, first)
+    contact_details = {
+        key: values[key] for key in CONTACT_DETAIL_KEYS if values.get(key) and values[key] != first_values.get(key)
+    }
+    for key, value in contact_details.items():
+        if not getattr(contacts[0], key):
+            contacts[0] = replace(contacts[0], **{key: value})
+    if any(ContactRoleKind.REPRESENTATIVE in contact.roles for contact in first_values["contacts"]):
+        contacts = [
+            replace(contact, roles=tuple(role for role in contact.roles if role is not ContactRoleKind.REPRESENTATIVE))
+            for contact in contacts
+        ]
+    first_values["contacts"] += tuple(contacts)
+    new_extra = values.get(KEPT_AS_EXTRA, {})
+    first_extra = first_values.get(KEPT_AS_EXTRA, {})
+    first_values[KEPT_AS_EXTRA] = {**new_extra, **first_extra}
+    notes = values.get("notes", "").splitlines()
+    for title, text in new_extra.items():
+        if first_extra.get(title, text) != text:
+            notes.append(_("{field}: {value}", field=f"{contacts[0].name} – {title}", value=text))
+    _append_notes(first_values, notes)
+    for key, value in values.items():
+        if key not in _PER_CONTACT_KEYS:
+            first_values.setdefault(key, value)
+    draft.add_warning(_("Another contact of “{name}” (line {line}).", name=first.name, line=first.line))
+    draft.done = _("Contact added")

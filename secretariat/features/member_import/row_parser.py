@@ -1,0 +1,556 @@
+"""Parse each imported line into a member draft. Invalid cells are reported and kept in the notes."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Callable, Collection, Container, Iterator, Sequence
+from dataclasses import replace
+from datetime import date, timedelta
+from itertools import chain, repeat, starmap
+from typing import Any, Literal
+
+from secretariat.core.date_parsing import DateTense, InvalidDateError, add_months, parse_date
+from secretariat.core.errors import UserError
+from secretariat.core.i18n import N_, _
+from secretariat.core.locale_formatting import format_short_date
+from secretariat.core.member_kind import MemberKind
+from secretariat.core.progress import Progress
+from secretariat.core.text_normalization import collapse_spaces, name_key, normalize
+from secretariat.features.association.rules import Territory
+from secretariat.features.member_import.column_mapping import MemberColumnMapping, get_column_title
+from secretariat.features.member_import.couples import WHOLE_NAME_KEYS, split_couple_line
+from secretariat.features.member_import.imported_line_draft import (
+    LARGE_VALUE_KEYS,
+    MemberImportDraft,
+    assign_name_keys,
+)
+from secretariat.features.member_import.member_builder import (
+    ImportColumnSummary,
+    assemble_member_draft,
+)
+from secretariat.features.member_import.non_member_lines import ImportLineClassifier
+from secretariat.features.members.fields.cell_parsers import (
+    CLEAN_COLUMN_CHECKS,
+    CellParser,
+    has_month_first,
+    parse_column,
+    parse_email_cell,
+    swap_month_and_day,
+)
+from secretariat.features.members.fields.enum_parsing import STATUS_HEADERS, infer_state_from_cell
+from secretariat.features.members.fields.importable_fields import (
+    ADDRESS,
+    BY_KEY,
+    KEPT_AS_EXTRA,
+    MATCHED_FIELDS,
+    MemberImportField,
+    MultiColumnMode,
+    get_base_field,
+)
+from secretariat.features.members.rules.extra_fields import SECOND_EMAIL
+from secretariat.features.members.rules.members import PartyKind, State
+from secretariat.features.members.rules.name_parsing import is_column_family_first
+from secretariat.formats.header_detection import split_header_words
+from secretariat.formats.table_reader import ParsedTable, Row
+from secretariat.importing.cells import (
+    DITTO_MARKS,
+    SAMPLE_ROW_COUNT,
+    are_mixed_names,
+    choose_phone_key,
+    is_house_number,
+)
+from secretariat.importing.header_words import ORGANISATION_WORDS
+from secretariat.importing.headers import find_header_year, find_label_columns, get_vocabulary, normalize_header
+
+REPORT_EVERY = 500
+_NO_DATES = frozenset(
+    (
+        "0001-01-01",
+        "0000-00-00",
+        "00/00/0000",
+        "01/01/0001",
+        "-",
+        "--",
+        "/",
+        "?",
+        "??",
+        "n/a",
+        "na",
+        "nc",
+        "n.c.",
+        "0/0/00",
+    )
+)
+_YEAR = re.compile(r"(?:19|20)\d\d", re.ASCII)
+_MONTH = re.compile(r"([^\W\d_]{3,})\.?(?: ((?:19|20)\d\d)|-(\d\d))")  # « mars 2013 »; Excel shows « janv-15 »
+_NUMBERED_MONTH = re.compile(r"(0?[1-9]|1[0-2])[/.-]((?:19|20)\d\d)", re.ASCII)
+_SEVERAL = re.compile(r"\s*(?::::|[;,\n|]|\s(?:/|-|ou|et)\s|(?<=\.\w\w)\s(?=\S+@)|(?<=\.\w{3})\s(?=\S+@))\s*")
+_SERIAL_DATE_YEAR = 1905  # a spreadsheet reads « 2013 » in a date column as a day of 1905
+_NOTHING = (
+    "-",
+    "--",
+    "---",
+    "–",
+    "—",
+    "/",
+    ".",
+    "?",
+    "??",
+    "???",
+    "n/a",
+    "néant",
+    "aucun",
+    "aucune",
+    "sans objet",
+    "à définir",
+    "à compléter",
+)
+_OWN_RECORD_KEYS = frozenset(("number", *(key for key in BY_KEY if BY_KEY[key].group is ADDRESS)))
+_PLACEHOLDERS = frozenset(
+    (*DITTO_MARKS, *(write(word) for word in _NOTHING for write in (str, str.upper, str.capitalize)))
+)
+
+
+class MemberRowParser:
+    """Parse the lines of a table with a column mapping, caching repeated cells for speed."""
+
+    def __init__(
+        self,
+        table: ParsedTable,
+        mapping: MemberColumnMapping,
+        *,
+        today: date,
+        territory: Territory,
+        members: Container[int] = (),
+        names: Container[str] = (),
+        member_kind: MemberKind = MemberKind.BOTH,
+        splits: Callable[[MemberImportDraft], bool] | None = None,
+    ) -> None:
+        """Prepare the column parsers.
+
+        The line numbers in ``members``, and lines with a name key in ``names``, count as members whatever they look
+        like. ``splits`` tells whether a line that names two people is split; without it, none is looked for.
+        """
+        self._table = table
+        self._splits = splits
+        has_only_persons = member_kind is MemberKind.PERSONS
+        self._today = today
+        self.column_warnings: list[str] = []
+        """Warnings that concern whole columns."""
+        self._partial_date_keys: set[str] = set()
+        self._is_caledonian = territory is Territory.CALEDONIE
+        self._territory: Literal["metropole", "caledonie"] = territory.value
+        self._columns = [self._build_column_spec(index, key) for index, key in _order_columns(table, mapping)]
+        keys = [key for _index, key, *_rest in self._columns]
+        self._label_columns = find_label_columns(table.headers)
+        self._sorts_phones = keys.count("phone") > 1 or ("phone" in keys and bool(self._label_columns))
+        self._is_one_to_one = len(set(keys)) == len(keys) and KEPT_AS_EXTRA not in keys and not self._sorts_phones
+        self._titles = [mapping.get_extra_field_name(table, index) for index in range(len(mapping.keys))]
+        self._address_groups = _group_address_columns(mapping.keys)
+        self._mapping = mapping
+        self._members = members
+        self._sections = ImportLineClassifier(table, mapping, members, names, has_only_persons=has_only_persons)
+        self._summary = ImportColumnSummary.from_keys(
+            mapping.keys, _iter_family_first_keys(table, mapping), _infer_departure_state(table, mapping)
+        )
+        self._summary = replace(self._summary, has_only_persons=has_only_persons)
+        if "name" in keys and not (self._summary.has_people or self._summary.has_kind or has_only_persons):
+            index = mapping.keys.index("name")
+            name_cells = [row.cells[index] for row in table.rows[:SAMPLE_ROW_COUNT] if row.cells[index]]
+            is_neutral = ORGANISATION_WORDS.isdisjoint(split_header_words(table.headers[index]))
+            self._summary = replace(self._summary, is_mixed=is_neutral and are_mixed_names(name_cells))
+        is_of_firms = "name" in keys and "function" in keys and not _OWN_RECORD_KEYS.isdisjoint(keys)
+        self._firm_column = mapping.keys.index("name") if is_of_firms else None
+        year = find_header_year(table.headers[mapping.keys.index("headcount")]) if "headcount" in keys else 0
+        self._counted_on = date(year, 12, 31) if 0 < year < today.year else None  # « Effectif 2019 »
+        if "born_on" in keys and "name" in keys and "first_name" in mapping.keys[: mapping.keys.index("name")]:
+            self.column_warnings.append(
+                _(
+                    "People with an organisation in the column “{column}” are imported as its contacts. If they are "
+                    "members themselves, choose “Other information” for this column.",
+                    column=get_column_title(table, mapping.keys.index("name")),
+                )
+            )
+        # A « Statut » column that mixes categories and states is not mapped to the state; check it cell by cell.
+        titles = [
+            (index, table.headers[index])
+            for index, key in enumerate(mapping.keys)
+            if key in ("category", KEPT_AS_EXTRA)
+        ]
+        self._status_columns = [index for index, title in titles if infer_state_from_cell(title, "oui")]
+        self._status_columns += [index for index, title in titles if normalize_header(title) in STATUS_HEADERS]
+        if any("retrait" in normalize_header(title) for title in table.headers):  # then « Actif » means employed
+            self._status_columns = [
+                index for index in self._status_columns if normalize_header(table.headers[index]) != "actif"
+            ]
+
+    def iter_drafts(self, progress: Progress | None = None) -> Iterator[MemberImportDraft]:
+        """Yield a member draft for each line of the table. Raises if ``progress`` is cancelled."""
+        rows = self._table.rows
+        assign_section = self._sections.classify
+        above: tuple[str, ...] = ()
+        for start in range(0, len(rows), REPORT_EVERY):
+            if progress is not None:
+                progress.update(start, len(rows), _("Reading the lines"))
+            written = rows[start : start + REPORT_EVERY]
+            block = list(written)
+            if self._firm_column is not None:
+                block = list(self._fill_down_organisation(block, above))
+            if not _PLACEHOLDERS.isdisjoint(chain.from_iterable(row.cells for row in block)):
+                for index, row in enumerate(block):
+                    block[index] = Row(
+                        row.line, self._resolve_placeholders(row.cells, block[index - 1].cells if index else above)
+                    )
+            above = block[-1].cells
+            drafts = list(self._parse_block(block) if self._is_one_to_one else starmap(self._parse_row, block))
+            assign_name_keys(drafts)
+            for offset, (draft, (line, cells)) in enumerate(zip(drafts, block, strict=True)):
+                draft.row = start + offset
+                if cells != written[offset].cells:
+                    draft.cells = cells
+                if not draft.name and line in self._members:
+                    draft.convert_contact_to_member()
+                elif draft.may_be_member and _is_individual_member(draft.values):
+                    draft.convert_contact_to_member()
+                    draft.add_warning(_("No organisation is given. This person is an individual member."))
+                if self._counted_on and "headcount" in draft.values:
+                    draft.values.setdefault("headcount_on", self._counted_on)
+                for index in self._status_columns:
+                    self._apply_status_cell(draft, index, cells[index])
+                assign_section(draft, cells)
+                if self._splits is not None and draft.kind is PartyKind.PERSON and not draft.reasons:
+                    draft.couple = split_couple_line(self._mapping.keys, cells, self._summary.family_first)
+                    if draft.couple is not None and self._splits(draft):
+                        yield from self._iter_couple_drafts(draft)
+                        continue
+                yield draft
+
+    def _iter_couple_drafts(self, whole: MemberImportDraft) -> Iterator[MemberImportDraft]:
+        """Yield a draft for each of the two people that a line names."""
+        couple = whole.couple
+        assert couple is not None
+        for position, (name, cells) in enumerate(zip(couple.names, couple.cells, strict=True)):
+            draft = self._parse_row(whole.line, cells)
+            draft.row = whole.row
+            draft.cells = cells
+            draft.couple = couple
+            draft.is_second = position == 1
+            draft.values |= {"civility": name.civility, "first_name": name.first_name, "last_name": name.last_name}
+            draft.set_name(f"{name.first_name} {name.last_name}".strip())
+            for key, cell in couple.unassigned:
+                draft.add_note(BY_KEY[key].label, cell)
+                draft.add_warning(
+                    _("{field}: the list gives one for two people. It is kept in the notes.", field=BY_KEY[key].label)
+                )
+            for index in self._status_columns:
+                self._apply_status_cell(draft, index, cells[index])
+            if whole.section:
+                self._sections.put_under_title(draft)
+            yield draft
+
+    def _fill_down_organisation(self, rows: Sequence[Row], above: tuple[str, ...]) -> Iterator[Row]:
+        """Copy an organisation's name to the lines of its employees below it.
+
+        Such a line has a function but no number, no address and no e-mail at another domain.
+        """
+        index = self._firm_column or 0
+        keys = self._mapping.keys
+        for line, cells in rows:
+            filled_keys = {key for key, cell in zip(keys, cells, strict=True) if cell}
+            is_employed = {"last_name", "function"} <= filled_keys and not filled_keys & _OWN_RECORD_KEYS
+            is_below = is_employed and above and above[index] not in ("", *_PLACEHOLDERS) and not cells[index]
+            is_below = is_below and _extract_email_domains(cells) <= _extract_email_domains(above) | {
+                name_key(above[index])
+            }
+            above = (*cells[:index], above[index], *cells[index + 1 :]) if is_below else cells
+            yield Row(line, above)
+
+    def _apply_status_cell(self, draft: MemberImportDraft, index: int, cell: str) -> None:
+        title = self._table.headers[index]
+        if (state := infer_state_from_cell(title, cell)) is None:
+            return
+        if self._mapping.keys[index] == "category":
+            draft.values.pop("category", None)
+        if state_label := draft.set_inferred_state(state):
+            draft.add_warning(
+                _(
+                    "The list says “{remark}”, so a new member gets the status “{state}”.",
+                    remark=f"{title} {cell}",
+                    state=state_label,
+                )
+            )
+
+    def _resolve_placeholders(self, cells: tuple[str, ...], above: tuple[str, ...]) -> tuple[str, ...]:
+        """Replace « idem » with the cell above (for a street, the whole address), and blank cells such as « - »."""
+        same = {index for index, cell in enumerate(cells) if cell in DITTO_MARKS} if above else set()
+        if any(self._mapping.keys[index] == "street" for index in same):
+            same |= {
+                index
+                for index, key in enumerate(self._mapping.keys)
+                if key and BY_KEY[key].group is ADDRESS and not cells[index]
+            }
+        parsed_flags = (key in BY_KEY and key not in LARGE_VALUE_KEYS for key in self._mapping.keys)
+        return tuple(
+            above[index]
+            if index in same
+            else ""
+            if is_parsed and cell in _PLACEHOLDERS and cell not in DITTO_MARKS
+            else cell
+            for index, (cell, is_parsed) in enumerate(zip(cells, parsed_flags, strict=True))
+        )
+
+    def _parse_block(self, rows: Sequence[Row]) -> Iterator[MemberImportDraft]:
+        """Parse rows column by column, when each column has its own field. Rows with errors are parsed singly."""
+        cells_by_column = list(zip(*(row.cells for row in rows), strict=True))
+        keys: list[str] = []
+        columns: list[list[Any]] = []
+        invalid_indexes: set[int] = set()
+        for index, key, read, _several, cache in self._columns:
+            cells = cells_by_column[index]
+            if any(cells):
+                keys.append(key)
+                columns.append(parse_column(cells, read, cache, invalid_indexes))
+        if not keys:
+            yield from (self._parse_row(line, cells) for line, cells in rows)
+            return
+        is_full = all(all(values) or ("" not in values and None not in values) for values in columns)
+        territory = self._territory
+        today = self._today
+        summary = self._summary
+        lines = map(dict, map(zip, repeat(keys), zip(*columns, strict=True)))
+        for index, ((line, cells), values) in enumerate(zip(rows, lines, strict=True)):
+            if index in invalid_indexes:
+                yield self._parse_row(line, cells)
+                continue
+            draft = MemberImportDraft(
+                line, values if is_full else {k: v for k, v in values.items() if v is not None and v != ""}
+            )
+            assemble_member_draft(draft, territory, today, summary)
+            yield draft
+
+    def _parse_row(self, line: int, cells: Sequence[str]) -> MemberImportDraft:
+        values: dict[str, Any] = {}
+        draft = MemberImportDraft(line, values)
+        skipped_columns = self._note_additional_addresses(draft, cells) if self._address_groups else ()
+        phones: list[tuple[str, str]] = []
+        for index, key, read, several, cache in self._columns:
+            cell = cells[index]
+            if not cell or index in skipped_columns:
+                continue
+            if cache is not None and cell in cache:
+                value = cache[cell]
+            else:
+                try:
+                    value = read(cell)
+                except UserError as error:
+                    several_value = self._extract_valid_part(draft, key, cell)
+                    if several_value is None:
+                        self._handle_invalid_cell(draft, key, cell, error)
+                    elif values.setdefault(key, several_value) != several_value and key == "email":
+                        _keep_other_email(draft, values[key], several_value)
+                    continue
+                if cache is not None:
+                    cache[cell] = value
+            if value is None or value == "":
+                continue
+            if several is MultiColumnMode.JOINED:
+                self._join(draft, index, key, value)
+            elif key == "phone" and self._sorts_phones:
+                phones.append((cells[self._label_columns[index]] if index in self._label_columns else "", cell))
+            elif key not in values:
+                values[key] = value
+            elif key == "email":
+                _keep_other_email(draft, values[key], value)
+            elif values[key] != value:
+                draft.keep_in_notes(key, cell)
+        _sort_phones(draft, phones)
+        assemble_member_draft(draft, self._territory, self._today, self._summary)
+        return draft
+
+    def _note_additional_addresses(self, draft: MemberImportDraft, cells: Sequence[str]) -> Collection[int]:
+        """Keep a line's addresses after the first in the notes, and return their column indexes."""
+        filled = [group for group in self._address_groups if any(cells[index] for index in group)]
+        for group in filled[1:]:
+            address = " ".join(cells[index] for index in group if cells[index])
+            if normalize(address) != normalize(" ".join(cells[index] for index in filled[0] if cells[index])):
+                draft.keep_in_notes("street", address)
+        return {index for group in filled[1:] for index in group}
+
+    def _join(self, draft: MemberImportDraft, index: int, key: str, value: Any) -> None:
+        values = draft.values
+        if key == KEPT_AS_EXTRA:
+            values.setdefault(key, {})[self._titles[index]] = value
+        elif key == "notes":
+            values[key] = f"{values[key]}\n{value}" if key in values else value
+        elif key == "domains":
+            values[key] = values.get(key, ()) + value
+        else:
+            values[key] = f"{values[key]} {value}" if key in values else value
+
+    def _extract_valid_part(self, draft: MemberImportDraft, key: str, cell: str) -> Any:
+        """Return the valid part of a cell, or the first of several e-mails, keeping the rest in the notes."""
+        parts = [part for part in _SEVERAL.split(cell) if part]
+        field = get_base_field(key)
+        if field.key != "email" or cell.count("@") < 2:
+            try:
+                value = field.read(part) if (part := field.extract_usable_part(cell)) else None
+            except UserError:
+                return None
+            if value is not None:
+                draft.keep_in_notes(key, cell)
+            return value
+        first_email = None
+        for part in parts:
+            try:
+                address = parse_email_cell(part)
+            except UserError as error:
+                draft.report_invalid_cell(key, part, error)
+                continue
+            if first_email is None:
+                first_email = address
+            elif key == "email":
+                _keep_other_email(draft, first_email, address)
+            else:
+                draft.keep_in_notes(key, address)
+        return first_email
+
+    def _handle_invalid_cell(self, draft: MemberImportDraft, key: str, cell: str, error: UserError) -> None:
+        if day := self._parse_partial_date(key, cell):
+            draft.values[key] = day
+            if key not in self._partial_date_keys:  # warn once, so as not to bury the other warnings
+                self._partial_date_keys.add(key)
+                message = N_("{field}: years are converted to dates. For example, “{year}” becomes {day}.")
+                self.column_warnings.append(_(message, field=BY_KEY[key].label, year=cell, day=format_short_date(day)))
+            if not cell.isdecimal():
+                draft.keep_in_notes(key, cell)
+        else:
+            draft.report_invalid_cell(key, cell, error)
+
+    def _parse_partial_date(self, key: str, cell: str) -> date | None:
+        """Return the date that a year, or a month and year, stands for in this field, or None."""
+        field = BY_KEY[key]
+        if field.day is None or field.tense is None:
+            return None
+        if _YEAR.fullmatch(cell):
+            return date(int(cell), *field.day)
+        if not (month := _MONTH.fullmatch(cell) or _NUMBERED_MONTH.fullmatch(cell)):
+            return None
+        year = int(month[2] or 0) or self._today.year - (self._today.year - int(month[3])) % 100
+        try:
+            first = parse_date(f"1 {month[1]} {year}", field.tense, self._today, require_year=True)
+        except InvalidDateError:
+            return None
+        return first if field.day == (1, 1) else add_months(first, 1) - timedelta(days=1)
+
+    def _build_column_spec(
+        self, index: int, key: str
+    ) -> tuple[int, str, CellParser, MultiColumnMode, dict[str, Any] | None]:
+        read = self._get_parser(get_base_field(key), index)
+        # No cache for fields whose cells are mostly clean: parsing is as fast as a lookup.
+        return (
+            index,
+            key,
+            read,
+            BY_KEY[key].several,
+            None if read in CLEAN_COLUMN_CHECKS or key in LARGE_VALUE_KEYS else {},
+        )
+
+    def _get_parser(self, field: MemberImportField, index: int) -> CellParser:
+        if (tense := field.tense) is not None:
+            if index in self._table.first_filled and has_month_first(row.cells[index] for row in self._table.rows):
+                title = get_column_title(self._table, index)
+                self.column_warnings.append(
+                    _("In the column “{column}”, the month comes before the day.", column=title)
+                )
+                return lambda cell: self._parse_date_cell(swap_month_and_day(cell), tense)
+            return lambda cell: self._parse_date_cell(cell, tense)
+        return collapse_spaces if field.key == "departement" and self._is_caledonian else field.read
+
+    def _parse_date_cell(self, cell: str, tense: DateTense) -> date | None:
+        if cell.lower() in _NO_DATES or cell.startswith(("0001-01-01", "0000-00-00")):
+            return None
+        if _YEAR.fullmatch(cell):
+            raise InvalidDateError(N_("“{text}” is a year. Enter a full date, for example 05/11/2026."), text=cell)
+        day = parse_date(cell, tense, self._today, require_year=True)
+        if day.year == _SERIAL_DATE_YEAR and tense is DateTense.ENTRY:
+            year = str((day - date(1899, 12, 30)).days)
+            raise InvalidDateError(N_("“{text}” is a year. Enter a full date, for example 05/11/2026."), text=year)
+        return day
+
+
+def _keep_other_email(draft: MemberImportDraft, first: str, address: str) -> None:
+    """Keep a line's second e-mail address in its field, and any further one in the notes."""
+    if address.lower() == first.lower():
+        return
+    if draft.values.setdefault(KEPT_AS_EXTRA, {}).setdefault(SECOND_EMAIL.name, address) != address:
+        draft.keep_in_notes("email", address)
+
+
+def _sort_phones(draft: MemberImportDraft, phones: Sequence[tuple[str, str]]) -> None:
+    """Store each ``(label, number)`` as the mobile or the telephone, in the other field if its own is taken."""
+    values = draft.values
+    others = []
+    for label, number in phones:
+        key = choose_phone_key(number, label)
+        if key == "fax":
+            draft.add_note(label, number)
+        elif values.setdefault(key, number) != number:
+            others.append(number)
+    for number in others:
+        if values.setdefault("mobile" if "phone" in values else "phone", number) != number:
+            draft.keep_in_notes("phone", number)
+
+
+def _extract_email_domains(cells: Sequence[str]) -> set[str]:
+    """Return the domain names of a line's e-mails, e.g. « acier » for « eva@acier.fr »."""
+    return {name_key(cell.rpartition("@")[2].rpartition(".")[0]) for cell in cells if "@" in cell}
+
+
+def _is_individual_member(values: dict[str, Any]) -> bool:
+    """Return whether a line without an organisation has one full name, a number or street, and no company data."""
+    first, *others = values["contacts"]
+    is_named = bool(first.first_name and first.last_name) and not others
+    return is_named and bool(values.keys() & {"number", "street"}) and not values.keys() & {"siret", "headcount"}
+
+
+def _infer_departure_state(table: ParsedTable, mapping: MemberColumnMapping) -> State:
+    """Return struck off or resigned, according to the header of the leaving date column."""
+    header = normalize_header(table.headers[mapping.keys.index("left_on")]) if "left_on" in mapping.keys else ""
+    return State.STRUCK_OFF if "radi" in header else State.RESIGNED
+
+
+def _iter_family_first_keys(table: ParsedTable, mapping: MemberColumnMapping) -> Iterator[str]:
+    """Yield the keys of the full-name columns that begin with the family name."""
+    for index, key in enumerate(mapping.keys):
+        if key in WHOLE_NAME_KEYS or (key.startswith("contact.") and key.endswith(".name")):
+            cells = (row.cells[index] for row in table.rows[:SAMPLE_ROW_COUNT])
+            if is_column_family_first(cells, default=key == "listed_name"):
+                yield key
+
+
+def _group_address_columns(keys: Sequence[str]) -> list[list[int]]:
+    """Return the column indexes of each address if there are several. A street after a town starts a new one."""
+    groups: list[list[int]] = [[]]
+    for index, key in enumerate(keys):
+        if key and BY_KEY[key].group is ADDRESS:
+            group_keys = {keys[column] for column in groups[-1]}
+            if key == "street" and "street" in group_keys and group_keys & {"postcode", "city"}:
+                groups.append([])
+            groups[-1].append(index)
+    return groups if len(groups) > 1 else []
+
+
+def _order_columns(table: ParsedTable, mapping: MemberColumnMapping) -> list[tuple[int, str]]:
+    """Return ``(column index, field key)`` pairs, best header first among the columns of one field."""
+    readings = get_vocabulary(MATCHED_FIELDS).exact
+
+    def rank(index: int, key: str) -> tuple[int, int]:
+        if key == "street" and index in table.first_filled and is_house_number(table.first_filled[index].cells[index]):
+            return -1, index
+        if BY_KEY[key].several is not MultiColumnMode.FILLED:
+            return 0, index
+        known = readings.get(normalize_header(table.headers[index]), ())
+        return next((reading.position for reading in known if reading.field.key == key), 999), index
+
+    pairs = [(index, key) for index, key in enumerate(mapping.keys) if key in BY_KEY]
+    return sorted(pairs, key=lambda pair: rank(*pair))

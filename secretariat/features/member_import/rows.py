@@ -1,0 +1,381 @@
+"""Define the preview report of a member import and the command that runs it."""
+
+from __future__ import annotations
+
+import enum
+from collections.abc import Callable, Sequence
+from collections.abc import Mapping as Dictionary
+from dataclasses import dataclass, field
+from datetime import date, timedelta
+from decimal import Decimal
+from pathlib import Path
+from typing import overload
+
+from secretariat.core.i18n import N_, _
+from secretariat.core.member_kind import MemberKind
+from secretariat.features.member_import.column_mapping import MemberColumnMapping, detect_column_mapping
+from secretariat.formats.table_reader import ParsedTable
+from secretariat.formats.table_writer import write_table
+from secretariat.importing.values import ValueAnswers, ValueQuestion
+
+
+class LineStatus(enum.StrEnum):
+    NEW = "new"
+    CHANGED = "changed"
+    UNCHANGED = "unchanged"
+    DOUBTFUL = "doubtful"
+    REFUSED = "refused"
+
+
+STATUS_LABELS: Dictionary[LineStatus, str] = {
+    LineStatus.NEW: N_("New"),
+    LineStatus.CHANGED: N_("Changed"),
+    LineStatus.UNCHANGED: N_("Unchanged"),
+    LineStatus.DOUBTFUL: N_("Possible duplicates"),
+    LineStatus.REFUSED: N_("Refused"),
+}
+
+
+class MemberImportAction(enum.StrEnum):
+    """Enumerate the actions for a line, chiefly for a possible duplicate."""
+
+    CREATE = "create"
+    MERGE = "merge"
+    SKIP = "skip"
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class MemberImportSource:
+    """Hold a parsed file. ``digest`` hashes its bytes; ``was_imported`` means the same bytes came before."""
+
+    file_name: str
+    digest: str
+    table: ParsedTable
+    mapping: MemberColumnMapping
+    was_imported: bool = False
+    custom_fields: tuple[str, ...] = ()
+    """Titles of the custom fields to which a column can be mapped."""
+    member_kind: MemberKind = MemberKind.BOTH
+    rate_names: tuple[str, ...] = ()
+    has_own_rates: bool = True
+    """False for a new association that has only the default category, so that the list's categories are its rates."""
+    currency: str = "EUR"
+
+    def detect_mapping(self) -> MemberColumnMapping:
+        """Detect the field of each column, as suits the association's kind of members."""
+        rate_names = self.rate_names if self.has_own_rates else ()
+        return detect_column_mapping(self.table, self.custom_fields, self.member_kind, rate_names)
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class RateAnswer:
+    """Say what an unknown rate is: the existing rate ``name`` or, with an ``amount``, a new rate of that name."""
+
+    name: str
+    amount: Decimal | None = None
+    is_per_household: bool = False
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class RateQuestion:
+    """Hold a rate that ``count`` lines name and that the association does not have, or such an activity.
+
+    ``proposed_amount`` is what most of those lines are asked.
+    """
+
+    name: str
+    count: int
+    answer: RateAnswer | None = None
+    proposed_amount: Decimal | None = None
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class ImportProposal:
+    """Offer to make a household, to name a guardian, or to split a line into two people. ``text`` is translated."""
+
+    key: str
+    line: int
+    text: str
+    is_accepted: bool
+    is_guardian: bool = False
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class ListedPaymentsSummary:
+    """Sum up the new payments of a list. ``detail`` gives their total and the headers of their ``columns``."""
+
+    count: int = 0
+    question: str = ""
+    detail: str = ""
+    has_undated: bool = False
+    has_order_changes: bool = False
+    """Whether online orders have something to record, such as a refund, even if no member changes."""
+    columns: frozenset[int] = frozenset()
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class ListedSeasonSummary:
+    """Sum up what a list does to the dues of the season ``label``, which is empty for an association without dues.
+
+    Attributes:
+        choices: The labels of the seasons that the list may be for, by starting year; empty if there is no doubt.
+        lowered_count: How many amounts are below the price, and so become discounts.
+        protected_changes: One sentence for each called, invoiced or paid due that differs from the list.
+        left_out_count: How many lines have a payment that is not imported.
+    """
+
+    label: str = ""
+    choices: Dictionary[int, str] = field(default_factory=dict)
+    amount_column: int | None = None
+    lowered_count: int = 0
+    protected_changes: tuple[str, ...] = ()
+    left_out_count: int = 0
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class ImportAnswers:
+    """Hold the user's answers about a whole list."""
+
+    rates: Dictionary[str, RateAnswer] = field(default_factory=dict)
+    """Answers by the unknown name, as the list writes it."""
+    proposals: Dictionary[str, bool] = field(default_factory=dict)
+    """Whether each proposal is accepted, by its key. The others follow ``accepts_all``."""
+    accepts_all: bool = False
+    paid_on: date | None = None
+    """Date of the payments that the list does not date; today by default."""
+    values: ValueAnswers = field(default_factory=dict)
+    activities: Dictionary[str, RateAnswer] = field(default_factory=dict)
+    year: int | None = None
+    """Starting year of the season that the user named, for which all are enrolled; None means the running one."""
+    has_lasting_discounts: bool = False
+    """Whether an amount below the price becomes a discount for every season, rather than for this one."""
+    changes_protected_dues: bool = False
+    """Whether dues that were called, invoiced or paid follow the list too."""
+
+    def accepts(self, key: str) -> bool:
+        return self.proposals.get(key, self.accepts_all)
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Difference:
+    """Hold the displayed old and new values of one member field. ``label`` is translated."""
+
+    label: str
+    before: str
+    after: str
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class ImportDuplicateCandidate:
+    """Describe the member (``party_id``) or other line (``line``) that a line may duplicate; ``score`` <= 100."""
+
+    name: str
+    place: str
+    number: str = ""
+    party_id: int | None = None
+    line: int = 0
+    score: int = 0
+    evidence: tuple[tuple[bool, str], ...] = ()
+    """``(is equal, description)`` for each identifying field that both the line and the member have."""
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class ImportLine:
+    """Describe the effect of one line of the file. ``reasons`` and ``warnings`` are translated sentences.
+
+    ``choice`` is the action, asked of the user only for possible duplicates. ``done`` describes the handling of a line
+    that is not a member of its own. ``compare`` computes the differences lazily, since few are viewed.
+    """
+
+    line: int
+    name: str
+    place: str
+    status: LineStatus
+    reasons: tuple[str, ...] = ()
+    warnings: tuple[str, ...] = ()
+    compare: Callable[[], Sequence[Difference]] = tuple
+    twin: ImportDuplicateCandidate | None = None
+    choice: MemberImportAction = MemberImportAction.CREATE
+    done: str = ""
+    needs_choice: bool = False
+    """Whether the line is a possible duplicate on which the user has not decided yet."""
+    is_held: bool = False
+    """Whether a manual edit overrides one of the line's values, unless ``MERGE`` is chosen."""
+    may_be_member: bool = False
+    """Whether the line is rejected but creates a member if ``CREATE`` is chosen."""
+    is_second: bool = False
+    """Whether this is the second person of a line that was split."""
+
+    @property
+    def key(self) -> int:
+        """Return the key of the line's choice: its number, negated for the second person of a line."""
+        return -self.line if self.is_second else self.line
+
+    @property
+    def is_new(self) -> bool:
+        """Return whether importing the line creates a member."""
+        return self.status in (LineStatus.NEW, LineStatus.DOUBTFUL) and self.choice is MemberImportAction.CREATE
+
+    @property
+    def is_written(self) -> bool:
+        """Return whether importing the line creates or changes a member."""
+        is_importable = self.status in (LineStatus.NEW, LineStatus.CHANGED, LineStatus.DOUBTFUL)
+        return is_importable and self.choice is not MemberImportAction.SKIP
+
+    @property
+    def differences(self) -> Sequence[Difference]:
+        """Return the changed fields of an existing member, or all fields of a new one."""
+        return self.compare() if self.is_written else ()
+
+    @property
+    def changes(self) -> list[str]:
+        """Return the differences as text, replacements first, with the old value for an existing member."""
+        return [
+            _(
+                "{field}: {value}",
+                field=difference.label,
+                value=difference.after if self.is_new else f"{difference.before or '—'} → {difference.after}",
+            )
+            for difference in sorted(self.differences, key=lambda difference: not difference.before)
+        ]
+
+    @property
+    def summary(self) -> str:
+        """Return the line's reasons, changes and warnings as one text."""
+        reasons = self.reasons if self.status in (LineStatus.REFUSED, LineStatus.DOUBTFUL) else ()
+        details = (*self.warnings, *self.changes) if self.is_new else (*self.changes, *self.warnings)
+        return " · ".join((*reasons, *details))
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class ImportReport:
+    """Hold the outcome of every line in file order, and ``notes`` on the whole file.
+
+    ``payments`` sums up what the list says was paid, whether or not it is recorded. ``new_fields`` names the custom
+    fields that are created. ``counts`` are by status, regardless of choices on possible duplicates; ``to_create`` and
+    ``to_change`` count the actual writes.
+    """
+
+    file_name: str
+    lines: Sequence[ImportLine]
+    columns: Sequence[tuple[str, str]]
+    notes: tuple[str, ...] = ()
+    payments: ListedPaymentsSummary = field(default_factory=ListedPaymentsSummary)
+    rate_questions: tuple[RateQuestion, ...] = ()
+    activity_questions: tuple[RateQuestion, ...] = ()
+    activity_names: tuple[str, ...] = ()
+    season: ListedSeasonSummary = field(default_factory=ListedSeasonSummary)
+    value_questions: tuple[ValueQuestion, ...] = ()
+    """Values that are not understood. Until one is answered, its lines or their payments are left out."""
+    proposals: tuple[ImportProposal, ...] = ()
+    new_fields: tuple[str, ...] = ()
+    was_imported: bool = False
+    is_written: bool = False
+    counts: Dictionary[LineStatus, int] = field(default_factory=dict)
+    to_create: int = 0
+    to_change: int = 0
+
+    @property
+    def question(self) -> str:
+        """Return the question whether the listed payments are to be recorded; empty if there are none."""
+        return self.payments.question
+
+    @property
+    def new(self) -> int:
+        return self.counts.get(LineStatus.NEW, 0)
+
+    @property
+    def changed(self) -> int:
+        return self.counts.get(LineStatus.CHANGED, 0)
+
+    @property
+    def unchanged(self) -> int:
+        return self.counts.get(LineStatus.UNCHANGED, 0)
+
+    @property
+    def doubtful(self) -> int:
+        return self.counts.get(LineStatus.DOUBTFUL, 0)
+
+    @property
+    def refused(self) -> int:
+        return self.counts.get(LineStatus.REFUSED, 0)
+
+    @property
+    def warnings(self) -> int:
+        """Return the total number of warnings on all lines."""
+        return sum(len(line.warnings) for line in self.lines)
+
+    def count_left_out(self) -> int:
+        """Count the lines that are rejected or skipped as possible duplicates, and the payments not imported."""
+        count = self.season.left_out_count
+        for line in self.lines if self.refused or self.doubtful else ():
+            is_rejected = line.status is LineStatus.REFUSED and not line.done
+            count += is_rejected or (line.needs_choice and not line.is_written)
+        return count
+
+    def save(self, target: Path) -> Path:
+        """Write each line's outcome to a CSV, XLSX or ODS file, and return its path.
+
+        Raises an error if the extension is unknown or the file cannot be written.
+        """
+        headers = (_("Line"), _("Name"), _("City"), _("Status"), _("Detail"))
+        rows = [
+            (line.line, line.name, line.place, line.done or _(STATUS_LABELS[line.status]), line.summary)
+            for line in self.lines
+        ]
+        write_table(target, headers, rows, title=_("Import"))
+        return target
+
+    def problems(self) -> list[str]:
+        """Return the file's notes, then one sentence per rejection, possible duplicate or warning, with its line."""
+        messages = list(self.notes)
+        for line in self.lines:
+            reasons = line.reasons if line.status in (LineStatus.REFUSED, LineStatus.DOUBTFUL) else ()
+            messages += [_("Line {line}: {reason}", line=line.line, reason=text) for text in (*reasons, *line.warnings)]
+        return messages
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class ImportMembers:
+    """Import the lines of a source. ``choices`` decides possible duplicates by ``ImportLine.key``.
+
+    With ``takes_doubtful``, undecided ones become new members unless they are repeats.
+    """
+
+    source: MemberImportSource
+    mapping: MemberColumnMapping
+    choices: Dictionary[int, MemberImportAction] = field(default_factory=dict)
+    takes_doubtful: bool = True
+    answers: ImportAnswers = field(default_factory=ImportAnswers)
+    may_set_amounts: bool = True
+
+
+class LazyLines(Sequence[ImportLine]):
+    """Build the lines of a report on access, since long files are often imported without being reviewed."""
+
+    def __init__(self, build_line: Callable[[int], ImportLine], count: int) -> None:
+        self._build_line = build_line
+        self._cache: list[ImportLine | None] = [None] * count
+
+    def __len__(self) -> int:
+        return len(self._cache)
+
+    @overload
+    def __getitem__(self, index: int) -> ImportLine: ...
+
+    @overload
+    def __getitem__(self, index: slice) -> list[ImportLine]: ...
+
+    def __getitem__(self, index: int | slice) -> ImportLine | list[ImportLine]:
+        if isinstance(index, slice):
+            return [self[position] for position in range(*index.indices(len(self)))]
+        line = self._cache[index]
+        if line is None:
+            line = self._cache[index] = self._build_line(range(len(self))[index])
+        return line
+
+
+def get_default_payment_date(today: date) -> date:
+    """Return the date proposed for the payments that a list does not date."""
+    # They were made before the import, so an opening balance of this morning includes them.
+    return today - timedelta(days=1)

@@ -1,0 +1,309 @@
+"""Read a file of members, preview the effect of each line, and import it as one undoable action."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping as Dictionary
+from dataclasses import replace
+from datetime import date
+from pathlib import Path
+from typing import Any
+
+from sqlalchemy import select
+
+from secretariat.core.gc_control import pause_gc
+from secretariat.core.i18n import N_, _
+from secretariat.core.member_kind import MemberKind
+from secretariat.core.progress import Progress
+from secretariat.core.roles import Permission
+from secretariat.db.store import Store
+from secretariat.db.unit_of_work import ReadUnit, WriteUnit
+from secretariat.features.association.models import Association
+from secretariat.features.association.queries import load_member_kind, load_time_zone
+from secretariat.features.member_import import column_mapping as mappings
+from secretariat.features.member_import.club_columns import COMPANY_KEYS, ColumnRole
+from secretariat.features.member_import.column_mapping import MemberColumnMapping, compute_layout_signature
+from secretariat.features.member_import.exact_matching import MERGED_LINES_KEY
+from secretariat.features.member_import.helloasso_orders_to_members import convert_orders_to_members
+from secretariat.features.member_import.imported_value_hashes import IMPORTED_HASHES_KEY
+from secretariat.features.member_import.importer import MemberImporter
+from secretariat.features.member_import.rate_matching import (
+    ACTIVITY_NAMES_KEY,
+    RATE_NAMES_KEY,
+    check_prices_answered,
+    load_rate_names,
+)
+from secretariat.features.member_import.rows import (
+    ImportAnswers,
+    ImportMembers,
+    ImportReport,
+    MemberImportAction,
+    MemberImportSource,
+)
+from secretariat.features.member_import.vcard_to_table import build_vcard_table
+from secretariat.features.member_import.wrong_file_detection import check_is_member_list
+from secretariat.features.members.fields.importable_fields import KEPT_AS_EXTRA
+from secretariat.features.members.models import ImportMapping, Membership
+from secretariat.features.members.queries.custom_fields import load_extra_fields
+from secretariat.formats.sandboxed_readers import open_list_file
+
+_MAX_SAVED_DIGESTS = 60  # files per layout that are recognized when imported again
+
+
+class MemberImportService:
+    """Read files of members and import them atomically, as one step."""
+
+    def __init__(self, store: Store) -> None:
+        self._store = store
+
+    @pause_gc()
+    def read_source(
+        self,
+        path: Path | bytes,
+        *,
+        encoding: str | None = None,
+        delimiter: str | None = None,
+        sheet: str | None = None,
+        has_header: bool | None = None,
+        payers: tuple[str, ...] = (),
+        anyway: bool = False,
+        progress: Progress | None = None,
+    ) -> MemberImportSource:
+        """Parse a file of any supported format, or copied cells, with the saved or else detected column mapping.
+
+        With ``payers``, the file is a list of orders and only those e-mail addresses are read. Raises
+        ``NotMemberListError`` for what looks like another kind of list, unless ``anyway``; also raises if the file is
+        unreadable or ``progress`` is cancelled.
+        """
+        file = open_list_file(
+            path,
+            takes_cards=True,
+            encoding=encoding,
+            delimiter=delimiter,
+            sheet=sheet,
+            has_header=has_header,
+            progress=progress,
+        )
+        with self._store.read() as unit:
+            member_kind = load_member_kind(unit.session)
+            rate_names = tuple(load_rate_names(unit.session))
+            currency = unit.session.scalar(select(Association.currency)) or "EUR"
+            has_members = unit.session.scalar(select(Membership.id).limit(1)) is not None
+            custom_titles = tuple(field.title for field in load_extra_fields(unit.session))
+        table = file.table or build_vcard_table(file.cards, has_only_persons=member_kind is MemberKind.PERSONS)
+        source = MemberImportSource(
+            file_name=path.name if isinstance(path, Path) else _("Copied cells"),
+            digest=file.digest,
+            table=table,
+            mapping=MemberColumnMapping(keys=()),
+            custom_fields=custom_titles,
+            member_kind=member_kind,
+            rate_names=rate_names,
+            has_own_rates=has_members or rate_names != (_("Member"),),
+            currency=currency,
+        )
+        mapping = source.detect_mapping()
+        with self._store.read() as unit:
+            row = unit.session.execute(
+                select(ImportMapping.fields, ImportMapping.source_digest).where(
+                    ImportMapping.signature == compute_layout_signature(table, mapping)
+                )
+            ).first()
+        if not (anyway or payers):
+            check_is_member_list(table, mapping.keys, source.file_name)
+        if row is not None and len(row.fields.get("keys", ())) == len(table.headers):
+            keys = mappings.apply_saved_choices(row.fields["keys"], row.fields.get("told", row.fields["keys"]), mapping)
+            custom_columns = {
+                int(index): name for index, name in row.fields.get("own", {}).items() if name in custom_titles
+            }
+            saved_roles = {int(index): ColumnRole(role) for index, role in row.fields.get("roles", {}).items()}
+            declined = set(row.fields.get("declined_roles", ()))
+            roles = {
+                index: role
+                for index, role in {**mapping.roles, **saved_roles}.items()
+                if keys[index] == KEPT_AS_EXTRA and index not in declined
+            }
+            mapping = MemberColumnMapping(
+                keys=keys,
+                is_remembered=keys != mapping.keys or bool(custom_columns) or roles != mapping.roles,
+                records_dues=row.fields.get("records_dues"),
+                own=custom_columns,
+                roles=roles,
+            )
+        was_imported = row is not None and file.digest in (row.source_digest, *row.fields.get("digests", ()))
+        if member_kind is MemberKind.PERSONS and mapping.records_dues is None:
+            mapping = replace(mapping, records_dues=True)
+        source = replace(source, mapping=mapping, was_imported=was_imported)
+        return convert_orders_to_members(source, payers) if payers else source
+
+    @pause_gc()
+    def preview(
+        self,
+        source: MemberImportSource,
+        mapping: MemberColumnMapping | None = None,
+        choices: Dictionary[int, MemberImportAction] | None = None,
+        progress: Progress | None = None,
+        takes_doubtful: bool = True,
+        answers: ImportAnswers | None = None,
+    ) -> ImportReport:
+        """Report the effect of each line without writing anything.
+
+        Raises ``NoNameColumnError``; also raises if ``progress`` is cancelled.
+        """
+        with self._store.read() as unit:
+            command = ImportMembers(
+                source=source,
+                mapping=mapping or source.mapping,
+                choices=choices or {},
+                takes_doubtful=takes_doubtful,
+                answers=answers or ImportAnswers(),
+            )
+            importer = MemberImporter(unit, self._today(unit), self._limit_to_role(command), progress)
+            return self._add_role_notes(importer.build_report(is_written=False))
+
+    @pause_gc()
+    def run(self, command: ImportMembers, progress: Progress | None = None) -> ImportReport:
+        """Match the lines again and write all members in one transaction. Cancelling writes nothing.
+
+        Raises like :func:`check_prices_answered`.
+        """
+        progress = progress or Progress()
+        with self._store.write(N_("Members imported from “{file}”"), file=command.source.file_name) as unit:
+            importer = MemberImporter(unit, self._today(unit), self._limit_to_role(command), progress)
+            report = importer.build_report(is_written=True)
+            check_prices_answered(report)
+            if (
+                report.to_create
+                or report.to_change
+                or report.payments.has_order_changes
+                or any(importer.merged.values())
+            ):
+                importer.write(unit)
+                _save_layout(unit, command, importer)
+                _set_journal_label(unit, report, importer.payments)
+            progress.update(1, 1)
+        return self._add_role_notes(replace(report, notes=(*report.notes, *importer.notes)))
+
+    @property
+    def may_record_payments(self) -> bool:
+        """Return whether the user's role lets an import record payments and create rates."""
+        return self._store.role.allows(Permission.MONEY)
+
+    def _limit_to_role(self, command: ImportMembers) -> ImportMembers:
+        if self.may_record_payments:
+            return command
+        mapping = replace(command.mapping, records_dues=False)
+        answers = replace(command.answers, changes_protected_dues=False)
+        return replace(command, mapping=mapping, answers=answers, may_set_amounts=False)
+
+    def _add_role_notes(self, report: ImportReport) -> ImportReport:
+        if self.may_record_payments:
+            return report
+        name = next(iter(self._store.list_allowed_users(Permission.ADMINISTRATION)), "")
+        notes = []
+        if report.rate_questions:
+            notes.append(
+                _("Your role cannot create a rate. Choose an existing one, or ask {name} to create it.", name=name)
+            )
+        if report.activity_questions:
+            notes.append(
+                _("Your role cannot create an activity. Choose an existing one, or ask {name} to create it.", name=name)
+            )
+        if report.season.amount_column is not None or report.season.choices:
+            notes.append(
+                _("Your role cannot renew members or set amounts due. {name} can import this file again.", name=name)
+            )
+        if report.payments.count:
+            notes.append(
+                _("Your role cannot record payments. {name} can import this file again to add them.", name=name)
+            )
+        return replace(
+            report,
+            notes=(*notes, *report.notes),
+            season=replace(report.season, protected_changes=()),
+            rate_questions=tuple(replace(question, proposed_amount=None) for question in report.rate_questions),
+        )
+
+    @pause_gc()
+    def import_file(
+        self,
+        path: Path,
+        mapping_overrides: Dictionary[str, str] | None = None,
+        dry_run: bool = False,
+        progress: Progress | None = None,
+        sheet: str | None = None,
+        records_dues: bool | None = None,
+        takes_doubtful: bool = True,
+        answers: ImportAnswers | None = None,
+        anyway: bool = False,
+    ) -> ImportReport:
+        """Read a file and import its members, or only report the effect if ``dry_run``.
+
+        Possible duplicates become new members if ``takes_doubtful``, and are skipped otherwise.
+        """
+        source = self.read_source(path, sheet=sheet, anyway=anyway, progress=progress)
+        hidden = () if source.member_kind.has_organisations else COMPANY_KEYS
+        mapping = mappings.apply_mapping_overrides(source.table, source.mapping, mapping_overrides or {}, hidden)
+        answers = answers or ImportAnswers()
+        if records_dues is not None:
+            mapping = replace(mapping, records_dues=records_dues)
+        if dry_run:
+            return self.preview(source, mapping, None, progress, takes_doubtful, answers)
+        command = ImportMembers(source=source, mapping=mapping, takes_doubtful=takes_doubtful, answers=answers)
+        return self.run(command, progress)
+
+    def _today(self, unit: ReadUnit) -> date:
+        return self._store.clock.today(load_time_zone(unit.session))
+
+
+def _set_journal_label(unit: WriteUnit, report: ImportReport, payments: int) -> None:
+    created = report.to_create
+    changed = report.to_change
+    file = report.file_name
+    if payments or report.payments.has_order_changes:
+        unit.label(
+            N_("List “{file}” imported – new: {created}, changed: {changed}, payments: {payments}"),
+            file=file,
+            created=created,
+            changed=changed,
+            payments=payments,
+        )
+    elif created and changed:
+        unit.label(
+            N_("{count} members imported and {changed} changed from “{file}”"),
+            count=created,
+            changed=changed,
+            file=file,
+        )
+    elif created == 1:
+        unit.label(N_("One member imported from “{file}”"), file=file)
+    elif created:
+        unit.label(N_("{count} members imported from “{file}”"), count=created, file=file)
+    elif changed == 1:
+        unit.label(N_("One member changed from “{file}”"), file=file)
+    else:
+        unit.label(N_("{count} members changed from “{file}”"), count=changed, file=file)
+
+
+def _save_layout(unit: WriteUnit, command: ImportMembers, importer: MemberImporter) -> None:
+    """Save the mapping, file digest, user's matches and value hashes for the next file of the same layout."""
+    source = command.source
+    detected = source.detect_mapping()
+    name = compute_layout_signature(source.table, detected)
+    row = unit.session.query(ImportMapping).filter_by(signature=name).first()
+    fields: dict[str, Any] = {"keys": list(command.mapping.keys), "told": list(detected.keys)}
+    fields["records_dues"] = command.mapping.records_dues
+    fields["own"] = {str(index): name for index, name in command.mapping.own.items()}
+    fields["roles"] = {str(index): str(role) for index, role in command.mapping.roles.items()}
+    fields["declined_roles"] = sorted(detected.roles.keys() - command.mapping.roles.keys())
+    fields[RATE_NAMES_KEY] = (row.fields.get(RATE_NAMES_KEY, {}) if row else {}) | importer.rates.list_choices()
+    saved_activities = row.fields.get(ACTIVITY_NAMES_KEY, {}) if row else {}
+    fields[ACTIVITY_NAMES_KEY] = saved_activities | importer.activities.list_choices()
+    fields[MERGED_LINES_KEY] = (row.fields.get(MERGED_LINES_KEY, {}) if row else {}) | importer.merged
+    fields[IMPORTED_HASHES_KEY] = (row.fields.get(IMPORTED_HASHES_KEY, {}) if row else {}) | importer.imported_hashes
+    fields["digests"] = [row.source_digest, *row.fields.get("digests", ())][:_MAX_SAVED_DIGESTS] if row else []
+    digest = "" if importer.deciding.has_held_lines else source.digest  # the file will come again, with the answers
+    if row is None:
+        unit.add(ImportMapping(signature=name, fields=fields, source_digest=digest))
+    else:
+        row.fields = fields
+        row.source_digest = digest

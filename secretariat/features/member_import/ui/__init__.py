@@ -1,0 +1,1 @@
+"""Provide the steps of the member import wizard."""

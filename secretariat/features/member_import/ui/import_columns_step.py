@@ -1,0 +1,242 @@
+"""Provide the import step that previews the file and maps each column to a member field."""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Sequence
+from dataclasses import replace
+from itertools import islice
+from typing import Any
+
+from PySide6.QtCore import Signal
+from PySide6.QtWidgets import QCheckBox, QWidget
+
+from secretariat.core.i18n import _, ngettext, pgettext
+from secretariat.core.member_kind import MemberKind
+from secretariat.core.text_normalization import normalize
+from secretariat.features.member_import.club_columns import COLUMN_ROLE_LABELS, COMPANY_KEYS, ColumnRole
+from secretariat.features.member_import.column_mapping import MemberColumnMapping
+from secretariat.features.member_import.rows import MemberImportSource
+from secretariat.features.members.fields.importable_fields import (
+    BY_KEY,
+    FIELDS,
+    KEPT_AS_EXTRA,
+    MEMBERSHIP,
+    OFFERED_CONTACTS,
+)
+from secretariat.formats.table_reader import ParsedTable
+from secretariat.importing.fields import ColumnMatch
+from secretariat.importing.ui.column_review import ColumnReview, FieldChoice
+from secretariat.ui.widgets.basic_controls import column, fill_layout, label, row
+from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
+from secretariat.ui.widgets.notice_bar import ResultStrip
+
+_SAMPLE_ROWS = 50
+_CUSTOM_PREFIX = "own:"  # followed by the title of a custom field
+_ROLE_PREFIX = "role:"
+_ENCODINGS = ("utf-8", "cp1252", "cp850", "utf-16")
+_DELIMITERS = (";", ",", "\t", "|")
+
+
+def _build_field_choices(
+    keys: Sequence[str], custom_names: Sequence[str], member_kind: MemberKind
+) -> list[FieldChoice]:
+    """Build the list of fields by group, custom fields first, with as many contacts as ``keys`` need."""
+    contacts = max([OFFERED_CONTACTS, *(BY_KEY[key].number for key in keys if key)])
+    choices: list[FieldChoice] = []
+
+    def add(text: str, key: str | None) -> None:
+        choices.append(FieldChoice(key, text))
+
+    add(_("New custom field"), KEPT_AS_EXTRA)
+    for role, title in COLUMN_ROLE_LABELS.items():
+        if member_kind.has_persons or role in (ColumnRole.PAYMENT, ColumnRole.AMOUNT_DUE, ColumnRole.DISCOUNT):
+            add(_(title), _ROLE_PREFIX + role)
+    if custom_names:
+        add(_("Custom fields"), None)
+    for name in custom_names:
+        add(name, _CUSTOM_PREFIX + name)
+    group = ""
+    for field in FIELDS:
+        if field.number > contacts or field.key == KEPT_AS_EXTRA:
+            continue
+        if field.key in COMPANY_KEYS and not member_kind.has_organisations:
+            continue
+        title = _(field.group, number=field.number) if field.number else _(field.group)
+        if field.group is MEMBERSHIP and not member_kind.has_organisations:
+            title = pgettext("of a person", "Membership")
+        if title != group:
+            group = title
+            add(title, None)
+        add(_("Rate") if field.key == "category" and not member_kind.has_organisations else field.label, field.key)
+    return choices
+
+
+class ImportColumnsStep(QWidget):
+    """Show the review of the columns, with the options for parsing the file."""
+
+    mapping_changed = Signal()
+    read_options_changed = Signal()
+
+    def __init__(self, parent: QWidget | None = None) -> None:
+        super().__init__(parent)
+        self._source: MemberImportSource | None = None
+        self._mapping = MemberColumnMapping(keys=())
+        self._found_roles: dict[int, ColumnRole] = {}
+        self.hint = ResultStrip("info")
+        self.encoding = ComboField()
+        self.encoding.setMinimumContentsLength(12)
+        self.delimiter = ComboField()
+        self.delimiter.setMinimumContentsLength(12)
+        self.worksheet = ComboField()
+        self.has_header = QCheckBox(_("The first row contains headers"))
+        self._labels = (label(_("Encoding"), "small"), label(_("Separator"), "small"), label(_("Worksheet"), "small"))
+        for name, combo in zip(self._labels, (self.encoding, self.delimiter, self.worksheet), strict=True):
+            name.setBuddy(combo)
+            combo.setAccessibleName(name.text())
+            combo.activated.connect(self.read_options_changed)
+            name.hide()
+            combo.hide()
+        self.has_header.clicked.connect(self.read_options_changed)
+        self.review = ColumnReview()
+        self.review.field_chosen.connect(self._on_field_chosen)
+        layout = column(spacing=10, margins=(0, 8, 0, 0))
+        self.setLayout(layout)
+        layout.addLayout(
+            row(
+                self.has_header,
+                8,
+                self._labels[0],
+                self.encoding,
+                8,
+                self._labels[1],
+                self.delimiter,
+                8,
+                self._labels[2],
+                self.worksheet,
+                None,
+            )
+        )
+        fill_layout(layout, self.hint, (self.review, 1))
+
+    def show_source(self, source: MemberImportSource) -> None:
+        """Show the sample rows, column mapping and parsing options of a file that was just read."""
+        self._source = source
+        table = source.table
+        self._mapping = source.mapping
+        self._found_roles = {}
+        self.review.set_table(
+            table.headers,
+            [sample.cells for sample in islice(table.rows, _SAMPLE_ROWS)],
+            _build_field_choices(self._mapping.keys, source.custom_fields, source.member_kind),
+            [
+                ColumnMatch(self._compute_combo_key(position), is_sure=position not in self._mapping.unsure)
+                for position in range(len(table.headers))
+            ],
+        )
+        self._show_read_options(table)
+        notes = [*table.warnings]
+        if source.was_imported:
+            notes.insert(0, _("This file was already imported. Your changes will be kept."))
+        elif source.mapping.is_remembered:
+            notes.insert(0, _("Your choice of columns from the last import is used again."))
+        self.hint.set_result("info", notes[0] if notes else "", " ".join(notes[1:]))
+
+    def _show_read_options(self, table: ParsedTable) -> None:
+        encodings = dict.fromkeys((table.encoding, *_ENCODINGS)) if table.encoding else {}
+        delimiters = dict.fromkeys((table.delimiter, *_DELIMITERS)) if table.delimiter else {}
+        self.encoding.set_options([(name, _encoding_label(name)) for name in encodings])
+        self.encoding.set_value(table.encoding)
+        self.delimiter.set_options([(sign, _delimiter_label(sign)) for sign in delimiters])
+        self.delimiter.set_value(table.delimiter)
+        self.worksheet.set_options([(name, name) for name in table.sheets])
+        self.worksheet.set_value(table.sheet)
+        visibility = (bool(encodings), bool(delimiters), len(table.sheets) > 1)
+        for name, combo, is_shown in zip(
+            self._labels, (self.encoding, self.delimiter, self.worksheet), visibility, strict=True
+        ):
+            name.setVisible(is_shown)
+            combo.setVisible(is_shown)
+        self.has_header.setChecked(table.has_header)
+        self.has_header.setVisible(table.format != "vcard")
+
+    def read_options(self) -> dict[str, Any]:
+        """Return the chosen encoding, delimiter, worksheet and header flag, as keyword arguments."""
+        return {
+            "encoding": self.encoding.value() or None,
+            "delimiter": self.delimiter.value() or None,
+            "sheet": self.worksheet.value() or None,
+            "has_header": self.has_header.isChecked(),
+        }
+
+    def mapping(self) -> MemberColumnMapping:
+        """Return the current mapping of columns to member fields."""
+        return self._mapping
+
+    def set_records_dues(self, is_wanted: bool) -> None:
+        """Set whether dues marked as paid in the file become payments, or are only kept as text."""
+        self._mapping = replace(self._mapping, records_dues=is_wanted)
+
+    def take_focus(self) -> None:
+        self.review.take_focus()
+
+    def _on_field_chosen(self, position: int) -> None:
+        assert self._source is not None
+        key = self.review.keys()[position]
+        if key == self._compute_combo_key(position):
+            return
+        if key.startswith(_ROLE_PREFIX):
+            role = ColumnRole(key.removeprefix(_ROLE_PREFIX))
+            self._mapping = self._mapping.with_column(position, KEPT_AS_EXTRA, role=role)
+        elif key.startswith(_CUSTOM_PREFIX):
+            self._mapping = self._mapping.with_column(position, KEPT_AS_EXTRA, key.removeprefix(_CUSTOM_PREFIX))
+        else:
+            self._mapping = self._mapping.with_column(position, key)
+            if key == KEPT_AS_EXTRA and position in self._found_roles:  # a named field is not read as a payment
+                title = self._mapping.get_extra_field_name(self._source.table, position)
+                self._mapping = self._mapping.with_column(position, key, title)
+        self._show_chosen_fields()
+        self.mapping_changed.emit()
+
+    def show_dues_columns(self, payment_positions: Collection[int], amount_position: int | None) -> None:
+        """Show which columns were found to hold payments, and which the amounts due."""
+        self._found_roles = dict.fromkeys(payment_positions, ColumnRole.PAYMENT)
+        if amount_position is not None:
+            self._found_roles[amount_position] = ColumnRole.AMOUNT_DUE
+        self._show_chosen_fields()
+
+    def _show_chosen_fields(self) -> None:
+        self.review.set_keys([self._compute_combo_key(position) for position in range(len(self._mapping.keys))])
+
+    @property
+    def _custom_field_names(self) -> tuple[str, ...]:
+        return self._source.custom_fields if self._source is not None else ()
+
+    def _compute_combo_key(self, position: int) -> str:
+        """Return the key to select for a column. An extra column selects the custom field of the same name."""
+        key = self._mapping.keys[position]
+        if key != KEPT_AS_EXTRA or self._source is None:
+            return key
+        if position in self._mapping.roles or (position in self._found_roles and position not in self._mapping.own):
+            return _ROLE_PREFIX + {**self._found_roles, **self._mapping.roles}[position]
+        title = normalize(self._mapping.get_extra_field_name(self._source.table, position))
+        return next((_CUSTOM_PREFIX + name for name in self._custom_field_names if normalize(name) == title), key)
+
+    def format_counts(self) -> str:
+        """Format the numbers of lines and mapped columns, as in « 184 lignes, 12 colonnes importées »."""
+        lines = len(self._source.table.rows) if self._source is not None else 0
+        mapped_count = sum(1 for key in self._mapping.keys if key)
+        return _(
+            "{lines}, {columns}",
+            lines=ngettext("{count} line", "{count} lines", lines),
+            columns=ngettext("{count} column imported", "{count} columns imported", mapped_count),
+        )
+
+
+def _encoding_label(name: str) -> str:
+    return {"utf-8": "UTF-8", "utf-8-sig": "UTF-8", "cp1252": "Windows-1252", "cp850": "DOS (cp850)"}.get(
+        name, name.upper()
+    )
+
+
+def _delimiter_label(sign: str) -> str:
+    return {";": _("semicolon ;"), ",": _("comma ,"), "\t": _("tab"), "|": _("bar |")}.get(sign, sign)

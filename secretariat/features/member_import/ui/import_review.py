@@ -1,0 +1,547 @@
+"""Provide the last import step: preview the effect of each line and resolve doubtful ones."""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Iterator, Sequence
+from collections.abc import Mapping as Dictionary
+from dataclasses import dataclass, replace
+from functools import partial
+from typing import NamedTuple
+
+from PySide6.QtCore import QSize, Qt, Signal
+from PySide6.QtGui import QKeySequence, QResizeEvent, QShortcut
+from PySide6.QtWidgets import QBoxLayout, QPushButton, QSizePolicy, QWidget
+
+from secretariat.core.i18n import _
+from secretariat.features.member_import.rows import (
+    STATUS_LABELS,
+    ImportAnswers,
+    ImportLine,
+    ImportReport,
+    LineStatus,
+    MemberImportAction,
+    MemberImportSource,
+)
+from secretariat.features.member_import.ui.import_questions import (
+    ImportDuesPrompt,
+    ImportProposalList,
+    ImportRateQuestions,
+    ImportSeasonQuestions,
+)
+from secretariat.importing.ui.column_review import ValueQuestionList
+from secretariat.ui import theme
+from secretariat.ui.context import UiContext
+from secretariat.ui.dialogs.base import SHORT_WINDOW_HEIGHT
+from secretariat.ui.widgets.basic_controls import (
+    Avatar,
+    KeyCap,
+    ThemedIcon,
+    clear_layout,
+    column,
+    divider_line,
+    label,
+    row,
+    wrap_layout,
+)
+from secretariat.ui.widgets.elided_label import ElidedLabel
+from secretariat.ui.widgets.filter_chips import ChipBar
+from secretariat.ui.widgets.layout_containers import Panel, ScrollColumn, wrap_in_card
+from secretariat.ui.widgets.notice_bar import ResultStrip
+from secretariat.ui.widgets.table_column import TableColumn
+from secretariat.ui.widgets.table_model import RowTableModel
+from secretariat.ui.widgets.table_view import RowTableView
+
+_MAX_EVIDENCE = 4
+
+
+class ImportLineOption(NamedTuple):
+    """Describe one way to handle a line. ``evidence`` lists ``(is_same, text)`` comparisons with a duplicate."""
+
+    choice: MemberImportAction
+    title: str
+    detail: str = ""
+    evidence: Sequence[tuple[bool, str]] = ()
+
+
+def iter_line_options(line: ImportLine) -> Iterator[ImportLineOption]:
+    """Yield the ways to handle an imported line, likeliest first. Keys 1, 2 and 3 follow this order."""
+    duplicate = line.twin
+    skip = ImportLineOption(MemberImportAction.SKIP, _("Skip this line"))
+    if duplicate is not None and duplicate.party_id is not None:
+        details = (_("No. {number}", number=duplicate.number) if duplicate.number else "", duplicate.place)
+        evidence = sorted(duplicate.evidence, key=lambda item: item[0])[:_MAX_EVIDENCE]  # differences first
+        yield ImportLineOption(MemberImportAction.MERGE, duplicate.name, " · ".join(filter(None, details)), evidence)
+        yield from (
+            ImportLineOption(MemberImportAction.CREATE, _("Somebody else"), _("A new record will be created")),
+            skip,
+        )
+    elif duplicate is not None:
+        yield from (
+            skip,
+            ImportLineOption(MemberImportAction.CREATE, _("Somebody else"), _("A new record will be created")),
+        )
+    elif line.may_be_member:
+        yield ImportLineOption(MemberImportAction.CREATE, _("It is a member"), _("A new record will be created"))
+    elif line.is_held:
+        yield ImportLineOption(MemberImportAction.CREATE, _("Keep the current record"))
+        yield from (ImportLineOption(MemberImportAction.MERGE, _("Use the values from the file")), skip)
+    elif line.is_written or line.choice is MemberImportAction.SKIP:
+        yield from (ImportLineOption(MemberImportAction.CREATE, _("Import this line")), skip)
+
+
+class ImportOptionCard(QPushButton):
+    """Show one option for an imported line as a button, with its shortcut key."""
+
+    def __init__(self) -> None:
+        super().__init__()
+        self.setProperty("kind", "card")
+        self.setCheckable(True)
+        self.setAutoDefault(False)
+        self.setSizePolicy(QSizePolicy.Policy.Ignored, QSizePolicy.Policy.Fixed)
+        self._content = column(spacing=4, margins=(12, 8, 12, 8))
+        self.setLayout(self._content)
+
+    def show_option(self, option: ImportLineOption, key: int, *, is_member: bool) -> None:
+        """Show an option and its key number, with an avatar if it stands for an existing member."""
+        clear_layout(self._content)
+        labels = [
+            ElidedLabel(text, role) for text, role in ((option.title, "strong"), (option.detail, "small")) if text
+        ]
+        initials = [Avatar(option.title, 32, square=True)] if is_member else []
+        parts = [wrap_layout(row(*initials, (column(*labels, spacing=0), 1), KeyCap(str(key)), spacing=10))]
+        for is_same, text in option.evidence:
+            sign = ThemedIcon("check", "ok", 14) if is_same else ThemedIcon("alert", "warn", 14)
+            parts.append(wrap_layout(row(sign, (ElidedLabel(text, "small"), 1))))
+        for part in parts:
+            part.setAttribute(Qt.WidgetAttribute.WA_TransparentForMouseEvents)
+            self._content.addWidget(part)
+            part.show()
+        self.setAccessibleName(f"{key} · {option.title}")
+        self.setAccessibleDescription(", ".join((option.detail, *(text for _is_same, text in option.evidence))))
+        self.updateGeometry()
+
+    def sizeHint(self) -> QSize:
+        return self._content.sizeHint()  # Qt measures a button by its text, and this one has none
+
+    def minimumSizeHint(self) -> QSize:
+        return QSize(0, self.sizeHint().height())
+
+    def nextCheckState(self) -> None:
+        """Do not toggle on click: the checked state is set from the line's choice."""
+
+
+class ImportLinePanel(Panel):
+    """Show an imported line's errors, options, warnings and field values."""
+
+    chosen = Signal(object)
+
+    def __init__(self, parent: QWidget | None = None) -> None:
+        super().__init__("surface", margins=(4, 0, 4, 0), spacing=8, parent=parent)
+        self.name = label("", "sub", wrap=True)
+        self.subtitle = label("", "small", wrap=True)
+        self.reason = ResultStrip("bad")
+        self.cards = [ImportOptionCard() for _choice in MemberImportAction]
+        self.choices: list[MemberImportAction] = []
+        for index, card in enumerate(self.cards):
+            card.clicked.connect(lambda _checked=False, index=index: self.chosen.emit(self.choices[index]))
+        self._texts = Panel("soft", margins=(14, 10, 14, 12), spacing=8)
+        self._list = self._texts.content
+        for heading in (self.name, self.subtitle):
+            heading.setSizePolicy(QSizePolicy.Policy.Preferred, QSizePolicy.Policy.Minimum)
+        self.add(self.name, self.subtitle, self.reason, *self.cards, self._texts, None)
+        self.show_line(None)
+
+    def card(self, choice: MemberImportAction) -> ImportOptionCard | None:
+        """Return the card of a choice, or None if the current line does not offer that choice."""
+        return self.cards[self.choices.index(choice)] if choice in self.choices else None
+
+    def show_line(self, line: ImportLine | None) -> None:
+        """Show an imported line, or a placeholder for None."""
+        clear_layout(self._list)
+        name = _("Choose a line") if line is None else line.name or _("Line {line}", line=line.line)
+        self.name.setText(_("Who is {name}?", name=name) if line is not None and line.needs_choice else name)
+        is_refused = line is not None and line.status is LineStatus.REFUSED
+        subtitle_parts = () if line is None else line.reasons if line.twin is not None else (line.place,)
+        self.subtitle.setText(" ".join(subtitle_parts))
+        self.subtitle.setVisible(bool(self.subtitle.text()))
+        reasons = " ".join(line.reasons) if line is not None and is_refused else ""
+        self.reason.set_result("neutral" if line is not None and line.done else "bad", reasons)
+        self._show_options(line)
+        for text in line.warnings if line is not None else ():
+            self._add_detail(_("Detail") if line is not None and line.done else _("To check"), text)
+        for difference in line.differences if line is not None else ():
+            before = _("before: {value}", value=difference.before) if difference.before else ""
+            self._add_detail(difference.label, difference.after or "—", before)
+        self._texts.setVisible(self._list.count() > 0)
+
+    def _show_options(self, line: ImportLine | None) -> None:
+        options = list(iter_line_options(line)) if line is not None else []
+        self.choices = [item.choice for item in options]
+        for key, (card, option) in enumerate(zip(self.cards, options, strict=False), start=1):
+            assert line is not None
+            card.show_option(option, key, is_member=option.choice is MemberImportAction.MERGE and line.twin is not None)
+            card.setChecked(line.choice is option.choice and not line.needs_choice and not line.may_be_member)
+        for index, card in enumerate(self.cards):
+            card.setVisible(index < len(options))
+
+    def _add_detail(self, title: str, text: str, below: str = "") -> None:
+        texts = ((title, "caption"), (text, ""), (below, "small"))
+        labels = [label(content, role, wrap=True) for content, role in texts if content]
+        self._list.addWidget(wrap_layout(column(*labels, spacing=2)))
+
+
+ALL = "all"
+_MAX_NAMES = 8
+_NARROW_WIDTH = 900
+_NON_MEMBER_CHIP = "nobody"  # lines that are headings, totals, gifts, refunds or further contacts
+_KEYS = (("1", "&"), ("2", "é"), ("3", '"'))  # on a French keyboard, digits need the Shift key
+_TONES = {
+    LineStatus.NEW: ("ok", "done"),
+    LineStatus.CHANGED: ("info", "part"),
+    LineStatus.UNCHANGED: ("neutral", "none"),
+    LineStatus.DOUBTFUL: ("warn", "act"),
+    LineStatus.REFUSED: ("bad", "act"),
+}
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class ImportReviewRow:
+    """Wrap an imported line as a table row whose id is the line's key."""
+
+    id: int
+    line: ImportLine
+
+
+def _build_columns() -> tuple[TableColumn, ...]:
+    return (
+        TableColumn(
+            key="line",
+            title=lambda: _("Line"),
+            text=lambda row: str(row.line.line),
+            sort=lambda row: row.line.line,
+            width=64,
+            kind="number",
+        ),
+        TableColumn(
+            key="name",
+            title=lambda: _("Name"),
+            text=lambda row: row.line.name or "—",
+            width=180,
+            stretch=1,
+        ),
+        TableColumn(
+            key="status",
+            title=lambda: _("What will be done"),
+            text=lambda row: format_line_outcome(row.line),
+            kind="pill",
+            tone=lambda row: _pill_style(row.line)[0],
+            sign=lambda row: _pill_style(row.line)[1],
+            width=150,
+        ),
+        TableColumn(
+            key="detail",
+            title=lambda: _("Detail"),
+            text=lambda row: _format_detail(row.line),
+            kind="muted",
+            width=220,
+            stretch=6,
+            tip=lambda row: _format_detail(row.line),
+        ),
+    )
+
+
+def _format_detail(line: ImportLine) -> str:
+    """Return a line's summary or, for a new member, the warnings and values not shown in other columns."""
+    if not line.is_new or line.reasons:
+        return line.summary
+    values = [
+        difference.after for difference in line.differences if difference.after and difference.after not in line.name
+    ]
+    return " · ".join((*line.warnings, *values))
+
+
+def _chip_key(line: ImportLine) -> str:
+    """Return the key of a line's filter chip. Headings and totals do not count as rejected."""
+    return (
+        _NON_MEMBER_CHIP
+        if line.done and line.status in (LineStatus.REFUSED, LineStatus.UNCHANGED)
+        else str(line.status)
+    )
+
+
+def _group_heading(row: ImportReviewRow) -> tuple[int, str]:
+    """Return the ``(rank, title)`` of a line's group. Lines that need attention rank first."""
+    line = row.line
+    if line.status is LineStatus.DOUBTFUL:
+        return 0, _("To decide")
+    if _chip_key(line) == LineStatus.REFUSED:
+        return 1, _("To correct in your file")
+    is_named = line.may_be_member and bool(line.done)  # a heading in capitals, or a firm with only a name
+    if is_named or line.is_held or (line.warnings and not line.done):
+        return 2, _("To check")
+    if line.status is LineStatus.CHANGED:
+        return 3, _("Changed")
+    if _chip_key(line) == _NON_MEMBER_CHIP:
+        return 6, _("Other lines")
+    return (4, _("New")) if line.status is LineStatus.NEW else (5, _("Nothing to do"))
+
+
+def format_line_outcome(line: ImportLine) -> str:
+    """Return the label of what the import will do with a line, given the user's choice."""
+    if line.needs_choice:
+        return _("To be chosen")
+    if line.done or line.choice is MemberImportAction.SKIP:
+        return line.done or _("Line skipped")
+    if line.status is LineStatus.DOUBTFUL:
+        return _("To be created") if line.choice is MemberImportAction.CREATE else _("To be merged")
+    return {
+        LineStatus.NEW: _("To be created"),
+        LineStatus.CHANGED: _("To be changed"),
+        LineStatus.UNCHANGED: _("No change"),
+        LineStatus.REFUSED: _("Line rejected"),
+    }[line.status]
+
+
+def _pill_style(line: ImportLine) -> tuple[str, str]:
+    is_skipped = line.done or (line.choice is MemberImportAction.SKIP and line.status is not LineStatus.DOUBTFUL)
+    if line.status is LineStatus.DOUBTFUL and not line.needs_choice:
+        chosen = {
+            MemberImportAction.CREATE: LineStatus.NEW,
+            MemberImportAction.MERGE: LineStatus.CHANGED,
+            MemberImportAction.SKIP: LineStatus.UNCHANGED,
+        }
+        return _TONES[chosen[line.choice]]
+    if line.warnings and line.is_written and not is_skipped:
+        return "warn", "part"
+    return _TONES[LineStatus.UNCHANGED if is_skipped else line.status]
+
+
+def _format_new_fields(report: ImportReport) -> str:
+    """Return a note that lists the custom fields to be created, or "" if there are none."""
+    titles = report.new_fields
+    named = ", ".join(titles[:_MAX_NAMES]) + (", etc" if len(titles) > _MAX_NAMES else "")
+    return _("New custom fields: {names}.", names=named) if titles else ""
+
+
+class ImportReviewStep(QWidget):
+    """Show the imported lines, filter chips with counts, and the details of the current line."""
+
+    choices_changed = Signal()
+    recheck_requested = Signal()  # a choice requires checking every line again
+    dues_answered = Signal(bool)
+    answers_changed = Signal()  # about the season, rates or households
+    line_decided = Signal(int)  # key of the line whose outcome must be recomputed
+
+    def __init__(self, context: UiContext, parent: QWidget | None = None) -> None:
+        super().__init__(parent)
+        self.report: ImportReport | None = None
+        self._choices: dict[int, MemberImportAction] = {}
+        self.notes = ResultStrip("info")
+        self.chips = ChipBar(wraps=True)
+        self.chips.add_state(ALL, _("All"), 0, checked=True)
+        for status in LineStatus:
+            self.chips.add_state(str(status), _(STATUS_LABELS[status]), 0)
+        self.chips.add_state(_NON_MEMBER_CHIP, _("Other lines"), 0)
+        self.model = RowTableModel(_build_columns(), group=_group_heading, parent=self)
+        self.view = RowTableView(self.model, row_height=32, name=_("Lines of the file"))
+        self.panel = ImportLinePanel()
+        self._side_column = column(self.panel, spacing=10)
+        right = ScrollColumn(wrap_layout(self._side_column))
+        right.setMinimumWidth(theme.current().px(260))
+        right.setMaximumWidth(theme.current().px(376))
+        self.question = ImportDuesPrompt(context)
+        self.question.answered.connect(self.dues_answered)
+        self.rates = ImportRateQuestions()
+        self.proposals = ImportProposalList()
+        self.season = ImportSeasonQuestions()
+        self.season.changed.connect(self.answers_changed)
+        self.values = ValueQuestionList()
+        self.values.answers_changed.connect(self.answers_changed)
+        self.rates.changed.connect(self.answers_changed)
+        self.proposals.changed.connect(self.answers_changed)
+        self._left = column((wrap_in_card(self.view), 1), spacing=10)
+        self._side_column.addWidget(self.notes)  # moved above the list if the window is tall enough
+        both = row((self._left, 2), divider_line(vertical=True), (right, 1), spacing=14)
+        self._questions = row(self.rates, self.proposals, spacing=10)
+        self.setLayout(
+            column(
+                self.chips,
+                (both, 1),
+                self.values,
+                self._questions,
+                self.season,
+                self.question,
+                spacing=10,
+                margins=(0, 8, 0, 0),
+            )
+        )
+        self.chips.chosen.connect(self._filter)
+        self.view.current_changed.connect(self._show_line)
+        self.panel.chosen.connect(self._choose)
+        self.view.activated_row.connect(self._on_row_activated)
+        for card, keys in enumerate(_KEYS):
+            for key in keys:
+                # no auto-repeat: a held key would decide every line
+                shortcut = QShortcut(QKeySequence(key), self, autoRepeat=False)
+                shortcut.activated.connect(partial(self._choose_and_advance, card))
+
+    def resizeEvent(self, event: QResizeEvent) -> None:
+        """Give the list priority in a small window: move the notes beside it and hide optional columns."""
+        super().resizeEvent(event)
+        is_low = self.window().height() < theme.current().px(SHORT_WINDOW_HEIGHT)
+        self.question.set_compact(is_low)
+        for key in ("line", "detail"):  # the side panel also shows both
+            self.view.column_layout.set_shown(key, self.width() >= theme.current().px(_NARROW_WIDTH))
+        is_wide = self.width() >= theme.current().px(_NARROW_WIDTH)
+        self._questions.setDirection(QBoxLayout.Direction.LeftToRight if is_wide else QBoxLayout.Direction.TopToBottom)
+        for index, stretch in enumerate((5, 4)):
+            self._questions.setStretch(index, stretch if is_wide else 0)
+        self._place_notes()
+
+    def _place_notes(self) -> None:
+        """Show the notes above the list, or beside it if the window or the questions leave it little height."""
+        is_low = self.window().height() < theme.current().px(SHORT_WINDOW_HEIGHT)
+        has_questions = not all(panel.isHidden() for panel in (self.values, self.rates, self.proposals, self.season))
+        target_layout = self._side_column if is_low or has_questions else self._left
+        position = target_layout.indexOf(self.notes)
+        if position < 0 or (position == 0) is is_low:
+            was_visible = not self.notes.isHidden()
+            target_layout.removeWidget(self.notes)
+            target_layout.insertWidget(-1 if is_low else 0, self.notes)
+            self.notes.setVisible(was_visible)
+
+    def show_report(
+        self,
+        source: MemberImportSource,
+        report: ImportReport,
+        choices: Dictionary[int, MemberImportAction] | None = None,
+        answer: bool | None = None,
+    ) -> None:
+        """Show the import preview, with the lines that need attention first.
+
+        Args:
+            choices: Earlier decisions, by line number.
+            answer: Whether to record the dues payments, or None if not answered yet.
+        """
+        before = self.view.current_row()
+        self.report = report
+        self._choices = dict(choices or {})
+        self.question.show_question(report.payments, answer)
+        self.values.set_questions(report.value_questions)
+        self.proposals.show_proposals(report.proposals)
+        self.season.show_questions(report.season)
+        self.rates.show_questions(report, source)
+        notes = (*report.notes, *filter(None, [_format_new_fields(report)]))
+        self.notes.set_result("info", notes[0] if notes else "", " ".join(notes[1:]))
+        self._place_notes()
+        counts = Counter(map(_chip_key, report.lines))
+        kinds = (*map(str, LineStatus), _NON_MEMBER_CHIP)
+        self.chips.set_counts({ALL: len(report.lines), **{kind: counts[kind] for kind in kinds}})
+        for kind in kinds:
+            self.chips.chip(kind).setVisible(counts[kind] > 0)
+        self.model.replace([ImportReviewRow(id=import_line.key, line=import_line) for import_line in report.lines])
+        self.chips.choose(ALL)
+        if rows := self.model.shown_rows():
+            self.view.select_id(rows[0].id)
+            if before is not None and before.id == rows[0].id and before.line.summary != rows[0].line.summary:
+                self._show_line(rows[0])
+
+    def take_focus(self) -> None:
+        """Focus the dues question if it is unanswered, otherwise the list."""
+        (self.question.buttons[True] if self.needs_dues_answer else self.view).setFocus()
+
+    @property
+    def has_lines_to_check(self) -> bool:
+        """Return whether a line is rejected, doubtful or has a warning."""
+        lines = self.report.lines if self.report is not None else ()
+        return any(not line.done and (line.reasons or line.warnings) for line in lines)
+
+    @property
+    def needs_dues_answer(self) -> bool:
+        """Return whether the dues question is shown and still unanswered."""
+        return self.question.isVisibleTo(self) and self.question.is_open
+
+    def choices(self) -> Dictionary[int, MemberImportAction]:
+        """Return the user's decisions, by line number."""
+        return dict(self._choices)
+
+    def answers(self) -> ImportAnswers:
+        """Return the answers about the whole list, with the date of undated payments if it is valid."""
+        return ImportAnswers(
+            rates=self.rates.answers(),
+            proposals=self.proposals.answers(),
+            accepts_all=self.proposals.accepts_all,
+            paid_on=self.question.paid_on.value(),
+            values=self.values.answers(),
+            activities=self.rates.answers(of_activities=True),
+            year=self.season.year,
+            has_lasting_discounts=self.season.discounts.answer.value(),
+            changes_protected_dues=self.season.protected.answer.value(),
+        )
+
+    def forget_answers(self) -> None:
+        """Forget the answers about the previous file."""
+        self.values.set_questions(())
+        self.rates.forget()
+        self.season.forget()
+        self.proposals.forget()
+
+    def list_undecided_lines(self) -> list[int]:
+        """Return the numbers of the doubtful lines without a decision, which will not be imported."""
+        return [review_row.id for review_row in self.model.rows if review_row.line.needs_choice]
+
+    def count_members_to_import(self) -> int:
+        """Count the members that the import will create or change, given the current decisions."""
+        return sum(
+            1 for review_row in self.model.rows if review_row.line.is_written and not review_row.line.needs_choice
+        )
+
+    def _filter(self, key: str) -> None:
+        self.model.set_filter("status", None if key == ALL else lambda row: _chip_key(row.line) == key)
+
+    def _show_line(self, row: ImportReviewRow | None) -> None:
+        self.panel.show_line(row.line if row is not None else None)
+
+    def _choose(self, choice: MemberImportAction) -> None:
+        row = self.view.current_row()
+        if row is None or (row.line.choice is choice and not row.line.needs_choice and not row.line.may_be_member):
+            return
+        self._choices[row.id] = choice
+        if row.line.may_be_member:  # this may change how the following lines are read
+            self.recheck_requested.emit()
+            return
+        self._replace_line(replace(row.line, choice=choice, compare=tuple, needs_choice=False))
+        self.choices_changed.emit()
+        self.line_decided.emit(row.id)
+
+    def _choose_and_advance(self, card_index: int) -> None:
+        """Apply the option at ``card_index`` to the current line and select the next undecided line."""
+        if self.view.current_row() is None or card_index >= len(self.panel.choices):
+            return
+        self._choose(self.panel.choices[card_index])
+        if following := next(
+            (review_row for review_row in self.model.shown_rows() if review_row.line.needs_choice), None
+        ):
+            self.view.select_id(following.id)
+
+    def _on_row_activated(self, row: ImportReviewRow) -> None:
+        """Apply the first option to an undecided line. Otherwise focus the pending dues question, if any."""
+        if row.line.needs_choice:
+            self._choose_and_advance(0)
+        else:
+            self.take_focus()
+
+    def show_decided_line(self, line: ImportLine) -> None:
+        """Show the recomputed outcome of a line, unless the user has changed the choice meanwhile."""
+        if self._choices.get(line.key) is line.choice:
+            self._replace_line(line)
+
+    def _replace_line(self, line: ImportLine) -> None:
+        current = self.view.current_row()
+        changed = ImportReviewRow(id=line.key, line=line)
+        self.model.replace([changed if review_row.id == changed.id else review_row for review_row in self.model.rows])
+        if current is not None:
+            self.view.select_id(current.id)
+            if current.id == changed.id:
+                self.panel.show_line(line)

@@ -1,0 +1,1 @@
+"""Provide the import wizard, which the list of members also opens."""

@@ -1,0 +1,503 @@
+"""Import members in three steps: choose the file, map its columns, review the lines."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Mapping
+from functools import partial
+from pathlib import Path
+from typing import Any
+
+from PySide6.QtCore import QSize, Signal
+from PySide6.QtGui import QDragEnterEvent, QDropEvent, QGuiApplication, QKeySequence, QShortcut
+from PySide6.QtWidgets import QPushButton, QStackedWidget, QWidget
+
+from secretariat.core.errors import UserError
+from secretariat.core.i18n import _, ngettext
+from secretariat.core.progress import Progress
+from secretariat.core.routes import BankLinesRoute, MembersRoute
+from secretariat.features.member_import.errors import NotMemberListError, TicketListError
+from secretariat.features.member_import.rows import (
+    ImportLine,
+    ImportMembers,
+    ImportReport,
+    MemberImportAction,
+    MemberImportSource,
+)
+from secretariat.features.member_import.ui.import_columns_step import ImportColumnsStep
+from secretariat.features.member_import.ui.import_review import ImportReviewStep
+from secretariat.formats.pasted_list_to_tsv import convert_pasted_list
+from secretariat.formats.table_reader import STATEMENT_NOT_LIST_MESSAGE
+from secretariat.hookspecs.window import TICKET_FILE_DIALOGS
+from secretariat.ui import theme
+from secretariat.ui.actions import act
+from secretariat.ui.background_jobs import Job
+from secretariat.ui.context import UiContext
+from secretariat.ui.dialogs.base import ModalDialog
+from secretariat.ui.widgets.basic_controls import button, column, divider_line, fill_layout, label, row
+from secretariat.ui.widgets.job_progress_bar import JobProgressBar
+from secretariat.ui.widgets.layout_containers import EmptyState, Panel
+from secretariat.ui.widgets.notice_bar import ResultStrip
+
+_TABLE_PATTERNS = "*.csv *.tsv *.txt *.xlsx *.xls *.ods"
+
+
+def build_import_file_filters(*, only_tables: bool = False) -> tuple[tuple[str, str], ...]:
+    """Return ``(label, pattern)`` file dialog filters for member lists or, with ``only_tables``, reports."""
+    if only_tables:
+        return ((_("CSV for spreadsheets"), "*.csv"), (_("Excel workbook"), "*.xlsx"), (_("OpenDocument"), "*.ods"))
+    return ((_("Lists of members"), f"{_TABLE_PATTERNS} *.vcf"), (_("All files"), "*"))
+
+
+class MemberImportFileStep(QWidget):
+    """Invite the user to choose, drop or paste the list of members."""
+
+    choose_requested = Signal()
+    paste_requested = Signal()
+
+    def __init__(self, parent: QWidget | None = None) -> None:
+        super().__init__(parent)
+        self.button = button(_("Choose a file…"), "primary", icon="folder", on=self.choose_requested.emit)
+        paste = button(_("Paste copied cells"), icon="table", tip="Ctrl+V", on=self.paste_requested.emit)
+        invitation = EmptyState(
+            "upload",
+            _("Drop your list of members here"),
+            _("Excel, OpenDocument, CSV or vCard. You will see a preview before the import."),
+            [self.button, paste],
+            tone="info",
+        )
+        invitation.setFixedWidth(theme.current().px(520))
+        drop_zone = Panel("soft", margins=(24,))
+        drop_zone.add(None)
+        drop_zone.add(row(None, invitation, None))
+        drop_zone.add(None)
+        self.setLayout(column((drop_zone, 1), spacing=0, margins=(0, 12, 0, 0)))
+
+
+def read_clipboard_table() -> bytes:
+    """Return the table on the clipboard as encoded text or HTML, or ``b""`` if there is none."""
+    data = QGuiApplication.clipboard().mimeData()
+    text = data.text()
+    html = data.html()
+    if "\t" not in text and "<table" in html.lower():
+        return html.encode()
+    return convert_pasted_list(text).encode()
+
+
+FILE, COLUMNS, REVIEW = range(3)
+_SIZE = QSize(1224, 720)
+
+
+def open_member_import(
+    window: QWidget,
+    context: UiContext,
+    source: Path | bytes | None = None,
+    payers: tuple[str, ...] = (),
+    *,
+    is_kind_unknown: bool = False,
+) -> MemberImportWizard:
+    """Open the member import wizard.
+
+    Args:
+        source: File or pasted cells to read. If None, start with the choice of a file.
+        payers: For a file of online orders, the payers to import.
+        is_kind_unknown: Send a statement or tickets to their own screen without asking.
+    """
+    wizard = MemberImportWizard(window, context, payers)
+    wizard.open()
+    if source is not None:
+        wizard.read(source, is_kind_unknown=is_kind_unknown)
+    return wizard
+
+
+class MemberImportWizard(ModalDialog):
+    """Guide a member import. Nothing is saved before « Importer », and one undo reverts everything."""
+
+    help_page = "importer-excel"
+
+    def __init__(self, window: QWidget, context: UiContext, payers: tuple[str, ...] = ()) -> None:
+        super().__init__(window, _("Add the members who ordered") if payers else _("Import members"), size=_SIZE)
+        self.context = context
+        self._payers = payers
+        self.source: MemberImportSource | None = None
+        self.job: Job | None = None
+        self._path: Path | bytes | None = None
+        self._shown_notes: tuple[str, ...] = ()
+        self._line_choices: Mapping[int, MemberImportAction] = {}
+        self.setAcceptDrops(True)
+        self.problem = ResultStrip("bad")
+        self._is_kind_unknown = self._are_tickets = False
+        self.suggestion = ResultStrip("warn")
+        self.elsewhere = button("", on=self._import_elsewhere)
+        self.anyway = button(_("Import as members anyway"), on=self._read_anyway)
+        self.suggestion.add_action(self.elsewhere)
+        self.suggestion.add_action(self.anyway)
+        self.file_step = MemberImportFileStep()
+        self.columns_step = ImportColumnsStep()
+        self.review_step = ImportReviewStep(context)
+        self.steps = QStackedWidget()
+        for step in (self.file_step, self.columns_step, self.review_step):
+            self.steps.addWidget(step)
+        fill_layout(self.body, self.problem, self.suggestion, (self.steps, 1))
+        self.layout().insertWidget(1, divider_line())  # type: ignore[union-attr]
+        self.progress = JobProgressBar()
+        self.footer.insertWidget(0, self.progress, 1)
+        self.save = button(_("Save the report…"), "quiet", icon="download", on=self.save_report)
+        self.footer.insertWidget(0, self.save)
+        self.undecided_label = label("", "small", tone="warn", wrap=True)
+        self.footer.addWidget(self.undecided_label)
+        self.back = self.add_button(_("Back"), icon="left")
+        self.cancel_button = self.add_button(_("Close"))
+        self.next: QPushButton = self.add_button(_("Continue"), "primary", icon="right", is_default=True)
+        self.next.setToolTip(_("Shortcut: Ctrl+Enter"))
+        self._connect()
+        self._show_step(FILE)
+
+    def _connect(self) -> None:
+        self.back.clicked.connect(self.go_back)
+        self.cancel_button.clicked.connect(self.reject)
+        self.next.clicked.connect(self.go_next)
+        self.file_step.choose_requested.connect(self.choose_file)
+        self.file_step.paste_requested.connect(self.paste)
+        for keys, call in (("Ctrl+V", self.paste), ("Ctrl+Return", self.next.click), ("Ctrl+Enter", self.next.click)):
+            QShortcut(QKeySequence(keys), self, autoRepeat=False).activated.connect(call)
+        self.columns_step.mapping_changed.connect(self._refresh)
+        self.columns_step.read_options_changed.connect(self._read_again)
+        self.review_step.choices_changed.connect(self._save_choices_draft)
+        self.review_step.recheck_requested.connect(self._save_choices_draft)
+        self.review_step.recheck_requested.connect(lambda: self.check_lines(self.review_step.choices()))
+        self.review_step.answers_changed.connect(self._recheck_quietly)
+        self.review_step.line_decided.connect(self._recompute_line)
+        self.review_step.dues_answered.connect(self._on_dues_answered)
+
+    # Steps
+
+    def choose_file(self) -> None:
+        """Ask for the file of members."""
+        chosen = self.context.ask_open(self, _("Choose the file of members"), build_import_file_filters())
+        if chosen is not None:
+            self.read(chosen)
+
+    def paste(self) -> None:
+        """Read the cells that were copied in a spreadsheet or on a web page."""
+        if cells := read_clipboard_table():
+            self.read(cells)
+        else:
+            self.problem.set_result(
+                "bad", _("There is nothing to paste. First copy the cells of your list, including the headers.")
+            )
+
+    def read(self, path: Path | bytes, *, is_kind_unknown: bool = False) -> None:
+        """Read a file or pasted cells in the background and preview the import. Errors appear in the dialog."""
+        self._is_kind_unknown = is_kind_unknown
+        self._read_source(path, self._on_source_read)
+
+    def _read_source(self, path: Path | bytes, on_done: Callable[[MemberImportSource], None], **options: Any) -> None:
+        self._path = path
+        imports = self._import_service()
+        options = options | {"payers": self._payers}
+        title = _("Reading “{file}”", file=path.name) if isinstance(path, Path) else _("Reading the copied cells")
+        self._run_job(lambda progress: imports.read_source(path, progress=progress, **options), on_done, title)
+
+    def _on_source_read(self, source: MemberImportSource) -> None:
+        """Restore drafted choices and go to the review. Stay on the columns step if no column gives a name."""
+        self._show_columns(source)
+        self.job = None
+        draft = self.context.drafts.get(self._draft_name) or {}
+        self._line_choices = {int(line): MemberImportAction(choice) for line, choice in draft.items()}
+        self.check_lines(self._line_choices)
+
+    @property
+    def _draft_name(self) -> str:
+        """Return the name of the draft that keeps the choices for this file after the dialog is closed."""
+        return f"import:{self.source.digest}:{self.source.table.sheet}" if self.source is not None else ""
+
+    def _save_choices_draft(self) -> None:
+        chosen = self.review_step.choices()
+        self.context.drafts.save(self._draft_name, {str(line): str(choice) for line, choice in chosen.items()})
+        self._refresh()
+
+    def _show_columns(self, source: MemberImportSource) -> None:
+        self.source = source
+        self._line_choices = {}
+        self.review_step.forget_answers()
+        self.columns_step.show_source(source)
+        self._show_step(COLUMNS)
+
+    def _read_again(self) -> None:
+        if self._path is not None:
+            self._read_source(self._path, self._show_columns, anyway=True, **self.columns_step.read_options())
+
+    def check_lines(self, choices: Mapping[int, MemberImportAction] | None = None) -> None:
+        """Compare each line with the existing members and show the review, applying earlier ``choices``."""
+        source = self.source
+        mapping = self.columns_step.mapping()
+        imports = self._import_service()
+        answers = self.review_step.answers()
+
+        def show(report: ImportReport) -> None:
+            self._show_report(report, choices)
+            self._show_step(REVIEW)
+
+        if source is not None:
+            self._run_job(
+                lambda progress: imports.preview(source, mapping, choices, progress, answers=answers),
+                show,
+                _("Checking the lines"),
+            )
+
+    def _show_report(self, report: ImportReport, choices: Mapping[int, MemberImportAction] | None) -> None:
+        assert self.source is not None
+        self._shown_notes = report.notes
+        self.columns_step.show_dues_columns(report.payments.columns, report.season.amount_column)
+        records_dues = self.columns_step.mapping().records_dues
+        self.review_step.show_report(self.source, report, choices, records_dues)
+
+    def _recheck_quietly(self) -> None:
+        """Preview the import with the new answers, while the user goes on ticking and typing."""
+        source = self.source
+        mapping = self.columns_step.mapping()
+        imports = self._import_service()
+        choices = self.review_step.choices()
+        answers = self.review_step.answers()
+
+        def show(report: ImportReport) -> None:
+            if (choices, answers) == (self.review_step.choices(), self.review_step.answers()) and source is self.source:
+                self._show_report(report, choices)
+                self._refresh()
+
+        self.problem.set_result("bad", "")
+        act(
+            self.context,
+            lambda progress: imports.preview(source, mapping, choices, progress, answers=answers),
+            on_done=show,
+            owner=self,
+        )
+
+    def _on_dues_answered(self, is_wanted: bool) -> None:
+        self.columns_step.set_records_dues(is_wanted)
+        self.check_lines(self.review_step.choices())
+
+    def _recompute_line(self, key: int) -> None:
+        """Recompute the outcome of one line in the background, without blocking further choices."""
+        source = self.source
+        mapping = self.columns_step.mapping()
+        imports = self._import_service()
+        choices = self.review_step.choices()
+        answers = self.review_step.answers()
+        assert source is not None
+
+        def compare(progress: Progress) -> ImportLine:
+            lines = imports.preview(source, mapping, choices, progress, answers=answers).lines
+            return next(line for line in lines if line.key == key)
+
+        act(self.context, compare, on_done=self.review_step.show_decided_line, owner=self)
+
+    def run_import(self) -> None:
+        """Import the members as one undoable action, skipping undecided lines."""
+        source = self.source
+        imports = self._import_service()
+        if source is None:
+            return
+        if self.review_step.needs_dues_answer:  # never record or drop payments without an explicit answer
+            self.problem.set_result("warn", _("First choose whether to import the payments."))
+            self.review_step.take_focus()
+            return
+        for panel in (
+            self.review_step.season,
+            self.review_step.values,
+            self.review_step.rates,
+            self.review_step.question,
+        ):
+            if problem := panel.focus_problem():
+                self.problem.set_result("warn", problem)
+                return
+        choices = dict.fromkeys(self.review_step.list_undecided_lines(), MemberImportAction.SKIP) | dict(
+            self.review_step.choices()
+        )
+        command = ImportMembers(
+            source=source, mapping=self.columns_step.mapping(), choices=choices, answers=self.review_step.answers()
+        )
+        self._run_job(lambda progress: imports.run(command, progress), self._on_imported, _("Importing the members"))
+
+    def _on_imported(self, report: ImportReport) -> None:
+        self.context.drafts.discard(self._draft_name)
+        self.accept()
+        # This notification replaces the one that offers Undo, so it offers Undo too.
+        # Notes already shown in the review are left out.
+        if notes := [
+            note for note in (*report.notes, self._format_undecided_warning()) if note and note not in self._shown_notes
+        ]:
+            self.context.notify(" ".join(notes), kind="warning", undo=True)
+        self.context.go_to(BankLinesRoute() if self._payers else MembersRoute())
+
+    def _format_undecided_warning(self) -> str:
+        """Return the warning that undecided lines are not imported, or "" if there are none."""
+        count = len(self.review_step.list_undecided_lines())
+        return (
+            ngettext(
+                "{count} line that needs a choice is not imported.",
+                "{count} lines that need a choice are not imported.",
+                count,
+            )
+            if count
+            else ""
+        )
+
+    def go_next(self) -> None:
+        """Run the main action of the current step: choose a file, check the lines, or import."""
+        (self.choose_file, partial(self.check_lines, self._line_choices), self.run_import)[self.steps.currentIndex()]()
+
+    def go_back(self) -> None:
+        """Go back one step, keeping the decisions made about lines."""
+        self._line_choices = self.review_step.choices()
+        self._show_step(self.steps.currentIndex() - 1)
+
+    def save_report(self) -> None:
+        """Ask for a file and save the import preview as a table."""
+        report = self.review_step.report
+        if report is None:
+            return
+        name = _("Import report – {file}", file=Path(report.file_name).stem)
+        target = self.context.ask_save(
+            self, _("Save the report"), f"{name}.csv", build_import_file_filters(only_tables=True)
+        )
+        if target is not None:
+            act(
+                self.context,
+                lambda _progress: report.save(target),
+                lane="files",
+                on_done=self._on_report_saved,
+                owner=self,
+            )
+
+    def _on_report_saved(self, path: Path) -> None:
+        self.problem.set_result("ok", _("The report was saved: {file}", file=path.name))
+
+    # Background jobs
+
+    def _import_service(self) -> Any:
+        app = self.context.opened
+        return app.imports
+
+    def _run_job(self, work: Any, on_done: Any, title: str) -> None:
+        if self.job is not None:
+            return
+        self.problem.set_result("bad", "")
+        self.suggestion.hide()
+        self.job = act(self.context, work, on_done=on_done, on_refused=self._on_error, title=title, owner=self)
+        self.progress.follow(self.job)
+        self.job.ended.connect(partial(self._on_job_ended, self.job))
+        self._refresh()
+
+    def _on_error(self, error: UserError) -> None:
+        is_guess = isinstance(error, NotMemberListError)
+        self._are_tickets = isinstance(error, TicketListError)
+        has_place = isinstance(self._path, Path) and (self._are_tickets or "bank" in self.context.features)
+        if has_place and (error.message == STATEMENT_NOT_LIST_MESSAGE or (is_guess and self._is_kind_unknown)):
+            self._import_elsewhere()
+        elif is_guess:
+            as_statement = _("This file looks like a bank statement, not a list of members.")
+            self.suggestion.set_result("warn", str(error) if self._are_tickets else as_statement)
+            self.elsewhere.setText(_("Register them for an event") if self._are_tickets else _("Import into “Bank”"))
+            self.elsewhere.setVisible(has_place)
+            self._show_step(FILE)
+        else:
+            self.problem.set_result("bad", str(error))
+
+    def _read_anyway(self) -> None:
+        if self._path is not None:
+            self._read_source(self._path, self._on_source_read, anyway=True)
+
+    def _import_elsewhere(self) -> None:
+        """Close the wizard, and hand its file to an event or to the bank."""
+        assert isinstance(self._path, Path)
+        self.job = None
+        self.reject()
+        if not self._are_tickets:
+            self.context.go_to(BankLinesRoute(self._path))
+        elif window := self.parentWidget():
+            for open_dialog in TICKET_FILE_DIALOGS.enabled(self.context.features):
+                open_dialog(window, self.context, self._path)
+
+    def _on_job_ended(self, job: Job) -> None:
+        if self.job is job:
+            self.job = None
+        self._refresh()
+        if self.job is None and not self.steps.isAncestorOf(self.focusWidget()):
+            self._take_focus()  # the steps were disabled meanwhile
+
+    def reject(self) -> None:
+        """Cancel the running job if there is one, otherwise close the dialog."""
+        if self.job is not None:
+            self.progress.cancel_job()
+        else:
+            super().reject()
+
+    # Display
+
+    def _show_step(self, step: int) -> None:
+        self.steps.setCurrentIndex(step)
+        self._refresh()
+        self._take_focus()
+
+    def _take_focus(self) -> None:
+        step = self.steps.currentIndex()
+        if step == FILE:
+            self.file_step.button.setFocus()
+        elif step == COLUMNS:
+            self.columns_step.take_focus()
+        else:
+            self.review_step.take_focus()
+
+    def _refresh(self) -> None:
+        step = self.steps.currentIndex()
+        names = (_("File"), _("Columns"), _("Check"))
+        subtitle = _("Step {at} of {count}: {name}", at=step + 1, count=len(names), name=names[step])
+        file = f" · {self.source.file_name}" if self.source is not None and step != FILE else ""
+        count = f" · {self.columns_step.format_counts()}" if step == COLUMNS else ""
+        if step == REVIEW:
+            subtitle = _("These people paid online and have no record. You will then record their payments in “Bank”")
+            subtitle = subtitle if self._payers else _("Check the list, then click “Import”. Nothing is saved yet")
+        self.set_subtitle(subtitle + file + count)
+        is_idle = self.job is None
+        self.back.setVisible(step > FILE)
+        self.back.setText(_("Columns") if step == REVIEW else _("Back"))
+        self.undecided_label.setText(self._format_undecided_warning() if step == REVIEW and is_idle else "")
+        self.save.setVisible(step == REVIEW and is_idle and self.review_step.has_lines_to_check)
+        self.back.setEnabled(is_idle)
+        self.steps.setEnabled(is_idle)
+        if step == FILE:
+            self.next.setText(_("Choose a file…"))
+            self.next.setVisible(False)
+            return
+        self.next.setVisible(True)
+        if step == COLUMNS:
+            self.next.setText(_("Check the lines"))
+            self.next.setEnabled(is_idle and not self.columns_step.mapping().is_empty)
+            return
+        member_count = self.review_step.count_members_to_import()
+        self.next.setText(ngettext("Import {count} member", "Import {count} members", member_count))
+        report = self.review_step.report
+        has_orders = report is not None and report.payments.has_order_changes
+        if has_orders and not member_count:
+            self.next.setText(_("Import the orders"))
+        self.next.setEnabled(is_idle and (member_count > 0 or has_orders))
+
+    # Drag and drop
+
+    def dragEnterEvent(self, event: QDragEnterEvent) -> None:
+        """Accept a dragged file unless a job is running."""
+        if self.job is None and _find_dropped_path(event) is not None:
+            event.acceptProposedAction()
+
+    def dropEvent(self, event: QDropEvent) -> None:
+        """Read the dropped file for import."""
+        path = _find_dropped_path(event)
+        if path is not None:
+            event.acceptProposedAction()
+            self.read(path)
+
+
+def _find_dropped_path(event: QDropEvent) -> Path | None:
+    urls = [url for url in event.mimeData().urls() if url.isLocalFile()]
+    return Path(urls[0].toLocalFile()) if len(urls) == 1 else None

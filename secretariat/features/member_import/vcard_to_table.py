@@ -1,0 +1,134 @@
+"""Convert vCard contacts to a table, so that they are imported like any other list."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from dataclasses import replace
+from itertools import chain
+
+from secretariat.core.i18n import _
+from secretariat.core.text_normalization import name_key
+from secretariat.features.members.fields.importable_fields import (
+    BY_KEY,
+    MAX_CONTACTS,
+    format_extra_header,
+    get_export_header,
+)
+from secretariat.formats.table_reader import ParsedTable, Row
+from secretariat.formats.vcards import VCard, VCardContactPoint
+
+EXTRA_KEY_PREFIX = "extra."
+"""Prefix of an extra field's title in the vCards that this program exports."""
+
+_MOBILE = frozenset(("CELL", "MOBILE"))
+_MACHINES = frozenset(("FAX", "PAGER"))
+
+
+def build_vcard_table(cards: Sequence[VCard], *, has_only_persons: bool = False) -> ParsedTable:
+    """Build a table with one row per person and per organisation, whose employees become its contacts.
+
+    The headers are those of this program's exports. A row's line number is the position of its first card. With
+    ``has_only_persons``, each card is a person, whose employer goes to the notes.
+    """
+    if has_only_persons:
+        cards = [
+            replace(
+                card,
+                organization="",
+                full_name=card.full_name or card.organization,
+                note="\n".join(filter(None, (card.note, card.organization))),
+            )
+            for card in cards
+        ]
+    groups: dict[object, list[VCard]] = {}
+    first: dict[object, int] = {}
+    for rank, card in enumerate(cards, start=1):
+        key: object = (name_key(card.organization), dict(card.own).get("number")) if card.organization else rank
+        groups.setdefault(key, []).append(card)
+        first.setdefault(key, rank)
+    lines = {key: extract_vcard_cells(group) for key, group in groups.items()}
+    used_keys = set(chain.from_iterable(lines.values()))
+    keys = [key for key in BY_KEY if key in used_keys] + sorted(
+        key for key in used_keys if key.startswith(EXTRA_KEY_PREFIX)
+    )
+    return ParsedTable(
+        headers=tuple(
+            get_export_header(key) if key in BY_KEY else format_extra_header(key.removeprefix(EXTRA_KEY_PREFIX))
+            for key in keys
+        ),
+        has_header=True,
+        rows=[Row(first[key], tuple(line.get(field_key, "") for field_key in keys)) for key, line in lines.items()],
+        encoding="",
+        delimiter="",
+        format="vcard",
+        sheet="",
+        sheets=(),
+        preamble_count=0,
+        warnings=(),
+    )
+
+
+def extract_vcard_cells(cards: Sequence[VCard]) -> dict[str, str]:
+    """Return the values in the vCards of one organisation or person, by import field key."""
+    card = cards[0]
+    notes = [note for vcard in cards for note in (vcard.note, _format_leftovers(vcard)) if note]
+    values = {"name": card.organization, "website": card.url, "notes": "\n".join(notes)}
+    for address in card.addresses[:1]:
+        values.update(
+            building=address.extended,
+            street=address.street,
+            postcode=address.postcode,
+            city=address.city,
+            country=address.country,
+            locality=address.box,
+        )
+    people = [vcard for vcard in cards if vcard.family_name or vcard.given_name] if card.organization else []
+    if not people:
+        values.update(_extract_person_cells(card))
+        if not (card.organization or card.family_name or card.given_name):
+            values["last_name"] = card.full_name
+    for number, person in enumerate(people[:MAX_CONTACTS], start=1):
+        values.update({f"contact.{number}.{name}": text for name, text in _extract_person_cells(person).items()})
+    others = [
+        f"{person.full_name} {_get_first_phone(person.telephones)} {_get_first_email(person)}".strip()
+        for person in people[MAX_CONTACTS:]
+    ]
+    values["notes"] = "\n".join(filter(None, (values["notes"], *others)))
+    return values | {key: text for vcard in cards for key, text in vcard.own}
+
+
+def _extract_person_cells(card: VCard) -> dict[str, str]:
+    return {
+        "civility": card.prefix,
+        "first_name": card.given_name,
+        "last_name": card.family_name,
+        "function": card.title,
+        "email": _get_first_email(card),
+        "phone": _get_first_phone(card.telephones),
+        "mobile": _get_first_phone(card.telephones, mobile=True),
+        "born_on": card.born,
+    }
+
+
+def _format_leftovers(card: VCard) -> str:
+    """Format as a note the vCard data for which members have no field."""
+    taken = (_get_first_email(card), _get_first_phone(card.telephones), _get_first_phone(card.telephones, mobile=True))
+    others = [
+        f"{entry.value} (fax)" if "FAX" in entry.kinds else entry.value
+        for entry in (*card.telephones, *card.emails)
+        if entry.value not in taken
+    ]
+    others += [
+        " ".join(filter(None, (address.street, address.postcode, address.city))) for address in card.addresses[1:]
+    ]
+    others += filter(None, (card.department, card.categories))
+    return _("Also on the card: {values}", values=", ".join(others)) if others else ""
+
+
+def _get_first_email(card: VCard) -> str:
+    return card.emails[0].value if card.emails else ""
+
+
+def _get_first_phone(telephones: tuple[VCardContactPoint, ...], *, mobile: bool = False) -> str:
+    voice_phones = (phone for phone in telephones if not _MACHINES & set(phone.kinds))
+    return next((phone.value for phone in voice_phones if bool(_MOBILE & set(phone.kinds)) is mobile), "")

@@ -1,0 +1,180 @@
+"""Load and format the stored values of members, by field key."""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from collections.abc import Collection, Iterable
+from dataclasses import dataclass, field
+from datetime import date
+from decimal import Decimal
+from typing import Any
+
+from sqlalchemy import select
+from sqlalchemy.orm import InstrumentedAttribute, Session
+
+from secretariat.core import locale_formatting
+from secretariat.core.i18n import _
+from secretariat.features.members.fields.importable_fields import BY_KEY, get_base_field
+from secretariat.features.members.models import (
+    Category,
+    College,
+    CompetenceDomain,
+    Headcount,
+    Membership,
+    Party,
+    PartyAddress,
+    PartyDomain,
+)
+from secretariat.features.members.queries.members import load_contacts, load_former_names, select_current_memberships
+from secretariat.features.members.rows import ContactRow
+from secretariat.features.members.rules.field_definitions import ADDRESS_FACTS, PARTY_FACTS
+from secretariat.features.members.rules.members import (
+    CHANNEL_LABELS,
+    PARTY_KIND_LABELS,
+    ROLE_LABELS,
+    STATE_LABELS,
+    Channel,
+    ContactRoleKind,
+    PartyKind,
+    State,
+)
+
+MAX_IDS_IN_QUERY = 900
+"""Largest number of members that are queried by id."""
+
+PARTY_FIELDS = ("kind", *PARTY_FACTS)
+MEMBERSHIP_FIELDS = tuple(column.name for column in Membership.__table__.columns if column.name in BY_KEY)
+
+
+@dataclass(slots=True, kw_only=True)
+class ExistingMember:
+    """Hold a stored member: ``values`` by field key, contacts, and headcounts by date."""
+
+    party_id: int
+    version: int
+    membership_version: int
+    values: dict[str, Any]
+    parent_id: int | None = None
+    is_departement_manual: bool = False
+    former_names: tuple[str, ...] = ()
+    contacts: list[ContactRow] = field(default_factory=list)
+    headcounts: dict[date, int] = field(default_factory=dict)
+
+
+def load_existing_members(session: Session, party_ids: Collection[int] | None, on: date) -> dict[int, ExistingMember]:
+    """Load members by party id with at most nine statements. None loads all of them, in list order."""
+    if party_ids is not None and not party_ids:
+        return {}
+    members = {row.party_id: row for row in _iter_members(session, party_ids)}
+    ids = list(members)
+    if not ids:
+        return {}
+    parents = {member.parent_id for member in members.values() if member.parent_id}
+    names = {row.id: row.name for row in _execute_for_ids(session, select(Party.id, Party.name), Party.id, parents)}
+    for member in members.values():
+        if member.parent_id:
+            member.values["parent"] = names.get(member.parent_id, "")
+    headcounts = select(Headcount.party_id, Headcount.counted_on, Headcount.count)
+    for row in _execute_for_ids(session, headcounts, Headcount.party_id, ids):
+        if row.party_id in members:
+            members[row.party_id].headcounts[row.counted_on] = row.count
+    for member in members.values():
+        if member.headcounts:
+            latest = max(member.headcounts)
+            member.values["headcount"] = member.headcounts[latest]
+            member.values["headcount_on"] = latest
+    tags: dict[int, list[str]] = defaultdict(list)
+    query = (
+        select(PartyDomain.party_id, CompetenceDomain.name)
+        .join(CompetenceDomain, CompetenceDomain.id == PartyDomain.domain_id)
+        .order_by(CompetenceDomain.folded_name)
+    )
+    for row in _execute_for_ids(session, query, PartyDomain.party_id, ids):
+        tags[row.party_id].append(row.name)
+    for party_id, member in members.items():
+        member.values["domains"] = tuple(tags.get(party_id, ()))
+    for row in _execute_for_ids(session, select(PartyAddress), PartyAddress.party_id, ids):
+        address = row[0]
+        if address.party_id in members:
+            values = members[address.party_id].values
+            values.update({f"{address.kind.value}.{name}": getattr(address, name) for name in ADDRESS_FACTS})
+    _attach_contacts(session, members, on)
+    return members
+
+
+def _iter_members(session: Session, party_ids: Collection[int] | None) -> Iterable[ExistingMember]:
+    columns = [getattr(Party, name) for name in PARTY_FIELDS]
+    of_membership = [getattr(Membership, name) for name in MEMBERSHIP_FIELDS]
+    query: Any = (
+        select_current_memberships(
+            *columns,
+            *of_membership,
+            Party.id.label("party_id"),
+            Party.version.label("party_version"),
+            Party.parent_id,
+            Party.is_departement_manual,
+            Membership.version.label("membership_version"),
+            Category.name.label("category"),
+            College.name.label("college"),
+        )
+        .join(Party, Party.id == Membership.party_id)
+        .join(Category, Category.id == Membership.category_id)
+        .join(College, College.id == Membership.college_id, isouter=True)
+        .order_by(Party.sort_key, Party.id)
+    )
+    wanted = None if party_ids is None else set(party_ids)
+    rows: Iterable[Any] = (
+        session.execute(query) if wanted is None else _execute_for_ids(session, query, Party.id, wanted)
+    )
+    names = (*PARTY_FIELDS, *MEMBERSHIP_FIELDS)
+    former = load_former_names(session)
+    for row in rows:
+        if wanted is not None and row.party_id not in wanted:
+            continue
+        values = dict(zip(names, row, strict=False))
+        values["category"] = row.category
+        values["college"] = row.college or ""
+        yield ExistingMember(
+            party_id=row.party_id,
+            version=row.party_version,
+            membership_version=row.membership_version,
+            values=values,
+            parent_id=row.parent_id,
+            is_departement_manual=row.is_departement_manual,
+            former_names=former.get(row.party_id, ()),
+        )
+
+
+def _attach_contacts(session: Session, members: dict[int, ExistingMember], on: date) -> None:
+    ids = None if len(members) > MAX_IDS_IN_QUERY else list(members)
+    for row in load_contacts(session, on, organisation_ids=ids):
+        if row.organisation_id in members and row.is_present(on):
+            members[row.organisation_id].contacts.append(row)
+
+
+def _execute_for_ids(
+    session: Session, query: Any, column: InstrumentedAttribute[Any], ids: Collection[int]
+) -> Iterable[Any]:
+    """Run a query filtered by ``ids`` if they are few, else unfiltered; the caller then skips extra rows."""
+    return session.execute(query.where(column.in_(ids)) if len(ids) <= MAX_IDS_IN_QUERY else query)
+
+
+def format_field_value(key: str, value: Any) -> str:
+    """Format the value of an import field for display."""
+    if value is None or value == "":
+        return ""
+    if isinstance(value, date):
+        return locale_formatting.format_short_date(value)
+    if isinstance(value, State):
+        return _(STATE_LABELS[value])
+    if isinstance(value, Channel):
+        return _(CHANNEL_LABELS[value])
+    if isinstance(value, PartyKind):
+        return _(PARTY_KIND_LABELS[value])
+    if isinstance(value, (int, Decimal)):
+        return locale_formatting.format_number(value)
+    if isinstance(value, dict):
+        return locale_formatting.format_list([f"{title} : {text}" for title, text in value.items()])
+    if isinstance(value, tuple):
+        return ", ".join(_(ROLE_LABELS[item]) if isinstance(item, ContactRoleKind) else str(item) for item in value)
+    return get_base_field(key).write(value)

@@ -1,0 +1,299 @@
+"""Import a club's own list into an association of persons: rates, payments, households, guardians and fields."""
+
+from __future__ import annotations
+
+from datetime import date, datetime
+from decimal import Decimal
+from importlib import import_module
+from pathlib import Path
+from zoneinfo import ZoneInfo
+
+import pytest
+from alembic.migration import MigrationContext
+from alembic.operations import Operations
+from sqlalchemy import delete, select
+
+from secretariat.application import Application
+from secretariat.core.clock import FixedClock
+from secretariat.features.ledger.rules.kinds import PaymentMethod
+from secretariat.features.member_import.rate_matching import UnknownRatesError
+from secretariat.features.member_import.rows import ImportAnswers, ImportReport, RateAnswer
+from secretariat.features.members.models import CustomField, Party
+from secretariat.features.members.queries.households import load_guardian_ids, load_household_ids
+from secretariat.features.members.rules.extra_fields import ExtraKind
+from tests.helpers.club import create_club
+from tests.helpers.club_lists import CHOIR, JUDO, JUDO_RATES, WALKING, WALKING_RATES, write_workbook
+from tests.helpers.services.import_files import names
+from tests.helpers.tables import assert_undoable
+
+pytestmark = pytest.mark.slow  # imports of whole files
+
+ALL = ImportAnswers(accepts_all=True)
+BABY_JUDO = ImportAnswers(accepts_all=True, rates={"baby judo": RateAnswer(name="Baby judo", amount=Decimal(80))})
+
+
+@pytest.fixture(autouse=True)
+def _in_december(app: Application) -> None:
+    app.store.clock = FixedClock(datetime(2026, 12, 29, 10, tzinfo=ZoneInfo("Europe/Paris")))
+
+
+def run(app: Application, tmp_path: Path, text: str, answers: ImportAnswers = ALL) -> ImportReport:
+    path = tmp_path / f"liste{abs(hash(text))}.xlsx"
+    return app.imports.import_file(path if path.exists() else write_workbook(path, text), answers=answers)
+
+
+def paid(app: Application) -> dict[str, Decimal]:
+    payments = app.dues.payments()
+    assert len({payment.name for payment in payments}) == len(payments)
+    return {payment.name: payment.amount for payment in payments}
+
+
+def owed(app: Application) -> dict[str, Decimal]:
+    return {row.name: row.balance for row in app.dues.campaign_detail().rows if row.balance > 0}
+
+
+def parties(app: Application) -> dict[int, str]:
+    with app.store.read() as unit:
+        return dict(unit.session.execute(select(Party.id, Party.name)).all())
+
+
+def households(app: Application) -> list[list[str]]:
+    with app.store.read() as unit:
+        ids = load_household_ids(unit.session)
+    by_id = parties(app)
+    return sorted(sorted(by_id[id_] for id_ in ids if ids[id_] == home) for home in set(ids.values()))
+
+
+def guardians(app: Application) -> dict[str, str]:
+    by_id = parties(app)
+    with app.store.read() as unit:
+        return {by_id[minor]: by_id[guardian] for minor, guardian in load_guardian_ids(unit.session).items()}
+
+
+def detail(app: Application, name: str):  # type: ignore[no-untyped-def]
+    return app.members.member(next(row.id for row in app.overview.rows() if row.name == name))
+
+
+def test_choir_list_gives_members_payments_and_households_without_a_call(app: Application, tmp_path: Path) -> None:
+    create_club(app)
+    report = run(app, tmp_path, CHOIR)
+    assert len(names(app)) == 12
+    assert sum(paid(app).values()) == 345
+    assert owed(app) == {"Hélène GUÉRIN": 20, "Daniel RENAULT": 40, "Camille ROBERT": 25}
+    assert households(app) == [
+        ["Annie DUVAL", "Michel DUVAL"],
+        ["Hugo CHEVALIER", "Sophie CHEVALIER"],
+        ["Jean-Pierre BARBIER", "Monique BARBIER"],
+    ]
+    assert guardians(app) == {"Hugo CHEVALIER": "Sophie CHEVALIER"}
+    assert any("10,00" in problem and "avance" in problem for problem in report.problems())
+    assert [field.name for field in app.members.custom_fields()] == ["Pupitre"]
+    annie = detail(app, "Annie DUVAL")
+    michel = detail(app, "Michel DUVAL")
+    assert (michel.extra, annie.extra) == ({"Pupitre": "Basse"}, {"Pupitre": "Alto"})
+    assert (michel.born_on, annie.born_on) == (None, None)
+    assert "01/02/1950" in michel.notes
+    assert "avec JP" in detail(app, "Monique BARBIER").notes
+
+
+def test_whole_import_is_one_undo_step(app: Application, tmp_path: Path) -> None:
+    create_club(app, JUDO_RATES)
+    assert_undoable(app, lambda: run(app, tmp_path, JUDO, BABY_JUDO))
+
+
+@pytest.mark.parametrize("answers", [ALL, ImportAnswers()])
+@pytest.mark.parametrize("is_edited", [False, True])
+def test_importing_again_records_nothing_twice(
+    app: Application, tmp_path: Path, answers: ImportAnswers, *, is_edited: bool
+) -> None:
+    create_club(app, WALKING_RATES)
+    run(app, tmp_path, WALKING)
+    before = names(app), app.dues.payments(), households(app)
+    report = run(app, tmp_path, WALKING.replace("Laennec", "Laënnec") if is_edited else WALKING, answers)
+    assert (names(app), app.dues.payments(), households(app)) == before
+    assert (report.proposals, report.doubtful) == ((), 0)
+
+
+def test_excess_is_not_recorded_again(app: Application, tmp_path: Path) -> None:
+    create_club(app)
+    for town in ("Niort", "Niort", "Aiffres"):
+        run(
+            app,
+            tmp_path,
+            f"Nom|Prénom|Ville|Tarif|Payé\nROY|Eva|Niort|normal|50\nGUY|Paul|Niort|gratuit|15\nADAM|Luc|{town}|normal|",
+        )
+        assert paid(app) == {"Eva ROY": 50, "Paul GUY": 15}
+
+
+@pytest.mark.parametrize("text", [CHOIR, WALKING], ids=["choir", "walking"])
+def test_proposals_change_nothing_until_a_later_import_accepts_them(
+    app: Application, tmp_path: Path, text: str
+) -> None:
+    create_club(app) if text is CHOIR else create_club(app, WALKING_RATES)
+    report = run(app, tmp_path, text, ImportAnswers())
+    count = len(names(app))
+    assert (len(report.proposals), households(app), guardians(app)) == (3 if text is CHOIR else 4, [], {})
+    total = sum(paid(app).values())
+    run(app, tmp_path, text)
+    assert len(households(app)) == len(report.proposals)
+    assert len(names(app)) == count + (1 if text is CHOIR else 2)
+    assert not any(" et " in name or "&" in name for name in names(app))
+    assert sum(paid(app).values()) == total
+
+
+def test_judo_list_reads_this_season_and_the_guardians(app: Application, tmp_path: Path) -> None:
+    create_club(app, JUDO_RATES)
+    report = run(app, tmp_path, JUDO, BABY_JUDO)
+    assert len(names(app)) == 9
+    assert paid(app) == {
+        "Léo ROUX": 120,
+        "Emma ROUX": 120,
+        "Marc PETIT": 300,
+        "Linh NGUYEN": 150,
+        "Noé FAURE": 80,
+        "Inès GIRARD": 90,
+    }
+    assert owed(app) == {"Awa DIALLO": 150, "Inès GIRARD": 30}
+    assert "une seule fois" in next(line for line in report.lines if line.name == "Zoé PETIT").summary
+    leo = next(payment for payment in app.dues.payments() if payment.name == "Léo ROUX")
+    assert (leo.paid_on, leo.method) == (date(2026, 9, 5), PaymentMethod.CHEQUE)
+    assert households(app) == [["Emma ROUX", "Léo ROUX"], ["Marc PETIT", "Tom PETIT", "Zoé PETIT"]]
+    assert guardians(app) == {
+        "Léo ROUX": "Claire ROUX",
+        "Emma ROUX": "Claire ROUX",
+        "Zoé PETIT": "Marc PETIT",
+        "Tom PETIT": "Marc PETIT",
+        "Noé FAURE": "Faure",
+        "Inès GIRARD": "Paul GIRARD",
+    }
+    assert len(parties(app)) == 12
+    assert {field.name: field.kind for field in app.members.custom_fields()} == {
+        "Catégorie": ExtraKind.TEXT,
+        "Ceinture": ExtraKind.TEXT,
+        "Cotis. 25/26": ExtraKind.TEXT,
+        "Certificat": ExtraKind.YES_NO,
+    }
+    assert not run(app, tmp_path, JUDO).to_change
+
+
+def test_walking_list_counts_a_household_once_and_keeps_a_hamlet_apart(app: Application, tmp_path: Path) -> None:
+    create_club(app, WALKING_RATES)
+    report = run(app, tmp_path, WALKING, ImportAnswers(accepts_all=True, paid_on=date(2026, 10, 1)))
+    assert len(names(app)) == 11
+    assert paid(app) == {
+        "Yann LE BRAS": 55,
+        "Anne CARIOU": 32,
+        "MORVAN": 55,
+        "Pierre GUILLOU": 64,
+        "Loïc TANGUY": 30,
+        "Eva ROLLAND": 25,
+    }
+    assert owed(app) == {"Odile PERON": 10, "Hervé SALAUN": 32}
+    assert {payment.paid_on for payment in app.dues.payments()} == {
+        date(2026, 9, 12),
+        date(2026, 9, 15),
+        date(2026, 10, 1),
+    }
+    assert ["Soizic LE BRAS", "Yann LE BRAS"] in households(app)
+    assert any("Individuel" in note for note in report.notes)
+
+
+def test_unknown_rate_stops_the_import_and_is_asked_only_once(app: Application, tmp_path: Path) -> None:
+    create_club(app)
+    text = "Nom|Prénom|Tarif|Payé\nROY|Eva|Chômeur|oui\nGUY|Paul|chomeur|"
+    with pytest.raises(UnknownRatesError, match="Chômeur"):
+        run(app, tmp_path, text)
+    assert names(app) == []
+    report = run(app, tmp_path, text, ImportAnswers(rates={"Chômeur": RateAnswer(name="réduit")}))
+    assert [(question.name, question.count) for question in report.rate_questions] == [("Chômeur", 2)]
+    run(app, tmp_path, f"{text}\nADAM|Luc|CHOMEUR|")
+    assert (paid(app), owed(app)) == ({"Eva ROY": 25}, {"Paul GUY": 25, "Luc ADAM": 25})
+
+
+@pytest.mark.parametrize(
+    ("headers", "first", "second", "amount"),
+    [
+        ("Cotisation|Réglé", "Réduit|x", "Normal|", 25),
+        ("Cotisation|Payé ?", "25|oui", "40|non", 25),
+        ("Tarif|Payé", "25|oui", "40|", 25),
+        ("Tarif|Payé", "25 €|oui", "40 €|", 25),
+        ("Formule|Réglé", "Réduit|12/09/2026", "Normal|", 25),
+        ("Formule|Réglé le", "Réduit|12/09", "Normal|", 25),
+        ("Formule|Payé", "Réduit|chèque", "Normal|", 25),
+        ("Statut|Cotisation", "Étudiant|25", "Normal|", 25),
+        ("Type|Adhésion 2026-2027", "Étudiant|25 €", "Normal|", 25),
+        ("Cotisation 2026-2027|Cotisation 2025-2026|Mode", "40||CB", "|40|", 40),
+        ("Tarif|Payé", "étud.|25 (dont 5 en espèces)", "normal|", 25),
+        ("Cotisation 2027", "payé", "", 40),
+        ("Montant|Paiement", "40|OK", "40|en attente", 40),
+        ("Cotisation 2026-2027|À jour", "Réduit|oui", "Normal|non", 25),
+    ],
+)
+def test_rate_and_payment_are_read_under_other_headers(
+    app: Application, tmp_path: Path, headers: str, first: str, second: str, amount: int
+) -> None:
+    create_club(app)
+    run(app, tmp_path, f"Nom|Prénom|Ville|{headers}\nROY|Eva|Niort|{first}\nGUY|Paul|Niort|{second}")
+    assert (paid(app), owed(app)) == ({"Eva ROY": amount}, {"Paul GUY": 40})
+
+
+@pytest.mark.parametrize(
+    ("cell", "expected"),
+    [
+        ("Michel et Annie DUVAL", ["Annie DUVAL", "Michel DUVAL"]),
+        ("Duval Michel & Annie", ["Annie Duval", "Michel Duval"]),
+        ("Michel DUVAL et Annie MOREL", ["Annie MOREL", "Michel DUVAL"]),
+        ("M. et Mme Michel DUVAL", ["DUVAL", "Michel DUVAL"]),
+    ],
+)
+def test_two_names_in_one_cell_become_one_household(
+    app: Application, tmp_path: Path, cell: str, expected: list[str]
+) -> None:
+    create_club(app)
+    run(app, tmp_path, f"Adhérent|Ville\n{cell}|Niort\nEva ROY|Niort")
+    assert households(app) == [expected]
+
+
+def test_newcomer_is_proposed_for_the_household_of_an_existing_member(app: Application, tmp_path: Path) -> None:
+    create_club(app)
+    headers = "Nom|Prénom|Adresse|CP|Tarif|Payé"
+    run(app, tmp_path, f"{headers}\nROY|Eva|3 rue Haute|79000|couple|65")
+    run(app, tmp_path, f"{headers}\nGUY|Paul|3, r. Haute|79000|couple|oui")
+    assert (households(app), paid(app), owed(app)) == ([["Eva ROY", "Paul GUY"]], {"Eva ROY": 65}, {})
+
+
+def test_contact_cards_are_persons_even_with_an_employer(app: Application, tmp_path: Path) -> None:
+    create_club(app)
+    card = "BEGIN:VCARD\nVERSION:3.0\nN:Roy;{0}\nFN:{0} Roy\nORG:Mairie\nEMAIL:roy@example.org\nEND:VCARD\n"
+    (path := tmp_path / "cartes.vcf").write_text(card.format("Eva") + card.format("Paul"))
+    app.imports.import_file(path, answers=ALL)
+    assert households(app) == [["Eva Roy", "Paul Roy"]]
+
+
+@pytest.mark.both_databases
+def test_migration_turns_the_columns_of_earlier_imports_into_fields(app: Application, tmp_path: Path) -> None:
+    create_club(app)
+    run(app, tmp_path, "Nom|Prénom|Pupitre|Car|Parrain\nROY|Eva|Alto|avant|Luc")
+    migration = import_module("secretariat.db.migrations.versions.0031_associations_of_persons")
+    with app.store.engine.begin() as connection, Operations.context(MigrationContext.configure(connection)):
+        connection.execute(delete(CustomField).where(CustomField.name == "Car"))
+        migration._declare_imported_columns()
+    assert [field.name for field in app.members.custom_fields()] == ["Pupitre", "Car"]
+
+
+def test_lost_zero_is_restored_and_a_lone_minor_is_pointed_out(app: Application, tmp_path: Path) -> None:
+    create_club(app)
+    path = tmp_path / "liste.csv"
+    path.write_text("Nom;Prénom;Date de naissance;Portable\nPetit;Emma;03/04/2016;639981006\n", encoding="utf-8")
+    report = app.imports.import_file(path)
+    assert detail(app, "Emma Petit").mobile == "+33639981006"
+    assert any("Emma Petit" in note for note in report.notes)
+
+
+def test_own_export_creates_no_family_field(app: Application, tmp_path: Path) -> None:
+    create_club(app, JUDO_RATES)
+    run(app, tmp_path, JUDO, BABY_JUDO)
+    before = households(app), guardians(app)
+    app.overview.export_members(tmp_path / "export.xlsx")
+    assert not app.imports.import_file(tmp_path / "export.xlsx").new_fields
+    assert (households(app), guardians(app)) == before

@@ -1,0 +1,230 @@
+"""Import the values that decide something: refusals, deaths, states and exemptions; recognise former identities."""
+
+from __future__ import annotations
+
+from datetime import date, datetime
+from pathlib import Path
+from zoneinfo import ZoneInfo
+
+import pytest
+
+from secretariat.application import Application
+from secretariat.core.clock import FixedClock
+from secretariat.core.errors import UserError
+from secretariat.core.money import EUR
+from secretariat.features.association.rules import MembershipPeriod
+from secretariat.features.dues.importing.payment_columns import DuesColumns
+from secretariat.features.member_import.column_mapping import detect_column_mapping
+from secretariat.features.member_import.rows import ImportAnswers, ImportReport
+from secretariat.features.members.commands import AddConsent, EditMember
+from secretariat.features.members.rows import MemberDetail
+from secretariat.features.members.rules.members import Channel, Purpose, State
+from secretariat.features.newsletter.queries import load_newsletter_audience
+from secretariat.formats.table_reader import read_table
+from tests.helpers.club import create_club
+from tests.helpers.services.duplicates_sample import merge
+
+pytestmark = pytest.mark.slow  # imports of whole files
+
+PEOPLE = "Nom;Prénom;E-mail\nAubert;Alice;alice@a.example\nBernard;Bruno;bruno@b.example\nCaron;Chloé;chloe@c.example"
+
+
+@pytest.fixture(autouse=True)
+def _club(app: Application) -> None:
+    app.store.clock = FixedClock(datetime(2026, 12, 29, 10, tzinfo=ZoneInfo("Europe/Paris")))
+    create_club(app)
+
+
+def run(app: Application, folder: Path, text: str, answer: str = "", name: str = "liste.csv") -> ImportReport:
+    """Import a list, giving the same answer to each of its questions."""
+    (folder / name).write_text(text, encoding="utf-8")
+    preview = app.imports.import_file(folder / name, dry_run=True)
+    questions = preview.value_questions if answer else ()
+    values = {question.key: answer for question in questions}
+    return app.imports.import_file(folder / name, answers=ImportAnswers(values=values))
+
+
+def members(app: Application) -> dict[str, MemberDetail]:
+    return {row.last_name: app.members.member(row.id) for row in app.overview.rows()}
+
+
+def readers(app: Application) -> set[str]:
+    with app.store.read() as unit:
+        ids = load_newsletter_audience(unit.session, app.today).readers
+    return {name for name, member in members(app).items() if member.id in ids}
+
+
+@pytest.mark.parametrize("are_members", [False, True])
+@pytest.mark.parametrize(
+    ("header", "reading", "refusing"),
+    [
+        ("Accepte la newsletter", "Oui", "Non"),
+        ("Désinscrit", "Non", "Oui"),
+        ("Date de désinscription", "", "12/03/2026"),
+        ("Ne pas envoyer d'e-mail", "0", "1"),
+        ("Status", "subscribed", "unsubscribed"),
+        ("Date de décès", "", "02/03/2026"),
+        ("Décédé", "non", "oui"),
+    ],
+)
+def test_who_refused_or_died_gets_no_newsletter(
+    app: Application, tmp_path: Path, header: str, reading: str, refusing: str, are_members: bool
+) -> None:
+    if are_members:
+        run(app, tmp_path, PEOPLE.rpartition("\n")[0])
+    text = (
+        f"Nom;Prénom;E-mail;{header}\nAubert;Alice;alice@a.example;{reading}\nBernard;Bruno;bruno@b.example;{refusing}"
+    )
+    report = run(app, tmp_path, text)
+    assert readers(app) == {"Aubert"}
+    assert any("Bruno Bernard" in note for note in report.notes)
+    app.undo()
+    assert readers(app) == ({"Aubert", "Bernard"} if are_members else set())
+
+
+def test_a_date_of_death_ends_the_membership_on_that_day(app: Application, tmp_path: Path) -> None:
+    run(app, tmp_path, "Nom;Prénom;Date de décès\nFaure;Fanny;02/03/2026\nAubert;Alice;")
+    membership = members(app)["Faure"].membership
+    assert (membership.state, membership.left_on) == (State.DECEASED, date(2026, 3, 2))
+
+
+def test_who_wants_no_email_is_written_to_by_post(app: Application, tmp_path: Path) -> None:
+    run(app, tmp_path, "Nom;Prénom;Ne pas envoyer d'e-mail\nFaure;Fanny;Oui\nAubert;Alice;Non")
+    assert [member.channel for member in members(app).values()] == [Channel.EMAIL, Channel.PAPER]
+
+
+def test_a_plain_refusal_is_no_question(app: Application, tmp_path: Path) -> None:
+    report = run(app, tmp_path, "Nom;Prénom;Désinscrit\nFaure;Fanny;Oui\nAubert;Alice;non")
+    assert not report.value_questions
+    assert readers(app) == {"Aubert"}
+
+
+def test_an_odd_value_can_be_left_unrecorded(app: Application, tmp_path: Path) -> None:
+    run(app, tmp_path, "Nom;Prénom;Newsletter\nFaure;Fanny;à redemander\nAubert;Alice;Non", "nothing")
+    assert readers(app) == {"Faure"}
+    assert "redemander" not in repr(members(app)["Faure"])
+
+
+@pytest.mark.parametrize(
+    ("header", "cells", "key"),
+    [
+        *((header, ("Acier Loire", "Céramix"), "name") for header in ("Sté", "Ste", "Ets", "Nom Sté")),
+        ("Désab.", ("oui", "non"), "extra"),
+        ("Rubrique newsletter", ("Emploi", "Agenda"), "extra"),
+        ("Décès", ("contrat 12-A", "contrat 13-B"), "extra"),
+    ],
+)
+def test_a_deciding_field_needs_whole_words_and_fitting_cells(
+    tmp_path: Path, header: str, cells: tuple[str, str], key: str
+) -> None:
+    path = tmp_path / "liste.csv"
+    path.write_text(f"{header};Nom;Prénom\n{cells[0]};Durand;Marie\n{cells[1]};Petit;Léa", encoding="utf-8")
+    assert detect_column_mapping(read_table(path)).keys[0] == key
+
+
+@pytest.mark.parametrize(
+    ("header", "known", "answer"),
+    [("Newsletter", "oui", "refuses"), ("Décédé", "non", "deceased"), ("Statut", "Actif", "resigned")],
+)
+def test_lines_with_an_unknown_value_wait_for_its_answer(
+    app: Application, tmp_path: Path, header: str, known: str, answer: str
+) -> None:
+    others = ("Aubert", "Caron", "Diaz", "Evrard", "Garnier", "Huet", "Imbert", "Joly", "Klein")
+    text = f"Nom;Prénom;{header}\nBernard;Bruno;à voir\nFaure;Fanny;À voir\n"
+    text += "\n".join(f"{name};Alice;{known}" for name in others)
+    report = run(app, tmp_path, text)
+    assert [(question.value, question.count) for question in report.value_questions] == [("à voir", 2)]
+    assert (report.refused, set(members(app))) == (2, set(others))
+    with pytest.raises(UserError):
+        run(app, tmp_path, text, "perhaps")
+    run(app, tmp_path, text, answer)
+    assert (set(members(app)) - readers(app), readers(app)) == ({"Bernard", "Faure"}, set(others))
+
+
+@pytest.mark.parametrize(
+    ("name", "text"),
+    [
+        (
+            "export.csv",
+            "Email Address,UNSUB_TIME\nbruno@b.example,2026-03-02 10:11:12\nx@x.example,2026-03-03 08:00:00",
+        ),
+        ("désinscrits.csv", "Email;Nom;Prénom\nBRUNO@b.example;;\nx@x.example;Xavier;Luc"),
+        ("export.csv", "email,status\nbruno@b.example,unsubscribed\nx@x.example,unsubscribed"),
+        ("export.csv", "email,status\nbruno@b.example,unsubscribed\nalice@a.example,subscribed"),
+    ],
+)
+def test_a_file_of_the_unsubscribed_notes_refusals_and_adds_nobody(
+    app: Application, tmp_path: Path, name: str, text: str
+) -> None:
+    run(app, tmp_path, PEOPLE)
+    bruno = members(app)["Bernard"]
+    app.members.edit_member(EditMember(party_id=bruno.id, version=bruno.version, email="bruno@new.example"))
+    run(app, tmp_path, text, name=name)
+    assert (set(members(app)), readers(app)) == ({"Aubert", "Bernard", "Caron"}, {"Aubert", "Caron"})
+
+
+@pytest.mark.parametrize(("unsubscribed_on", "is_reader"), [("01/02/2026", True), ("01/08/2026", False)])
+def test_the_later_of_a_consent_and_a_refusal_wins(
+    app: Application, tmp_path: Path, unsubscribed_on: str, is_reader: bool
+) -> None:
+    run(app, tmp_path, PEOPLE)
+    alice = members(app)["Aubert"].id
+    app.members.add_consent(AddConsent(party_id=alice, purpose=Purpose.NEWSLETTER, given_on=date(2026, 5, 1)))
+    run(app, tmp_path, f"Nom;Prénom;Désinscrit le\nAubert;Alice;{unsubscribed_on}")
+    assert ("Aubert" in readers(app)) is is_reader
+
+
+def test_an_undated_yes_does_not_undo_a_refusal(app: Application, tmp_path: Path) -> None:
+    run(app, tmp_path, "Nom;Prénom;Newsletter\nAubert;Alice;non")
+    run(app, tmp_path, "Nom;Prénom;Newsletter\nAubert;Alice;oui")
+    assert readers(app) == set()
+
+
+def test_the_later_of_two_lines_gives_the_state(app: Application, tmp_path: Path) -> None:
+    run(app, tmp_path, "Nom;Prénom;Statut\nAubert;Alice;Actif\nAubert;Alice;Démissionnaire")
+    assert members(app)["Aubert"].membership.state is State.RESIGNED
+
+
+@pytest.mark.parametrize("are_members", [False, True])
+@pytest.mark.parametrize(("answer", "owes", "payments"), [("", True, 1), ("paid", False, 2), ("exempt", False, 1)])
+def test_an_exempt_member_owes_nothing_and_an_unknown_payment_is_asked(
+    app: Application, tmp_path: Path, answer: str, owes: bool, payments: int, are_members: bool
+) -> None:
+    if are_members:
+        run(app, tmp_path, PEOPLE)
+    report = run(app, tmp_path, "Nom;Prénom;Payé\nAubert;Alice;oui\nBernard;Bruno;exonéré\nCaron;Chloé;promis", answer)
+    assert [question.value for question in report.value_questions] == ["promis"]
+    assert {row.last_name for row in app.overview.rows() if row.balance} == ({"Caron"} if owes else set())
+    assert len(app.dues.payments()) == payments
+
+
+def test_a_second_email_has_its_field_and_identifies_the_member(app: Application, tmp_path: Path) -> None:
+    run(app, tmp_path, "Nom;Prénom;E-mail;E-mail 2\nAubert;Alice;alice@a.example;alice@work.example")
+    alice = members(app)["Aubert"]
+    assert (alice.extra, alice.notes) == ({"second_email": "alice@work.example"}, "")
+    assert run(app, tmp_path, "Nom;Prénom;E-mail\nAubert;Alice;alice@work.example").unchanged == 1
+
+
+def test_an_old_list_is_recognised_after_a_merge_and_changes_nothing(app: Application, tmp_path: Path) -> None:
+    run(app, tmp_path, "Nom;Prénom;E-mail\nAubert;Alice;alice@a.example")
+    run(app, tmp_path, "Nom;Prénom;E-mail\nZeller;Alice;zeller@z.example")
+    merge(app, members(app)["Zeller"].id, members(app)["Aubert"].id)
+    report = run(app, tmp_path, "Prénom;Nom;Courriel\nAlice;Aubert;alice@a.example")
+    assert (report.unchanged, len(report.lines[0].warnings), report.lines[0].is_held) == (1, 1, True)
+    assert [(name, member.email) for name, member in members(app).items()] == [("Zeller", "zeller@z.example")]
+
+
+def test_cancelled_file_is_asked_about(app: Application, tmp_path: Path) -> None:
+    path = tmp_path / "liste.csv"
+    path.write_text("Nom;Prénom;Etat de dossier\nRoy;Luc;Dossier finalisé\nCaron;Eve;Dossier annulé", encoding="utf-8")
+    preview = app.imports.import_file(path, dry_run=True)
+    assert [question.value for question in preview.value_questions] == ["Dossier annulé"]
+
+
+@pytest.mark.parametrize(("received", "is_paid"), [(100, True), (250, False)])
+def test_amount_received_beside_not_paid_is_a_part_payment_or_unclear(received: int, is_paid: bool) -> None:
+    table = read_table(f"Nom;Montant;Montant reçu;Payé\nRoy;250;{received};Non".encode())
+    year = MembershipPeriod(year=2026, starts_on=date(2026, 1, 1), ends_on=date(2026, 12, 31), label="2026")
+    columns = DuesColumns(table, ("last_name", *["extra"] * 3), (year,), EUR, date(2026, 11, 24), year)
+    (entry,) = columns.parse_line(table.rows[0].cells, {})
+    assert (entry.amount, entry.is_paid, bool(entry.unclear)) == (received, is_paid, not is_paid)

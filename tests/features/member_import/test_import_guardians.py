@@ -1,0 +1,110 @@
+"""Make guardians of the parents and payers whom a list names, and recognise their payments."""
+
+from datetime import datetime
+from decimal import Decimal
+from pathlib import Path
+from zoneinfo import ZoneInfo
+
+import pytest
+
+from secretariat.application import Application
+from secretariat.core.clock import FixedClock
+from secretariat.features.dues.rules.rates import Rate
+from secretariat.features.member_import.rows import ImportAnswers, ImportReport
+from secretariat.features.members.models import Party
+from secretariat.features.members.queries.households import load_guardian_ids
+from tests.helpers.club import create_club
+from tests.helpers.services.bank_sample import accept_first_proposals, import_bank_lines
+
+FAMILIES = """\
+Nom;Prénom;Date de naissance;Tarif;Parent;Email parent;Téléphone parent
+Petit;Chloé;04/05/2016;Enfant;Sophie Roux;;
+Petit;David;04/05/2018;Enfant;Sophie Roux;sophie@example.org;0639982000
+Amiot;Tom;09/02/2015;Enfant;Luc Amiot;luc@example.org;
+Amiot;Luc;09/02/1980;Adulte;;;
+Blanc;Zoé;09/02/2015;Enfant;;blanc@example.org;
+"""
+ORDERS = """\
+Référence commande;Date de la commande;Statut de la commande;Nom adhérent;Prénom adhérent;Nom payeur;Prénom payeur;\
+Email payeur;Moyen de paiement;Tarif;Montant tarif;Date de naissance
+1;08/09/2026 18:22;Validé;Petit;Chloé;Roux;Sophie;sophie@example.org;Carte bancaire;Enfant;80,00;04/05/2016
+1;08/09/2026 18:22;Validé;Petit;David;Roux;Sophie;sophie@example.org;Carte bancaire;Enfant;80,00;
+2;09/09/2026 18:22;Validé;Caron;Léa;Caron;Bruno;bruno@example.org;Carte bancaire;Adulte;120,00;
+3;10/09/2026 18:22;Validé;Blanc;Zoé;Zoé;BLANC;blanc@example.org;Carte bancaire;Enfant;80,00;04/05/2012
+"""
+
+
+@pytest.fixture(autouse=True)
+def _club(app: Application) -> None:
+    app.store.clock = FixedClock(datetime(2026, 12, 29, 10, tzinfo=ZoneInfo("Europe/Paris")))
+    create_club(app, (Rate(name="Adulte", amount=Decimal(120)), Rate(name="Enfant", amount=Decimal(80))))
+
+
+def import_list(app: Application, folder: Path, text: str, *, accepts_all: bool = False) -> ImportReport:
+    path = folder / "liste.csv"
+    path.write_text(text, encoding="utf-8")
+    return app.imports.import_file(path, answers=ImportAnswers(accepts_all=accepts_all))
+
+
+def load_guardians(app: Application) -> dict[str, tuple[str, str, str]]:
+    guardians = {}
+    with app.store.read() as unit:
+        for child_id, guardian_id in load_guardian_ids(unit.session).items():
+            guardian = unit.session.get_one(Party, guardian_id)
+            child = unit.session.get_one(Party, child_id)
+            guardians[child.first_name] = (guardian.name, guardian.email, guardian.mobile)
+    return guardians
+
+
+def test_no_address_of_a_parent_is_lost(app: Application, tmp_path: Path) -> None:
+    assert not import_list(app, tmp_path, FAMILIES).new_fields
+    sophie = ("Sophie Roux", "sophie@example.org", "+33639982000")
+    assert load_guardians(app) == {"Chloé": sophie, "David": sophie, "Tom": ("Luc Amiot", "luc@example.org", "")}
+    emails = {row.name: app.members.member(row.id).email for row in app.overview.rows()}
+    assert (emails["David Petit"], emails["Zoé Blanc"]) == ("", "blanc@example.org")
+    assert not import_list(app, tmp_path, FAMILIES).to_change
+
+
+def test_parents_of_the_same_name_in_other_families_stay_apart(app: Application, tmp_path: Path) -> None:
+    text = FAMILIES + "Guy;Léo;04/05/2016;Enfant;Sophie Roux;guy@example.org;\n"
+    import_list(app, tmp_path, text)
+    import_list(app, tmp_path, text + "Roy;Eva;04/05/2017;Enfant;Luc Amiot;roy@example.org;\n")
+    guardians = load_guardians(app)
+    assert (guardians["Léo"][1], guardians["Eva"][1]) == ("guy@example.org", "roy@example.org")
+
+
+def test_payer_of_children_becomes_their_guardian_once_accepted(app: Application, tmp_path: Path) -> None:
+    report = import_list(app, tmp_path, ORDERS)
+    assert [proposal.line for proposal in report.proposals if proposal.is_guardian] == [2]
+    assert report.proposals[1].text.endswith("Chloé Petit et David Petit")
+    assert not any("payeur" in note for note in report.notes)
+    assert not load_guardians(app)
+    import_list(app, tmp_path, ORDERS, accepts_all=True)
+    assert load_guardians(app) == dict.fromkeys(("Chloé", "David"), ("Sophie Roux", "sophie@example.org", ""))
+    assert [payment.paid_by for payment in app.dues.payments()] == [
+        "Zoé Blanc",
+        "Léa Caron",
+        "Sophie Roux (Chloé Petit)",
+    ]
+    assert not import_list(app, tmp_path, ORDERS).proposals
+
+
+@pytest.mark.parametrize(
+    ("line", "names"),
+    [
+        ("VIR MME ROUX SOPHIE;;160,00", {"Chloé Petit", "David Petit"}),
+        ("VIR SOPHIE ROUX COTISATION DAVID;;80,00", {"David Petit"}),
+        ("VIR LUC AMIOT;;200,00", {"Luc Amiot", "Tom Amiot"}),
+        ("VIR LUC AMIOT;;80,00", {"Tom Amiot"}),
+        ("VIR LUC AMIOT;;120,00", {"Luc Amiot"}),
+        ("VIR SOPHIE ROUX DON;;50,00", {"Sophie Roux"}),
+    ],
+)
+def test_transfer_of_a_guardian_is_proposed_for_whom_it_fits(
+    app: Application, tmp_path: Path, line: str, names: set[str]
+) -> None:
+    import_list(app, tmp_path, FAMILIES)
+    (row,) = import_bank_lines(app, f"29/12/2026;{line}")
+    assert {share.name for share in row.proposals[0].shares} == names
+    assert not row.is_certain
+    accept_first_proposals(app, row)

@@ -1,0 +1,60 @@
+"""A list that comes again, in another order, after a correction by hand or undone: nobody twice, nothing taken back."""
+
+from __future__ import annotations
+
+import csv
+import random
+from pathlib import Path
+
+import pytest
+
+from secretariat.application import Application
+from secretariat.features.member_import.errors import NoNameColumnError, NotMemberListError
+from secretariat.features.members.commands import EditMember
+from tests.helpers.services.import_files import create_association
+from tests.helpers.tables import dump_tables
+
+REAL = Path(__file__).resolve().parents[4] / "shared" / "real" / "members"
+LISTS = sorted(REAL.glob("*.csv"))
+pytestmark = [
+    pytest.mark.slow,
+    pytest.mark.skipif(not LISTS, reason="the folder of real files is not beside this checkout"),
+]  # imports of whole files
+
+
+def _members(app: Application) -> list[tuple[str, str, str, str]]:
+    return sorted((row.name, row.number, row.email, row.city) for row in app.overview.rows())
+
+
+def _in_another_order(app: Application, path: Path, target: Path) -> Path:
+    table = app.imports.read_source(path).table
+    lines = [row.cells for row in table.rows]
+    random.Random(7).shuffle(lines)
+    with target.open("w", encoding="utf-8", newline="") as file:
+        csv.writer(file, delimiter=";").writerows([table.headers, *lines] if table.has_header else lines)
+    return target
+
+
+@pytest.mark.parametrize("path", LISTS, ids=lambda path: path.stem)
+def test_a_real_list_that_comes_again_creates_nobody(app: Application, path: Path, tmp_path: Path) -> None:
+    create_association(app)
+    before = dump_tables(app.store)
+    try:
+        report = app.imports.import_file(path)
+    except (NotMemberListError, NoNameColumnError):
+        assert dump_tables(app.store) == before  # tickets, and the streets of a quarter
+        return
+    assert report.to_create
+    members = _members(app)
+    for again in (path, _in_another_order(app, path, tmp_path / "mixed.csv")):
+        assert app.imports.import_file(again).to_create == 0, again.name
+        assert _members(app) == members
+    row = app.overview.rows()[0]
+    app.members.edit_member(EditMember(party_id=row.id, version=None, city="Saint-Corrigé", notes="Écrit à la main"))
+    for again in (path, tmp_path / "mixed.csv"):
+        app.imports.import_file(again)
+    corrected = app.members.member(row.id)
+    assert (corrected.city, corrected.notes) == ("Saint-Corrigé", "Écrit à la main")
+    while app.overview.rows():
+        app.undo()
+    assert dump_tables(app.store) == before

@@ -1,0 +1,758 @@
+"""The import wizard: a file is chosen, its columns told, its lines looked at, then written and undone."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from datetime import UTC, datetime
+from decimal import Decimal
+from pathlib import Path
+
+import pytest
+from PySide6.QtCore import QCoreApplication, QMimeData, QPointF, Qt, QUrl
+from PySide6.QtGui import QDropEvent, QGuiApplication
+from PySide6.QtTest import QTest
+from PySide6.QtWidgets import QWidget
+from pytestqt.qtbot import QtBot
+
+from secretariat.application import Application
+from secretariat.core.clock import FixedClock
+from secretariat.core.field_copying import copy_fields
+from secretariat.db.store import Store
+from secretariat.features.association.commands import CreateAssociation
+from secretariat.features.dues.commands import CallDues, SaveScale
+from secretariat.features.dues.queries.payments import load_called_dues
+from secretariat.features.dues.rules.scale_brackets import ScaleLineRow
+from secretariat.features.member_import.rows import LineStatus, MemberImportAction
+from secretariat.features.member_import.ui.import_review import format_line_outcome
+from secretariat.features.member_import.ui.shared.import_wizard import (
+    COLUMNS,
+    FILE,
+    REVIEW,
+    MemberImportWizard,
+    open_member_import,
+)
+from secretariat.features.members.commands import SaveCustomField
+from secretariat.ui.context import UiContext, make_context
+from secretariat.ui.theme import Theme
+from tests.helpers.club import create_club
+from tests.helpers.club_lists import JUDO, JUDO_RATES, write_workbook
+from tests.helpers.services.import_files import csv_file, names
+from tests.helpers.services.online_orders import OrderedMember, SampleOrder, build_members_list, import_members_list
+from tests.helpers.ui.layout_checks import assert_accessible, assert_no_cut_text
+
+ROWS = (
+    ("Machin", "CP", "Ville", "Courriel"),
+    ("Menuiserie Océane", "17000", "La Rochelle", "contact@menuiserie.fr"),
+    ("Menuiserie Oceanne", "17000", "La Rochelle", "autre@menuiserie.fr"),
+    ("", "79000", "Niort", "seul@exemple.fr"),
+)
+
+
+@pytest.fixture
+def app(tmp_path: Path) -> Iterator[Application]:
+    application = Application(Store.create(tmp_path / "a.secretariat", actor="Camille", workstation="s"))
+    application.association.create_association(CreateAssociation(name="Les Amis du Marais"))
+    yield application
+    application.close()
+
+
+@pytest.fixture
+def window(qtbot: QtBot) -> QWidget:
+    widget = QWidget()
+    widget.resize(1366, 768)
+    qtbot.addWidget(widget)
+    widget.show()
+    return widget
+
+
+@pytest.fixture
+def context(window: QWidget, app_theme: Theme, app: Application) -> Iterator[UiContext]:
+    ui_context = make_context(window, app_theme, app)
+    yield ui_context
+    ui_context.runner.close()
+
+
+@pytest.fixture
+def source(tmp_path: Path) -> Path:
+    return csv_file(tmp_path / "liste.csv", ROWS)
+
+
+def _open(qtbot: QtBot, window: QWidget, context: UiContext, source: Path | None) -> MemberImportWizard:
+    wizard = open_member_import(window, context, source)
+    context.runner.wait_idle()
+    return wizard
+
+
+def _step(wizard: MemberImportWizard) -> int:
+    return wizard.steps.currentIndex()
+
+
+@pytest.mark.smoke
+def test_a_list_is_imported_in_three_steps(
+    qtbot: QtBot, window: QWidget, context: UiContext, app: Application, source: Path
+) -> None:
+    wizard = _open(qtbot, window, context, source)
+    assert _step(wizard) == COLUMNS
+    assert [combo.key() for combo in wizard.columns_step.review.choosers] == ["extra", "postcode", "city", "email"]
+    _choose_field(wizard, 0, "name")
+    wizard.next.click()
+    context.runner.wait_idle()
+    assert _step(wizard) == REVIEW
+    report = wizard.review_step.report
+    assert report is not None
+    assert [line.status for line in report.lines] == [LineStatus.NEW, LineStatus.DOUBTFUL, LineStatus.REFUSED]
+    assert (wizard.next.text(), "1 ligne «\u00a0À choisir\u00a0»" in wizard.undecided_label.text()) == (
+        "Importer 1 adhérent",
+        True,
+    )
+    qtbot.keyClick(wizard.review_step.view, "2")
+    context.runner.wait_idle()
+    assert (wizard.next.text(), wizard.undecided_label.text()) == ("Importer 2 adhérents", "")
+    wizard.next.click()
+    context.runner.wait_idle()
+    assert not wizard.isVisible()
+    assert len(names(app)) == 2
+    app.undo()
+    assert names(app) == []
+
+
+def test_a_list_that_is_understood_is_shown_at_once_as_it_will_be(
+    qtbot: QtBot, window: QWidget, context: UiContext, app: Application, tmp_path: Path
+) -> None:
+    rows = (("Société", *ROWS[0][1:]), *ROWS[1:])
+    wizard = _open(qtbot, window, context, csv_file(tmp_path / "liste.csv", rows))
+    assert _step(wizard) == REVIEW
+    assert wizard.focusWidget() is wizard.review_step.view
+    first = wizard.review_step.view.current_row()
+    assert first is not None
+    assert first.line.status is LineStatus.DOUBTFUL
+    assert format_line_outcome(first.line) == "À choisir"
+    qtbot.keyClick(wizard.review_step.view, "1")
+    assert wizard.review_step.choices() == {3: MemberImportAction.SKIP}
+    assert wizard.next.text() == "Importer 1 adhérent"
+    wizard.next.click()
+    context.runner.wait_idle()
+    assert names(app) == ["Menuiserie Océane"]
+
+
+def test_cells_copied_in_a_spreadsheet_or_on_a_web_page_are_a_list(
+    qtbot: QtBot, window: QWidget, context: UiContext, app: Application
+) -> None:
+    QGuiApplication.clipboard().setText("Société\tVille\nMenuiserie Océane\tLa Rochelle\n")
+    wizard = _open(qtbot, window, context, None)
+    qtbot.waitUntil(wizard.isActiveWindow)
+    qtbot.keyClick(wizard, "v", Qt.KeyboardModifier.ControlModifier)
+    context.runner.wait_idle()
+    assert _step(wizard) == REVIEW
+    data = QMimeData()
+    data.setHtml("<table><tr><th>Société<th>Ville<tr><td>Garage de l'Étoile<td>Niort</table>")
+    QGuiApplication.clipboard().setMimeData(data)
+    wizard.paste()
+    context.runner.wait_idle()
+    wizard.next.click()
+    context.runner.wait_idle()
+    assert names(app) == ["Garage de l'Étoile"]
+
+
+@pytest.mark.parametrize(
+    ("copied", "read"),
+    [
+        ("Outillage Perrin\tPerrin\tLouis\tlouis@example.org\n", ["Outillage Perrin"]),
+        ('Claire Roy <c@example.org>; "MOREL, Antoine" <a@example.org>', ["Claire Roy", "Antoine MOREL"]),
+        ("1. Jean Dupont - 06 00 00 00 01 - jd@example.org\n2. Paul Roy - 06 00 00 00 03", ["Jean Dupont", "Paul Roy"]),
+        ("Nos adhérents\n• Cycles Morin – Roanne\n• Mairie de Firminy", ["Cycles Morin", "Mairie de Firminy"]),
+    ],
+)
+def test_one_row_the_recipients_of_a_message_and_lines_behind_bullets_are_lists(
+    qtbot: QtBot, window: QWidget, context: UiContext, copied: str, read: list[str]
+) -> None:
+    QGuiApplication.clipboard().setText(copied)
+    wizard = _open(qtbot, window, context, None)
+    wizard.paste()
+    context.runner.wait_idle()
+    assert [row.line.name for row in wizard.review_step.model.rows] == read
+    columns = wizard.columns_step
+    columns.show()
+    columns.show_source(context.opened.imports.read_source(b"Nom;Ville\nAlpha;Pau\n"))  # as another sheet is
+    assert [chooser.isVisibleTo(columns) for chooser in columns.review.choosers] == [True, True]
+    wizard.reject()
+
+
+def test_a_word_on_the_clipboard_is_no_list(qtbot: QtBot, window: QWidget, context: UiContext) -> None:
+    QGuiApplication.clipboard().setText("bonjour")
+    wizard = _open(qtbot, window, context, None)
+    wizard.paste()
+    assert "Copiez" in wizard.problem.text.text()
+    wizard.reject()
+
+
+def test_what_was_said_before_the_import_does_not_cover_its_undo(
+    qtbot: QtBot, window: QWidget, context: UiContext, app: Application, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    rows = (*ROWS[:1], ("Menuiserie Océane", "17000", "La Rochelle", "contact@menuiserie.fr", "trop", "trop"))
+    wizard = _open(qtbot, window, context, csv_file(tmp_path / "large.csv", rows))
+    _choose_field(wizard, 0, "name")
+    wizard.check_lines()
+    context.runner.wait_idle()
+    assert wizard.review_step.report is not None
+    assert wizard.review_step.report.notes, "the line with too many cells is told"
+    messages: list[str] = []
+    monkeypatch.setattr(UiContext, "notify", lambda _context, text, **_options: messages.append(text))
+    wizard.run_import()
+    context.runner.wait_idle()
+    assert len(names(app)) == 1
+    assert messages == []
+
+
+def _choose_field(wizard: MemberImportWizard, column: int, key: str) -> None:
+    combo = wizard.columns_step.review.choosers[column]
+    combo.setCurrentIndex(combo.findData(key))
+    combo.activated.emit(combo.currentIndex())
+
+
+def test_a_file_without_a_column_of_names_says_so_and_stays(
+    qtbot: QtBot, window: QWidget, context: UiContext, source: Path
+) -> None:
+    wizard = _open(qtbot, window, context, source)
+    wizard.next.click()
+    context.runner.wait_idle()
+    assert _step(wizard) == COLUMNS
+    assert "Machin" in wizard.problem.text.text()
+    wizard.reject()
+
+
+def test_a_doubtful_line_is_left_out_with_the_keyboard_or_the_mouse(
+    qtbot: QtBot, window: QWidget, context: UiContext, app: Application, source: Path
+) -> None:
+    wizard = _open(qtbot, window, context, source)
+    _choose_field(wizard, 0, "name")
+    wizard.check_lines()
+    context.runner.wait_idle()
+    review = wizard.review_step
+    current = review.view.current_row()
+    assert current is not None
+    assert current.line.status is LineStatus.DOUBTFUL
+    assert review.panel.card(MemberImportAction.MERGE) is None
+    review.panel.card(MemberImportAction.SKIP).setFocus()
+    qtbot.keyClick(review.panel.card(MemberImportAction.SKIP), Qt.Key.Key_Space)
+    assert review.choices() == {3: MemberImportAction.SKIP}
+    assert wizard.next.text() == "Importer 1 adhérent"
+    wizard.run_import()
+    context.runner.wait_idle()
+    assert names(app) == ["Menuiserie Océane"]
+
+
+def test_changes_are_shown_before_and_after(
+    qtbot: QtBot, window: QWidget, context: UiContext, app: Application, tmp_path: Path
+) -> None:
+    first = csv_file(tmp_path / "a.csv", (("Société", "CP", "Ville"), ("Les Roseaux", "16000", "Angoulême")))
+    app.imports.import_file(first)
+    later = csv_file(tmp_path / "b.csv", (("Société", "CP", "Ville"), ("Les Roseaux", "16000", "Soyaux")))
+    wizard = _open(qtbot, window, context, later)
+    wizard.check_lines()
+    context.runner.wait_idle()
+    texts = [label.text() for label in wizard.review_step.panel._texts.findChildren(type(wizard.title))]
+    assert texts == ["Ville", "Soyaux", "avant\u00a0: Angoulême"]
+    wizard.reject()
+
+
+def test_what_becomes_of_a_new_member_is_shown_too(
+    qtbot: QtBot, window: QWidget, context: UiContext, tmp_path: Path
+) -> None:
+    rows = (("Société", "Resp.", "Mail", "Cotis."), ("Moreau Frères", "Moreau J.-L.", "a@m.fr; b@m.fr", "900"))
+    wizard = _open(qtbot, window, context, csv_file(tmp_path / "a.csv", rows))
+    wizard.check_lines()
+    context.runner.wait_idle()
+    review = wizard.review_step
+    texts = [label.text() for label in review.panel._texts.findChildren(type(wizard.title))]
+    summary = dict(zip(texts[::2], texts[1::2], strict=True))
+    assert summary["Contact (prénom / nom)"] == "J.-L. / Moreau"
+    assert summary["Deuxième e-mail"] == "b@m.fr"
+    assert "900" in " ".join(summary.values()), "a column without a field is kept on the record, and shown"
+    wizard.reject()
+
+
+def test_what_a_merge_changes_is_shown_before_it_is_done(
+    qtbot: QtBot, window: QWidget, context: UiContext, app: Application, tmp_path: Path
+) -> None:
+    headers = ("Société", "CP", "Ville", "Courriel")
+    app.imports.import_file(
+        csv_file(tmp_path / "a.csv", (headers, ("Alpha Conseil", "16000", "Angoulême", "vieux@alpha.fr")))
+    )
+    later = (headers, ("Alfa Conseil", "16000", "Angoulême", "neuf@alpha.fr"))
+    wizard = _open(qtbot, window, context, csv_file(tmp_path / "b.csv", later))
+    wizard.check_lines()
+    context.runner.wait_idle()
+    review = wizard.review_step
+    merge = review.panel.card(MemberImportAction.MERGE)
+    assert merge.accessibleName() == "1 · Alpha Conseil"
+    assert "sur sa fiche\u00a0: vieux@alpha.fr" in merge.accessibleDescription()
+
+    def panel_texts() -> list[str]:
+        blocks = [review.panel._list.itemAt(at).widget() for at in range(review.panel._list.count())]
+        return [label.text() for block in blocks for label in block.findChildren(type(wizard.title))]
+
+    assert "avant\u00a0: vieux@alpha.fr" not in panel_texts()
+    merge.setFocus()
+    qtbot.keyClick(merge, Qt.Key.Key_Space)
+    context.runner.wait_idle()
+    assert {"neuf@alpha.fr", "avant\u00a0: vieux@alpha.fr"} <= set(panel_texts())
+    assert merge.hasFocus()
+    current = review.view.current_row()
+    assert current is not None
+    assert "vieux@alpha.fr → neuf@alpha.fr" in current.line.summary
+    review.panel.card(MemberImportAction.CREATE).click()
+    context.runner.wait_idle()
+    assert "avant\u00a0: vieux@alpha.fr" not in panel_texts()
+    wizard.reject()
+
+
+def test_what_was_decided_outlives_a_look_at_the_columns(
+    qtbot: QtBot, window: QWidget, context: UiContext, app: Application, tmp_path: Path
+) -> None:
+    existing_name = "Agglomération de communes du Haut-Estuaire"
+    headers = ("Société", "CP", "Ville")
+    app.imports.import_file(csv_file(tmp_path / "a.csv", (headers, (existing_name, "16000", "Angoulême"))))
+    later = csv_file(tmp_path / "b.csv", (headers, (f"{existing_name}s", "16000", "Angoulême")))
+    wizard = _open(qtbot, window, context, later)
+    wizard.check_lines()
+    context.runner.wait_idle()
+    review = wizard.review_step
+    card = review.panel.card(MemberImportAction.MERGE)
+    assert card.width() <= review.panel.parentWidget().width(), "a long name widens nothing"
+    qtbot.keyClick(review.view, Qt.Key.Key_3)
+    context.runner.wait_idle()
+    wizard.go_back()
+    wizard.go_next()
+    context.runner.wait_idle()
+    assert review.choices() == {2: MemberImportAction.SKIP}
+    assert review.view.current_row().line.choice is MemberImportAction.SKIP  # type: ignore[union-attr]
+    wizard.reject()
+
+
+def test_the_chips_filter_the_lines(qtbot: QtBot, window: QWidget, context: UiContext, source: Path) -> None:
+    wizard = _open(qtbot, window, context, source)
+    _choose_field(wizard, 0, "name")
+    wizard.check_lines()
+    context.runner.wait_idle()
+    wizard.review_step.chips.choose(str(LineStatus.REFUSED))
+    assert [row.id for row in wizard.review_step.model.shown_rows()] == [4]
+    wizard.reject()
+
+
+def test_the_file_is_read_again_as_the_user_says(
+    qtbot: QtBot, window: QWidget, context: UiContext, source: Path
+) -> None:
+    wizard = _open(qtbot, window, context, source)
+    wizard.columns_step.has_header.click()
+    context.runner.wait_idle()
+    assert wizard.source is not None
+    assert not wizard.source.table.has_header
+    assert len(wizard.source.table.rows) == 4
+    wizard.reject()
+
+
+def test_a_wrong_file_is_refused_where_it_was_chosen(
+    qtbot: QtBot, window: QWidget, context: UiContext, app: Application, tmp_path: Path
+) -> None:
+    broken = tmp_path / "liste.pdf"
+    broken.write_bytes(b"%PDF-1.4 something")
+    context.ask_open = lambda *_args, **_more: broken
+    wizard = _open(qtbot, window, context, None)
+    wizard.file_step.button.click()
+    context.runner.wait_idle()
+    assert _step(wizard) == FILE
+    assert "PDF" in wizard.problem.text.text()
+    assert names(app) == []
+    wizard.reject()
+
+
+def test_a_column_may_hold_one_contact_more_than_are_offered(
+    qtbot: QtBot, window: QWidget, context: UiContext, tmp_path: Path
+) -> None:
+    file = csv_file(tmp_path / "six.csv", (("Nom de l’organisation", "Contact 6 – nom"), ("Océane", "Aubert")))
+    wizard = _open(qtbot, window, context, file)
+    combo = wizard.columns_step.review.choosers[1]
+    assert (combo.key(), combo.currentText()) == ("contact.6.last_name", "Contact 6 – nom de famille")
+    assert combo.findText("Contact 7 – nom de famille") == -1
+    wizard.reject()
+
+
+def test_a_dropped_file_is_read(qtbot: QtBot, window: QWidget, context: UiContext, source: Path) -> None:
+    wizard = _open(qtbot, window, context, None)
+    data = QMimeData()
+    data.setUrls([QUrl.fromLocalFile(str(source))])
+    wizard.dropEvent(
+        QDropEvent(
+            QPointF(50, 50),
+            Qt.DropAction.CopyAction,
+            data,
+            Qt.MouseButton.LeftButton,
+            Qt.KeyboardModifier.NoModifier,
+        )
+    )
+    context.runner.wait_idle()
+    assert _step(wizard) == COLUMNS
+    wizard.reject()
+
+
+def test_a_second_contact_is_added_and_leaves_nothing_to_check(
+    qtbot: QtBot, window: QWidget, context: UiContext, tmp_path: Path
+) -> None:
+    source = tmp_path / "contacts.csv"
+    source.write_text("Raison sociale;Prénom;Nom;Ville\nZénith;Marie;Dupont;Niort\nZénith;Paul;Martin;Niort", "utf-8")
+    wizard = _open(qtbot, window, context, source)
+    wizard.check_lines()
+    context.runner.wait_idle()
+    review = wizard.review_step
+    assert review.model.rows[1].line.done == "Contact ajouté"
+    assert review.chips.chip("unchanged").isHidden()
+    assert wizard.save.isHidden()
+    wizard.reject()
+
+
+def test_the_report_can_be_saved(
+    qtbot: QtBot, window: QWidget, context: UiContext, source: Path, tmp_path: Path
+) -> None:
+    target = tmp_path / "rapport.csv"
+    context.ask_save = lambda *_args, **_more: target
+    wizard = _open(qtbot, window, context, source)
+    _choose_field(wizard, 0, "name")
+    wizard.check_lines()
+    context.runner.wait_idle()
+    wizard.save.click()
+    context.runner.wait_idle()
+    lines = target.read_text(encoding="utf-8-sig").splitlines()
+    assert len(lines) == 4
+    assert lines[0].startswith("Ligne;Nom")
+    wizard.reject()
+
+
+def test_going_back_keeps_the_columns_that_were_told(
+    qtbot: QtBot, window: QWidget, context: UiContext, source: Path
+) -> None:
+    wizard = _open(qtbot, window, context, source)
+    _choose_field(wizard, 0, "name")
+    wizard.check_lines()
+    context.runner.wait_idle()
+    wizard.back.click()
+    assert _step(wizard) == COLUMNS
+    assert wizard.columns_step.mapping().keys[0] == "name"
+    wizard.reject()
+
+
+@pytest.mark.parametrize("scheme", ["light", "dark"])
+@pytest.mark.parametrize("size", [(1366, 768), (900, 500)])
+def test_every_step_is_named_and_nothing_is_cut(
+    qtbot: QtBot,
+    window: QWidget,
+    context: UiContext,
+    source: Path,
+    app_theme: Theme,
+    scheme: str,
+    size: tuple[int, int],
+) -> None:
+    app_theme.choose(scheme=scheme)
+    window.resize(*size)
+    wizard = _open(qtbot, window, context, source)
+    _choose_field(wizard, 0, "name")
+    wizard.check_lines()
+    context.runner.wait_idle()
+    for step in (FILE, COLUMNS, REVIEW):
+        wizard._show_step(step)
+        QCoreApplication.processEvents()
+        assert wizard.width() <= size[0]
+        assert_accessible(wizard)
+        assert_no_cut_text(wizard)
+    wizard.reject()
+
+
+def test_one_key_makes_payments_of_what_a_list_says_was_paid(
+    qtbot: QtBot, window: QWidget, context: UiContext, app: Application, tmp_path: Path
+) -> None:
+    _call_dues(app)
+    path = csv_file(tmp_path / "a.csv", (("Société", "Payé"), ("Les Roseaux", "oui"), ("Les Aulnes", "non")))
+    wizard = _open(qtbot, window, context, path)
+    question = wizard.review_step.question
+    assert "un adhérent" in question.text.text()
+    assert wizard.focusWidget() is question.buttons[True]
+    qtbot.keyClick(question.buttons[True], Qt.Key.Key_Return)
+    context.runner.wait_idle()
+    assert not question.is_open
+    assert wizard.focusWidget() is wizard.review_step.view
+    assert "30,00" in wizard.review_step.model.shown_rows()[0].line.summary
+    qtbot.keyClick(wizard.review_step.view, Qt.Key.Key_Return, Qt.KeyboardModifier.ControlModifier)
+    context.runner.wait_idle()
+    assert [row.name for row in app.dues.payments()] == ["Les Roseaux"]
+    app.undo()
+    assert app.dues.payments() == ()
+
+
+def test_another_key_keeps_it_as_it_is_written(
+    qtbot: QtBot, window: QWidget, context: UiContext, app: Application, tmp_path: Path
+) -> None:
+    _call_dues(app)
+    path = csv_file(tmp_path / "a.csv", (("Société", "Payé"), ("Les Roseaux", "oui"), ("Les Aulnes", "non")))
+    wizard = _open(qtbot, window, context, path)
+    qtbot.keyClick(wizard.review_step.question.buttons[True], Qt.Key.Key_Delete)
+    context.runner.wait_idle()
+    wizard.run_import()
+    context.runner.wait_idle()
+    assert app.dues.payments() == ()
+
+
+def test_any_line_can_be_left_out(
+    qtbot: QtBot, window: QWidget, context: UiContext, app: Application, tmp_path: Path
+) -> None:
+    path = csv_file(tmp_path / "a.csv", (("Société", "Ville"), ("Les Roseaux", "Niort"), ("Les Aulnes", "Saintes")))
+    wizard = _open(qtbot, window, context, path)
+    qtbot.keyClick(wizard.review_step.view, "2")
+    context.runner.wait_idle()
+    assert wizard.next.text() == "Importer 1 adhérent"
+    wizard.run_import()
+    context.runner.wait_idle()
+    assert names(app) == ["Les Aulnes"]
+
+
+def test_a_line_that_nobody_decided_of_makes_nobody_and_that_is_said(
+    qtbot: QtBot, window: QWidget, context: UiContext, app: Application, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    wizard = _open(qtbot, window, context, csv_file(tmp_path / "a.csv", (("Société", *ROWS[0][1:]), *ROWS[1:])))
+    messages: list[str] = []
+    monkeypatch.setattr(UiContext, "notify", lambda _context, text, **_options: messages.append(text))
+    wizard.run_import()
+    context.runner.wait_idle()
+    assert names(app) == ["Menuiserie Océane"]
+    assert messages == ["1 ligne « À choisir » n’est pas importée."]
+
+
+def test_what_was_decided_outlives_echap_and_the_keys_of_a_french_keyboard_decide(
+    qtbot: QtBot, window: QWidget, context: UiContext, tmp_path: Path
+) -> None:
+    path = csv_file(tmp_path / "a.csv", (("Société", *ROWS[0][1:]), *ROWS[1:]))
+    wizard = _open(qtbot, window, context, path)
+    qtbot.waitUntil(wizard.isActiveWindow)
+    QTest.simulateEvent(wizard.windowHandle(), True, Qt.Key.Key_Eacute, Qt.KeyboardModifier.NoModifier, "é", False)
+    context.runner.wait_idle()
+    wizard.reject()
+    again = _open(qtbot, window, context, path)
+    assert again.review_step.choices() == {3: MemberImportAction.CREATE}
+    again.reject()
+
+
+def test_one_key_makes_a_member_of_what_looked_like_a_title(
+    qtbot: QtBot, window: QWidget, context: UiContext, app: Application, tmp_path: Path
+) -> None:
+    rows = (("Nom", "Prénom", "Ville"), ("Adam", "Lucie", "Niort"), ("Duval", "", ""), ("Cler", "Tom", "Niort"))
+    wizard = _open(qtbot, window, context, csv_file(tmp_path / "a.csv", rows))
+    wizard.review_step.view.select_id(3)
+    qtbot.keyClick(wizard.review_step.view, "1")
+    context.runner.wait_idle()
+    wizard.run_import()
+    context.runner.wait_idle()
+    assert names(app) == ["Lucie Adam", "Tom Cler", "Duval"]
+
+
+def test_a_column_fills_a_field_of_the_association_that_is_there_or_is_made(
+    qtbot: QtBot, window: QWidget, context: UiContext, app: Application, tmp_path: Path
+) -> None:
+    app.members.save_custom_field(SaveCustomField(name="Taille du maillot"))
+    rows = (("Société", "T-shirt", "Stand"), ("Les Roseaux", "M", "B12"))
+    wizard = _open(qtbot, window, context, csv_file(tmp_path / "a.csv", rows))
+    assert "T-shirt, Stand" in wizard.review_step.notes.text.text()
+    wizard.go_back()
+    _choose_field(wizard, 1, "own:Taille du maillot")
+    _choose_field(wizard, 2, "extra")
+    for _left in (COLUMNS, REVIEW):
+        wizard.go_next()
+        context.runner.wait_idle()
+    assert app.overview.rows()[0].extra == {"Taille du maillot": "M", "Stand": "B12"}
+    assert [field.title for field in app.members.extra_fields()][-2:] == ["Taille du maillot", "Stand"]
+    later = app.imports.read_source(csv_file(tmp_path / "b.csv", (rows[0], ("Les Aulnes", "L", "C3"))))
+    assert later.mapping.own == {1: "Taille du maillot"}
+    app.undo()
+    assert [field.title for field in app.members.extra_fields()][-1] == "Taille du maillot"
+
+
+def test_nothing_is_imported_while_the_question_about_payments_waits(
+    qtbot: QtBot, window: QWidget, context: UiContext, app: Application, tmp_path: Path
+) -> None:
+    _call_dues(app)
+    rows = (("Société", "Ville", "Payé"), ("Les Roseaux", "Niort", "oui"))
+    wizard = _open(qtbot, window, context, csv_file(tmp_path / "a.csv", rows))
+    question = wizard.review_step.question
+    year = app.association.period().label
+    assert (
+        question.source.text() == f"Total de 30,00\u00a0€ pour {year}, d’après ce qui est noté dans «\u00a0Payé\u00a0»."
+    )
+    wizard.review_step.view.setFocus()
+    wizard.run_import()
+    context.runner.wait_idle()
+    assert wizard.isVisible()
+    assert wizard.focusWidget() is question.buttons[True]
+    wizard.reject()
+
+
+def _call_dues(app: Application) -> None:
+    """30 € of the running year, called from two members."""
+    app.store.clock = FixedClock(datetime(2026, 3, 10, 10, tzinfo=UTC))  # from October on, the season is asked
+    members = [("Les Roseaux",), ("Les Aulnes",)]
+    path = csv_file(app.store.file.parent / "membres.csv", (("Société",), *members))  # type: ignore[union-attr]
+    app.imports.import_file(path)
+    category = app.members.categories()[0]
+    line = ScaleLineRow(category_id=category.id, category=category.name, from_headcount=0, amount=Decimal(30))
+    draft = app.dues.campaign_draft()
+    scale = app.dues.save_scale(SaveScale(name="Tarifs", effective_on=draft.starts_on, lines=(line,)))
+    app.dues.call_dues(copy_fields(CallDues, draft, scale_id=scale))
+
+
+def test_entree_presses_the_button_that_has_the_focus(
+    qtbot: QtBot, window: QWidget, context: UiContext, app: Application, tmp_path: Path
+) -> None:
+    asked: list[str] = []
+    context.ask_open = lambda _parent, title, *_more: asked.append(title)
+    wizard = _open(qtbot, window, context, None)
+    qtbot.keyClick(wizard.file_step.button, Qt.Key.Key_Return)
+    assert asked
+    wizard.read(csv_file(tmp_path / "a.csv", (("Société", "Ville"), ("Les Roseaux", "Niort"))))
+    context.runner.wait_idle()
+    wizard.cancel_button.setFocus()
+    qtbot.keyClick(wizard.cancel_button, Qt.Key.Key_Return)
+    context.runner.wait_idle()
+    assert not wizard.isVisible()
+    assert names(app) == []
+
+
+@pytest.mark.smoke
+def test_a_club_answers_about_rates_households_and_the_date_on_one_page(
+    qtbot: QtBot, window: QWidget, app_theme: Theme, tmp_path: Path
+) -> None:
+    club = Application(Store.create(tmp_path / "club.secretariat", actor="Camille", workstation="s"))
+    club.store.clock = FixedClock(datetime(2026, 12, 29, 10, tzinfo=UTC))
+    create_club(club, JUDO_RATES)
+    context = make_context(window, app_theme, club)
+    wizard = _open(qtbot, window, context, write_workbook(tmp_path / "judo.xlsx", JUDO))
+    review = wizard.review_step
+    assert review.question.text.text() == "Les 6 paiements seront importés."
+    assert [box.isChecked() for box in review.proposals.boxes.values()] == [False, False]
+    assert_accessible(wizard)
+    choices = wizard.columns_step.review.choosers[0]
+    offered = " ".join(choices.itemText(index) for index in range(choices.count())).lower()
+    assert not [word for word in ("organisation", "siret", "effectif", "collège", "facturation") if word in offered]
+    wizard.next.click()
+    assert "Baby judo" in wizard.problem.text.text()
+    qtbot.keyClicks(review.rates.rows[0].amount, "80")
+    review.proposals.accept_all.click()
+    review.question.paid_on.setText("01/12/2026")
+    context.runner.wait_idle()
+    wizard.next.click()
+    context.runner.wait_idle()
+    context.runner.close()
+    payments = {payment.name: payment for payment in club.dues.payments()}
+    assert (payments["Noé FAURE"].amount, payments["Noé FAURE"].paid_on.month) == (80, 12)
+    assert [rate.name for rate in club.dues.rates()][-1] == "Baby judo"
+    assert len(club.members.member(payments["Marc PETIT"].party_id).household) == 2
+    club.close()
+
+
+def test_only_unknown_values_are_asked_before_the_import(
+    qtbot: QtBot, window: QWidget, context: UiContext, app: Application, tmp_path: Path
+) -> None:
+    rows = [("Nom", "Prénom", "Désinscrit"), ("Aubert", "Alice", "non"), ("Caron", "Chloé", "oui")]
+    wizard = _open(qtbot, window, context, csv_file(tmp_path / "liste.csv", [*rows, ("Faure", "Fanny", "à voir")]))
+    wizard.run_import()
+    context.runner.wait_idle()
+    assert (names(app), len(wizard.review_step.values.choosers)) == ([], 1)
+    for chooser in wizard.review_step.values.choosers.values():
+        chooser.setCurrentIndex(1)
+    context.runner.wait_idle()
+    wizard.run_import()
+    context.runner.wait_idle()
+    assert [len(app.members.member(row.id).consents) for row in app.overview.rows()] == [0, 1, 1]
+
+
+def test_list_that_looks_like_a_statement_can_be_imported_anyway(
+    qtbot: QtBot, window: QWidget, context: UiContext, tmp_path: Path
+) -> None:
+    file = csv_file(tmp_path / "a.csv", (("Date", "Nom", "Solde"), ("02/01/2026", "Tannerie du Port", "30")))
+    wizard = _open(qtbot, window, context, file)
+    assert ("relevé" in wizard.suggestion.text.text(), wizard.anyway.isVisible()) == (True, True)
+    assert_no_cut_text(wizard)
+    wizard.anyway.click()
+    context.runner.wait_idle()
+    assert [row.line.name for row in wizard.review_step.model.rows] == ["Tannerie du Port"]
+    assert not wizard.suggestion.isVisible()
+    wizard.reject()
+
+
+@pytest.mark.parametrize(("year", "expected"), [(2026, {2026: 190}), (2027, {2026: 25, 2027: 190})])
+def test_a_list_in_june_asks_its_season_the_price_of_an_activity_and_about_a_paid_due(
+    qtbot: QtBot, window: QWidget, app_theme: Theme, tmp_path: Path, year: int, expected: dict[int, int]
+) -> None:
+    club = Application(Store.create(tmp_path / "club.secretariat", actor="Camille", workstation="s"))
+    club.store.clock = FixedClock(datetime(2027, 6, 21, 10, tzinfo=UTC))
+    create_club(club)
+    rows = [("Nom", "Prénom", "Tarif", "Payé"), ("Roux", "Léa", "Réduit", "25")]
+    club.imports.import_file(csv_file(tmp_path / "a.csv", rows))
+    context = make_context(window, app_theme, club)
+    rows = [("Nom", "Prénom", "Tarif", "Activités"), ("Roux", "Léa", "Normal", "Piano")]
+    wizard = _open(qtbot, window, context, csv_file(tmp_path / "b.csv", rows))
+    questions = wizard.review_step.season
+    wizard.next.click()
+    assert "saison" in wizard.problem.text.text()
+    questions.season.answer.set_value(year)
+    wizard.next.click()
+    assert "Piano" in wizard.problem.text.text()
+    wizard.review_step.rates.rows[0].amount.setText("150")
+    context.runner.wait_idle()
+    assert ("190,00" in questions.protected.text.text()) is (year == 2026)
+    assert_accessible(wizard)
+    questions.protected.answer.set_value(year == 2026)
+    context.runner.wait_idle()
+    wizard.next.click()
+    context.runner.wait_idle()
+    context.runner.close()
+    with club.store.read() as unit:
+        assert {due.year: due.amount for due in load_called_dues(unit.session, [2026, 2027]).values()} == expected
+    club.close()
+
+
+def test_a_list_that_only_refunds_an_order_can_be_imported(
+    qtbot: QtBot, window: QWidget, app_theme: Theme, tmp_path: Path
+) -> None:
+    club = Application(Store.create(tmp_path / "club.secretariat", actor="Camille", workstation="s"))
+    rate = next(iter(create_club(club)))
+    order = SampleOrder(9001, club.today, "Sophie Roux", [OrderedMember("Chloé Petit", rate, 20)])
+    import_members_list(club, build_members_list(order))
+    file = tmp_path / "export.csv"
+    file.write_bytes(build_members_list(order._replace(status="Remboursé")))
+    context = make_context(window, app_theme, club)
+    try:
+        wizard = _open(qtbot, window, context, file)
+        assert wizard.next.text() == "Importer les commandes"
+        wizard.next.click()
+        context.runner.wait_idle()
+        assert not any(account.closing for account in club.ledger.report().accounts)
+    finally:
+        context.runner.close()
+        club.close()
+
+
+def test_the_preview_counts_the_proposed_price_of_a_new_activity(
+    qtbot: QtBot, window: QWidget, app_theme: Theme, tmp_path: Path
+) -> None:
+    club = Application(Store.create(tmp_path / "club.secretariat", actor="Camille", workstation="s"))
+    create_club(club)
+    member = OrderedMember("Anne Blanc", "Normal", 40, options={"Piano": 30})
+    file = tmp_path / "export.csv"
+    file.write_bytes(build_members_list(SampleOrder(9001, club.today, member.name, [member])))
+    context = make_context(window, app_theme, club)
+    try:
+        wizard = _open(qtbot, window, context, file)
+        context.runner.wait_idle()
+        assert wizard.review_step.report.lines[0].warnings == ()
+        wizard.next.click()
+        context.runner.wait_idle()
+    finally:
+        context.runner.close()
+        club.close()
