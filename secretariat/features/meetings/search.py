@@ -11,6 +11,7 @@ from typing import TYPE_CHECKING, NamedTuple
 from sqlalchemy import case, select
 from sqlalchemy.orm import Session
 
+from meetings.rules.states import HELD_MEETING_STATES
 from secretariat.core.i18n import _
 from secretariat.core.locale_formatting import (
     format_date,
@@ -30,7 +31,6 @@ from secretariat.features.meetings.minutes.queries.minutes import load_rendered_
 from secretariat.features.meetings.minutes.rules.fact_placeholders import has_references
 from secretariat.features.meetings.models import Annex, Meeting, MeetingAgendaItem, MeetingDocument, MeetingMinutes
 from secretariat.features.meetings.routes import DecisionsRoute, MeetingRoute, MeetingStep
-from secretariat.features.meetings.rules.electoral_roll import HELD_MEETING_STATES
 from secretariat.features.meetings.rules.states import LOCKED_MINUTES, MeetingState, MinutesState
 from secretariat.features.meetings.text.meeting_phrases import format_minutes_state
 from secretariat.features.meetings.voting.models import Resolution

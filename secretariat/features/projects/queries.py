@@ -10,13 +10,13 @@ from typing import Any
 from sqlalchemy import func, select
 from sqlalchemy.orm import Session
 
+from meetings.rules.states import ENDED_MEETING_STATES
 from secretariat.core.field_copying import copy_fields
 from secretariat.features.association.queries import load_territory
 from secretariat.features.association.rules import MeetingKind
 from secretariat.features.committees.models import Committee, Mandate
 from secretariat.features.mail.queries import load_messages_by_document
 from secretariat.features.meetings.models import Meeting
-from secretariat.features.meetings.rules.electoral_roll import ENDED_MEETING_STATES
 from secretariat.features.meetings.voting.models import Recusal, Resolution
 from secretariat.features.meetings.voting.rules.result_snapshots import VoteFigures
 from secretariat.features.members.models import Contact, Party

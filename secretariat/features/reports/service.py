@@ -10,6 +10,7 @@ from typing import TYPE_CHECKING
 from sqlalchemy import func, select
 from sqlalchemy.orm import Session
 
+from meetings.rules.states import ENDED_MEETING_STATES
 from secretariat.core.errors import StaleRecordError, UserError
 from secretariat.core.i18n import N_, _
 from secretariat.core.progress import Progress
@@ -19,7 +20,6 @@ from secretariat.db.attachments import read_attachment_file, store_attachment
 from secretariat.features.association import queries as association
 from secretariat.features.association.base_service import BaseService
 from secretariat.features.meetings.models import Meeting, MeetingDocument
-from secretariat.features.meetings.rules.electoral_roll import ENDED_MEETING_STATES
 from secretariat.features.meetings.rules.states import DocumentState
 from secretariat.features.reports import mutations
 from secretariat.features.reports.commands import SaveReportChapter, SaveReportSentence

@@ -7,6 +7,7 @@ from dataclasses import replace
 
 from sqlalchemy.orm import Session
 
+from meetings.rules.states import HELD_MEETING_STATES
 from secretariat.core.field_copying import copy_fields
 from secretariat.core.text_normalization import is_same_name, name_key
 from secretariat.features.meetings.live_meeting.rows import LiveMeetingDetail, MovementRow
@@ -19,7 +20,6 @@ from secretariat.features.meetings.live_meeting.rules import (
 )
 from secretariat.features.meetings.models import Attendance, Meeting
 from secretariat.features.meetings.queries.meetings import is_short_minutes_started, load_attendance_records
-from secretariat.features.meetings.rules.electoral_roll import HELD_MEETING_STATES
 from secretariat.features.meetings.rules.states import AttendanceStatus, MinutesState
 
 MODE_BY_ATTENDANCE = {presence: mode for mode, presence in ATTENDANCE_BY_MODE.items()}

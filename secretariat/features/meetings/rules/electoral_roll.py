@@ -9,31 +9,11 @@ from fractions import Fraction
 from typing import Any
 
 from secretariat.core.date_parsing import add_months
-from secretariat.core.i18n import N_, Reason, get_choice_labels
+from secretariat.core.i18n import N_, Reason
 from secretariat.features.association.rules import (
     Statutes,
     VotingRightsCutoff,
 )
-from secretariat.features.meetings.rules.states import AttendanceStatus, Ballot, MeetingState, MinutesState
-from secretariat.features.members.rules.members import Channel
-
-VERBAL_CONVOCATION = "mouth"
-"""Stored way of a convocation made by word of mouth; the other ways are ``Channel`` values."""
-CONVOCATION_WAYS: Mapping[str, str] = {
-    Channel.EMAIL.value: N_("by e-mail"),
-    Channel.PAPER.value: N_("by post"),
-    Channel.REGISTERED.value: N_("by registered letter"),
-    Channel.HAND.value: N_("by hand"),
-    VERBAL_CONVOCATION: N_("by word of mouth"),
-}
-
-
-ENDED_MEETING_STATES = frozenset({MeetingState.CLOSED, MeetingState.QUORUM_FAILED, MeetingState.CANCELLED})
-HELD_MEETING_STATES = ENDED_MEETING_STATES - {MeetingState.CANCELLED}
-STATE_LABELS = get_choice_labels(MeetingState)
-PRESENCE_LABELS = get_choice_labels(AttendanceStatus)
-MINUTES_LABELS = get_choice_labels(MinutesState)
-BALLOT_LABELS = get_choice_labels(Ballot)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -10,6 +10,7 @@ from typing import TYPE_CHECKING
 
 from sqlalchemy import bindparam, select
 
+from meetings.rules.states import ENDED_MEETING_STATES
 from secretariat.core.errors import StaleRecordError, UserError
 from secretariat.core.field_copying import copy_fields
 from secretariat.core.file_names import safe_file_name
@@ -44,7 +45,6 @@ from secretariat.features.meetings.queries.meetings import (
 from secretariat.features.meetings.queries.members_to_convene import count_remaining_recipients
 from secretariat.features.meetings.rows import ConvocationDraft
 from secretariat.features.meetings.rules.convocation import compute_convocation_deadline
-from secretariat.features.meetings.rules.electoral_roll import ENDED_MEETING_STATES
 from secretariat.features.meetings.rules.states import LOCKED_MINUTES, MeetingState
 from secretariat.features.meetings.service.service_base import MeetingsServiceBase, check_meeting_editable
 from secretariat.features.meetings.text.letter_templates import CANCELLATION, PROXY, get_convocation_template

@@ -11,6 +11,7 @@ from typing import Any
 
 from sqlalchemy import select
 
+from meetings.rules.states import ENDED_MEETING_STATES
 from secretariat.core.errors import NotFoundError, StaleRecordError, UserError
 from secretariat.core.field_copying import copy_fields
 from secretariat.core.i18n import N_, Reason, _
@@ -46,7 +47,7 @@ from secretariat.features.meetings.queries.meetings import (
 from secretariat.features.meetings.queries.minutes_data import load_minutes_draft
 from secretariat.features.meetings.queries.quorum import load_meeting_quorum
 from secretariat.features.meetings.rows import AbsenceRow, MeetingDetail, MeetingRow, MinutesDraft, RollDetail
-from secretariat.features.meetings.rules.electoral_roll import ENDED_MEETING_STATES, find_takeover_warnings
+from secretariat.features.meetings.rules.electoral_roll import find_takeover_warnings
 from secretariat.features.meetings.rules.states import (
     SERIES,
     MeetingState,

@@ -8,6 +8,7 @@ from typing import Any
 from PySide6.QtCore import QObject
 from PySide6.QtWidgets import QLineEdit, QPlainTextEdit
 
+from meetings.rules.states import BALLOT_LABELS
 from secretariat.core.i18n import _, get_choice_labels
 from secretariat.features.association.rules import MeetingKind
 from secretariat.features.meetings.commands import SaveAgendaItem
@@ -19,7 +20,6 @@ from secretariat.features.meetings.rules.agenda_subjects import (
     guess_subject,
     omit_standard_text,
 )
-from secretariat.features.meetings.rules.electoral_roll import BALLOT_LABELS
 from secretariat.features.meetings.rules.states import AssemblyPart, Ballot
 from secretariat.features.meetings.text.meeting_phrases import format_majority_share
 from secretariat.features.meetings.voting.rules.for_against_majority import MajorityRule

@@ -10,6 +10,7 @@ from PySide6.QtCore import Qt, Signal
 from PySide6.QtGui import QKeyEvent
 from PySide6.QtWidgets import QWidget
 
+from meetings.rules.states import PRESENCE_LABELS
 from secretariat.application import Application
 from secretariat.core.i18n import _, ngettext, pgettext
 from secretariat.core.name_matching import NameChoice
@@ -24,7 +25,6 @@ from secretariat.features.meetings.live_meeting.rules import QuorumCount
 from secretariat.features.meetings.planning.rows import SecondMeetingWindow
 from secretariat.features.meetings.proxies.rules import VOID_STATUSES
 from secretariat.features.meetings.rows import MeetingAttendanceRow, MeetingDetail
-from secretariat.features.meetings.rules.electoral_roll import PRESENCE_LABELS
 from secretariat.features.meetings.rules.states import LOCKED_MINUTES, AttendanceStatus, MeetingState
 from secretariat.features.meetings.text.meeting_phrases import format_quorum_count
 from secretariat.features.meetings.ui.meeting_forms import SecondMeetingDialog

@@ -7,13 +7,14 @@ from dataclasses import dataclass
 from PySide6.QtGui import QResizeEvent
 from PySide6.QtWidgets import QWidget
 
+from meetings.rules.states import ENDED_MEETING_STATES
 from secretariat.core.i18n import _, pgettext
 from secretariat.core.locale_formatting import format_long_date, format_time
 from secretariat.core.roles import Permission
 from secretariat.core.text_normalization import search_key
 from secretariat.features.association.rules import ASSEMBLIES
 from secretariat.features.meetings.rows import MeetingDetail, RollDetail
-from secretariat.features.meetings.rules.electoral_roll import ENDED_MEETING_STATES, RollEntry
+from secretariat.features.meetings.rules.electoral_roll import RollEntry
 from secretariat.features.meetings.text.meeting_phrases import (
     format_no_vote,
     format_quorum_summary,

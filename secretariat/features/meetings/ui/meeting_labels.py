@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Collection, Sequence
 from datetime import date
 
+from meetings.rules.states import MINUTES_LABELS
 from secretariat.core.i18n import _, ngettext, pgettext
 from secretariat.core.locale_formatting import (
     format_date_and_time,
@@ -15,7 +16,7 @@ from secretariat.core.locale_formatting import (
 from secretariat.features.association.rules import ASSEMBLIES, MeetingKind
 from secretariat.features.meetings.routes import MeetingStep
 from secretariat.features.meetings.rows import ConvocationProgress, MeetingDetail, MeetingRow, RecipientRow
-from secretariat.features.meetings.rules.electoral_roll import MINUTES_LABELS, RollEntry
+from secretariat.features.meetings.rules.electoral_roll import RollEntry
 from secretariat.features.meetings.rules.states import (
     LOCKED_MINUTES,
     AttendanceStatus,

@@ -14,6 +14,7 @@ from typing import Any
 from sqlalchemy import select
 from sqlalchemy.orm import Session
 
+from meetings.rules.states import HELD_MEETING_STATES
 from secretariat.core.i18n import N_, _, ngettext, pgettext
 from secretariat.core.locale_formatting import NO_BREAK, format_date, format_day_month, format_list, format_number
 from secretariat.core.text_normalization import normalize
@@ -32,7 +33,6 @@ from secretariat.features.events.models import Event
 from secretariat.features.ledger.rules.periods import AccountingPeriod
 from secretariat.features.meetings.minutes.rules.markdown_escaping import escape_markdown_inline
 from secretariat.features.meetings.models import Meeting
-from secretariat.features.meetings.rules.electoral_roll import HELD_MEETING_STATES
 from secretariat.features.members.models import Party
 from secretariat.features.members.rules.members import Gender, infer_gender
 from secretariat.features.reports.hookspecs import REPORT_FIGURES, ChapterSource

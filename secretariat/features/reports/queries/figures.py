@@ -10,6 +10,7 @@ from zoneinfo import ZoneInfo
 
 from sqlalchemy import func, select
 
+from meetings.rules.states import HELD_MEETING_STATES
 from secretariat.core.date_parsing import add_months
 from secretariat.core.i18n import _
 from secretariat.core.locale_formatting import format_month_year
@@ -25,7 +26,6 @@ from secretariat.features.dues.rules.settlement import DuesStatus, DuesStatusRes
 from secretariat.features.events.rules.events import EventKind
 from secretariat.features.ledger.rules.periods import DAY, AccountingPeriod
 from secretariat.features.meetings.models import Attendance, Meeting, Roll, RollLine
-from secretariat.features.meetings.rules.electoral_roll import HELD_MEETING_STATES
 from secretariat.features.meetings.rules.states import AttendanceStatus
 from secretariat.features.meetings.voting.models import Resolution
 from secretariat.features.meetings.voting.rules.enums import ResolutionState

@@ -10,6 +10,7 @@ from zoneinfo import ZoneInfo
 
 from sqlalchemy.orm import Session
 
+from meetings.rules.states import HELD_MEETING_STATES
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_
 from secretariat.core.locale_formatting import format_date, format_list
@@ -63,7 +64,6 @@ from secretariat.features.meetings.minutes.service.drafting import get_or_create
 from secretariat.features.meetings.models import Meeting, MeetingMinutes
 from secretariat.features.meetings.queries.meetings import is_short_minutes_started
 from secretariat.features.meetings.queries.minutes_data import load_minutes_draft
-from secretariat.features.meetings.rules.electoral_roll import HELD_MEETING_STATES
 from secretariat.features.meetings.rules.states import LOCKED_MINUTES, MeetingState, MinutesState, awaits_closing
 from secretariat.features.meetings.service.meetings import mark_meeting_ended
 from secretariat.pdf.atomic_file_output import Target

@@ -9,6 +9,7 @@ from datetime import date, datetime, timedelta
 from sqlalchemy import select
 from sqlalchemy.orm import Session
 
+from meetings.rules.convocation import VERBAL_CONVOCATION
 from secretariat.core.date_parsing import add_months
 from secretariat.core.field_copying import copy_fields
 from secretariat.core.i18n import _
@@ -72,7 +73,7 @@ from secretariat.features.meetings.queries.meetings import (
 from secretariat.features.meetings.queries.quorum import load_opening_snapshot, rewind_to_opening
 from secretariat.features.meetings.rows import AgendaRow
 from secretariat.features.meetings.rules.agenda_subjects import AgendaSubject, get_standard_resolution_text
-from secretariat.features.meetings.rules.electoral_roll import VERBAL_CONVOCATION, find_guardian_note
+from secretariat.features.meetings.rules.electoral_roll import find_guardian_note
 from secretariat.features.meetings.rules.states import AttendanceStatus, Ballot, MeetingState
 from secretariat.features.meetings.text.meeting_phrases import format_notice_warning, format_reasons
 from secretariat.features.meetings.voting.models import Candidate, Election, Resolution

@@ -12,6 +12,8 @@ from zoneinfo import ZoneInfo
 
 from PySide6.QtWidgets import QLineEdit, QWidget
 
+from meetings.rules.convocation import CONVOCATION_WAYS, VERBAL_CONVOCATION
+from meetings.rules.states import HELD_MEETING_STATES
 from secretariat.core.date_parsing import DateTense, find_nearest_datetime
 from secretariat.core.errors import UserError, ValidationError
 from secretariat.core.i18n import N_, _
@@ -34,7 +36,6 @@ from secretariat.features.meetings.minutes.rows import TITLE_AND_PLACE_FIELDS, M
 from secretariat.features.meetings.minutes.rules.fact_placeholders import MinutesPosition
 from secretariat.features.meetings.minutes.rules.meeting_facts import AnnexFact
 from secretariat.features.meetings.rows import MeetingDetail
-from secretariat.features.meetings.rules.electoral_roll import CONVOCATION_WAYS, HELD_MEETING_STATES, VERBAL_CONVOCATION
 from secretariat.features.meetings.rules.states import AttendanceStatus
 from secretariat.features.meetings.ui.minutes.generic_fact_dialog import FactDialog
 from secretariat.features.members.rules.members import Channel

@@ -11,6 +11,7 @@ from typing import TYPE_CHECKING, Any
 from PySide6.QtCore import Qt
 from PySide6.QtWidgets import QPushButton, QVBoxLayout, QWidget
 
+from meetings.rules.states import ENDED_MEETING_STATES
 from secretariat.core.date_parsing import DateTense, add_months
 from secretariat.core.i18n import _, ngettext, pgettext
 from secretariat.core.locale_formatting import format_date, format_day_month, format_list, format_short_day_month
@@ -27,7 +28,6 @@ from secretariat.features.meetings.minute_book.rows import (
 from secretariat.features.meetings.minute_book.rules import SealKind
 from secretariat.features.meetings.routes import MinuteBookRoute, SendMinutesRoute
 from secretariat.features.meetings.rows import MeetingDetail
-from secretariat.features.meetings.rules.electoral_roll import ENDED_MEETING_STATES
 from secretariat.features.meetings.rules.states import LOCKED_MINUTES
 from secretariat.features.meetings.ui.minutes.finishing import MinutesWorkflow
 from secretariat.features.meetings.ui.minutes.generic_fact_dialog import FactDialog
