@@ -309,6 +309,7 @@ def _upload(local_file: Path, shared_file: Path, expected_signature: str) -> tup
             staged.chmod(shared_file.parent.stat().st_mode & 0o666)
         with raw_connection(staged) as connection:
             published = _read_signature(staged), read_last_entry_key(connection)
+        # Nothing locks the folder, so a colleague's version may have arrived during the copying.
         if _read_signature(shared_file) != expected_signature:
             return None
         replace_file(staged, shared_file)
@@ -543,6 +544,7 @@ class SharedFolder:
                     last_entry = read_last_entry_key(connection)
                 relation = self._compare(copy)
                 self._is_copy_exposed = self.local_file.exists() and weakens_protection(copy, self.local_file)
+                # A repaired file may lack rows although its journal is whole, so the copy must replace it.
                 if self.link.is_repaired and relation is _Relation.OLDER:
                     relation = _Relation.DIVERGED
                 if relation is not _Relation.OLDER and self.link.is_restored and self.local_file.exists():
@@ -595,6 +597,7 @@ class SharedFolder:
         if not self.local_file.exists():
             return _Relation.NEWER
         with raw_connection(self.local_file) as local, raw_connection(copy) as other:
+            # Entries are never deleted, so a file that has another's last entry continues it.
             if has_journal_entry(local, read_last_entry_key(other)):
                 return _Relation.OLDER
             if has_journal_entry(other, read_last_entry_key(local)):
@@ -612,6 +615,7 @@ class SharedFolder:
         if self.local_file.exists():
             check_file_not_open(self.local_file)
             if relation is _Relation.DIVERGED:
+                # The folder's version wins, so that all computers agree.
                 keep_version(self.local_file, copy)
                 self.update_link(has_diverged=True)
             drop_backed_up_actions(self.local_file, self._read_local_entry())  # they may name people erased since

@@ -306,6 +306,7 @@ class _AccountDelivery:
             self._sent_log.discard(due.number)
             self._requeue(due.number, fault)
             raise
+        # An uncertain e-mail may have left, so it stays in the log.
         if answer.outcome not in (SmtpOutcome.ACCEPTED, SmtpOutcome.UNCERTAIN):
             self._sent_log.discard(due.number)
         self._pending_result = due.number, self._judge_answer(due, answer), answer.reply

@@ -13,6 +13,8 @@ from secretariat.core.member_kind import MemberKind
 
 
 class EventKind(TextChoices):
+    """List the built-in kinds of event."""
+
     REHEARSAL = "rehearsal", N_("Rehearsal or practice")
     PERFORMANCE = "performance", N_("Concert or show")
     COMPETITION = "competition", N_("Competition")
@@ -42,6 +44,8 @@ class EventGroup(enum.StrEnum):
 
 
 class EventMode(enum.StrEnum):
+    """Say whether people attend on site, remotely or both."""
+
     ON_SITE = "on_site"
     REMOTE = "remote"
     HYBRID = "hybrid"
@@ -72,6 +76,8 @@ class EventStatus(enum.StrEnum):
 
 
 class RegistrationState(TextChoices):
+    """List the states of a registration."""
+
     REGISTERED = "registered", N_("Registered")
     WAITING = "waiting", N_("On the waiting list")
     CONFIRMED = "confirmed", N_("Confirmed")

@@ -86,6 +86,7 @@ class EnqueueActions(OutboxBase):
             mailing = Mailing(**Mailing.column_values(command), created_at=unit.now, held_until=held_until)
             mailing.created_by = unit.actor
             mailing.seat = unit.workstation
+            # Tells this file from a copy of it, whose queued e-mails may have been sent since.
             mailing.written_in = self._get_file_identity()
             unit.add(mailing)
             for kind in find_mailing_kinds(mailing.kind):
@@ -137,6 +138,7 @@ class EnqueueActions(OutboxBase):
             mailing.held_until = unit.now
             mailing.is_paused = False
             for message in messages:
+                # Through a shared folder, a computer sends only its own messages.
                 message.seat = unit.workstation
                 message.state = MessageState.WAITING
                 message.state_at = unit.now
@@ -167,6 +169,7 @@ class EnqueueActions(OutboxBase):
             message = unit.get(Message, message_id)
             mailing = unit.get(Mailing, message.mailing_id)
             address = load_current_addresses(unit.session, [(message, mailing.kind)], self._today(unit))[message_id]
+            # A new address must not receive the documents of the members who shared the old one.
             if not address or has_combined_attachments(unit.session, message):
                 address = message.address
             now = self._store.clock.now()
@@ -209,6 +212,7 @@ def _withdraw_superseded(unit: WriteUnit, mailing: Mailing) -> None:
     guests = select(Message.address).where(Message.mailing_id == mailing.id, Message.party_id.is_(None))
     is_reader = Message.party_id.in_(party_ids) | (Message.party_id.is_(None) & Message.address.in_(guests))
     is_unsent = Message.state.in_({MessageState.WAITING, *MANUAL_SEND_STATES}) & (Message.attempts == 0)
+    # The mailing's creation time is how ``_restore_superseded`` finds these messages again.
     withdrawn = {"state": MessageState.WITHDRAWN, "state_at": mailing.created_at, "version": Message.version + 1}
     unit.session.execute(update(Message).where(_in_earlier_mailings(mailing), is_unsent, is_reader).values(withdrawn))
     # Journal an empty change, so that the record cannot be undone once mail refers to it. A season is no record.

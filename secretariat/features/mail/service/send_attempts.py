@@ -81,9 +81,9 @@ class SendQueueActions(OutboxBase):
         """
         with self._store.write_upkeep("") as unit:
             self._mark_automatic(unit)
-            previous_mailing_id = (
-                self._record_outcome(unit, *previous_outcome) if previous_outcome is not None else None
-            )
+            previous_mailing_id = None
+            if previous_outcome is not None:
+                previous_mailing_id = self._record_outcome(unit, *previous_outcome)
             while claimed := _claim(unit, sender, build_hold_parameters(self._store)):
                 message, *others = claimed
                 mailing, _zone, parts_cache = self._load_cached_mailing(unit, message.mailing_id)
@@ -94,6 +94,7 @@ class SendQueueActions(OutboxBase):
                 if not (stale_reason := self._find_stale_reason(unit, mailing, claimed)):
                     content = queries.load_message_content(unit.session, message, others, parts_cache)
                     return ClaimedEmail(number=number, kind=mailing.kind, content=content)
+                # The claim counted an attempt, which each case below takes back since nothing was sent.
                 if self._find_stale_reason(unit, mailing, claimed, at=mailing.held_until) is None:
                     # Only the date makes it stale, and the clock may be wrong.
                     _change_state(
@@ -160,7 +161,8 @@ class SendQueueActions(OutboxBase):
                     continue
                 blames_sender = email.refusal.scope is RefusalScope.SENDER
                 is_due = blames_sender or message.attempts <= 1
-                if next_at := unit.now if is_due else compute_retry_time(message.attempts, unit.now):
+                next_at = unit.now if is_due else compute_retry_time(message.attempts, unit.now)
+                if next_at:
                     _change_state(
                         unit,
                         email.number,
@@ -210,9 +212,8 @@ class SendQueueActions(OutboxBase):
             state = MessageState.REFUSED
         zone = self._mailing_cache[1] if self._mailing_cache else load_time_zone(unit.session)
         sent_on = self._store.clock.today(zone) if state is MessageState.ACCEPTED else None
-        if not (
-            updated := _change_state(unit, number, from_states, state, reply=reply, next_at=next_at, sent_on=sent_on)
-        ):
+        updated = _change_state(unit, number, from_states, state, reply=reply, next_at=next_at, sent_on=sent_on)
+        if not updated:
             return None
         if time.monotonic() - self._notified_at > _NOTIFY_INTERVAL_S:
             self._notified_at = time.monotonic()
@@ -230,6 +231,7 @@ class SendQueueActions(OutboxBase):
         """Mark e-mails stuck in sending after a crash or disconnection as uncertain; return their count."""
         with self._store.read() as unit:
             now = self._store.clock.now()
+            # A claim dated in the future comes from a wrong clock, and would otherwise stay stuck until that date.
             is_recent = (Message.state_at > now - _SENDING_TIMEOUT) & (Message.state_at <= now + CLOCK_TOLERANCE)
             is_stuck = (Message.state == MessageState.SENDING, ~is_recent)
             numbers = unit.session.scalars(select(Message.number).where(*is_stuck).distinct()).all()
@@ -261,6 +263,7 @@ class SendQueueActions(OutboxBase):
         with self._store.read() as unit:
             query = _select_queued(func.min(due_at)).where(Mailing.sender.in_(senders), ~IS_HELD)
             due = unit.session.scalar(query, build_hold_parameters(self._store))
+            # An interrupted e-mail needs a run too, which marks it as uncertain.
             sent = unit.session.scalar(select(func.min(Message.state_at)).where(Message.state == MessageState.SENDING))
         return min(filter(None, (due, sent and sent + _SENDING_TIMEOUT)), default=None)
 
@@ -353,6 +356,7 @@ def _build_claim_statements(state: MessageState) -> tuple[Select[Any], Update]:
     # Deferred e-mails take turns, so that those refused each time do not hold back the others.
     order = (Message.next_at, Message.id) if state is MessageState.LATER else (Message.id,)
     query = query.where(~IS_HELD).order_by(*order).limit(1).correlate(None)
+    # The UPDATE tests the state again, so that two workstations cannot both claim the e-mail.
     claim = _UPDATE_MESSAGE.where(_COLUMNS.number == query.scalar_subquery(), _COLUMNS.state == state).values(
         state=MessageState.SENDING, state_at=now, attempts=_COLUMNS.attempts + 1, reply="", next_at=None, sent_on=None
     )

@@ -39,6 +39,8 @@ class TraceKind(enum.Enum):
 
 
 class PersonalDataTrace(NamedTuple):
+    """Hold one trace of a person to look for in texts."""
+
     key: str
     form: TraceKind
     text: str

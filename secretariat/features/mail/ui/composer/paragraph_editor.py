@@ -89,6 +89,7 @@ def draw_tile(painter: QPainter, rect: QRectF, text: str, tone: str, *, strong: 
 
 
 def tile_font(tone: str, *, strong: bool = False) -> Any:
+    """Return the font of a tile's text."""
     if strong:
         return theme.current().font("bodyb")
     return theme.current().font("bodym" if tone == "accent" else "body")
