@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Mapping, Sequence
 from datetime import date, datetime
 from types import ModuleType
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING
 
 from secretariat.core.i18n import N_
 from secretariat.features.charters import FEATURE
@@ -19,7 +19,6 @@ from secretariat.features.mail.composer_hookspecs import COMPOSER_LETTERS
 from secretariat.features.mail.hookspecs import MAILING_KINDS, MAILING_TOPICS, MailingKind, MailingTopic
 from secretariat.features.mail.routes import ComposerRoute
 from secretariat.features.reports.hookspecs import REPORT_FIGURES, ReportContribution
-from secretariat.hookspecs.cli import CLI_COMMANDS, CliCommands
 from secretariat.hookspecs.dashboard import TODO_ITEMS, TodoItem
 from secretariat.hookspecs.database import MODELS
 from secretariat.hookspecs.demo import DEMO_STEPS
@@ -92,15 +91,6 @@ def _load_record_entries(app: Application, party_id: int) -> list[tuple[ListEntr
 
 MEMBER_DATE_FILTERS.add(FEATURE, MemberDateSource("charter", _load_signature_dates))
 MEMBER_RECORD_SECTIONS.add(FEATURE, MemberRecordSection(FEATURE.title, _load_record_entries))
-
-
-def _add_commands(commands: Any) -> None:
-    from secretariat.features.charters import cli
-
-    cli.add_commands(commands)
-
-
-CLI_COMMANDS.add(FEATURE, CliCommands(("pledges",), _add_commands))
 
 
 @DEMO_STEPS.implement(FEATURE, order=61)

@@ -5,13 +5,12 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator
 from datetime import date, datetime
 from types import ModuleType
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING
 
 from secretariat.core.i18n import N_
 from secretariat.features.grants import FEATURE
 from secretariat.features.grants.routes import GrantsRoute, NewGrantRoute
 from secretariat.features.reports.hookspecs import REPORT_FIGURES, ReportContribution
-from secretariat.hookspecs.cli import CLI_COMMANDS, CliCommands
 from secretariat.hookspecs.dashboard import TODO_ITEMS, TodoItem
 from secretariat.hookspecs.database import MODELS, NOTICES
 from secretariat.hookspecs.demo import DEMO_STEPS
@@ -57,15 +56,6 @@ def _declare_personal_data() -> Iterable[PersonalDataSpec]:
 @NOTICES.implement(FEATURE, order=70)
 def _iter_notices(unit: WriteUnit) -> Iterator[str]:
     yield from unit.session.info.get("grant_notices", ())
-
-
-def _add_commands(commands: Any) -> None:
-    from secretariat.features.grants import cli
-
-    cli.add_commands(commands)
-
-
-CLI_COMMANDS.add(FEATURE, CliCommands(("subsidies",), _add_commands))
 
 
 @DEMO_STEPS.implement(FEATURE, order=62)

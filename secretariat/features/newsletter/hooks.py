@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Sequence
 from datetime import date, datetime
 from types import ModuleType
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING
 
 from secretariat.core.i18n import N_, _
 from secretariat.features.mail.hookspecs import (
@@ -19,7 +19,6 @@ from secretariat.features.mail.hookspecs import (
 from secretariat.features.newsletter import FEATURE
 from secretariat.features.newsletter.routes import NewsletterRoute
 from secretariat.features.reports.hookspecs import REPORT_FIGURES, ReportContribution
-from secretariat.hookspecs.cli import CLI_COMMANDS, CliCommands
 from secretariat.hookspecs.dashboard import TODO_ITEMS, TodoItem
 from secretariat.hookspecs.database import MODELS
 from secretariat.hookspecs.demo import DEMO_STEPS
@@ -129,15 +128,6 @@ def _unsubscribe(store: Store, content: bytes, is_automatic: bool) -> str:
 
 
 UNSUBSCRIBE_HANDLERS.add(FEATURE, UnsubscribeHandler(matches_subject=_is_unsubscribe_subject, process=_unsubscribe))
-
-
-def _add_commands(commands: Any) -> None:
-    from secretariat.features.newsletter import cli
-
-    cli.add_commands(commands)
-
-
-CLI_COMMANDS.add(FEATURE, CliCommands(("mail",), _add_commands), order=55)
 
 
 @PALETTE_COMMANDS.implement(FEATURE, order=15)

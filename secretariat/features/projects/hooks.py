@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from datetime import date, datetime
 from types import ModuleType
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING
 
 from secretariat.core.i18n import N_
 from secretariat.features.mail.composer_hookspecs import COMPOSER_LETTERS
@@ -20,7 +20,6 @@ from secretariat.features.projects.routes import (
     RequestProjectNewsRoute,
 )
 from secretariat.features.reports.hookspecs import REPORT_FIGURES, ReportContribution
-from secretariat.hookspecs.cli import CLI_COMMANDS, CliCommands
 from secretariat.hookspecs.dashboard import TODO_ITEMS, TodoItem
 from secretariat.hookspecs.database import BEFORE_COMMIT, MODELS, NOTICES
 from secretariat.hookspecs.demo import DEMO_STEPS
@@ -76,15 +75,6 @@ def _iter_notices(unit: WriteUnit) -> Iterator[str]:
     from secretariat.features.projects.committee_vote_sync import build_opinion_notices
 
     yield from build_opinion_notices(unit)
-
-
-def _add_commands(commands: Any) -> None:
-    from secretariat.features.projects import cli
-
-    cli.add_commands(commands)
-
-
-CLI_COMMANDS.add(FEATURE, CliCommands(("projects",), _add_commands))
 
 
 @DEMO_STEPS.implement(FEATURE, order=83)

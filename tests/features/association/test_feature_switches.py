@@ -39,13 +39,9 @@ def test_a_switch_is_kept_in_the_file_and_can_be_undone(run: Run, file: Path) ->
     ("name", "command"),
     [
         ("bank", "bank list"),
-        ("charters", "pledges"),
         ("evoting", "votes 2027-AGO-01 questions"),
         ("gifts", "gifts list"),
-        ("grants", "subsidies"),
         ("invoices", "invoices list"),
-        ("newsletter", "mail letter show"),
-        ("projects", "projects"),
     ],
 )
 def test_a_command_of_a_feature_that_is_off_says_how_to_switch_it_on(
