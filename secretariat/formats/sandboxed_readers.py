@@ -8,7 +8,6 @@ from __future__ import annotations
 import hashlib
 import logging
 from collections.abc import Iterator
-from contextlib import suppress
 from dataclasses import dataclass
 from pathlib import Path
 from typing import Any
@@ -18,8 +17,14 @@ from secretariat.core.gc_control import pause_gc
 from secretariat.core.i18n import N_
 from secretariat.core.progress import Progress
 from secretariat.core.sandbox import WorkerDiedError, run_in_sandbox
-from secretariat.formats.large_csv_reader import LARGE_FILE_BYTES, collect_rows, read_large_csv
-from secretariat.formats.table_types import ParsedTable, Row, UnreadableFileError, VoteFile, VoteFileQuestion
+from secretariat.formats.table_types import (
+    ParsedTable,
+    Row,
+    UnreadableFileError,
+    VoteFile,
+    VoteFileQuestion,
+    unpack_rows,
+)
 from secretariat.formats.vcards import VCard, vcard_from_dict
 
 _log = logging.getLogger(__name__)
@@ -42,13 +47,9 @@ def open_list_file(
     ``options`` are those of ``read_table``, or ``takes_cards``. Raises ``UnreadableFileError``, or another error if
     reading fails or the user cancels.
     """
-    from secretariat.formats.table_reader import FILE_LIMIT, read_import_file
+    from secretariat.formats.table_reader import read_import_file
 
     name = file_name or (source.name if isinstance(source, Path) else "")
-    if isinstance(source, Path) and LARGE_FILE_BYTES < (size := _get_file_size(source)) <= FILE_LIMIT:
-        large_table = read_large_csv(source, size, progress, file_name=name, **options)
-        if large_table is not None:
-            return ParsedListFile(digest=large_table[0], table=large_table[1])
     data = read_import_file(source, progress) if isinstance(source, Path) else source
     results = translate_sandbox_errors(
         run_in_sandbox(
@@ -64,7 +65,7 @@ def open_list_file(
             return ParsedListFile(
                 digest=digest, cards=tuple(vcard_from_dict(plain) for block in results for plain in block)
             )
-        rows = collect_rows(results)
+        rows = [row for block in results for row in unpack_rows(*block)]
     lists = {key: tuple(value) for key, value in metadata.items() if isinstance(value, list)}
     return ParsedListFile(digest=digest, table=ParsedTable(**{**metadata, **lists, "rows": rows}))
 
@@ -99,12 +100,6 @@ def translate_sandbox_errors(results: Iterator[Any], name: str) -> Iterator[Any]
             N_("“{file}” is damaged or too large. Save it again in its original program, then try again."),
             file=name or "?",
         ) from None
-
-
-def _get_file_size(file: Path) -> int:
-    with suppress(OSError):
-        return file.stat().st_size
-    return 0
 
 
 def open_table(source: Path | bytes, *, file_name: str = "", progress: Progress | None = None) -> ParsedTable:

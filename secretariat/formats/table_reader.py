@@ -31,7 +31,9 @@ from secretariat.formats.workbook_reader import (
 __all__ = ["FILE_LIMIT", "Row", "ParsedTable", "UnreadableFileError", "read_table", "compute_header_signature"]
 
 FILE_LIMIT = 300_000_000
-"""Maximum file size in bytes; enough for a million members."""
+"""Maximum file size in bytes."""
+
+_TEXT_FILE_LIMIT = 30_000_000  # bytes, or about 175 000 members: all rows are held in memory
 
 STATEMENT_NOT_LIST_MESSAGE = N_(
     "“{file}” is a bank statement. Import it in Accounts › Bank, or with “secretariat bank import”."
@@ -60,14 +62,12 @@ def read_table(
     delimiter: str | None = None,
     sheet: str | None = None,
     has_header: bool | None = None,
-    headers: Sequence[str] = (),
-    above: int = 0,
 ) -> ParsedTable:
     """Read a table, detecting its format from the content; ``file_name`` is only used in messages.
 
-    ``encoding``, ``delimiter``, ``sheet`` and ``has_header`` override detection. For a chunk of a larger file, pass its
-    ``headers`` and the number of lines ``above``. Empty rows are skipped; the others keep their line number. Raises
-    ``UnreadableFileError`` for a wrong or broken file, ``InfrastructureError`` for a disk error.
+    ``encoding``, ``delimiter``, ``sheet`` and ``has_header`` override detection. Empty rows are skipped; the others
+    keep their line number. Raises ``UnreadableFileError`` for a wrong, broken or oversized file, and
+    ``InfrastructureError`` for a disk error.
     """
     if isinstance(source, Path):
         file_name = file_name or source.name
@@ -107,7 +107,6 @@ def read_table(
         if text != decoded:
             warnings.append(_("Garbled accents were corrected (“Ã©” becomes “é”)."))
         kind, rows, used_delimiter = _read_text(text, delimiter)
-        rows = [Row(line + above, cells) for line, cells in rows] if above else rows
         if kind == "html":
             used_delimiter = ""
         elif _is_truncated(text, rows):
@@ -120,11 +119,7 @@ def read_table(
             )
     if not rows:
         raise UnreadableFileError(N_("“{file}” holds no line: check that it is the right file."), file=file_name or "?")
-    if headers:
-        rows.insert(0, _fit_row(Row(0, tuple(headers)), max(len(headers), len(rows[0].cells))))
-        layout = HeaderLayout(header_index=0, first_index=1, known_count=0, is_certain=True)
-    else:
-        layout = find_header_layout(rows, has_header=has_header)
+    layout = find_header_layout(rows, has_header=has_header)
     table = _build_table(rows, layout, used_encoding, used_delimiter, kind, name, worksheet_names)
     if unread:
         warnings.append(_("Sheets not read: {sheets}.", sheets=", ".join(unread)))

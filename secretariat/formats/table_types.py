@@ -67,11 +67,6 @@ class ParsedTable:
     warnings: tuple[str, ...]
     title: str = ""
 
-    @property
-    def is_spooled(self) -> bool:
-        """Return whether the rows are kept on disk; data derived from them should not stay in memory."""
-        return not isinstance(self.rows, list | tuple)
-
     @cached_property
     def first_filled(self) -> dict[int, Row]:
         """Return, by column index, the first row with a value in that column; empty columns are omitted."""

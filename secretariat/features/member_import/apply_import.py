@@ -40,7 +40,6 @@ from secretariat.features.members.rules.field_definitions import ADDRESS_FACTS, 
 from secretariat.features.members.rules.members import AddressKind
 
 _CHUNK_SIZE = 5_000
-_DEFERRED_CHUNK_SIZE = 250
 _EDITABLE_FIELDS = frozenset((*PARTY_FACTS, *MEMBERSHIP_FACTS, "domains"))
 
 
@@ -120,11 +119,10 @@ def insert_imported_members(
     """
     ids: list[int] = []
     numbers = assign_member_numbers(unit, [draft.values.get("number", "") for draft in drafts])
-    chunk = _DEFERRED_CHUNK_SIZE if drafts and drafts[0].is_spooled else _CHUNK_SIZE
-    for start in range(0, len(drafts), chunk):
+    for start in range(0, len(drafts), _CHUNK_SIZE):
         progress.update(start, len(drafts), _("Saving the members"))
-        part = slice(start, start + chunk)
-        columns = _build_column_values([draft.with_all_values() for draft in drafts[part]], groups)
+        part = slice(start, start + _CHUNK_SIZE)
+        columns = _build_column_values(drafts[part], groups)
         ids += insert_member_columns(unit, columns | {"number": numbers[part]}, today)
     progress.update(len(drafts), len(drafts), _("Saving the members"))
     return ids

@@ -130,7 +130,7 @@ class FamilyLinks:
             self._plan_guardian(child, guardian)
         elif ref < 0 and not child.email and (email := cells.get(ColumnRole.GUARDIAN_EMAIL)):
             # The address of a parent who is not named is still the way to reach the child.
-            with suppress(UserError), self._drafts[ref].edit_values():
+            with suppress(UserError):
                 self._drafts[ref].values["email"] = check_email(email)
         return is_complete
 

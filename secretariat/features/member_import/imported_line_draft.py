@@ -2,13 +2,9 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
-from contextlib import contextmanager
-from copy import copy
-from operator import getitem
+from collections.abc import Sequence
 from typing import Any
 
-from secretariat.core.disk_backed_map import DiskBackedMap
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import _
 from secretariat.core.text_normalization import compute_name_keys, name_key_from_normalized, normalize
@@ -31,7 +27,6 @@ class MemberImportDraft:
     """
 
     __slots__ = (
-        "_aside",
         "cells",
         "couple",
         "done",
@@ -55,7 +50,6 @@ class MemberImportDraft:
     def __init__(self, line: int, values: dict[str, Any]) -> None:
         self.line = line
         self.values = values
-        self._aside: tuple[DiskBackedMap[dict[str, Any]], int] | None = None
         self.kind = PartyKind.ORGANISATION
         self.warnings: tuple[str, ...] = ()
         self.reasons: tuple[str, ...] = ()
@@ -81,7 +75,7 @@ class MemberImportDraft:
         return -self.line if self.is_second else self.line
 
     def add_note(self, title: str, cell: str) -> None:
-        """Append a cell to the notes of an assembled draft, within :meth:`edit_values`."""
+        """Append a cell to the notes of an assembled draft."""
         note = _("{field}: {value}", field=title, value=" ".join(cell.split()))
         self.values["notes"] = "\n".join(filter(None, (self.values.get("notes"), note)))
 
@@ -147,33 +141,6 @@ class MemberImportDraft:
         last = self.values["first_name"]
         self.values |= {"first_name": first, "last_name": last}
         self.set_name(f"{first} {last}")
-
-    def spool_large_values(self, spool: DiskBackedMap[dict[str, Any]]) -> None:
-        """Move the notes and extra values to disk. Only :meth:`with_all_values` and :meth:`edit_values` see them."""
-        self._aside = self._aside or (spool, len(spool))
-        spool[self._aside[1]] = {key: self.values.pop(key) for key in LARGE_VALUE_KEYS if key in self.values}
-
-    @property
-    def is_spooled(self) -> bool:
-        return self._aside is not None
-
-    def with_all_values(self) -> MemberImportDraft:
-        """Return this draft, or a copy with its spooled values loaded, for reading only."""
-        if self._aside is None:
-            return self
-        complete = copy(self)
-        complete.values = self.values | getitem(*self._aside)
-        complete._aside = None
-        return complete
-
-    @contextmanager
-    def edit_values(self) -> Iterator[dict[str, Any]]:
-        """Yield all values of the line for editing, then write the spooled ones back to disk."""
-        if self._aside is not None:
-            self.values |= getitem(*self._aside)
-        yield self.values
-        if self._aside is not None:
-            self.spool_large_values(self._aside[0])
 
 
 def assign_name_keys(drafts: Sequence[MemberImportDraft]) -> None:

@@ -14,7 +14,6 @@ from typing import Any
 from sqlalchemy import select
 from sqlalchemy.orm import Session
 
-from secretariat.core.disk_backed_map import DiskBackedMap
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_, _, ngettext
 from secretariat.core.locale_formatting import format_list
@@ -33,11 +32,7 @@ from secretariat.features.member_import.apply_import import (
     link_to_parent_groups,
 )
 from secretariat.features.member_import.club_columns import GUARDIAN_ROLES, ColumnRole
-from secretariat.features.member_import.column_mapping import (
-    describe_mapping,
-    get_column_title,
-    list_skipped_columns,
-)
+from secretariat.features.member_import.column_mapping import describe_mapping, get_column_title, list_skipped_columns
 from secretariat.features.member_import.deciding_columns import DecidingColumns
 from secretariat.features.member_import.dues_options import ListedOptions, is_blank
 from secretariat.features.member_import.duplicate_detection import match_drafts
@@ -57,7 +52,7 @@ from secretariat.features.member_import.hookspecs import (
     ListedPayments,
     NewPrices,
 )
-from secretariat.features.member_import.imported_line_draft import LARGE_VALUE_KEYS, MemberImportDraft
+from secretariat.features.member_import.imported_line_draft import MemberImportDraft
 from secretariat.features.member_import.imported_value_hashes import hash_draft_values, load_imported_hashes
 from secretariat.features.member_import.known_member_warnings import (
     flag_deleted_members,
@@ -231,21 +226,16 @@ class MemberImporter:
         self._settled: dict[int, LinePaymentsPreview] = {}
         self._compare_dues(unit)
         for index, first in self._repeats.items():
-            with self._drafts[first].edit_values():
-                merge_repeated_draft(self._drafts[first], self._drafts[index].with_all_values())
+            merge_repeated_draft(self._drafts[first], self._drafts[index])
         self._new_fields = self._plan_custom_fields()
-        self._changes: dict[int, MemberImportUpdate] | DiskBackedMap[MemberImportUpdate] = (
-            DiskBackedMap() if source.table.is_spooled else {}
-        )
-        # new values of changed members, without the large ones
+        self._changes: dict[int, MemberImportUpdate] = {}
+        # new values of changed members
         self._changed: dict[int, dict[str, Any]] = {}
         for index, change in self._iter_updates(unit, self._members):
             if change.differences or change.warnings:
                 self._changes[index] = change
             if change.differences:
-                self._changed[index] = {
-                    key: value for key, value in change.values.items() if key not in LARGE_VALUE_KEYS
-                }
+                self._changed[index] = change.values
         self._values_to_write = [*(self._drafts[index].values for index in self._created), *self._changed.values()]
         self._categories = [] if self._has_only_persons else find_new_categories(unit.session, self._values_to_write)
         self.notes: tuple[str, ...] = ()
@@ -274,7 +264,6 @@ class MemberImporter:
         """Yield the drafts, parsing columns named like a custom field as that field's type."""
         titles = {normalize(field.title) for field in fields} if KEPT_AS_EXTRA in self._mapping.keys else ()
         is_custom = cache(lambda title: normalize(title) in titles)
-        spool: DiskBackedMap[dict[str, Any]] | None = DiskBackedMap() if self._source.table.is_spooled else None
         for draft in reader.iter_drafts(self._progress):
             if titles and any(map(is_custom, draft.values.get(KEPT_AS_EXTRA, ()))):
                 draft.values[KEPT_AS_EXTRA], warnings = parse_extra_values(
@@ -285,8 +274,6 @@ class MemberImporter:
                 self._set_aside_gift_or_refund(draft)
             if not draft.reasons or self._is_opt_out:
                 self.deciding.apply(draft, draft.cells or self._source.table.rows[draft.row].cells)
-            if spool is not None:
-                draft.spool_large_values(spool)
             yield draft
 
     def _set_aside_gift_or_refund(self, draft: MemberImportDraft) -> None:
@@ -354,8 +341,7 @@ class MemberImporter:
         """Yield (index of the member's first draft, column, cell) for a role's filled cells, and use them up."""
         for position in [position for position, other in self._mapping.roles.items() if other is role]:
             for index, draft in enumerate(self._drafts):
-                with draft.edit_values():
-                    self._pop_extra(draft, position)
+                self._pop_extra(draft, position)
                 first = self._repeats.get(index, index)
                 if first in self._refs and (cell := self._get_cells(index)[position]):
                     yield first, position, cell
@@ -378,8 +364,7 @@ class MemberImporter:
                 draft.add_warning(
                     _("{field}: {reason} The value is copied to the notes.", field=title, reason=str(error))
                 )
-                with draft.edit_values():
-                    draft.add_note(title, cell)
+                draft.add_note(title, cell)
 
     def _is_known_order(self, index: int) -> bool:
         """Return whether a line's order was imported before. Its rate and options may have been changed since."""
@@ -462,11 +447,10 @@ class MemberImporter:
             is_used = (
                 bool(filled) and self._refs.get(index) in drafts and links.read_guardian(self._refs[index], by_role)
             )
-            with draft.edit_values():
-                for position, cell in filled.items():
-                    self._pop_extra(draft, position)
-                    if not is_used and any(map(str.isalnum, cell)):
-                        draft.add_note(get_column_title(self._source.table, position), cell)
+            for position, cell in filled.items():
+                self._pop_extra(draft, position)
+                if not is_used and any(map(str.isalnum, cell)):
+                    draft.add_note(get_column_title(self._source.table, position), cell)
         if "payer_last_name" in self._orders.positions:
             links.propose_payers({ref: self._get_cells(index) for ref, index in indexes.items()}, self._orders)
         # A couple that was split by an earlier import, and has parted since, is only proposed again.
@@ -500,18 +484,12 @@ class MemberImporter:
         drafts = [self._drafts[index] for index in sorted(self._refs)]
         if KEPT_AS_EXTRA not in self._mapping.keys:
             return {}
-
-        def iter_extras() -> Iterator[dict[str, Any]]:
-            return (draft.with_all_values().values.get(KEPT_AS_EXTRA, {}) for draft in drafts)
-
-        names = dict.fromkeys(name for extra in iter_extras() for name in extra)
-        typed = guess_custom_fields(iter_extras(), self._fields, self._today) if self._has_only_persons else []
+        extras = [draft.values.get(KEPT_AS_EXTRA, {}) for draft in drafts]
+        names = dict.fromkeys(name for extra in extras for name in extra)
+        typed = guess_custom_fields(extras, self._fields, self._today) if self._has_only_persons else []
         for draft in drafts if typed else ():
-            with draft.edit_values() as values:
-                extra = values.get(KEPT_AS_EXTRA, {})
-                extra |= {
-                    field.name: field.parse(extra[field.name], self._today) for field in typed if field.name in extra
-                }
+            extra = draft.values.get(KEPT_AS_EXTRA, {})
+            extra |= {field.name: field.parse(extra[field.name], self._today) for field in typed if field.name in extra}
         table = self._source.table
         positions = range(len(self._mapping.keys))
         in_column_order = (self._mapping.get_extra_field_name(table, position) for position in positions)
@@ -525,8 +503,7 @@ class MemberImporter:
         title = get_export_header("parent")
         for draft in self._drafts:
             if (name := draft.values.get("parent")) and name_key(name) not in members:
-                with draft.edit_values() as values:
-                    values.setdefault(KEPT_AS_EXTRA, {})[title] = values.pop("parent")
+                draft.values.setdefault(KEPT_AS_EXTRA, {})[title] = draft.values.pop("parent")
 
     def _get_target_party_id(self, index: int, doubt: SuspectedDuplicate | None) -> int | None:
         """Return the id of the member that a line changes, matched automatically or by the user, or None."""
@@ -665,10 +642,9 @@ class MemberImporter:
         self._settled = results
         for index, settled in results.items():
             self._drafts[index].warnings += settled.warnings
-            with self._drafts[index].edit_values() as values:
-                kept = values.get(KEPT_AS_EXTRA, {})
-                titles = (self._mapping.get_extra_field_name(table, position) for position in settled.columns)
-                self._payment_cells[index] = {title: kept.pop(title) for title in titles if title in kept}
+            kept = self._drafts[index].values.get(KEPT_AS_EXTRA, {})
+            titles = (self._mapping.get_extra_field_name(table, position) for position in settled.columns)
+            self._payment_cells[index] = {title: kept.pop(title) for title in titles if title in kept}
         if self._has_only_persons and self._mapping.records_dues and self._dues.columns:
             self._move_payment_remarks_to_notes(self._dues.columns, results)
 
@@ -680,13 +656,12 @@ class MemberImporter:
         for index, draft in enumerate(self._drafts):
             cells = self._get_cells(index)
             used = results[index].columns if index in results else ()
-            with draft.edit_values():
-                for position in positions:
-                    self._pop_extra(draft, position)
-                    cell = cells[position]
-                    is_plain = normalize(cell) in ("non", "n", "0", "-")
-                    if cell and position not in used and not is_plain:
-                        draft.add_note(get_column_title(self._source.table, position), cell)
+            for position in positions:
+                self._pop_extra(draft, position)
+                cell = cells[position]
+                is_plain = normalize(cell) in ("non", "n", "0", "-")
+                if cell and position not in used and not is_plain:
+                    draft.add_note(get_column_title(self._source.table, position), cell)
 
     def _iter_updates(
         self, unit: ReadUnit, party_ids: Dictionary[int, int]
@@ -705,7 +680,7 @@ class MemberImporter:
         ):
             current = load_existing_members(unit.session, set(batch.values()), self._today)
             for index, party_id in batch.items():
-                draft = self._drafts[index].with_all_values()
+                draft = self._drafts[index]
                 # Overwrite an old « Payé : non » on the record of a member who has now paid.
                 stored_extra = current[party_id].values.get(KEPT_AS_EXTRA) or {}
                 if stale := {
@@ -887,7 +862,7 @@ class MemberImporter:
         payments = [
             payment for position in lines if position in self._settled for payment in self._settled[position].payments
         ]
-        fields = describe_new_member(self._drafts[index].with_all_values(), self._today)
+        fields = describe_new_member(self._drafts[index], self._today)
         return [*fields, *self._describe_newsletter(self._drafts[index]), *self._describe_links(index), *payments]
 
     def write(self, unit: WriteUnit) -> None:

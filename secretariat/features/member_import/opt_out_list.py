@@ -58,9 +58,8 @@ def match_opt_out_lines(
             continue
         member = members[ids[0]]
         answer = draft.values.get(NEWSLETTER_KEY) or NewsletterAnswer(refuses=False)
-        with draft.edit_values() as values:
-            values.clear()
-            values[NEWSLETTER_KEY] = replace(answer, other_party_ids=tuple(ids[1:]))
+        draft.values.clear()
+        draft.values[NEWSLETTER_KEY] = replace(answer, other_party_ids=tuple(ids[1:]))
         draft.kind = member.kind
         draft.reasons = ()
         draft.warnings = ()

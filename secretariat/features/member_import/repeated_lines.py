@@ -80,8 +80,7 @@ def flag_repeated_lines(drafts: Sequence[MemberImportDraft], matches: MemberImpo
             if first.line == draft.line:  # « M. et Mme DUVAL », split in two
                 continue
             if _adds_another_contact(draft, first):
-                with first.edit_values(), draft.edit_values():
-                    _merge_contact_line(first, draft)
+                _merge_contact_line(first, draft)
                 matches.folded.add(index)
                 break
             if not has_conflicting_values(

@@ -53,17 +53,11 @@ class Office:
         return next(row.state for row in self.app.overview.rows() if row.name == name)
 
 
-pytestmark = [
-    pytest.mark.slow,
-    pytest.mark.parametrize("office", ["in memory", "on the disk"], indirect=True),
-]  # imports of whole files
+pytestmark = pytest.mark.slow  # imports of whole files
 
 
 @pytest.fixture
-def office(app: Application, tmp_path: Path, request: pytest.FixtureRequest, monkeypatch: pytest.MonkeyPatch) -> Office:
-    """Each rule holds too for lists so long that their lines wait on the disk."""
-    if request.param == "on the disk":
-        monkeypatch.setattr("secretariat.formats.large_csv_reader._MAX_IN_MEMORY", 0)
+def office(app: Application, tmp_path: Path) -> Office:
     return Office(app, tmp_path)
 
 
