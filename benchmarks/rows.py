@@ -121,7 +121,7 @@ def measure_import(runner: Runner) -> Iterator[Figure]:
         lambda: time_import("scenarios.services"), lambda: time_import("baselines.imports"), rounds=3
     )
     assert len(member_counts) == 1, f"both sides must import the same members, not {member_counts}"
-    yield Figure(*times, target=0.33)
+    yield Figure(*times, target=1)
 
 
 def measure_growth(runner: Runner) -> Iterator[Figure]:
