@@ -84,6 +84,7 @@ FROZEN = {
     "0045_mail_sent_once.py": "adc9d524c40e3bcc",
     "0046_member_photos.py": "693ff624bc43a186",
     "0047_event_series.py": "6f49bd0bde54311b",
+    "0048_drop_office_closing.py": "baba77f637669727",
 }
 
 

@@ -1,6 +1,6 @@
 """Define the ORM models of events."""
 
-from datetime import date, datetime, time
+from datetime import datetime, time
 from decimal import Decimal
 from typing import Any
 
@@ -47,15 +47,6 @@ class CustomEventKind(Record):
     family: Mapped[EventGroup] = mapped_column(EnumType(EventGroup))
     delivered: Mapped[EventKind | None] = mapped_column(EnumType(EventKind), default=None)
     is_offered: Mapped[bool] = mapped_column(default=True)
-
-
-class OfficeClosure(Record):
-    """Keep the yearly office closures that earlier versions recorded; nothing reads them now (decision 054)."""
-
-    __tablename__ = "office_closing"
-
-    starts_on: Mapped[date]
-    ends_on: Mapped[date]
 
 
 class Event(Record):
@@ -198,5 +189,5 @@ PERSONAL_DATA_SPECS = (
         ),
         whose=(HalfDayAttendance.registration_id,),
     ),
-    *ownerless_tables(N_("Events"), Event, CustomEventKind, OfficeClosure, EventOption, HalfDay),
+    *ownerless_tables(N_("Events"), Event, CustomEventKind, EventOption, HalfDay),
 )
