@@ -15,9 +15,10 @@ from secretariat.core.text_normalization import normalize
 from secretariat.formats.bounce_parser import FORWARDED_NOTE
 from secretariat.formats.eml_writer import encode_domain
 
+# Simulated server replies, for failures that no SMTP server reported.
 BAD_ADDRESS_REPLY = "553 5.1.3"
 TOO_LARGE_REPLY = "552 5.3.4"
-"""Simulated server replies, for failures that no SMTP server reported."""
+
 GRAPH_ERROR_MARK = " Microsoft Graph: "
 """Separates a simulated reply from Graph's own sentence, which is shown but never classified."""
 

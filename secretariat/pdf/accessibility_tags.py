@@ -220,11 +220,11 @@ class SectionTemplate:
         return f"<<{type_entries}/P {parent_ref}{page_entry}/K {children}>>"
 
 
+# Fixed numbers of the objects that all pages and elements refer to.
 PAGES = 2
 STRUCTURE = 3
 DOCUMENT = 4
 RESOURCES = 5
-"""Fixed numbers of the objects that all pages and elements refer to."""
 
 
 class PdfSection(NamedTuple):

@@ -15,9 +15,10 @@ from secretariat.core.date_parsing import add_months
 from secretariat.core.i18n import N_, TextChoices
 from secretariat.core.money import EUR, Currency, round_half_up
 
+# Days before a deadline from which it is shown, and from which it is shown as urgent.
 AHEAD_DAYS = 60
 NEAR_DAYS = 30
-"""Days before a deadline from which it is shown, and from which it is shown as urgent."""
+
 SPARE_DAYS = 5
 """Minimum number of days between the vote on the accounts and the financial report's due date."""
 PAYMENT_DAYS = 60
@@ -183,12 +184,15 @@ QUESTIONS = {
         GrantFormQuestion("report_form", N_("Form version"), is_lasting=True, is_needed=False),
     ),
 }
+
+# Further keys of a grant's answers. A category id follows the prefix.
 STORY_KEY = "story"
 GAP_KEY_PREFIX = "gap:"
-"""Further keys of a grant's answers. A category id follows the prefix."""
+
+# Key of the action's cost when the narrative was reviewed, and its value for an unedited draft.
 REVIEWED_COST_KEY = "story_read_at"
 PROPOSED = "proposed"
-"""Key of the action's cost when the narrative was reviewed, and its value for an unedited draft."""
+
 _FORMS = {GrantStepKind.REQUEST: ((date.min, "12156*06"),), GrantStepKind.REPORT: ((date.min, "15059*02"),)}
 
 
@@ -198,12 +202,14 @@ def get_cerfa_number(step: GrantStepKind, on: date) -> str:
 
 
 ZERO = Decimal("0.00")
+
+# In euros. Each rule applies strictly above its threshold (NET-13).
 AGREEMENT_THRESHOLD = 23_000
 AUDITOR_THRESHOLD = 153_000
 SALARIES_THRESHOLD = 50_000
 SALARIES_BUDGET_THRESHOLD = 150_000
 DE_MINIMIS_THRESHOLD = 300_000
-"""In euros. Each rule applies strictly above its threshold (NET-13)."""
+
 _EUROS_PER_FRANC = Decimal("0.00838")
 _STAFF_POST_PATTERN = re.compile(r"(\d{1,3})\s*%(?:\D*(\d{1,2})\s*\w+)?")
 

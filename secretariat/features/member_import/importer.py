@@ -177,11 +177,13 @@ class MemberImporter:
         ranks = drop_line_numbers(self._drafts, existing)
         redirect_merged_numbers(unit.session, self._drafts)
         self._manual_edits = load_manual_edits(unit.session)
-        self._matches: MemberImportMatches = (
-            match_opt_out_lines(unit.session, source.table, self._drafts, existing, self._former, wanted)
-            if self._is_opt_out
-            else self._match_drafts(unit.session, existing)
-        )
+        self._matches: MemberImportMatches
+        if self._is_opt_out:
+            self._matches = match_opt_out_lines(
+                unit.session, source.table, self._drafts, existing, self._former, wanted
+            )
+        else:
+            self._matches = self._match_drafts(unit.session, existing)
         candidate_ids = {doubt.candidate.party_id for doubt in self._matches.doubts.values()}
         self._candidates = {row.id: row for row in existing if row.id in candidate_ids}
         flag_deleted_members(unit.session, self._drafts, self._matches, was_imported=source.was_imported)
@@ -821,13 +823,16 @@ class MemberImporter:
         doubt = self._matches.doubts.get(index)
         change = self._changes.get(index)
         is_right = index in self._matches.party_ids and self._choices.get(draft.key) is MemberImportAction.MERGE
+        warnings = draft.warnings
+        if index in self._members:
+            warnings = tuple(change.warnings) if change else ()
         return ImportLine(
             line=draft.line,
             name=draft.name or next((contact.name for contact in draft.values.get("contacts", ())), ""),
             place=format_postcode_and_city(draft.values),
             status=self._get_status(index),
             reasons=draft.reasons if doubt is None else (doubt.reason,),
-            warnings=tuple(change.warnings if change else ()) if index in self._members else draft.warnings,
+            warnings=warnings,
             compare=partial(self._list_differences, index),
             twin=self._add_evidence(draft, doubt.candidate) if doubt else None,
             choice=MemberImportAction.MERGE if is_right else self._resolve_action(index, doubt),
@@ -840,11 +845,9 @@ class MemberImporter:
 
     def _add_evidence(self, draft: MemberImportDraft, candidate: ImportDuplicateCandidate) -> ImportDuplicateCandidate:
         row = self._candidates.get(candidate.party_id or 0)
-        return (
-            candidate
-            if row is None
-            else replace(candidate, evidence=tuple(iter_match_evidence(draft.values, row._asdict())))
-        )
+        if row is None:
+            return candidate
+        return replace(candidate, evidence=tuple(iter_match_evidence(draft.values, row._asdict())))
 
     def _list_differences(self, index: int) -> Sequence[Difference]:
         differences = self._list_field_differences(index)

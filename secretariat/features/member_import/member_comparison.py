@@ -263,15 +263,15 @@ class MemberImportUpdate:
             "after": format_field_value(key, after),
         }
         self.is_held |= not is_older
-        self.warnings.append(
-            _("{field}: “{before}” is kept, because it was entered to replace “{after}”.", **message_values)
-            if before and is_older
-            else _(
+        if before and is_older:
+            warning = _("{field}: “{before}” is kept, because it was entered to replace “{after}”.", **message_values)
+        elif before:
+            warning = _(
                 "{field}: “{before}” was entered on the record and is kept. The list has “{after}”.", **message_values
             )
-            if before
-            else _("{field}: “{after}” is not imported, because it was erased from the record.", **message_values)
-        )
+        else:
+            warning = _("{field}: “{after}” is not imported, because it was erased from the record.", **message_values)
+        self.warnings.append(warning)
         return True
 
 
@@ -283,8 +283,14 @@ def is_equivalent_value(key: str, before: Any, after: Any) -> bool:
         return True  # « Écume Carto » must not replace « Écume Cartographie »
     if key == "city" and before and f"{' '.join(split_words(before))} ".startswith(f"{_normalize_town(after)} "):
         return True  # « Le Puy (43) » must not replace « Le Puy-en-Velay »
-    compared = name_key if key.endswith("name") else group_key if key in GROUP_KEYS else normalize
-    return isinstance(after, str) and compared(str(before or "")) == compared(after)
+    if not isinstance(after, str):
+        return False
+    stored = str(before or "")
+    if key.endswith("name"):
+        return name_key(stored) == name_key(after)
+    if key in GROUP_KEYS:
+        return group_key(stored) == group_key(after)
+    return normalize(stored) == normalize(after)
 
 
 def _normalize_town(text: str) -> str:
@@ -408,12 +414,11 @@ def iter_match_evidence(values: Mapping[str, Any], stored: Mapping[str, Any]) ->
                 key, values[key], stored[key]
             )
             message_values = {"field": BY_KEY[key].label, "value": format_field_value(key, stored[key])}
-            yield (
-                is_equal,
-                _("{field}: {value}", **message_values)
-                if is_equal
-                else _("{field} on the record: {value}", **message_values),
-            )
+            if is_equal:
+                text = _("{field}: {value}", **message_values)
+            else:
+                text = _("{field} on the record: {value}", **message_values)
+            yield is_equal, text
 
 
 def _find_protected_address_keys(change: MemberImportUpdate, values: Mapping[str, Any]) -> Sequence[str]:

@@ -200,12 +200,7 @@ class ImportLineClassifier:
         """Reject a further header line, and start a second list if its columns differ."""
         fields = [field.key if (field := self._vocabulary.find_field(cell)) else "" for cell in cells]
         pairs = [(key, field) for key, field, cell in zip(self._keys, fields, cells, strict=True) if cell]
-        is_same = all(
-            key and get_base_field(key).key == get_base_field(field).key
-            if field not in ("", "last_name")
-            else key in ("", KEPT_AS_EXTRA) or "name" in key
-            for key, field in pairs
-        )
+        is_same = all(_is_same_column(key, field) for key, field in pairs)
         self._second_list_line = 0 if is_same else draft.line
         self._title = ""
         draft.reasons = (_("This line holds headers, not a member."),)
@@ -232,3 +227,10 @@ def _is_remark(draft: MemberImportDraft, cells: Sequence[str]) -> bool:
 def _is_contact_only(draft: MemberImportDraft) -> bool:
     """Return whether a nameless line has only a contact, with no registry number or address."""
     return bool(draft.values.get("contacts")) and not any(draft.values.get(key) for key in _ORGANISATION_KEYS)
+
+
+def _is_same_column(key: str, field: str) -> bool:
+    """Return whether a further header, recognised as ``field``, fits the column that is mapped to ``key``."""
+    if field in ("", "last_name"):
+        return key in ("", KEPT_AS_EXTRA) or "name" in key
+    return bool(key) and get_base_field(key).key == get_base_field(field).key

@@ -290,14 +290,13 @@ class MemberRowParser:
                 if key and BY_KEY[key].group is ADDRESS and not cells[index]
             }
         parsed_flags = (key in BY_KEY and key not in LARGE_VALUE_KEYS for key in self._mapping.keys)
-        return tuple(
-            above[index]
-            if index in same
-            else ""
-            if is_parsed and cell in _PLACEHOLDERS and cell not in DITTO_MARKS
-            else cell
-            for index, (cell, is_parsed) in enumerate(zip(cells, parsed_flags, strict=True))
-        )
+        resolved = list(cells)
+        for index, (cell, is_parsed) in enumerate(zip(cells, parsed_flags, strict=True)):
+            if index in same:
+                resolved[index] = above[index]
+            elif is_parsed and cell in _PLACEHOLDERS and cell not in DITTO_MARKS:
+                resolved[index] = ""
+        return tuple(resolved)
 
     def _parse_block(self, rows: Sequence[Row]) -> Iterator[MemberImportDraft]:
         """Parse rows column by column, when each column has its own field. Rows with errors are parsed singly."""

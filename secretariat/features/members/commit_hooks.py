@@ -19,11 +19,8 @@ from secretariat.features.members.rules.members import ENDED, ContactRoleKind, S
 def build_members_notices(unit: WriteUnit) -> Iterator[str]:
     """Yield notices about persons deleted with a member, and those left without a guardian or a representative."""
     deleted_member_ids = {change.before["party_id"] for change in unit.find_deleted_rows(Membership)}
-    if (
-        count := sum(change.first_id not in deleted_member_ids for change in unit.find_deleted_rows(Party))
-        if deleted_member_ids
-        else 0
-    ):
+    count = sum(change.first_id not in deleted_member_ids for change in unit.find_deleted_rows(Party))
+    if deleted_member_ids and count:
         yield ngettext(
             "{count} person linked only to this record is also deleted.",
             "{count} people linked only to this record are also deleted.",

@@ -153,11 +153,10 @@ def _generate_member(
     colleges: Mapping[str, int],
 ) -> NewMemberData:
     # Each commune appears once before weights decide, so that every département is there.
-    postcode, city, _weight = (
-        communes[index]
-        if index < len(communes)
-        else random.choices(communes, weights=[commune[2] for commune in communes])[0]
-    )
+    if index < len(communes):
+        postcode, city, _weight = communes[index]
+    else:
+        postcode, city, _weight = random.choices(communes, weights=[commune[2] for commune in communes])[0]
     is_metropole = profile.territory is Territory.METROPOLE
     domain = normalize(name).replace("’", "").replace("&", "").replace(".", "").replace("'", "")
     host = "-".join(domain.split()) + ".example"

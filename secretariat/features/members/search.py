@@ -84,12 +84,20 @@ def iter_party_entries(session: Session, _now: datetime, today: date) -> Iterato
     about = _("member number")
     for party_id, number, state in sorted(memberships, key=lambda membership: ranks[membership[0]]):
         row = parties_by_id[party_id]
-        search_rank = (
-            SearchRank.PUT_AWAY if row.is_archived else SearchRank.FORMER if state in ENDED else SearchRank.PRESENT
-        )
+        if row.is_archived:
+            search_rank = SearchRank.PUT_AWAY
+        elif state in ENDED:
+            search_rank = SearchRank.FORMER
+        else:
+            search_rank = SearchRank.PRESENT
         number_text = _("No. {number}", number=number) if number else ""
         members[party_id] = number_text, search_rank
-        status = _("Archived record") if row.is_archived else "" if state is State.ACTIVE else _(state.label)
+        if row.is_archived:
+            status = _("Archived record")
+        elif state is State.ACTIVE:
+            status = ""
+        else:
+            status = _(state.label)
         detail = join_details(number_text, row.city, status)
         rows = (row, *absorbed.get(party_id, ()))
         codes = (

@@ -176,16 +176,13 @@ def list_members(context: CommandContext, arguments: Namespace) -> None:
     filtered_rows = [row for row in context.app.overview.rows() if predicate(row)]
     rows = [row for row in filtered_rows if matches_search_key(arguments.search, row.search_key)]
     if arguments.json:
-        echo_json_rows(
-            rows,
+        keys = (
             "number name status=state standing up_to_date=is_up_to_date category college city department=departement "
             "headcount representative email balance joined_on"
-            + (
-                ""
-                if context.app.member_kind.has_organisations
-                else " first_name last_name phone=phone_or_mobile household household_balance guardian fields=extra"
-            ),
         )
+        if not context.app.member_kind.has_organisations:
+            keys += " first_name last_name phone=phone_or_mobile household household_balance guardian fields=extra"
+        echo_json_rows(rows, keys)
         return
     (_echo_members if context.app.member_kind.has_organisations else _echo_persons)(context.app, rows)
     echo(ngettext("{count} member", "{count} members", len(rows), shown=format_number(len(rows))))

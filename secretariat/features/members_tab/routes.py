@@ -1,4 +1,4 @@
-"""Define the routes to the screens of the member directory feature."""
+"""Define the routes to the screens of the members tab."""
 
 from __future__ import annotations
 

@@ -178,11 +178,10 @@ def _iter_registration_affiliations(
     conditions = Registration.person_id == contact.person_id, Registration.organisation_id == contact.organisation_id
     for row, title, paid in iter_upcoming_registrations(session, on, *conditions):
         registered_on = format_day_month(row.registered_at.astimezone(ZoneInfo(load_time_zone(session))).date())
-        detail = (
-            _("{amount} paid by {name}", amount=paid, name=firm)
-            if paid
-            else _("Registered on {date}", date=registered_on)
-        )
+        if paid:
+            detail = _("{amount} paid by {name}", amount=paid, name=firm)
+        else:
+            detail = _("Registered on {date}", date=registered_on)
         yield ContactAffiliation(id=row.id, title=title, detail=detail, follows=not paid)
 
 
@@ -232,6 +231,15 @@ def load_death_impact(session: Session, contact_id: int, on: date, today: date) 
             "Ends on that date. The vacant seat is added to the board’s agenda of {date}",
             date=format_day_month(board.held_on),
         )
+    others = [
+        _build_fixed_affiliation(
+            contact.id, _("Contact of {name}", name=session.get_one(Party, contact.organisation_id).name), ends
+        )
+        for contact in load_person_contacts(session, person_id, on)
+        if contact.id != contact_id
+    ]
+    if membership := find_personal_membership(session, person_id):
+        others.append(_build_fixed_affiliation(membership.id, _("Individual member"), ends))
     return replace(
         impact,
         registrations=tuple(_iter_cancelled_registrations(session, person_id, today)),
@@ -245,20 +253,7 @@ def load_death_impact(session: Session, contact_id: int, on: date, today: date) 
             for mandate, body in current_mandates
             if body.kind not in JOINABLE_KINDS
         ),
-        others=(
-            *(
-                _build_fixed_affiliation(
-                    contact.id, _("Contact of {name}", name=session.get_one(Party, contact.organisation_id).name), ends
-                )
-                for contact in load_person_contacts(session, person_id, on)
-                if contact.id != contact_id
-            ),
-            *(
-                [_build_fixed_affiliation(membership.id, _("Individual member"), ends)]
-                if (membership := find_personal_membership(session, person_id))
-                else []
-            ),
-        ),
+        others=tuple(others),
     )
 
 

@@ -60,11 +60,9 @@ def belongs_to_final_meeting(session: Session, table: str, values: Mapping[str, 
     for key in Base.metadata.tables[table].foreign_keys:
         parent_table = key.column.table.name
         id_ = values.get(key.parent.name)
-        owner = (
-            session.get(get_model_class(parent_table), id_)
-            if parent_table in SEALED_TABLES and id_ is not None
-            else None
-        )
+        if parent_table not in SEALED_TABLES or id_ is None:
+            continue
+        owner = session.get(get_model_class(parent_table), id_)
         if owner is not None and belongs_to_final_meeting(session, parent_table, get_row_values(owner)):
             return True
     return False

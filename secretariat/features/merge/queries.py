@@ -351,6 +351,11 @@ def build_merge_preview(
     conflicts = [
         field.title for field in differing if field.key in identifying_keys and field.kept.text and field.absorbed.text
     ]
+    doubt = ""
+    if conflicts:
+        doubt = _(
+            "These records differ in: {fields}. Check that they are really duplicates.", fields=format_list(conflicts)
+        )
     return MergePreview(
         kept=build_record_card(kept),
         absorbed=build_record_card(absorbed),
@@ -359,11 +364,7 @@ def build_merge_preview(
         signs=tuple(
             field.title for field in same if field.key in (*identifying_keys, *list_fields_tagged(CONTACT_DETAIL))
         ),
-        doubt=_(
-            "These records differ in: {fields}. Check that they are really duplicates.", fields=format_list(conflicts)
-        )
-        if conflicts
-        else "",
+        doubt=doubt,
         obstacle=str(
             find_merge_obstacle(session, (*ids, *(contact.person_id for both in shared for contact in both))) or ""
         ),
@@ -416,11 +417,10 @@ def find_duplicate_dues(session: Session, kept_id: int, absorbed_id: int) -> tup
             )
             for due in (kept_dues[year], absorbed_dues[year])
         )
-        staying = (
-            absorbed_due
-            if absorbed_due.invoice and not kept_due.invoice and absorbed_due.amount == kept_due.amount
-            else kept_due
-        )
+        if absorbed_due.invoice and (not kept_due.invoice) and (absorbed_due.amount == kept_due.amount):
+            staying = absorbed_due
+        else:
+            staying = kept_due
         duplicates.append(DuplicateDues(year=kept_dues[year].label, calls=(kept_due, absorbed_due), staying=staying.id))
     return tuple(duplicates)
 

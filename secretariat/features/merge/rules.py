@@ -50,7 +50,11 @@ def is_preferred_value(value: ComparedValue, than: ComparedValue) -> bool:
 
 def rank_membership_state(state: State) -> int:
     """Rank a membership state for a merge: 2 for a member, 1 for an applicant, 0 if ended."""
-    return 0 if state in ENDED else 2 if state in (State.ACTIVE, State.SUSPENDED) else 1
+    if state in ENDED:
+        return 0
+    if state in (State.ACTIVE, State.SUSPENDED):
+        return 2
+    return 1
 
 
 class ContactIdentity(Protocol):

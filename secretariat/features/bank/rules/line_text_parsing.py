@@ -15,11 +15,11 @@ from secretariat.features.bank.rules.statement_checks import COMMON_BANK_WORDS
 from secretariat.features.ledger.rules.kinds import CategoryKey
 from secretariat.formats.statements.bank_keywords import parse_campaign_type
 
+# Scores for a full name, a name truncated by the bank, a contact's name and part of a name.
 FULL_NAME_SCORE = 86
 TRUNCATED_NAME_SCORE = 84
 CONTACT_NAME_SCORE = 82
 PARTIAL_NAME_SCORE = 60
-"""Scores for a full name, a name truncated by the bank, a contact's name and part of a name."""
 
 _TRUNCATED_NAME_LENGTH = 16  # letters that banks keep of a long name
 _MAX_NAMES_PER_WORD = 40  # more common words are not indexed

@@ -38,9 +38,10 @@ from secretariat.features.bank.rules.matching_types import (
 from secretariat.features.bank.rules.payer_identification import MemberCandidate, PayerIndex
 from secretariat.features.ledger.rules.kinds import ZERO, CategoryKey
 
+# Usual and maximum number of days between a payment entered by hand and its bank line.
 USUAL_GAP_DAYS = 15
 MAX_GAP_DAYS = 180
-"""Usual and maximum number of days between a payment entered by hand and its bank line."""
+
 _MAX_COMBINED_DUES = 8  # bounds the search for dues of several members that add up to a line
 _MAX_SAME_AMOUNT = 3
 _ADVANCE_DAYS = 60  # a due called longer than this after a line takes no part of it

@@ -236,9 +236,10 @@ class MatchingContext:
     open_on: date = date.min
 
 
+# Minimum scores, out of 100, for a proposal to be accepted in bulk and to be labelled probable.
 CERTAIN_SCORE = 95
 PROBABLE_SCORE = 80
-"""Minimum scores, out of 100, for a proposal to be accepted in bulk and to be labelled probable."""
+
 NAMED_SCORE = 60
 """Minimum score of a proposal supported by more than the amount: at least a partial name."""
 PAID_TWICE_MESSAGE = N_("an earlier line seems to be the same payment")

@@ -13,9 +13,9 @@ from secretariat.features.dues.rules.pricing import Enrollee, LateJoining, Price
 from secretariat.features.dues.rules.settlement import Prorata, compute_vat
 from secretariat.features.ledger.rules.kinds import ZERO
 
+# Template names, also used as mailing kinds.
 REQUEST = "headcount_request"
 CORRECTION = "dues_correction"
-"""Template names, also used as mailing kinds."""
 
 _SUSPICIOUS_RATIO = 5
 

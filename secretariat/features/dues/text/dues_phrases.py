@@ -29,9 +29,10 @@ PAYMENT_METHOD_LABELS = {
     PaymentMethod.VOUCHER: N_("Other means of payment"),
     PaymentMethod.UNKNOWN: N_("Unknown method"),
 }
+
+# Journal messages of the actions whose screen already shows their effect on calls.
 HEADCOUNT_RECORDED = N_("Headcount of {name} saved: {count}")
 HEADCOUNTS_RECORDED = N_("{count} headcounts saved")
-"""Journal messages of the actions whose screen already shows their effect on calls."""
 
 _METHOD_PHRASES = {
     PaymentMethod.TRANSFER: N_("by transfer"),

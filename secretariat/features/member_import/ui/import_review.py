@@ -162,7 +162,13 @@ class ImportLinePanel(Panel):
         name = _("Choose a line") if line is None else line.name or _("Line {line}", line=line.line)
         self.name.setText(_("Who is {name}?", name=name) if line is not None and line.needs_choice else name)
         is_refused = line is not None and line.status is LineStatus.REFUSED
-        subtitle_parts = () if line is None else line.reasons if line.twin is not None else (line.place,)
+        subtitle_parts: tuple[str, ...]
+        if line is None:
+            subtitle_parts = ()
+        elif line.twin is not None:
+            subtitle_parts = line.reasons
+        else:
+            subtitle_parts = (line.place,)
         self.subtitle.setText(" ".join(subtitle_parts))
         self.subtitle.setVisible(bool(self.subtitle.text()))
         reasons = " ".join(line.reasons) if line is not None and is_refused else ""
@@ -263,11 +269,9 @@ def _format_detail(line: ImportLine) -> str:
 
 def _chip_key(line: ImportLine) -> str:
     """Return the key of a line's filter chip. Headings and totals do not count as rejected."""
-    return (
-        _NON_MEMBER_CHIP
-        if line.done and line.status in (LineStatus.REFUSED, LineStatus.UNCHANGED)
-        else str(line.status)
-    )
+    if line.done and line.status in (LineStatus.REFUSED, LineStatus.UNCHANGED):
+        return _NON_MEMBER_CHIP
+    return str(line.status)
 
 
 def _group_heading(row: ImportReviewRow) -> tuple[int, str]:

@@ -93,7 +93,9 @@ class MemberImportField(ImportField):
     def extract_usable_part(self, cell: str) -> str:
         """Return the usable part of a cell, or an empty string. A SIRET gets back its leading zeros."""
         match = re.search(self.usable_part, cell, re.IGNORECASE) if self.usable_part else None
-        return "" if match is None else match[0].zfill(14) if self.key == "siret" else match[0]
+        if match is None:
+            return ""
+        return match[0].zfill(14) if self.key == "siret" else match[0]
 
 
 IDENTITY = N_("Identity")

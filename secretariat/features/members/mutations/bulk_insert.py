@@ -50,9 +50,9 @@ from secretariat.features.members.rules.members import (
     format_party_name,
 )
 
+# Journal messages for a member or prospect created through the form.
 ADDED_BY_HAND = N_("Member {name} added")
 PROSPECT_ADDED = N_("Prospect {name} added")
-"""Journal messages for a member or prospect created through the form."""
 
 _CHUNK = 500
 # Default value of each field of a new member.

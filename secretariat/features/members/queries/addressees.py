@@ -439,6 +439,12 @@ def _build_addressee(
     address = _build_address(organisation or party, postal, format_polite_name(civility, first_name, last_name))
     error = find_address_error(address)
     channel = Channel.PAPER if party.channel is Channel.EMAIL and not email else party.channel
+    if isinstance(person, ContactInfo):
+        representative = person.name
+    elif organisation:
+        representative = organisation.name
+    else:
+        representative = ""
     return MemberAddressee(
         party_id=party.id,
         number=number,
@@ -449,7 +455,7 @@ def _build_addressee(
         first_name=first_name,
         last_name=last_name,
         function=person.function if isinstance(person, ContactInfo) else "",
-        representative=person.name if isinstance(person, ContactInfo) else organisation.name if organisation else "",
+        representative=representative,
         channel=channel,
         email=email,
         address=address,

@@ -147,7 +147,11 @@ def format_civility_salutation(civility: str) -> str:
 def infer_gender(civility: str) -> Gender:
     """Infer the grammatical gender from a civility such as « Mme »; ``Gender.NONE`` if unknown."""
     normalized = civility.strip().casefold()
-    return Gender.WOMAN if normalized in _WOMEN else Gender.MAN if normalized in _MEN else Gender.NONE
+    if normalized in _WOMEN:
+        return Gender.WOMAN
+    if normalized in _MEN:
+        return Gender.MAN
+    return Gender.NONE
 
 
 PARTY_KIND_LABELS = get_choice_labels(PartyKind)

@@ -174,11 +174,10 @@ def _describe_entries(session: Session, entry_ids: list[int], party_id: int, mer
         new = unpack_row_values(after) or {}
         if table in _CHILD_MODELS and (entry_id in merges or (old and new and "party_id" in new)):
             continue
-        lines = (
-            formatter.describe_child_row(_CHILD_MODELS[table], row_id, old, new)
-            if table in _CHILD_MODELS
-            else formatter.describe_fields(old, new)
-        )
+        if table in _CHILD_MODELS:
+            lines = formatter.describe_child_row(_CHILD_MODELS[table], row_id, old, new)
+        else:
+            lines = formatter.describe_fields(old, new)
         for line in lines:
             details.setdefault(entry_id, []).append(line)
     return details

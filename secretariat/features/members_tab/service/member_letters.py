@@ -49,9 +49,10 @@ from secretariat.features.members_tab.queries.member_list import load_joining_de
 from secretariat.features.privacy.documents import build_dossier_json, build_dossier_pdf
 from secretariat.features.privacy.rows import PersonalDataDossier
 
+# Enclosure keys of a recipient's personal data, as a document and in machine-readable form.
 DATA_PDF_KEY = "data"
 DATA_JSON_KEY = "portable"
-"""Enclosure keys of a recipient's personal data, as a document and in machine-readable form."""
+
 _USUAL_SIGNERS = "*"
 _NO_SIGNER = "-"
 _ROLES = (ContactRoleKind.COMMUNICATION, *LETTER_RECIPIENT_ROLES)
@@ -210,18 +211,19 @@ class MemberLettersService(LetterServiceBase):
             frame = self._load_letter_fields(
                 unit, template, recipients.values(), attach_letter=template == CERTIFICATE, with_card=True
             )
+            addressees = []
+            for reader in sorted(recipients.values(), key=lambda reader: reader.sort_key):
+                addressee = build_addressee(reader)
+                if reader.party_id in extra:
+                    addressee = replace(addressee, member_id=extra[reader.party_id].member_id)
+                addressees.append(addressee)
             letters = MemberLetters(
                 **frame | answer,
                 title=_(template.label),
                 kinds=kinds,
                 since=since,
                 extras=load_extra_values(session),
-                addressees=tuple(
-                    replace(build_addressee(reader), member_id=extra[reader.party_id].member_id)
-                    if reader.party_id in extra
-                    else build_addressee(reader)
-                    for reader in sorted(recipients.values(), key=lambda reader: reader.sort_key)
-                ),
+                addressees=tuple(addressees),
             )
             # A saved text that opens with « Bonjour Prénom » was written as a quick message.
             if kind == LETTER.name or (kind.startswith(CUSTOM_TEMPLATE_PREFIX) and "{{ greeting }}" in letters.body):

@@ -206,7 +206,9 @@ class BulkEditDialog(BulkCommandDialog):
             if not self.form.validate(key):
                 raise ValidationError({key: UserError("{reason}", reason=self.form.fields[key].message)})
             value = values[key]
-            changes["custom_value"] = value.isoformat() if isinstance(value, date) else None if value == "" else value
+            if isinstance(value, date):
+                value = value.isoformat()
+            changes["custom_value"] = None if value == "" else value
         for key in changes.keys() & {"add_activity_ids", "remove_activity_ids"}:
             changes[key] = (changes[key],)
         if changes.get("college_id") == _NONE:
@@ -231,23 +233,20 @@ class BulkEditDialog(BulkCommandDialog):
 
     def show_preview(self, summary: BulkSummary) -> None:
         """Show how many members each change affects, and name those who cannot take the state."""
-        lines = [
-            _(
-                "{label}: “{value}” – {count}, no change for {same}",
-                label=line.label,
-                value=line.value,
-                count=ngettext("{count} member to change", "{count} members to change", line.changed_count),
-                same=line.same_count,
-            )
-            if line.same_count
-            else _(
-                "{label}: “{value}” – {count}",
-                label=line.label,
-                value=line.value,
-                count=ngettext("{count} member to change", "{count} members to change", line.changed_count),
-            )
-            for line in summary.lines
-        ]
+        lines = []
+        for line in summary.lines:
+            count = ngettext("{count} member to change", "{count} members to change", line.changed_count)
+            if line.same_count:
+                text = _(
+                    "{label}: “{value}” – {count}, no change for {same}",
+                    label=line.label,
+                    value=line.value,
+                    count=count,
+                    same=line.same_count,
+                )
+            else:
+                text = _("{label}: “{value}” – {count}", label=line.label, value=line.value, count=count)
+            lines.append(text)
         if summary.refused:
             names = ", ".join(summary.refused[:5]) + ("…" if len(summary.refused) > 5 else "")
             lines.append(_("This status is not possible for {names}. Deselect them first.", names=names))

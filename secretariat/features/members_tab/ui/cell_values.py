@@ -76,13 +76,13 @@ def get_dues_cell_style(row: MemberRow) -> tuple[str, str, str]:
     """Return the ``(text template, icon name, tone)`` of a member's cell in the dues column."""
     if row.coming_year and row.status in _COMING_DUES:
         return _COMING_DUES[row.status]
-    return _DUES.get(row.status) or (
-        _DUES[MemberStatus.LATE]
-        if row.balance > 0
-        else _PAID
-        if row.status is MemberStatus.UP_TO_DATE
-        else ("", "", "text")
-    )
+    if row.status in _DUES:
+        return _DUES[row.status]
+    if row.balance > 0:
+        return _DUES[MemberStatus.LATE]
+    if row.status is MemberStatus.UP_TO_DATE:
+        return _PAID
+    return ("", "", "text")
 
 
 def format_dues_cell(row: MemberRow, currency: str) -> str:
@@ -94,19 +94,14 @@ def format_dues_cell(row: MemberRow, currency: str) -> str:
         return _(_COMING_DUES[row.status][0], year=row.coming_year)
     if row.status is MemberStatus.TO_RENEW:
         return _(_DUES[row.status][0], amount=locale_formatting.format_money(row.renewal, currency))
-    template = (
-        N_("{amount} in total")
-        if row.owes_other_years and row.status is not MemberStatus.DUE
-        else get_dues_cell_style(row)[0]
-    )
-    return (
-        _(
-            template,
-            amount=locale_formatting.format_money(row.called if template == _PAID[0] else row.balance, currency),
-        )
-        if template
-        else ""
-    )
+    if row.owes_other_years and row.status is not MemberStatus.DUE:
+        template = N_("{amount} in total")
+    else:
+        template = get_dues_cell_style(row)[0]
+    if not template:
+        return ""
+    amount = row.called if template == _PAID[0] else row.balance
+    return _(template, amount=locale_formatting.format_money(amount, currency))
 
 
 def dues_sort_key(row: MemberRow) -> tuple[Decimal, Decimal]:
@@ -124,7 +119,11 @@ def format_city(row: MemberRow) -> str:
 def member_number_sort_key(row: MemberRow) -> str | None:
     """Return a key that sorts numeric member numbers by value, then other numbers, then missing ones."""
     number = row.number
-    return number.zfill(16) if number.isdecimal() else f"~{number}" if number else None
+    if number.isdecimal():
+        return number.zfill(16)
+    if number:
+        return f"~{number}"
+    return None
 
 
 def format_departement(code: str) -> str:

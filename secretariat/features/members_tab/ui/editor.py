@@ -150,11 +150,10 @@ class MemberEditor(FormPanel):
 
         ``typed`` is input to carry over, for example after switching between person and organisation.
         """
-        values = (
-            build_new_member_values(self.data, name)
-            if self.data.detail is None
-            else build_member_form_values(self.data)
-        )
+        if self.data.detail is None:
+            values = build_new_member_values(self.data, name)
+        else:
+            values = build_member_form_values(self.data)
         self.begin(values, subtitle=self._subtitle())
         if typed:
             self.form.restore_draft(typed)

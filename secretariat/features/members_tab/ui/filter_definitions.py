@@ -123,6 +123,12 @@ def build_field_filters(rows: Iterable[MemberRow], setting: MemberPageSettings) 
             names.update(row.activities)
         return names.items()
 
+    def list_missing_details() -> list[tuple[str, str]]:
+        choices = [("email", _("Without e-mail")), ("address", _("Without address")), ("phone", _("Without phone"))]
+        if has_organisations:
+            choices += [("representative", _("Without representative")), ("founded_on", _("Without founding date"))]
+        return choices
+
     filters = (
         build_filter(
             "departement",
@@ -157,19 +163,7 @@ def build_field_filters(rows: Iterable[MemberRow], setting: MemberPageSettings) 
                 ),
             ),
         ),
-        build_filter(
-            "missing",
-            lambda: (
-                ("email", _("Without e-mail")),
-                ("address", _("Without address")),
-                ("phone", _("Without phone")),
-                *(
-                    (("representative", _("Without representative")), ("founded_on", _("Without founding date")))
-                    if has_organisations
-                    else ()
-                ),
-            ),
-        ),
+        build_filter("missing", list_missing_details),
         *(
             _build_column_filter(column, subject_by_key[column.key], all_rows)
             for column in iter_optional_columns(setting.extra_fields)

@@ -93,11 +93,9 @@ def build_add_member_command(data: MemberEditorData, values: Mapping[str, Any]) 
     )
     plain_values = {name: values[name] for name in _PLAIN_FIELDS if name in values}
     plain_values["country"] = plain_values.get("country") or "FR"
-    headcount_values = (
-        {"headcount": values["headcount"], "headcount_on": values["headcount_on"] or today}
-        if values.get("headcount") is not None
-        else {}
-    )
+    headcount_values = {}
+    if values.get("headcount") is not None:
+        headcount_values = {"headcount": values["headcount"], "headcount_on": values["headcount_on"] or today}
     try:
         return AddMember(
             kind=data.kind,

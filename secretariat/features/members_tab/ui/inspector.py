@@ -65,9 +65,8 @@ from secretariat.ui.widgets.layout_containers import Inspector, SidePanelSection
 WIDTH = 376
 WIDE_WIDTH = 440
 _UNLIMITED_SIZE = 16_777_215
-# below this height the journal's strip is hidden
 _LEFT_COLUMN_WIDTH = 332
-_LOW_HEIGHT = 520
+_LOW_HEIGHT = 520  # below this height the journal's strip is hidden
 _DUES_SHOWN = 3
 _ATTENDED_SHOWN = 4
 _DOMAINS_SHOWN = 3
@@ -411,11 +410,9 @@ class MemberInspector(Inspector):
             identifier = f"SIRET{locale_formatting.NO_BREAK}{locale_formatting.format_siret(detail.siret)}"
         elif detail.ridet:
             identifier = f"RIDET{locale_formatting.NO_BREAK}{locale_formatting.format_ridet(detail.ridet)}"
-        jobs = (
-            cell_values.format_employee_count(member.headcount)
-            if member.headcount is not None and not self.is_large
-            else ""
-        )
+        jobs = ""
+        if member.headcount is not None and (not self.is_large):
+            jobs = cell_values.format_employee_count(member.headcount)
         self._identifier.set_fact("  ·  ".join(part for part in (identifier, jobs) if part), hint=copy)
         represented = ", ".join(contact.name for contact in detail.represents if contact.is_present(self.setting.today))
         self._represents.set_fact(represented, hint=copy)

@@ -113,17 +113,16 @@ class MemberHeader(Panel):
         pills = []
         if member.status is not None and member.status is not MemberStatus.TO_RENEW:
             tone, sign = cell_values.STATUS_STYLES[member.status]
-            status_text = (
-                cell_values.format_member_status(member.status)
-                if setting.member_kind.has_organisations
-                else format_payment_status(
+            if setting.member_kind.has_organisations:
+                status_text = cell_values.format_member_status(member.status)
+            else:
+                status_text = format_payment_status(
                     member.status,
                     member.dues_status.unpaid,
                     setting.currency,
                     sum((due.unpaid for due in member.dues if due.covered), Decimal(0)),
                     renewal=None,
                 )
-            )
             pills.append(PillSpec(text=status_text, tone=tone, sign=sign))
         if member.dues_status.renewal is not None:
             tone, sign = cell_values.STATUS_STYLES[MemberStatus.TO_RENEW]
@@ -264,11 +263,9 @@ def select_recent_history(record: FullMemberRecord) -> list[MemberTimelineEntry]
     pinned = record.pinned_line
     lines = [line for line in record.journal if line is not pinned]
     latest_note = next((line for line in lines if line.note is not None), None)
-    return (
-        lines[:_RECENT_LINE_COUNT]
-        if latest_note is None or latest_note in lines[:_RECENT_LINE_COUNT]
-        else [*lines[: _RECENT_LINE_COUNT - 1], latest_note]
-    )
+    if latest_note is None or latest_note in lines[:_RECENT_LINE_COUNT]:
+        return lines[:_RECENT_LINE_COUNT]
+    return [*lines[: _RECENT_LINE_COUNT - 1], latest_note]
 
 
 def add_delivery_status(lines: Sequence[MemberTimelineEntry], setting: MemberPageSettings) -> list[MemberTimelineEntry]:

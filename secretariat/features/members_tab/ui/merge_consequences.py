@@ -16,9 +16,8 @@ from secretariat.ui.widgets.basic_controls import ThemedIcon, button, column, la
 from secretariat.ui.widgets.layout_containers import Panel
 
 _MAX_ROWS = 30
-# pixels; the indent is the width of a radio button
 _NAME_WIDTH = 140
-_INDENT = 26
+_INDENT = 26  # the width of a radio button
 _TOP = Qt.AlignmentFlag.AlignTop
 
 

@@ -110,7 +110,12 @@ class MergeValueButton(QAbstractButton):
         painter = QPainter(self)
         width = 2 if self.hasFocus() else 1
         painter.setRenderHint(QPainter.RenderHint.Antialiasing)
-        edge = "focus" if self.hasFocus() else "accent" if self.isChecked() else "border"
+        if self.hasFocus():
+            edge = "focus"
+        elif self.isChecked():
+            edge = "accent"
+        else:
+            edge = "border"
         painter.setPen(QPen(current_theme.color(edge), width))
         painter.setBrush(current_theme.color("accent_soft" if self.isChecked() else "surface"))
         painter.drawRoundedRect(self.rect().toRectF().adjusted(width / 2, width / 2, -width / 2, -width / 2), 6, 6)
@@ -574,15 +579,13 @@ class UnmergeDialog(ModalDialog):
 
     def __init__(self, page: BaseMembersPage, preview: UnmergePreview) -> None:
         merge = preview.merge
-        subtitle = (
-            _(
+        subtitle = ""
+        if merge.number:
+            subtitle = _(
                 "Merged on {date}. The record will get its number {number} back.",
                 date=format_date(merge.merged_on),
                 number=merge.number,
             )
-            if merge.number
-            else ""
-        )
         super().__init__(page, _("Separate {name}", name=merge.name), subtitle, size=QSize(600, 480))
         self._page = page
         self._merge = merge

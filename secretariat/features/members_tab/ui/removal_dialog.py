@@ -41,11 +41,10 @@ class RemovalDialog(ModalDialog):
     def __init__(
         self, parent: QWidget, members: Sequence[MemberRow], ways: Mapping[Removal, Callable[[], object]]
     ) -> None:
-        title = (
-            _("Remove {name}", name=members[0].name)
-            if len(members) == 1
-            else _("Remove {count} members", count=len(members))
-        )
+        if len(members) == 1:
+            title = _("Remove {name}", name=members[0].name)
+        else:
+            title = _("Remove {count} members", count=len(members))
         look = theme.current()
         super().__init__(parent, title, size=QSize(look.px(620), look.px(160 + 70 * len(ways))))
         self._ways = ways

@@ -272,9 +272,8 @@ class MemberEditorController(QObject):
             editor.submit()
 
 
-# list width beside an enlarged record; minimum record width
-_LIST_WIDTH = 410
-_RECORD_WIDTH = 880
+_LIST_WIDTH = 410  # beside an enlarged record
+_RECORD_WIDTH = 880  # at least
 
 
 class MembersPageLayout(QObject):

@@ -357,13 +357,11 @@ def _build_extra_column(field: ExtraField) -> TableColumn:
 
     def sort_key(row: MemberRow) -> tuple[float, str] | None:
         raw_value = value(row)
-        return (
-            None
-            if raw_value is None
-            else (raw_value, "")
-            if isinstance(raw_value, int | float)
-            else (math.inf, normalize(raw_value))
-        )
+        if raw_value is None:
+            return None
+        if isinstance(raw_value, int | float):
+            return (raw_value, "")
+        return (math.inf, normalize(raw_value))
 
     return TableColumn(
         key=f"extra.{field.name}",

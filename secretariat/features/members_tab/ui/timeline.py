@@ -50,7 +50,11 @@ def _format_heading(day: date | None, today: date, start_month: int) -> str:
     if day is None:
         return _("Without a date")
     year, this_year = (locale_formatting.format_year_containing(on, start_month) for on in (day, today))
-    return _("Today") if day == today else _("This year") if year == this_year else year
+    if day == today:
+        return _("Today")
+    if year == this_year:
+        return _("This year")
+    return year
 
 
 class MemberTimelineModel(QAbstractListModel):
@@ -405,11 +409,10 @@ class TimelineEntryDialog(ModalDialog):
         note = line.note
         when = ""
         if line.on is not None:
-            when = (
-                locale_formatting.format_date_and_time(line.on, line.hour)
-                if line.hour
-                else locale_formatting.format_long_date(line.on)
-            )
+            if line.hour:
+                when = locale_formatting.format_date_and_time(line.on, line.hour)
+            else:
+                when = locale_formatting.format_long_date(line.on)
         people = (note.person, note.author and _("noted by {name}", name=note.author)) if note else ()
         title = _(note.kind.label) if note and note.text.startswith(line.title) else line.title
         is_short = len(line.text) < _SHORT_TEXT_LENGTH and line.text.count("\n") < 5

@@ -61,9 +61,10 @@ _HALF_DAY = re.compile(r"^ (?=(matin|soir|apr[eè]s[- ]midi)\b)")  # « demain m
 _NO_DIRECT_OBJECT = re.compile(
     r"$|[,(:]|(?:avec|pour|au|a|si|s'il|sur|vers|(?:l')?apres|avant|en|le matin|le soir|about|with)\b"
 )
+
+# Maximum number of tasks created from one note, and of characters scanned for them.
 MAX_TASKS_PER_NOTE = 3
 TASK_SCAN_LENGTH = 2_000
-"""Maximum number of tasks created from one note, and of characters scanned for them."""
 
 
 def extract_tasks(note: str, today: date, contact_name: str = "") -> tuple[ParsedTask, ...]:

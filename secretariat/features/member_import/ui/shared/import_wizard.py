@@ -333,14 +333,12 @@ class MemberImportWizard(ModalDialog):
     def _format_undecided_warning(self) -> str:
         """Return the warning that undecided lines are not imported, or "" if there are none."""
         count = len(self.review_step.list_undecided_lines())
-        return (
-            ngettext(
-                "{count} line that needs a choice is not imported.",
-                "{count} lines that need a choice are not imported.",
-                count,
-            )
-            if count
-            else ""
+        if not count:
+            return ""
+        return ngettext(
+            "{count} line that needs a choice is not imported.",
+            "{count} lines that need a choice are not imported.",
+            count,
         )
 
     def go_next(self) -> None:

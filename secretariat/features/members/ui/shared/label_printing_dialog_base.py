@@ -323,11 +323,9 @@ class LabelSheetDialog(ModalDialog):
         if self._season and self._saved_settings().get(f"season_{sheet}") != self._season:
             return 1
         cell = self._saved_settings().get(f"next_{sheet}", 1)
-        return (
-            cell
-            if isinstance(cell, int) and sheet in LABEL_SHEETS and 1 <= cell <= LABEL_SHEETS[sheet].cell_count
-            else 1
-        )
+        if isinstance(cell, int) and sheet in LABEL_SHEETS and (1 <= cell <= LABEL_SHEETS[sheet].cell_count):
+            return cell
+        return 1
 
     def _propose_start_cell(self) -> None:
         self.form.set_values({"start_cell": self._next_free_cell(str(self.form.value("sheet")))})
