@@ -1,6 +1,6 @@
 """Declare the guide's pictures, and drive the real window to stage them.
 
-A picture is a function of a module of ``guide.pictures``. It is given a :class:`Scene` on its own copy of an
+A picture is a function of a module of ``guide_builder.pictures``. It is given a :class:`Scene` on its own copy of an
 association, and returns a widget, the result of :meth:`Scene.crop`, or a PDF (bytes or path) whose first page is drawn.
 """
 
@@ -73,7 +73,7 @@ def picture(name: str, on: Start = "club", *, size: tuple[int, int] = WINDOW_SIZ
 
 
 def list_pictures() -> dict[str, Picture]:
-    """Return the pictures of all modules of ``guide.pictures``, by name."""
+    """Return the pictures of all modules of ``guide_builder.pictures``, by name."""
     for module in pkgutil.iter_modules([str(Path(__file__).with_name("pictures"))]):
         importlib.import_module(f"guide_builder.pictures.{module.name}")
     return dict(_pictures)

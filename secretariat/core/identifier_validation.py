@@ -181,7 +181,7 @@ def check_iban_fully(number: str) -> str:
 
 
 def check_bic(text: str) -> str:
-    """Validate and normalise a BIC of 8 or 11 characters (4.1). Raises ``InvalidIdentifierError``."""
+    """Validate and normalise a BIC of 8 or 11 characters. Raises ``InvalidIdentifierError``."""
     code = text.translate(_SEPARATORS).upper()
     if not re.fullmatch(r"[A-Z]{6}[A-Z0-9]{2}(?:[A-Z0-9]{3})?", code, re.ASCII):
         raise InvalidIdentifierError(N_("A BIC has eight or eleven characters, for example PSSTFRPPXXX."))

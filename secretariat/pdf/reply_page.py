@@ -1,4 +1,4 @@
-"""Draw a convocation's reply page: the reply coupon and the proxy form below a cut line (AG-6 10, AG-16)."""
+"""Draw a convocation's reply page: the reply coupon and the proxy form below a cut line (AG-6, AG-16)."""
 
 from __future__ import annotations
 

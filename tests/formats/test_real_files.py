@@ -10,9 +10,9 @@ import pytest
 from secretariat.features.bank.reading.sandboxed_statement_reader import stream_statement
 from secretariat.formats.table_reader import ParsedTable, UnreadableFileError, read_table
 from secretariat.formats.vcards import read_vcards, write_vcards
+from tests.helpers.real_files import REAL_FILES, needs_real_files
 
-REAL = Path(__file__).resolve().parents[3] / "shared" / "real"
-pytestmark = pytest.mark.skipif(not REAL.is_dir(), reason="the folder of real files is not beside this checkout")
+pytestmark = needs_real_files("the real tables, bank statements and vCards named in this module")
 
 
 def _column(table: ParsedTable, header: str) -> list[str]:
@@ -36,35 +36,35 @@ def _column(table: ParsedTable, header: str) -> list[str]:
 def test_real_lists_give_their_rows(
     name: str, encoding: str, delimiter: str, row_count: int, column_count: int
 ) -> None:
-    table = read_table(REAL / name)
+    table = read_table(REAL_FILES / name)
     assert (table.encoding, table.delimiter, table.has_header) == (encoding, delimiter, True)
     assert (len(table.rows), len(table.headers)) == (row_count, column_count)
 
 
 def test_leading_zeros_of_sirene_survive() -> None:
-    assert _column(read_table(REAL / "etalab_sample_etablissements_OK.csv"), "siret")[0] == "00588003400011"
+    assert _column(read_table(REAL_FILES / "etalab_sample_etablissements_OK.csv"), "siret")[0] == "00588003400011"
 
 
 def test_accents_of_real_files_are_right() -> None:
-    assert read_table(REAL / "hitobito_iso88591.csv").rows[0].cells == ("Ésaïe", "Gärber", "25.08.1992")
-    assert _column(read_table(REAL / "moneyguru_utf16_encoded.csv"), "Description") == ["fôø", "bàr"]
+    assert read_table(REAL_FILES / "hitobito_iso88591.csv").rows[0].cells == ("Ésaïe", "Gärber", "25.08.1992")
+    assert _column(read_table(REAL_FILES / "moneyguru_utf16_encoded.csv"), "Description") == ["fôø", "bàr"]
 
 
 def test_the_ledger_adds_up() -> None:
-    table = read_table(REAL / "111111111FEC20221231.TXT")
+    table = read_table(REAL_FILES / "111111111FEC20221231.TXT")
     for header in ("Debit", "Credit"):
         assert sum(Decimal(cell.replace(",", ".") or "0") for cell in _column(table, header)) == Decimal("225682.23")
     assert any("°" in cell for row in table.rows for cell in row.cells)
 
 
 def test_assoconnect_is_read() -> None:
-    table = read_table(REAL / "assoconnect_encoded.xlsx")
+    table = read_table(REAL_FILES / "assoconnect_encoded.xlsx")
     assert table.sheets == ("Sheet_0", "Feuil1")
     assert table.rows[0].cells[1:4] == ("1", "1,618", "Hello")
 
 
 def test_credit_agricole_keeps_the_lines_of_its_operations() -> None:
-    table = read_table(REAL / "jbleduigou_credit_agricole_parser_test_content.csv")
+    table = read_table(REAL_FILES / "jbleduigou_credit_agricole_parser_test_content.csv")
     assert table.headers[:4] == ("Date", "Libellé", "Débit Euros", "Crédit Euros")
     debits = [row.cells[2] for row in table.rows if row.cells[2]]
     assert debits == ["3,18", "not-a-number", "118,80", "39,00"]
@@ -86,7 +86,7 @@ def test_credit_agricole_keeps_the_lines_of_its_operations() -> None:
 def test_real_statements_have_the_sums_and_balances_that_were_counted(
     name: str, accounts: list[tuple[int, str, str | None]]
 ) -> None:
-    parsed = next(stream_statement((REAL / name).read_bytes(), file_name=name, answers={}, remembered={}))
+    parsed = next(stream_statement((REAL_FILES / name).read_bytes(), file_name=name, answers={}, remembered={}))
     totals = [(section["count"], section["total"], section["closing"]) for section in parsed["sections"]]
     assert totals == [(count, _hundredths(total), _hundredths(closing)) for count, total, closing in accounts]
 
@@ -97,7 +97,7 @@ def _hundredths(amount: str | None) -> int | None:
 
 @pytest.mark.parametrize(("name", "count"), [("ez-vcard_John_Doe_ANDROID.vcf", 6), ("ez-vcard_outlook-2003.vcf", 1)])
 def test_real_cards_are_read_and_written_back(name: str, count: int, tmp_path: Path) -> None:
-    cards = read_vcards((REAL / name).read_bytes())
+    cards = read_vcards((REAL_FILES / name).read_bytes())
     assert len(cards) == count
     write_vcards(tmp_path / "copie.vcf", cards)
     assert read_vcards((tmp_path / "copie.vcf").read_bytes()) == cards
@@ -106,4 +106,4 @@ def test_real_cards_are_read_and_written_back(name: str, count: int, tmp_path: P
 def test_other_real_files_are_refused_as_tables() -> None:
     for name in ("akretion_factur-x-en16931.xml", "ez-vcard_outlook-2003.vcf", "pain.008.001.02.xsd"):
         with pytest.raises(UnreadableFileError):
-            read_table(REAL / name)
+            read_table(REAL_FILES / name)

@@ -21,8 +21,8 @@ from secretariat.features.member_import.imported_line_draft import MemberImportD
 from secretariat.features.member_import.row_parser import MemberRowParser
 from secretariat.features.members.fields.importable_fields import FIELDS
 from secretariat.formats.table_reader import read_table
+from tests.helpers.real_files import REAL_FILES, needs_real_files
 
-REAL = Path(__file__).resolve().parents[3] / "shared" / "real"
 TODAY = date(2026, 11, 24)
 NOTED = ("notes", "extra")
 # The words of the expected columns, where a member holds the same under another name.
@@ -142,14 +142,14 @@ def _cells(path: Path, columns: list[tuple[str, list[str]]]) -> Iterator[tuple[s
             yield header, cell, "wrong" if _is_wrong_field(key, wanted) else outcome
 
 
-@pytest.mark.skipif(not REAL.is_dir(), reason="the folder of real files is not beside this checkout")
+@needs_real_files("real member lists with their expected columns")
 @pytest.mark.parametrize("folder", ["members", "more-members"])
 def test_the_cells_of_real_lists_arrive_in_their_fields(folder: str) -> None:
     """The mean of the lists is 95 % at least, and no cell is in a wrong field or lost without a word."""
     shares = []
     lost = []
-    for name, expected in _load_expected(REAL / folder).items():
-        cells = list(_cells(REAL / folder / name, expected))
+    for name, expected in _load_expected(REAL_FILES / folder).items():
+        cells = list(_cells(REAL_FILES / folder / name, expected))
         if not cells:
             continue  # a list of a quarter's streets: nobody in it has a name
         counts = Counter(outcome for _header, _cell, outcome in cells)

@@ -107,7 +107,10 @@ class _SmtpHandler(socketserver.StreamRequestHandler):
         is_encrypted = isinstance(self.request, ssl.SSLSocket)
         if verb == "EHLO":
             extensions = ["localhost", f"SIZE {behaviour.size}", *(["PIPELINING"] if behaviour.pipelines else [])]
-            extensions += ["AUTH PLAIN LOGIN"] if is_encrypted else ["STARTTLS"] if behaviour.offers_tls else []
+            if is_encrypted:
+                extensions.append("AUTH PLAIN LOGIN")
+            elif behaviour.offers_tls:
+                extensions.append("STARTTLS")
             return all(
                 self._reply(f"250{' ' if extension is extensions[-1] else '-'}{extension}") for extension in extensions
             )
@@ -132,11 +135,9 @@ class _SmtpHandler(socketserver.StreamRequestHandler):
             is_for_nobody = self._recipient in behaviour.rcpt_replies or not (
                 self._is_authenticated and behaviour.on_sender.startswith("250")
             )
-            return (
-                self._reply("554 5.5.1 no reader")
-                if is_for_nobody and not behaviour.takes_any_text
-                else self._receive_message()
-            )
+            if is_for_nobody and not behaviour.takes_any_text:
+                return self._reply("554 5.5.1 no reader")
+            return self._receive_message()
         self._reply("221 bye" if verb == "QUIT" else "250 ok")
         return verb != "QUIT"
 

@@ -28,8 +28,10 @@ _SETTINGS = {
 def find_bin_folder() -> Path | None:
     """Return the newest server's binary folder, or None. Debian keeps it outside the PATH."""
     packaged = sorted(Path("/usr/lib/postgresql").glob("*/bin/initdb"), key=lambda path: int(path.parts[-3]))
+    if packaged:
+        return packaged[-1].parent
     on_path = shutil.which("initdb")
-    return packaged[-1].parent if packaged else Path(on_path).parent if on_path else None
+    return Path(on_path).parent if on_path else None
 
 
 @contextlib.contextmanager

@@ -67,12 +67,13 @@ DOCUMENTS = st.lists(
 
 def describe_parts(parts: Iterable[MarkdownPart]) -> list[object]:
     """Return what a reader sees: the style of a space and the spaces that start a line do not count."""
-    return [
-        (_describe_runs(part.runs), *part[1:])
-        if isinstance(part, MarkdownLine)
-        else ([[_describe_runs(cell) for cell in row] for row in part.rows], part.right)
-        for part in parts
-    ]
+    return [_describe_part(part) for part in parts]
+
+
+def _describe_part(part: MarkdownPart) -> object:
+    if isinstance(part, MarkdownLine):
+        return (_describe_runs(part.runs), *part[1:])
+    return ([[_describe_runs(cell) for cell in row] for row in part.rows], part.right)
 
 
 def _describe_runs(runs: Runs) -> object:

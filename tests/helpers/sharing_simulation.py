@@ -390,9 +390,17 @@ class History:
             if name in computer.incomplete and base is not None and mine == base[: len(base) // 2]:
                 mine = base
             computer.incomplete.discard(name)
-            winner = theirs if mine == base else mine if theirs == base else self._resolve(name, mine, theirs)
+            if mine == base:
+                winner = theirs
+            elif theirs == base:
+                winner = mine
+            else:
+                winner = self._resolve(name, mine, theirs)
             for known in (self.cloud, computer.synchronised):
-                known.pop(name, None) if winner is None else known.update({name: winner})
+                if winner is None:
+                    known.pop(name, None)
+                else:
+                    known[name] = winner
             file = computer.folder / name
             if winner is None:
                 file.unlink(missing_ok=True)

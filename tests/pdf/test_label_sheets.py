@@ -2,8 +2,6 @@
 
 from __future__ import annotations
 
-import os
-from pathlib import Path
 from xml.etree import ElementTree
 
 import pytest
@@ -17,9 +15,9 @@ from secretariat.pdf.label_sheet_geometry import (
     get_label_sheet,
     locate_cell,
 )
+from tests.helpers.real_files import REAL_FILES, needs_real_files
 
-_REAL = Path(os.environ.get("SECRETARIAT_REAL_FILES", Path(__file__).parents[2].parent / "shared" / "real"))
-_TEMPLATES = _REAL / "glabels_avery-iso-templates.xml"
+_TEMPLATES = REAL_FILES / "glabels_avery-iso-templates.xml"
 
 
 @pytest.mark.parametrize(
@@ -70,7 +68,7 @@ def test_an_offset_beyond_five_millimetres_is_refused() -> None:
         check_label_placement(LABEL_SHEETS["C32011"], 1, (0.0, 5.1))
 
 
-@pytest.mark.skipif(not _TEMPLATES.is_file(), reason="the template file of another program is not here")
+@needs_real_files(f"the Avery templates of gLabels as {_TEMPLATES.name}", _TEMPLATES.name)
 @pytest.mark.parametrize(
     "reference", ["L7160", "L7163", "L7159", "L7161", "L7162", "L7164", "L7165", "L7173", "C32011"]
 )

@@ -13,8 +13,8 @@ WITH_ONE = {
     "helpers/writer_process.py": "lets a program live for a while before it is killed",
     "helpers/random_kills.py": "learns how long each stage of a work takes here, to break it off within",
     "helpers/random_tester/player.py": "stops waiting for a job or for a control that does not come",
-    "whole/kill_live_meeting.py": "lets a program live for a while before it is killed",
-    "whole/test_kill_restore.py": "learns how long a restoring takes here, to break it off within",
+    "system/kill_live_meeting.py": "lets a program live for a while before it is killed",
+    "system/test_kill_restore.py": "learns how long a restoring takes here, to break it off within",
     "core/test_sandbox.py": "tells a reader that was stopped from one whose two minutes were over",
     "application/test_damaged_files.py": "calls a minute on one small file a hang",
 }

@@ -1,4 +1,4 @@
-"""Files that real programs wrote, where their folder is beside the checkout."""
+"""Files that real programs wrote are imported once, however often they are given."""
 
 from __future__ import annotations
 
@@ -11,11 +11,11 @@ from secretariat.application import Application
 from secretariat.db.store import Store
 from secretariat.features.association.commands import CreateAssociation
 from secretariat.features.bank.service import BankService
+from tests.helpers.real_files import REAL_FILES, needs_real_files
 
-REAL = Path(__file__).resolve().parents[3] / "shared" / "real"
 pytestmark = [
     pytest.mark.slow,
-    pytest.mark.skipif(not REAL.is_dir(), reason="the folder of real files is not beside this checkout"),
+    needs_real_files("the real member lists and bank statements named in this module"),
 ]  # imports of whole files
 EXPECTED = {
     "hitobito_list.csv": 4,
@@ -26,7 +26,7 @@ EXPECTED = {
 
 @pytest.mark.parametrize("name", EXPECTED)
 def test_a_real_file_gives_its_members_once(name: str, tmp_path: Path) -> None:
-    path = REAL / name
+    path = REAL_FILES / name
     app = Application(Store.create(tmp_path / "a.secretariat", actor="A", workstation="s"))
     app.association.create_association(CreateAssociation(name="Les Amis du Marais"))
     try:
@@ -55,7 +55,7 @@ def test_a_real_statement_gives_its_sum_once(name: str, tmp_path: Path) -> None:
     app = Application(Store.create(tmp_path / "a.secretariat", actor="A", workstation="s"))
     app.association.create_association(CreateAssociation(name="Les Amis du Marais"))
     try:
-        first, again = (app.service(BankService).import_file(REAL / name) for _twice in range(2))
+        first, again = (app.service(BankService).import_file(REAL_FILES / name) for _twice in range(2))
         assert (first.added_count, again.added_count) == (count, 0)
         assert sum(statement.unread_count for statement in first.statements) == unread
         assert sum(line.amount for line in app.service(BankService).lines()) == Decimal(total)

@@ -1,4 +1,4 @@
-"""MEETINGS-03, for every page with an editor: the record changes under it while somebody types."""
+"""On every page with an editor, the record changes while somebody types."""
 
 from __future__ import annotations
 
@@ -952,7 +952,7 @@ ELSEWHERE = {
     secretariat.features.meetings.ui.agenda_item_fields: "the fields of the item form of meeting_forms, walked above",
     secretariat.features.meetings.ui.minutes.fact_dialogs: "one note, refused when it is no longer the same",
     secretariat.features.events.ui.event_settings: (
-        "test_event_copies_and_kinds.py: cards like the categories, but a kind may have no row yet"
+        "test_event_planning.py: cards like the categories, but a kind may have no row yet"
     ),
     secretariat.features.members_tab.ui.notes_controller: (
         "one number, refused when the contact is no longer the same"

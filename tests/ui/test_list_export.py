@@ -125,7 +125,12 @@ def test_every_list_is_written_as_it_is_shown(
 def test_the_keys_give_the_list_of_the_screen(opened: MainWindow, name: str) -> None:
     page = show(opened, name)
     # The month is no table; on the day of an event there is one beside it, and beside the list.
-    tables = [] if name == "events" else [page.list] if name == "event list" else _tables(page)
+    if name == "events":
+        tables = []
+    elif name == "event list":
+        tables = [page.list]
+    else:
+        tables = _tables(page)
     if not isinstance(page, Page) or not tables:
         close_dialogs(opened)
         return

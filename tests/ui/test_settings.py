@@ -610,10 +610,16 @@ def _values_of(parameter: StatuteParameterSpec) -> list[Any]:
     return [0, 1, 3] if parameter.type is ParameterType.COUNT else [None, 1, 3]
 
 
+def _make_empty_value(annotation: str) -> object:
+    if "tuple" in annotation:
+        return ()
+    return {} if "Mapping" in annotation else 0
+
+
 def _zeros(kind: type) -> dict[str, object]:
     given = {"members", "jobs_represented", "up_to_date", "late"}
     return {
-        field.name: () if "tuple" in str(field.type) else {} if "Mapping" in str(field.type) else 0
+        field.name: _make_empty_value(str(field.type))
         for field in fields(kind)
         if field.name not in given and field.default is MISSING and field.default_factory is MISSING
     }

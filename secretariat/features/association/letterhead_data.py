@@ -10,7 +10,7 @@ from secretariat.pdf.letterhead import Letterhead
 
 
 def build_letterhead(detail: AssociationDetail, logo: bytes | None) -> Letterhead:
-    """Build the header and footer of letters: name, address, legal form and identifiers (AG-6 1)."""
+    """Build the header and footer of letters: name, address, legal form and identifiers (AG-6)."""
     town = f"{detail.postcode} {detail.city}".strip()
     lines = (detail.street, detail.locality, town, format_phone(detail.phone) if detail.phone else "", detail.email)
     numbers = (

@@ -31,7 +31,7 @@ class Committee(Record):
     min_seats: Mapped[int | None] = mapped_column(default=None)
     term_months: Mapped[int | None] = mapped_column(default=None)
     lots: Mapped[int | None] = mapped_column(default=None)  # 3 if renewed by thirds (CA-3)
-    is_by_admission: Mapped[bool] = mapped_column(default=False)  # false: open to every member (2.4)
+    is_by_admission: Mapped[bool] = mapped_column(default=False)  # false: open to every member
     includes_officers: Mapped[bool] = mapped_column(default=True)  # read only for a board
     has_formal_minutes: Mapped[bool] = mapped_column(default=False)  # false: a one-page « compte rendu »
 

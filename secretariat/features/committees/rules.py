@@ -56,7 +56,7 @@ class SignaturePower(TextChoices):
 
 # Committees whose seats are governed by the statutes.
 GOVERNING_KINDS = frozenset({CommitteeKind.BOARD, CommitteeKind.BUREAU})
-# Committees that members join, freely or by admission (2.4), rather than being elected.
+# Committees that members join, freely or by admission, rather than being elected.
 JOINABLE_KINDS = frozenset({CommitteeKind.COMMISSION, CommitteeKind.CLUB, CommitteeKind.COMMITTEE})
 PRESIDENCY = frozenset({MandateFunction.PRESIDENT, MandateFunction.CO_PRESIDENT})
 JOINING_LABELS = {False: N_("Open to every member"), True: N_("Subject to approval")}

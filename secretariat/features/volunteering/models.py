@@ -12,7 +12,7 @@ from secretariat.features.members.models import FOLLOWS_MERGE
 
 
 class VolunteerHours(Record):
-    """Store the minutes that a person volunteered for a committee, an event or a task (10.2)."""
+    """Store the minutes that a person volunteered for a committee, an event or a task."""
 
     __tablename__ = "hours_given"
 

@@ -1,4 +1,4 @@
-"""Record, total and print volunteer hours (10.2)."""
+"""Record, total and print volunteer hours."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""The sentences of minutes: numbers in letters, agreements, results, movements (13.3, 13.6)."""
+"""The sentences of minutes: numbers in letters, agreements, results, movements."""
 
 from __future__ import annotations
 

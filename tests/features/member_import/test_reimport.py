@@ -11,14 +11,14 @@ import pytest
 from secretariat.application import Application
 from secretariat.features.member_import.errors import NoNameColumnError, NotMemberListError
 from secretariat.features.members.commands import EditMember
+from tests.helpers.real_files import REAL_FILES, needs_real_files
 from tests.helpers.services.import_files import create_association
 from tests.helpers.tables import dump_tables
 
-REAL = Path(__file__).resolve().parents[4] / "shared" / "real" / "members"
-LISTS = sorted(REAL.glob("*.csv"))
+LISTS = sorted(REAL_FILES.glob("members/*.csv"))
 pytestmark = [
     pytest.mark.slow,
-    pytest.mark.skipif(not LISTS, reason="the folder of real files is not beside this checkout"),
+    needs_real_files("real member lists as members/*.csv", "members"),
 ]  # imports of whole files
 
 

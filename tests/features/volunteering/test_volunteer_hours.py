@@ -68,14 +68,9 @@ def board_of(app: Application, present: int, *, ends: time | None = time(14)) ->
     )
     with app.store.write("Held") as unit:
         unit.get(Meeting, meeting).state = MeetingState.CLOSED
+        status_by_rank = {0: AttendanceStatus.EXCUSED, 2: AttendanceStatus.REMOTE}
         for rank, party_id in enumerate([*people, None]):
-            how = (
-                AttendanceStatus.EXCUSED
-                if not rank
-                else AttendanceStatus.REMOTE
-                if rank == 2
-                else AttendanceStatus.PRESENT
-            )
+            how = status_by_rank.get(rank, AttendanceStatus.PRESENT)
             unit.add(Attendance(meeting_id=meeting, party_id=party_id, name="N", presence=how))
 
 

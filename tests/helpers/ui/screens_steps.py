@@ -28,7 +28,11 @@ def walk(window: MainWindow, *, may_scroll: bool = False) -> None:
         widget for widget in QApplication.topLevelWidgets() if isinstance(widget, QDialog) and widget.isVisible()
     ]
     palette = window.search_palette
-    shown: QWidget = dialogs[-1] if dialogs else palette if palette is not None and palette.isVisible() else window
+    shown: QWidget = window
+    if dialogs:
+        shown = dialogs[-1]
+    elif palette is not None and palette.isVisible():
+        shown = palette
     assert_no_cut_text(shown, allow_elided=True)
     assert_accessible(shown)
     assert_within_reach(shown)

@@ -9,7 +9,12 @@ def _insert(connection: sqlite3.Connection, table: str, **values: object) -> Non
     """Insert a row, filling missing required columns with placeholders."""
     for _cid, name, kind, is_needed, default, is_key in connection.execute(f'PRAGMA table_info("{table}")').fetchall():
         if is_needed and default is None and not is_key and name not in values:
-            values[name] = 1 if "INT" in kind or "BOOL" in kind else "2027-06-17" if "DATE" in kind else ""
+            if "INT" in kind or "BOOL" in kind:
+                values[name] = 1
+            elif "DATE" in kind:
+                values[name] = "2027-06-17"
+            else:
+                values[name] = ""
     names = ", ".join(f'"{name}"' for name in values)
     marks = ", ".join("?" * len(values))
     connection.execute(f'INSERT INTO "{table}" ({names}) VALUES ({marks})', tuple(values.values()))

@@ -127,7 +127,7 @@ def test_a_whole_list_takes_one_vote_unless_a_member_asks(held: Held, hands: Sim
 def test_the_first_election_of_an_association_makes_its_body(
     assembly: Held, hands: SimulatedUser, is_by_enter: bool
 ) -> None:
-    """MEETINGS-09; and MEETINGS-19: an item under a secret ballot gives a secret election."""
+    """An item under a secret ballot gives a secret election."""
     app = assembly.app
     page = assembly.page
     title = "Élection du conseil"
@@ -206,7 +206,7 @@ def test_a_running_round_says_its_own_majority(held: Held, hands: SimulatedUser,
 
 
 def test_the_agenda_is_not_said_to_be_done_while_a_vote_waits(held: Held, hands: SimulatedUser) -> None:
-    """MEETINGS-08, where the vote comes back once the end was reached."""
+    """The vote comes back once the end was reached."""
     sit(held, hands)
     for row in held.app.voting.resolutions(held.meeting):
         held.app.voting.mark_not_put_to_vote(row.id, "Retirée par son auteur")

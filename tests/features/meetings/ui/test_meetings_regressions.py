@@ -123,7 +123,7 @@ def test_a_refusal_has_the_width_of_the_editor_of_an_item(
 def test_adding_a_document_asks_for_its_file(
     page: MeetingsPage, app: Application, sample: MeetingSample, settle: Settle, tmp_path: Path
 ) -> None:
-    """MEETINGS-22; a file of the name of an expected document is that document."""
+    """A file of the name of an expected document is that document."""
     app.meetings.save_document(SaveDocument(meeting_id=sample.meeting_id, title="Rapport d’activité"))
     settle()
     for name in ("rapport_d'activite.pdf", "Budget.pdf"):

@@ -244,7 +244,7 @@ class _FilledAttendanceBuilder:
         return notes
 
     def _format_certification(self, came: int, represented: int) -> str:
-        """Format the sentence that certifies the attendance at the opening and afterwards (13.6)."""
+        """Format the sentence that certifies the attendance at the opening and afterwards."""
         moment = self._opening
         present = ngettext("one member present", "{count} members present", len(moment.all_present))
         parts = [present if moment.all_present else _("no member present")]

@@ -7,6 +7,7 @@ from collections.abc import Iterable, Sequence
 from datetime import date, time
 
 from meetings.rules.convocation import CONVOCATION_WAYS, VERBAL_CONVOCATION
+
 from secretariat.core.date_parsing import compute_end_datetime
 from secretariat.core.i18n import N_, _, ngettext, pgettext
 from secretariat.core.locale_formatting import NO_BREAK, format_date, format_list, format_time
@@ -552,7 +553,7 @@ def _format_quorum_verdict(quorum: QuorumFact, facts: MeetingFacts) -> str:
 
 
 def format_quorum_failure(quorum: QuorumFact, facts: MeetingFacts) -> str:
-    """State that the quorum was not reached and that a new meeting will be convened (13.6)."""
+    """State that the quorum was not reached and that a new meeting will be convened."""
     text = _(
         "As the quorum is not reached ({figures}), {body} cannot validly deliberate.",
         figures=format_quorum_numbers(quorum),

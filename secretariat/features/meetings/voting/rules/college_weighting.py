@@ -1,4 +1,4 @@
-"""Decide votes in which each college has the exact weight set by the statutes (AG-28 b)."""
+"""Decide votes in which each college has the exact weight set by the statutes (AG-28)."""
 
 from __future__ import annotations
 

@@ -1,17 +1,12 @@
-"""Stage the mail screens, the events and the check-in on phones."""
+"""Stage the mail screens."""
 
 from __future__ import annotations
 
-from datetime import time, timedelta
-from decimal import Decimal
 from unittest.mock import patch
 
 from PySide6.QtCore import Qt
 
 from guide_builder.scene import Scene, Subject, picture
-from secretariat.core.routes import EventRoute, NewEventRoute
-from secretariat.features.events.commands.events import CreateEvent, RegisterParticipant
-from secretariat.features.events.rules.events import EventKind
 from secretariat.features.mail.mail_merge import queue_mailing
 from secretariat.features.mail.routes import (
     EditTemplateRoute,
@@ -24,7 +19,6 @@ from secretariat.features.mail.templates import load_correspondence
 from secretariat.features.mail.ui import account_dialog
 from secretariat.features.members.rules.members import Channel
 from secretariat.features.members_tab.routes import PrintLabelsRoute
-from secretariat.features.mobile_checkin.ui import qr_code_window
 from secretariat.features.newsletter.routes import NewsletterRoute
 
 _WIDE = (1366, 720)  # in a narrower window, the composer hides its options
@@ -134,60 +128,3 @@ def newsletter(scene: Scene) -> Subject:
     scene.go_to(NewsletterRoute())
     scene.wait(800)
     return scene.window
-
-
-def _show_meal(scene: Scene, days_ahead: int) -> int:
-    """Create a meal with a few registered members, show it and return its id."""
-    events = scene.app.events
-    day = scene.context.today() + timedelta(days=days_ahead)
-    event_id = events.create_event(
-        CreateEvent(
-            title="Repas de l’association",
-            kind=EventKind.PARTY,
-            starts_on=day,
-            starts=time(19),
-            ends_on=day,
-            ends=time(23, 30),
-            place="Salle des fêtes",
-            capacity=60,
-            member_price=Decimal(15),
-            guest_price=Decimal(20),
-        )
-    )
-    for party_id in _route_to_members(scene).party_ids[:6]:
-        events.register(RegisterParticipant(event_id=event_id, person_id=party_id))
-    scene.go_to(EventRoute(event_id))
-    return event_id
-
-
-@picture("creer-evenement", size=(1100, 900))
-def new_event(scene: Scene) -> Subject:
-    scene.go_to(NewEventRoute())
-    scene.fill("Titre", "Repas de l’association")
-    return scene.front
-
-
-@picture("inscriptions", size=_WIDE)
-def registrations(scene: Scene) -> Subject:
-    _show_meal(scene, 10)
-    return scene.window
-
-
-@picture("presences")
-def attendance(scene: Scene) -> Subject:
-    _show_meal(scene, 0)
-    scene.click("Cocher les présents")
-    return scene.click("Tout cocher")
-
-
-@picture("pointage-telephone")
-def phones(scene: Scene) -> Subject:
-    event = scene.app.events.detail(_show_meal(scene, 0)).row
-    with patch.object(qr_code_window, "list_local_networks", lambda: [("127.0.0.1", "Wi-Fi")]):
-        window = qr_code_window.MobileCheckInWindow(scene.context, event, scene.window)
-        window.show()
-        scene.wait(500)
-        window.code.set_link("http://192.168.1.20/exemple")  # the real link changes at each run
-        image = window.grab()
-        window.close()
-    return image
