@@ -138,7 +138,8 @@ BANKS = re.compile(r"(generated|manual)_(fr|mc|be|lu|ch|es|it|ad|pt|nl)(\.v2)?\.
 def wanted(entry):
     """Return whether to bundle a collected file; unused locales, plug-ins and data are dropped."""
     path = PurePath(entry[0].replace("\\", "/"))
-    parts, name = path.parts, path.name
+    parts = path.parts
+    name = path.name
     if "locale-data" in parts:
         return path.stem in LOCALES
     if parts[0] == "PySide6" and "translations" in parts:

@@ -42,7 +42,7 @@ def test_debts_and_payments_are_listed_moved_and_cancelled(run: Run, demo: Path)
     assert owed["due_on"] == f"{year}-12-31"
     assert run("--db", demo, "payments", "bank", other["number"]).code == 1
     assert run("--db", demo, "payments", "cancel", "PAI-1", "--reason", "?").code == 1
-    assert run("--db", demo, "dues", "change", "COT-1", "--vat", "20").code == 1
+    assert run("--db", demo, "dues", "change", "COT-0", "--vat", "20").code == 1
 
 
 def test_cheques_are_slipped_printed_and_unslipped(run: Run, demo: Path, tmp_path: Path) -> None:
