@@ -11,10 +11,10 @@ import pytest
 from keyring.backend import KeyringBackend
 
 from secretariat.core import key_storage
-from secretariat.core.disk_backed_map import DiskBackedMap
 from secretariat.core.encryption import EncryptionKey, KeyRequiredError, find_key, forget_keys, register_key
 from secretariat.core.errors import UserError
 from secretariat.core.user_dirs import keys_folder, logs_folder
+from secretariat.features.mail.message_spool import MessageSpool
 from tests.helpers.protection import PASSWORD, quick_passwords  # noqa: F401
 
 pytestmark = pytest.mark.usefixtures("quick_passwords")
@@ -121,10 +121,10 @@ def test_a_keyring_that_is_not_safe_is_refused(system_keyring: MemoryKeyring) ->
 def test_spooled_values_are_encrypted_while_an_association_is_protected(is_protected: bool) -> None:
     if is_protected:
         register_key(KEY)
-    spool = DiskBackedMap[str]()
-    spool[0] = "Camille Morel"
+    spool = MessageSpool()
+    spool.append("Camille Morel")
     spool._file.seek(0)
-    assert (b"Morel" in spool._file.read(), spool[0]) == (not is_protected, "Camille Morel")
+    assert (b"Morel" in spool._file.read(), *spool) == (not is_protected, "Camille Morel")
 
 
 def test_the_log_keeps_the_place_of_an_error_without_its_values() -> None:

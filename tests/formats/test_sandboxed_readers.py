@@ -10,10 +10,10 @@ from typing import Any
 
 import pytest
 
-import secretariat.core.disk_backed_map
 import secretariat.features.association.ui.signatory_settings
 import secretariat.features.closing.documents
 import secretariat.features.grants.documents
+import secretariat.features.mail.message_spool
 import secretariat.features.reports.ui.chapter_editor
 import secretariat.formats.bounce_parser
 import secretariat.formats.csv_reader
@@ -120,7 +120,7 @@ OWN = {
     secretariat.features.reports.ui.chapter_editor: "pictures drawn anew when they were chosen",
     secretariat.formats.pasted_rich_text: "the clipboard's text, not a file, read by a parser in pure Python",
     secretariat.pdf.docx_layout: "pictures drawn anew when they were chosen",
-    secretariat.core.disk_backed_map: "values written here a moment ago, in a file without a name",
+    secretariat.features.mail.message_spool: "values written here a moment ago, in a file without a name",
     secretariat.features.closing.documents: "writes an archive, and reads none",
     secretariat.pdf.fonts: "the program's own fonts",
     secretariat.pdf.enclosures: ("counts and binds, unread, pages written here or anew by the process apart"),

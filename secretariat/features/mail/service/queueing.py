@@ -5,12 +5,12 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from dataclasses import replace
 from datetime import timedelta
+from itertools import islice
 from typing import Any
 from zoneinfo import ZoneInfo
 
 from sqlalchemy import ColumnElement, case, func, select, update
 
-from secretariat.core.disk_backed_map import DiskBackedMap
 from secretariat.core.errors import NotFoundError, UserError
 from secretariat.core.i18n import N_, _
 from secretariat.core.identifier_validation import InvalidIdentifierError, check_email
@@ -25,6 +25,7 @@ from secretariat.features.association.queries import load_time_zone
 from secretariat.features.mail.commands import QueueMailing
 from secretariat.features.mail.holds import IS_HELD, build_hold_parameters
 from secretariat.features.mail.hookspecs import find_mailing_kinds
+from secretariat.features.mail.message_spool import MessageSpool
 from secretariat.features.mail.models import Mailing, Message, MessageFile, StoredMailAccount
 from secretariat.features.mail.queries import (
     HTML_MEDIA_TYPE,
@@ -80,7 +81,6 @@ class EnqueueActions(OutboxBase):
             )
         by_microsoft = isinstance(options, dict) and bool(options.get("client_id"))
         spool = _spool_messages(command, progress, by_microsoft=by_microsoft)
-        count = len(spool)
         with self._store.write(N_("“{title}” added to the outbox"), title=command.title) as unit:
             held_until = unit.now + timedelta(seconds=command.held_s)
             mailing = Mailing(**Mailing.column_values(command), created_at=unit.now, held_until=held_until)
@@ -91,8 +91,8 @@ class EnqueueActions(OutboxBase):
             unit.add(mailing)
             for kind in find_mailing_kinds(mailing.kind):
                 kind.on_queued(unit, mailing, command.stamp)
-            for start in range(0, count, _INSERT_BATCH_SIZE):
-                block = [spool[index] for index in range(start, min(count, start + _INSERT_BATCH_SIZE))]
+            messages = iter(spool)
+            while block := list(islice(messages, _INSERT_BATCH_SIZE)):
                 _insert_messages(unit, mailing.id, block)
             _withdraw_superseded(unit, mailing)
             unit.set_undo_handler(WITHDRAW_ACTION, id=mailing.id)
@@ -264,10 +264,10 @@ def guard_sent_messages(unit: WriteUnit, images: Sequence[RowChange]) -> None:
         )
 
 
-def _spool_messages(command: QueueMailing, progress: Progress | None, *, by_microsoft: bool) -> DiskBackedMap[Any]:
-    """Write the packed messages to a temporary file, numbered from 0."""
+def _spool_messages(command: QueueMailing, progress: Progress | None, *, by_microsoft: bool) -> MessageSpool:
+    """Write the packed messages to a temporary file."""
     packer = BlobPacker()
-    spool = DiskBackedMap[Any]()
+    spool = MessageSpool()
     reply = ""
     can_send = False
     for message in command.messages:
@@ -280,7 +280,7 @@ def _spool_messages(command: QueueMailing, progress: Progress | None, *, by_micr
             _pack_parts(member_message, packer, new_pieces, with_files=reply != TOO_LARGE_REPLY)
             for member_message in (message, *message.also_for)
         ]
-        spool[len(spool)] = _build_rows(message, command.sender, reply), files, new_pieces
+        spool.append((_build_rows(message, command.sender, reply), files, new_pieces))
         if progress is not None:
             progress.update(len(spool), 0, _("Preparing the messages"))
     if not spool:

@@ -1,4 +1,4 @@
-"""Values that wait on the disk."""
+"""The temporary file that holds a mailing until it is queued."""
 
 from __future__ import annotations
 
@@ -7,8 +7,8 @@ import io
 
 import pytest
 
-from secretariat.core.disk_backed_map import DiskBackedMap
 from secretariat.core.errors import InfrastructureError
+from secretariat.features.mail.message_spool import MessageSpool
 
 
 class FullDisk(io.BytesIO):
@@ -17,8 +17,8 @@ class FullDisk(io.BytesIO):
 
 
 def test_a_full_disk_is_told_in_a_sentence_and_nothing_is_kept_half(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr("secretariat.core.disk_backed_map.TemporaryFile", lambda **_how: FullDisk())
-    spool: DiskBackedMap[str] = DiskBackedMap()
+    monkeypatch.setattr("secretariat.features.mail.message_spool.TemporaryFile", lambda **_how: FullDisk())
+    spool = MessageSpool()
     with pytest.raises(InfrastructureError, match="Libérez de la place"):
-        spool[1] = "Aubert"
-    assert 1 not in spool
+        spool.append("Aubert")
+    assert list(spool) == []
