@@ -9,7 +9,6 @@ from __future__ import annotations
 
 import re
 import stat
-import sys
 import threading
 from collections.abc import Iterator
 from contextlib import closing, suppress
@@ -126,13 +125,13 @@ def read_user_file(file: Path, max_size: int, progress: Progress | None = None) 
 
     Raises ``OSError``, ``UserError`` for a database, device or empty file, and ``OperationCancelledError``.
     """
-    content = b"".join(iter_file_chunks(file, progress, max_size + 1))
+    content = b"".join(_iter_file_chunks(file, progress, max_size + 1))
     if not content:  # e.g. an unfinished scan, or a cloud file not downloaded yet
         raise UserError(_EMPTY, file=file.name)
     return content
 
 
-def iter_file_chunks(file: Path, progress: Progress | None = None, max_bytes: int = sys.maxsize) -> Iterator[bytes]:
+def _iter_file_chunks(file: Path, progress: Progress | None, max_bytes: int) -> Iterator[bytes]:
     """Yield up to ``max_bytes`` of a file in chunks. Raises ``UserError`` for a database or a device."""
     check_not_device(file)
     if is_database(file):

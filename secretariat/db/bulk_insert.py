@@ -10,7 +10,6 @@ from sqlalchemy.orm import Session
 from sqlalchemy.sql.schema import Column, ScalarElementColumnDefault
 
 from secretariat.core.text_normalization import to_single_line
-from secretariat.db.change_journal import to_journal_value
 from secretariat.db.column_types import is_single_line_type
 
 Columns = list[list[Any]]
@@ -38,11 +37,6 @@ def fill_missing_columns(table: Table, columns: Mapping[str, list[Any]]) -> Colu
 def get_scalar_default(column: Column[Any]) -> Any:
     """Return a column's scalar default, or None."""
     return column.default.arg if isinstance(column.default, ScalarElementColumnDefault) else None
-
-
-def columns_to_json_rows(columns: Columns) -> list[tuple[Any, ...]]:
-    """Convert column lists to rows of JSON-compatible values for the journal."""
-    return [tuple(map(to_journal_value, row)) for row in zip(*columns, strict=True)]
 
 
 def insert_columns(session: Session, table: Table, columns: Columns) -> None:

@@ -12,7 +12,6 @@ from sqlalchemy.orm import Session, aliased
 
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_, _
-from secretariat.db.bulk_insert import columns_to_json_rows
 from secretariat.db.change_journal import (
     ENDED_BY_UPGRADE,
     RowChange,
@@ -21,6 +20,7 @@ from secretariat.db.change_journal import (
     journal_change,
     journal_entry,
     load_row_changes,
+    to_journal_value,
 )
 from secretariat.db.errors import UndoConflictError, UndoDependencyError
 from secretariat.db.model_base import Base
@@ -296,7 +296,7 @@ def _delete_block(session: Session, table: Table, change: RowChange) -> RowChang
     records = session.execute(select(table).where(of_block).order_by(table.c.id)).all()
     if len(records) != change.last_id - change.first_id + 1:
         raise _build_missing_record_error()
-    rows = columns_to_json_rows([list(values) for values in zip(*records, strict=True)])
+    rows = [tuple(map(to_journal_value, record)) for record in records]
     session.execute(delete(table).where(of_block))
     before = {"columns": [column.name for column in table.columns], "rows": rows}
     return RowChange(change.table, change.first_id, change.last_id, "block", before=before)

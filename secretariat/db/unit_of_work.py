@@ -217,12 +217,12 @@ class WriteUnit(ReadUnit):
             change for change in self.row_changes if change.table == kind.__tablename__ and change.operation == "delete"
         ]
 
-    def take_number(self, series: str, start: int = 1) -> int:
+    def take_number(self, series: str) -> int:
         """Allocate the next number of a gapless series. Undo does not release it."""
         dialect = import_module(f"sqlalchemy.dialects.{self.session.get_bind().dialect.name}")
         statement = (
             dialect.insert(counter)
-            .values(series=series, next=start + 1)
+            .values(series=series, next=2)
             .on_conflict_do_update(index_elements=["series"], set_={"next": counter.c.next + 1})
             .returning(counter.c.next)
         )

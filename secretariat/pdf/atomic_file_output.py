@@ -51,6 +51,6 @@ def open_pdf_output(target: Target) -> Iterator[BinaryIO]:
         yield file
 
 
-def build_pdf_write_error(error: OSError, name: str, *, folder: str = "") -> InfrastructureError:
+def build_pdf_write_error(error: OSError, name: str) -> InfrastructureError:
     """Convert an ``OSError`` into a ``PdfWriteError`` with a message for the user."""
-    return build_write_error(error, Path(folder, name), kind=PdfWriteError)
+    return build_write_error(error, Path(name), kind=PdfWriteError)

@@ -53,7 +53,7 @@ class Letterhead:
     is_demonstration: bool = False
 
 
-def draw_letterhead(pdf: PdfWriter, canvas: PdfCanvas, head: Letterhead, *, case_line: str = "") -> float:
+def draw_letterhead(pdf: PdfWriter, canvas: PdfCanvas, head: Letterhead) -> float:
     """Draw the sender's block at the top left, and return the baseline for the reference lines (mm).
 
     Below y = 35 mm everything stays left of x = 85 mm, to keep the address zone free.
@@ -74,10 +74,7 @@ def draw_letterhead(pdf: PdfWriter, canvas: PdfCanvas, head: Letterhead, *, case
     baseline = 36.0
     for text in head.address_lines:
         baseline = _draw_sender_lines(canvas, text, baseline)
-    baseline = max(58.0, baseline + 4.4)
-    if case_line:
-        baseline = _draw_sender_lines(canvas, case_line, baseline)
-    return baseline
+    return max(58.0, baseline + 4.4)
 
 
 def draw_reference_lines(canvas: PdfCanvas, lines: Sequence[str], baseline: float) -> None:

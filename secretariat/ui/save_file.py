@@ -69,7 +69,7 @@ def write_file(
     )
 
 
-def notify_file_saved(context: UiContext, owner: QObject, message: str, target: Path, *, undo: bool = False) -> None:
+def notify_file_saved(context: UiContext, owner: QObject, message: str, target: Path) -> None:
     """Show a notice that a file was saved, with an Open button.
 
     A PDF opens in the built-in preview, other files in the system's program.
@@ -84,4 +84,4 @@ def notify_file_saved(context: UiContext, owner: QObject, message: str, target: 
         else:
             open_file(context, target)
 
-    context.notify(message, undo=undo, action=_("Open"), on_action=open_target, written=target)
+    context.notify(message, action=_("Open"), on_action=open_target, written=target)

@@ -131,8 +131,6 @@ class EmptyPeriodError(UserError):
 class ClosingService(PeriodLockActions):
     """Derive the accounts, export them for the accountant and lock periods."""
 
-    account_numbers = query_method(load_account_numbers)
-
     def balance_warnings(self, span: AccountingPeriod) -> list[str]:
         """Return a sentence for each reason to doubt the balances of a period."""
         with self._store.read() as unit:

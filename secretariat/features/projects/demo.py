@@ -118,11 +118,11 @@ class _LabelCommitteeSimulator:
     rate: int
 
     @contextmanager
-    def freeze_clock(self, day: date, hour: int = 17) -> Iterator[None]:
-        """Set the store's clock to the given date and hour within the block."""
+    def freeze_clock(self, day: date) -> Iterator[None]:
+        """Set the store's clock to 17:00 on the given date within the block."""
         store = self.app.store
         original_clock = store.clock
-        store.clock = FixedClock(datetime.combine(day, time(hour), self.app.zone))
+        store.clock = FixedClock(datetime.combine(day, time(17), self.app.zone))
         try:
             yield
         finally:

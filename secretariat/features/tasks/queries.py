@@ -19,12 +19,10 @@ IS_PLANNED = Task.objective_id.is_not(None) | Task.term.is_not(None)
 """Selects the tasks that have an objective or a term."""
 
 
-def load_notes_where(
-    session: Session, *conditions: ColumnElement[bool], limit: int | None = None
-) -> tuple[PartyNoteRow, ...]:
+def load_notes_where(session: Session, *conditions: ColumnElement[bool]) -> tuple[PartyNoteRow, ...]:
     """Load the notes that meet the SQL conditions, newest first."""
     query = select(Note, Party.name).outerjoin(Party, Party.id == Note.person_id).where(*conditions)
-    rows = session.execute(query.order_by(Note.at.desc(), Note.id.desc()).limit(limit))
+    rows = session.execute(query.order_by(Note.at.desc(), Note.id.desc()))
     return tuple(copy_fields(PartyNoteRow, note, person=name or "") for note, name in rows)
 
 

@@ -49,7 +49,8 @@ class SharingDialog(ModalDialog):
         self.body.addWidget(name_row)
         name_row.setVisible(not window.context.opened.store.person)
         self.body.addStretch(1)
-        self.other_button = self.add_button(other_verb, on=self._choose_other) if other_verb else None
+        if other_verb:
+            self.add_button(other_verb, on=self._choose_other)
         self.main_button = self.add_button(verb, "primary", on=self.accept, is_default=True)
         self._fit_height()
         (self.main_button if name_row.isHidden() else self.name).setFocus()

@@ -86,7 +86,6 @@ class MasterDetailPage(Page):
         subtitle: str = "",
         draft: str,
         then: Callable[[Any], Any] | None = None,
-        verb: str = "",
     ) -> None:
         """Open a form in place of the detail widget.
 
@@ -95,15 +94,12 @@ class MasterDetailPage(Page):
             call: Service method that runs the command.
             draft: Name under which unsaved input is stored.
             then: Called with the result of ``call``.
-            verb: Label of the save button.
         """
         if self.editor is not None:
             self.leave_editor()
             self.right.removeWidget(self.editor)
             self.editor.deleteLater()
-        editor = self.editor = FormPanel(
-            form, build_command, title=title, verb=verb or _("Save"), drafts=self.context.drafts
-        )
+        editor = self.editor = FormPanel(form, build_command, title=title, verb=_("Save"), drafts=self.context.drafts)
 
         def on_done(result: Any) -> None:
             editor.close_after_save()

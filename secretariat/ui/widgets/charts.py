@@ -195,18 +195,11 @@ class Sparkline(_DescribedChart):
 class MiniBars(_DescribedChart):
     """Show a small labelled column chart with past periods highlighted."""
 
-    def __init__(
-        self,
-        values: Sequence[float] = (),
-        labels: Sequence[str] = (),
-        past: int = 0,
-        sentence: str = "",
-        parent: QWidget | None = None,
-    ) -> None:
-        super().__init__(sentence, parent)
-        self._values = tuple(values)
-        self._labels = tuple(labels)
-        self._past = past
+    def __init__(self, parent: QWidget | None = None) -> None:
+        super().__init__("", parent)
+        self._values: tuple[float, ...] = ()
+        self._labels: tuple[str, ...] = ()
+        self._past = 0
         self.setFixedHeight(44)
 
     def set_values(self, values: Sequence[float], labels: Sequence[str], past: int, sentence: str = "") -> None:

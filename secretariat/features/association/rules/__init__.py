@@ -6,7 +6,6 @@ from secretariat.features.association.rules.enums import (
     MAJORITY_BASE_LABELS,
     MEETING_KIND_LABELS,
     NOTICE_MODE_LABELS,
-    RULE_GROUP_LABELS,
     TERRITORY_LABELS,
     YEAR_KIND_LABELS,
     BlankProxyPolicy,

@@ -143,7 +143,6 @@ HOLDER_LEAVES_LABELS = get_choice_labels(HolderDeparturePolicy)
 MAJORITY_BASE_LABELS = get_choice_labels(MajorityBase)
 TIE_BREAK_LABELS = get_choice_labels(TieBreak)
 EMPTY_COLLEGE_LABELS = get_choice_labels(EmptyCollegePolicy)
-RULE_GROUP_LABELS = get_choice_labels(StatuteRuleGroup)
 
 ASSEMBLIES = frozenset({MeetingKind.ORDINARY, MeetingKind.EXTRAORDINARY, MeetingKind.MIXED})
 ALL_KINDS = frozenset(MeetingKind)

@@ -319,10 +319,10 @@ class EventsService(EventKindActions, RegistrationActions):
                 event.state = EventState.POSTPONED
             _bump_sequence(unit, event)
 
-    def cancel_event(self, event_id: int, version: int | None = None) -> None:
+    def cancel_event(self, event_id: int) -> None:
         """Cancel an event and, on request, the rest of its series. Registrations are kept but no longer counted."""
         with self._store.write("") as unit:
-            event = unit.load(Event, event_id, version)
+            event = unit.load(Event, event_id)
             title = _("Cancel the following sessions too?")
             events = [event, *choose_following_events(unit.session, event, title, after=event.starts_at)]
             _set_journal_label(unit, events, N_("Event “{title}” cancelled"), N_("{count} events cancelled"))

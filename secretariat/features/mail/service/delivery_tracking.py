@@ -181,7 +181,7 @@ class DeliveryTrackingActions(OutboxBase):
             unit.is_undoable = False  # if a new letter follows, an undo would produce a duplicate
             self._notify_if_fully_sent(unit, messages[0].mailing_id)
 
-    def record_return(self, message_id: int, reason: str, on: date | None = None) -> None:
+    def record_return(self, message_id: int, reason: str) -> None:
         """Record that a letter or e-mail was returned; ``reason`` is a ``ReturnReason`` or free text."""
         with self._store.write(N_("Letter returned")) as unit:
             message = unit.get(Message, message_id)
@@ -191,7 +191,7 @@ class DeliveryTrackingActions(OutboxBase):
             for returned in (message, *queries.load_companion_messages(unit.session, message)):
                 returned.state = MessageState.REFUSED if message.channel is Channel.EMAIL else MessageState.RETURNED
                 returned.state_at = unit.now
-                returned.returned_on = self._resolve_past_date(unit, on)
+                returned.returned_on = self._today(unit)
                 returned.return_reason = reason.strip()
 
     def stop_retrying(self, message_id: int) -> None:

@@ -62,10 +62,10 @@ class AgendaActions(MeetingsServiceBase):
             check_meeting_editable(meeting)
             return store_agenda_item(unit, meeting, command, self._today(unit)).id
 
-    def move_agenda_item(self, item_id: int, position: int, version: int | None = None) -> None:
+    def move_agenda_item(self, item_id: int, position: int) -> None:
         """Move an agenda item to another position, counted from 1."""
         with self._store.write("") as unit:
-            item = unit.load(MeetingAgendaItem, item_id, version)
+            item = unit.load(MeetingAgendaItem, item_id)
             unit.label(N_("Agenda item “{title}” moved"), title=item.title)
             check_meeting_editable(unit.get(Meeting, item.meeting_id))
             others = [other for other in load_agenda_records(unit.session, item.meeting_id) if other.id != item_id]

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections import Counter, defaultdict
-from collections.abc import Iterable, Sequence
+from collections.abc import Iterable
 from datetime import date
 from functools import cache, lru_cache
 from typing import Any
@@ -269,14 +269,12 @@ def load_guardian_names(session: Session, on: date) -> dict[int, tuple[int, str]
     }
 
 
-def load_latest_headcounts(session: Session, on: date, party_ids: Sequence[int] | None = None) -> dict[int, int]:
+def load_latest_headcounts(session: Session, on: date) -> dict[int, int]:
     """Return the latest headcount on or before a date, by party id."""
     table = Headcount.__table__.c
     query = (
         select(table.party_id, table["count"]).where(table.counted_on <= on).order_by(table.party_id, table.counted_on)
     )
-    if party_ids is not None:
-        query = query.where(table.party_id.in_(party_ids))
     return dict(session.execute(query).all())
 
 

@@ -10,12 +10,11 @@ from secretariat.features.members.commands import SetHeadcount
 from secretariat.features.members.ui.shared.field_widgets import build_headcount_edit
 from secretariat.features.members_tab.rows import MemberRow
 from secretariat.features.members_tab.ui.page_base import BaseMembersPage
-from secretariat.features.members_tab.ui.state_dialogs import DoneCallback
 from secretariat.ui.dialogs.form import FormDialog
 from secretariat.ui.widgets.validated_form_grid import FormWidget
 
 
-def open_headcount_dialog(page: BaseMembersPage, row: MemberRow, then: DoneCallback = None) -> FormDialog:
+def open_headcount_dialog(page: BaseMembersPage, row: MemberRow) -> FormDialog:
     """Open the dialog that records a member's number of employees on a date. Earlier counts are kept."""
     app = page.app
     today = page.setting.today
@@ -32,7 +31,6 @@ def open_headcount_dialog(page: BaseMembersPage, row: MemberRow, then: DoneCallb
         size=QSize(520, 260),
         make=lambda values: SetHeadcount(party_id=row.id, **values),
         send=app.members.set_headcount,
-        then=then,
         draft_name=f"headcount:{row.id}",
     )
     dialog.begin()

@@ -154,10 +154,10 @@ class NoteActions(LiveMeetingServiceBase):
             timestamp = {"at": unit.now} if command.note_id is None else {}
             return unit.save(LiveMeetingNote, command.note_id, command, **timestamp).id
 
-    def remove_note(self, note_id: int, version: int | None = None) -> None:
+    def remove_note(self, note_id: int) -> None:
         """Delete a note taken during a meeting."""
         with self._store.write(N_("Note removed")) as unit:
-            note = unit.load(LiveMeetingNote, note_id, version)
+            note = unit.load(LiveMeetingNote, note_id)
             check_meeting_editable(unit.get(Meeting, note.meeting_id))
             unit.delete(note)
 

@@ -157,13 +157,13 @@ class ElectionSetupActions(VotingServiceBase):
                 election.seats = max(election.seats, len(contenders))
             return candidate.id
 
-    def withdraw_candidate(self, candidate_id: int, version: int | None = None) -> None:
+    def withdraw_candidate(self, candidate_id: int) -> None:
         """Record that a candidate withdraws or declines a seat.
 
         Raises ``VoteStateError`` during a round or once the election is closed.
         """
         with self._store.write("") as unit:
-            candidate = unit.load(Candidate, candidate_id, version)
+            candidate = unit.load(Candidate, candidate_id)
             unit.label(N_("Candidacy of {name} withdrawn"), name=candidate.name)
             election = unit.get(Election, candidate.election_id)
             meeting = self._lock_meeting(unit, election.meeting_id, until_signed=True)

@@ -177,11 +177,11 @@ class ResolutionSetupActions(VotingServiceBase):
             unit.label(N_("Voting method of resolution {number} changed"), number=resolution.number)
             change_vote_procedure(unit, meeting, resolution, method)
 
-    def mark_not_put_to_vote(self, resolution_id: int, reason: str, version: int | None = None) -> None:
+    def mark_not_put_to_vote(self, resolution_id: int, reason: str) -> None:
         """Record that a resolution's vote was skipped or abandoned, with the mandatory reason."""
         with self._store.write("") as unit:
             states = (ResolutionState.PENDING, ResolutionState.OPEN)
-            meeting, resolution = self._lock_resolution(unit, resolution_id, *states, version=version)
+            meeting, resolution = self._lock_resolution(unit, resolution_id, *states)
             unit.label(N_("Resolution {number} not put to the vote"), number=resolution.number)
             if not reason.strip():
                 raise VoteSkipReasonRequiredError(
