@@ -8,10 +8,10 @@ from collections.abc import Iterator
 from datetime import date, datetime
 from typing import TYPE_CHECKING, NamedTuple
 
+from meetings.rules.states import HELD_MEETING_STATES
 from sqlalchemy import case, select
 from sqlalchemy.orm import Session
 
-from meetings.rules.states import HELD_MEETING_STATES
 from secretariat.core.i18n import _
 from secretariat.core.locale_formatting import (
     format_date,

@@ -4,9 +4,9 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
+from meetings.rules.states import ENDED_MEETING_STATES
 from sqlalchemy import select
 
-from meetings.rules.states import ENDED_MEETING_STATES
 from secretariat.core.i18n import _
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.queries import load_enabled_features

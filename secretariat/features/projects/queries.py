@@ -7,10 +7,10 @@ from dataclasses import replace
 from datetime import date
 from typing import Any
 
+from meetings.rules.states import ENDED_MEETING_STATES
 from sqlalchemy import func, select
 from sqlalchemy.orm import Session
 
-from meetings.rules.states import ENDED_MEETING_STATES
 from secretariat.core.field_copying import copy_fields
 from secretariat.features.association.queries import load_territory
 from secretariat.features.association.rules import MeetingKind

@@ -8,6 +8,7 @@ from decimal import Decimal
 from fractions import Fraction
 
 from meetings.rules.states import ENDED_MEETING_STATES
+
 from secretariat.features.meetings.rules.states import MeetingState
 from secretariat.features.meetings.voting.rules.enums import ResolutionState
 from secretariat.features.meetings.voting.rules.result_snapshots import VoteFigures

@@ -7,10 +7,10 @@ from io import BytesIO
 from pathlib import Path
 from typing import TYPE_CHECKING
 
+from meetings.rules.states import ENDED_MEETING_STATES
 from sqlalchemy import func, select
 from sqlalchemy.orm import Session
 
-from meetings.rules.states import ENDED_MEETING_STATES
 from secretariat.core.errors import StaleRecordError, UserError
 from secretariat.core.i18n import N_, _
 from secretariat.core.progress import Progress

@@ -5,8 +5,8 @@ from __future__ import annotations
 from datetime import date
 
 import pytest
-
 from meetings.rules.states import ENDED_MEETING_STATES
+
 from secretariat.application import Application
 from secretariat.core.clock import FixedClock
 from secretariat.features.association.commands import SetStatute

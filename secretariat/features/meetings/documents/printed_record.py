@@ -5,6 +5,7 @@ from __future__ import annotations
 from datetime import time
 
 from meetings.rules.convocation import CONVOCATION_WAYS
+
 from secretariat.core.date_parsing import compute_end_datetime
 from secretariat.core.i18n import _, ngettext, pgettext
 from secretariat.core.locale_formatting import format_date, format_time

@@ -5,9 +5,9 @@ from __future__ import annotations
 from collections.abc import Sequence
 from dataclasses import replace
 
+from meetings.rules.states import HELD_MEETING_STATES
 from sqlalchemy.orm import Session
 
-from meetings.rules.states import HELD_MEETING_STATES
 from secretariat.core.field_copying import copy_fields
 from secretariat.core.text_normalization import is_same_name, name_key
 from secretariat.features.meetings.live_meeting.rows import LiveMeetingDetail, MovementRow

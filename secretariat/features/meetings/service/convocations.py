@@ -8,9 +8,9 @@ from datetime import date, datetime
 from mimetypes import guess_type
 from typing import TYPE_CHECKING
 
+from meetings.rules.states import ENDED_MEETING_STATES
 from sqlalchemy import bindparam, select
 
-from meetings.rules.states import ENDED_MEETING_STATES
 from secretariat.core.errors import StaleRecordError, UserError
 from secretariat.core.field_copying import copy_fields
 from secretariat.core.file_names import safe_file_name

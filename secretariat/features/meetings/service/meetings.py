@@ -9,9 +9,9 @@ from dataclasses import replace
 from datetime import date
 from typing import Any
 
+from meetings.rules.states import ENDED_MEETING_STATES
 from sqlalchemy import select
 
-from meetings.rules.states import ENDED_MEETING_STATES
 from secretariat.core.errors import NotFoundError, StaleRecordError, UserError
 from secretariat.core.field_copying import copy_fields
 from secretariat.core.i18n import N_, Reason, _

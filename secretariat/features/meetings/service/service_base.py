@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from meetings.rules.states import ENDED_MEETING_STATES
+
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_
 from secretariat.db.unit_of_work import ReadUnit

@@ -4,10 +4,10 @@ from __future__ import annotations
 
 from dataclasses import dataclass
 
+from meetings.rules.states import ENDED_MEETING_STATES
 from PySide6.QtGui import QResizeEvent
 from PySide6.QtWidgets import QWidget
 
-from meetings.rules.states import ENDED_MEETING_STATES
 from secretariat.core.i18n import _, pgettext
 from secretariat.core.locale_formatting import format_long_date, format_time
 from secretariat.core.roles import Permission

@@ -11,10 +11,10 @@ from datetime import date, datetime
 from itertools import takewhile
 from typing import Any
 
+from meetings.rules.states import HELD_MEETING_STATES
 from sqlalchemy import select
 from sqlalchemy.orm import Session
 
-from meetings.rules.states import HELD_MEETING_STATES
 from secretariat.core.i18n import N_, _, ngettext, pgettext
 from secretariat.core.locale_formatting import NO_BREAK, format_date, format_day_month, format_list, format_number
 from secretariat.core.text_normalization import normalize

@@ -8,9 +8,9 @@ from datetime import date, datetime, time
 from typing import Any
 from zoneinfo import ZoneInfo
 
+from meetings.rules.states import HELD_MEETING_STATES
 from sqlalchemy import func, select
 
-from meetings.rules.states import HELD_MEETING_STATES
 from secretariat.core.date_parsing import add_months
 from secretariat.core.i18n import _
 from secretariat.core.locale_formatting import format_month_year

@@ -6,10 +6,10 @@ from dataclasses import fields, replace
 from datetime import UTC, date, datetime, time
 from zoneinfo import ZoneInfo
 
+from meetings.rules.states import ENDED_MEETING_STATES
 from sqlalchemy import func, select
 from sqlalchemy.orm import Session
 
-from meetings.rules.states import ENDED_MEETING_STATES
 from secretariat.core.date_parsing import add_months
 from secretariat.core.errors import NotFoundError, UserError
 from secretariat.core.i18n import N_, _

@@ -8,9 +8,9 @@ from datetime import date
 from typing import Any
 from zoneinfo import ZoneInfo
 
+from meetings.rules.states import HELD_MEETING_STATES
 from sqlalchemy.orm import Session
 
-from meetings.rules.states import HELD_MEETING_STATES
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_
 from secretariat.core.locale_formatting import format_date, format_list

@@ -6,10 +6,10 @@ from collections.abc import Iterable, Iterator
 from dataclasses import replace
 from datetime import date, datetime, timedelta
 
+from meetings.rules.convocation import VERBAL_CONVOCATION
 from sqlalchemy import select
 from sqlalchemy.orm import Session
 
-from meetings.rules.convocation import VERBAL_CONVOCATION
 from secretariat.core.date_parsing import add_months
 from secretariat.core.field_copying import copy_fields
 from secretariat.core.i18n import _

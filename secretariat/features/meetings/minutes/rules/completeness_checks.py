@@ -11,6 +11,7 @@ from functools import partial
 from textwrap import shorten
 
 from meetings.rules.convocation import CONVOCATION_WAYS
+
 from secretariat.core.i18n import N_, Reason, _
 from secretariat.core.locale_formatting import format_date, format_time
 from secretariat.core.text_normalization import capitalise_first, normalize

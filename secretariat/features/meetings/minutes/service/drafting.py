@@ -7,6 +7,7 @@ import re
 from datetime import date
 
 from meetings.rules.convocation import VERBAL_CONVOCATION
+
 from secretariat.core.errors import UserError, ValidationError
 from secretariat.core.i18n import N_
 from secretariat.core.text_normalization import collapse_spaces

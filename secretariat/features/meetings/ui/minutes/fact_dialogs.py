@@ -10,10 +10,10 @@ from pathlib import Path
 from typing import Any
 from zoneinfo import ZoneInfo
 
-from PySide6.QtWidgets import QLineEdit, QWidget
-
 from meetings.rules.convocation import CONVOCATION_WAYS, VERBAL_CONVOCATION
 from meetings.rules.states import HELD_MEETING_STATES
+from PySide6.QtWidgets import QLineEdit, QWidget
+
 from secretariat.core.date_parsing import DateTense, find_nearest_datetime
 from secretariat.core.errors import UserError, ValidationError
 from secretariat.core.i18n import N_, _
