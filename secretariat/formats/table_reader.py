@@ -101,6 +101,8 @@ def read_table(
             raise UnreadableFileError(N_("This XML file is not a workbook: export your list as CSV, XLSX or ODS."))
         kind = "spreadsheetml"
         rows, name, worksheet_names = read_spreadsheetml(data, sheet)
+    elif len(data) > _TEXT_FILE_LIMIT:
+        raise _build_too_large_error(file_name or "?")
     else:
         decoded, used_encoding = decode_text(data, encoding)
         text = fix_mojibake(decoded)

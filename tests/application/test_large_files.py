@@ -14,6 +14,7 @@ from secretariat.db.checksum import ChecksumStatus, compute_database_checksum, v
 from secretariat.db.raw_sqlite import raw_connection
 from secretariat.db.verified_copy import DamagedSourceError, copy_database, is_intact
 from secretariat.formats import table_reader
+from secretariat.formats.sandboxed_readers import open_table
 
 pytestmark = pytest.mark.slow
 
@@ -88,3 +89,10 @@ def test_a_list_that_is_too_large_is_refused_unread(tmp_path: Path, monkeypatch:
             table_reader.read_import_file(tmp_path / "a.csv")
 
     assert most_held(read) < SIZE / 4
+
+
+def test_a_csv_file_over_30_mb_is_refused(tmp_path: Path) -> None:
+    file = tmp_path / "a.csv"
+    file.write_bytes(b"Nom;Remarque\n" + (b"Aubert;" + b"x" * 10_000 + b"\n") * 3_000)
+    with pytest.raises(UserError, match=r"a\.csv.*trop volumineux.*plusieurs fichiers"):
+        open_table(file)
