@@ -109,7 +109,6 @@ class MailPreviewRequest:
     addressee: Addressee
     group: Sequence[Addressee]
     by_email: bool
-    on_paper: bool
     keys: Collection[str]
     fits_whole_page: bool = False  # however small the page becomes
 

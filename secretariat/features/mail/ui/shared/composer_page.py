@@ -443,7 +443,6 @@ class BaseComposerPage(Page):
             addressee=self.recipients.build_addressee(reader),
             group=self.recipients.list_sharing(reader, by_email=by_email),
             by_email=by_email,
-            on_paper=self.recipients.gets_letter(reader),
             keys=self.enclosure_keys(),
         )
 
