@@ -16,6 +16,7 @@ from secretariat.core.clock import Clock
 from secretariat.core.i18n import N_
 from secretariat.core.member_kind import MemberKind
 from secretariat.core.progress import Progress
+from secretariat.core.registry import import_models
 from secretariat.core.roles import Role
 from secretariat.db.backup import Backup
 from secretariat.db.change_feed import ChangeFeed
@@ -30,7 +31,7 @@ from secretariat.db.undo import UndoLog
 from secretariat.features.association.queries import load_enabled_features, load_member_kind
 from secretariat.features.association.user_accounts import UserAccountsService
 from secretariat.features.mail.account_storage import MailAccountStorage
-from secretariat.hookspecs.database import BEFORE_COMMIT, COMMIT_VALIDATORS, MODELS, NOTICES, UNDO_GUARDS, UNDO_HANDLERS
+from secretariat.hookspecs.database import BEFORE_COMMIT, COMMIT_VALIDATORS, NOTICES, UNDO_GUARDS, UNDO_HANDLERS
 
 if TYPE_CHECKING:
     from secretariat.features.association.service import AssociationService
@@ -76,8 +77,7 @@ S = TypeVar("S")
 _PUBLICATION_DELAY_S = 15.0
 
 # Import all models: opening a file checks every table, and a deletion or an undo may affect any of them.
-for _import_models in MODELS.all():
-    _import_models()
+import_models()
 
 
 class Application:

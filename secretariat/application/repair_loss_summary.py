@@ -4,9 +4,9 @@ from __future__ import annotations
 
 from secretariat.core.i18n import _
 from secretariat.core.locale_formatting import format_date_and_time, format_list, format_number
+from secretariat.core.registry import import_models
 from secretariat.db.model_base import Record
 from secretariat.db.repair import RepairResult
-from secretariat.hookspecs.database import MODELS
 
 
 def format_repair_losses(repaired: RepairResult) -> str:
@@ -20,8 +20,7 @@ def format_repair_losses(repaired: RepairResult) -> str:
         )
     if not lost:
         return ""
-    for import_models in MODELS.all():
-        import_models()
+    import_models()
     kinds = sorted(Record.__subclasses__(), key=lambda kind: (-lost.get(kind.__tablename__, 0), kind.__tablename__))
     counts = {
         _(kind.__label__): lost[kind.__tablename__] for kind in kinds if kind.__label__ and kind.__tablename__ in lost

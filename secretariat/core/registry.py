@@ -1,7 +1,7 @@
 """Find the features and collect what they contribute, so that no central file has to list them.
 
-A feature is a package under ``secretariat.features``. Its ``__init__`` defines ``FEATURE``, and its ``hooks`` module
-registers its contributions with the ``Hook`` objects that other code reads.
+A feature is a package under ``secretariat.features``. Its ``__init__`` defines ``FEATURE``, and its modules
+register its contributions with the ``Hook`` objects that other code reads.
 """
 
 from __future__ import annotations
@@ -10,6 +10,7 @@ from collections.abc import Callable, Collection, Mapping
 from dataclasses import dataclass
 from functools import cache, partial
 from importlib import import_module
+from importlib.util import find_spec
 from pkgutil import iter_modules
 from typing import Generic, TypeVar
 
@@ -28,6 +29,7 @@ class Feature:
         package: The ``__name__`` of its package.
         depends_on: Names of the features that it may import; never an optional one.
         permission: What a change of its tables needs, unless a model says otherwise; required if it has tables.
+        extra_models: Its modules that define tables besides ``models``, named from its package.
         is_optional: Whether an association can switch it off.
         is_on_by_default: Whether an optional feature starts on even for an association of persons.
         is_off_by_default: Whether it starts off even for an association of organisations.
@@ -39,6 +41,7 @@ class Feature:
     package: str
     depends_on: tuple[str, ...] = ()
     permission: Permission | None = None
+    extra_models: tuple[str, ...] = ()
     is_optional: bool = False
     is_on_by_default: bool = False
     is_off_by_default: bool = False
@@ -74,20 +77,37 @@ def find_feature(module: str) -> Feature | None:
     return get_features().get(module.removeprefix(f"{_PACKAGE}.").partition(".")[0])
 
 
-@cache
-def _import_hook_modules() -> None:
+def import_models() -> None:
+    """Import the modules that define the tables of all features, even those switched off."""
     for feature in get_features().values():
-        import_module(f"{feature.package}.hooks")
+        _import_feature_module(feature, "models")
+
+
+@cache
+def _import_feature_module(feature: Feature, name: str) -> None:
+    """Import the feature's module with this name, if it has one. For a package, import each of its modules."""
+    path = f"{feature.package}.{name}"
+    if find_spec(path) is None:
+        return
+    module = import_module(path)
+    for child in iter_modules(getattr(module, "__path__", [])):
+        import_module(f"{path}.{child.name}")
+    if name == "models":
+        for extra in feature.extra_models:
+            import_module(f"{feature.package}.{extra}")
 
 
 class Hook(Generic[T]):
     """Collect the values or functions of type ``T`` that features contribute.
 
-    The first reading imports the ``hooks`` module of every feature. These modules must therefore stay light: they
-    import the rest of their feature inside functions, and never read a hook while being imported.
+    A feature registers in one of the ``modules`` that the hook names, or in ``hooks``. Reading the hook imports
+    those modules, from the requested features only, so they must not read it while being imported.
+
+    Every start imports the ``hooks`` modules, which therefore import the rest of their feature inside functions.
     """
 
-    def __init__(self) -> None:
+    def __init__(self, *modules: str) -> None:
+        self._modules = ("hooks", *modules)
         self._contributions: list[tuple[int, str, T]] = []
 
     def add(self, feature: Feature, contribution: T, *, order: int = 100) -> T:
@@ -105,6 +125,9 @@ class Hook(Generic[T]):
 
     def enabled(self, features: Collection[str]) -> list[T]:
         """List the contributions of the features with these names. Use it for everything that users see."""
-        _import_hook_modules()
+        for name, feature in get_features().items():
+            if name in features:
+                for module in self._modules:
+                    _import_feature_module(feature, module)
         ordered = sorted(self._contributions, key=lambda entry: entry[:2])
         return [contribution for _order, name, contribution in ordered if name in features]

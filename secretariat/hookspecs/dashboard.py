@@ -126,14 +126,14 @@ class KeyFigureSource:
     needs_organisations: bool = False
 
 
-TODO_ITEMS: Hook[Callable[[Application, datetime], Iterable[TodoItem]]] = Hook()
+TODO_ITEMS: Hook[Callable[[Application, datetime], Iterable[TodoItem]]] = Hook("dashboard")
 """List what the user has to do. Items are sorted by urgency, late ones first, then by the ``order`` of their source."""
 
 FIRST_STEPS: Hook[Callable[[Application, Settings], FirstStep]] = Hook()
 """Add a line to the checklist. The function receives this computer's settings in place of the time."""
 
-UPCOMING_DATES: Hook[Callable[[Application, datetime], Iterable[UpcomingDate]]] = Hook()
+UPCOMING_DATES: Hook[Callable[[Application, datetime], Iterable[UpcomingDate]]] = Hook("dashboard")
 """List dates after today, in any order; the page shows the nearest."""
 
-KEY_FIGURES: Hook[KeyFigureSource] = Hook()
+KEY_FIGURES: Hook[KeyFigureSource] = Hook("dashboard")
 """Add a card to the key figures."""

@@ -1,9 +1,8 @@
-"""Declare the hooks for tables, commits and undo. They run for all features, even those switched off."""
+"""Declare the hooks for commits and undo. They run for all features, even those switched off."""
 
 from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Mapping
-from types import ModuleType
 from typing import TYPE_CHECKING
 
 from secretariat.core.registry import Hook
@@ -11,9 +10,6 @@ from secretariat.core.registry import Hook
 if TYPE_CHECKING:
     from secretariat.db.undo import ReplayGuard, UndoHandler
     from secretariat.db.unit_of_work import WriteUnit
-
-MODELS: Hook[Callable[[], Iterable[ModuleType]]] = Hook()
-"""Import and return the modules that define the feature's tables."""
 
 BEFORE_COMMIT: Hook[Callable[[WriteUnit], None]] = Hook()
 """Apply the effects of an action on the feature's own rows, in the same transaction."""

@@ -10,7 +10,7 @@ from secretariat.core.registry import Hook
 if TYPE_CHECKING:
     from secretariat.demo.context import DemoContext
 
-DEMO_STEPS: Hook[Callable[[DemoContext], None]] = Hook()
+DEMO_STEPS: Hook[Callable[[DemoContext], None]] = Hook("demo")
 """Add the feature's sample data. A step's ``order`` says what exists when it runs.
 
 The association exists after 10, the members after 20, the dues after 30, the board after 40, the events after 50 and

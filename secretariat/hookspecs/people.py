@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterable
+from collections.abc import Callable, Iterable, Sequence
 from datetime import date, datetime
 from typing import TYPE_CHECKING, NamedTuple
 
@@ -38,7 +38,7 @@ class RowCounter(NamedTuple):
     format_count: Callable[[int], str]
 
 
-PERSONAL_DATA: Hook[Callable[[], Iterable[PersonalDataSpec]]] = Hook()
+PERSONAL_DATA: Hook[Sequence[PersonalDataSpec]] = Hook("models", "personal_data")
 """Declare every table of the feature, each after those that it takes its owners from. Runs even when switched off.
 
 The order is also that of the sections in a person's export. The default ``order`` comes after all tables of the

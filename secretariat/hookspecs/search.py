@@ -141,14 +141,14 @@ class StoredFile(NamedTuple):
     day: date
 
 
-SEARCH_SOURCES: Hook[Callable[[Session, datetime, date], Iterable[SearchEntry]]] = Hook()
+SEARCH_SOURCES: Hook[Callable[[Session, datetime, date], Iterable[SearchEntry]]] = Hook("search")
 """Load entries, given the time and the association's date; it runs again when a table that it read changes.
 
 Sources are indexed by ``order``: those needed during a phone call first, slow ones last.
 """
 
-STORED_FILES: Hook[Callable[[Session], Iterable[StoredFile]]] = Hook()
+STORED_FILES: Hook[Callable[[Session], Iterable[StoredFile]]] = Hook("search")
 """List the documents whose title and text are searched."""
 
-RESOLUTION_OUTCOMES: Hook[Callable[[Session], Mapping[tuple[int, str], str]]] = Hook()
+RESOLUTION_OUTCOMES: Hook[Callable[[Session], Mapping[tuple[int, str], str]]] = Hook("search")
 """Load, by id and text of a resolution, what to show in place of « Adoptée », since it may be a refusal."""

@@ -2,11 +2,10 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterable, Iterator
-from datetime import date, datetime
+from collections.abc import Callable
 from typing import TYPE_CHECKING
 
-from secretariat.core.i18n import N_, _
+from secretariat.core.i18n import N_
 from secretariat.features.accounts_tab import FEATURE
 from secretariat.features.accounts_tab.transaction_routes import (
     AccountListRoute,
@@ -18,15 +17,10 @@ from secretariat.features.accounts_tab.transaction_routes import (
 from secretariat.features.closing.routes import AccountingRoute
 from secretariat.features.ledger.routes import FinancialReportRoute, NewTransactionRoute, TransactionsRoute
 from secretariat.features.ledger.rules.kinds import CategoryKind
-from secretariat.features.reports.hookspecs import REPORT_FIGURES, ReportContribution
-from secretariat.hookspecs.dashboard import TODO_ITEMS, TodoItem, Urgency
 from secretariat.hookspecs.palette import PALETTE_COMMANDS, PALETTE_DETAILS, PaletteCommand
-from secretariat.hookspecs.search import SEARCH_SOURCES, SearchEntry
 from secretariat.hookspecs.window import PAGES, SETTINGS_SECTIONS, PageSpec, SectionSpec, Tab
 
 if TYPE_CHECKING:
-    from sqlalchemy.orm import Session
-
     from secretariat.application import Application
     from secretariat.core.routes import Route
     from secretariat.features.accounts_tab.ui.transactions_page import TransactionsPage
@@ -79,30 +73,6 @@ def _load_balances_detail(app: Application) -> dict[Route, str]:
     currency = app.association.detail().currency
     balances = (f"{row.name} {format_money(row.balance, currency)}" for row in app.ledger.accounts() if row.balance)
     return {AccountListRoute(): join_details(*balances)}
-
-
-@SEARCH_SOURCES.implement(FEATURE, order=66)
-def _iter_transaction_entries(session: Session, now: datetime, today: date) -> Iterable[SearchEntry]:
-    from secretariat.features.accounts_tab.transaction_list import iter_transaction_entries
-
-    return iter_transaction_entries(session, now, today)
-
-
-@TODO_ITEMS.implement(FEATURE, order=24)
-def _iter_conversion_todos(app: Application, _now: datetime) -> Iterator[TodoItem]:
-    from secretariat.features.accounts_tab.transaction_rows import format_conversion_notice
-
-    if notes := app.ledger.conversion_notes():
-        yield TodoItem(
-            key="conversion_notes",
-            urgency=Urgency.TODAY,
-            icon="bank",
-            tone="warn",
-            title=_("Check the conversion of your accounts"),
-            detail=format_conversion_notice(len(notes)),
-            verb=_("Read"),
-            route=ConversionNotesRoute(),
-        )
 
 
 def _load_accountant_page() -> Callable[[UiContext], Page]:
@@ -180,10 +150,3 @@ SETTINGS_SECTIONS.add(
     ),
     order=65,
 )
-
-
-@REPORT_FIGURES.implement(FEATURE)
-def _get_report_contribution() -> ReportContribution:
-    from secretariat.features.accounts_tab.report_figures import REPORT_CONTRIBUTION
-
-    return REPORT_CONTRIBUTION

@@ -5,11 +5,12 @@ from __future__ import annotations
 from collections.abc import Iterator
 
 from secretariat.core.i18n import N_
+from secretariat.features.accounts_tab import FEATURE
 from secretariat.features.ledger.queries.financial_report import load_category_totals
 from secretariat.features.ledger.routes import FinancialReportRoute
 from secretariat.features.ledger.rules.kinds import CategoryKey, CategoryKind
 from secretariat.features.ledger.rules.periods import AccountingPeriod
-from secretariat.features.reports.hookspecs import ReportContribution
+from secretariat.features.reports.hookspecs import REPORT_FIGURES, ReportContribution
 from secretariat.features.reports.queries.figure_builders import (
     CountedFigure,
     ReportContext,
@@ -52,3 +53,4 @@ REPORT_CONTRIBUTION = ReportContribution(
     sources=(count_income_and_expenses,),
     links={_LINK: (N_("See the financial report"), FinancialReportRoute)},
 )
+REPORT_FIGURES.add(FEATURE, REPORT_CONTRIBUTION)

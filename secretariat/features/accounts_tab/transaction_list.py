@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Mapping
 from dataclasses import replace
-from datetime import date, datetime
+from datetime import date
 from decimal import Decimal
 from pathlib import Path
 from zoneinfo import ZoneInfo
@@ -12,8 +12,8 @@ from zoneinfo import ZoneInfo
 from sqlalchemy import func, select
 from sqlalchemy.orm import Session
 
-from secretariat.core.i18n import N_, _, pgettext
-from secretariat.core.locale_formatting import format_money, format_short_date, join_details
+from secretariat.core.i18n import N_, _
+from secretariat.core.locale_formatting import format_short_date, join_details
 from secretariat.db.attachments import read_attachment_file
 from secretariat.db.column_types import Cents
 from secretariat.features.accounts_tab.transaction_rows import (
@@ -32,7 +32,6 @@ from secretariat.features.ledger.conversion_notes import load_conversion_notes
 from secretariat.features.ledger.models import (
     Account,
     Invoice,
-    Receivable,
     ReceivableAdjustment,
     Split,
     Transaction,
@@ -49,7 +48,6 @@ from secretariat.features.ledger.queries.allocations import is_booked, select_sp
 from secretariat.features.ledger.queries.entries import load_accounting_basis, load_entries, load_money_held
 from secretariat.features.ledger.queries.receivables import load_receivable_rows
 from secretariat.features.ledger.queries.transactions import load_transaction_rows
-from secretariat.features.ledger.routes import TransactionsRoute
 from secretariat.features.ledger.rows.book import (
     ReceivableFilter,
     ReceivableRow,
@@ -68,8 +66,6 @@ from secretariat.features.ledger.rules.kinds import (
 )
 from secretariat.features.ledger.rules.periods import DAY
 from secretariat.features.ledger.service import LedgerService, record_transaction
-from secretariat.features.members.models import Party
-from secretariat.hookspecs.search import SearchEntry, SearchEntrySource, SearchGroup
 
 _Sides = Mapping[int | None, CategoryKind]
 
@@ -217,27 +213,3 @@ class TransactionListService(BaseService):
                 for split in command.splits
             )
             return record_transaction(unit, replace(command, splits=splits)).id
-
-
-def iter_transaction_entries(session: Session, _now: datetime, _today: date) -> Iterator[SearchEntry]:
-    """Yield a search entry for each transaction that has a label, the many payments of places apart."""
-    of_tickets = select(Split.transaction_id).join(Receivable).where(Receivable.kind == ReceivableKind.TICKET)
-    query = select(Transaction, Party.name).outerjoin(Party, Party.id == Transaction.party_id)
-    query = query.where(is_booked(), Transaction.description != "", Transaction.id.not_in(of_tickets))
-    currency = load_currency(session)
-    context_words = _("transaction invoice paid cost amount")
-    for transaction, party_name in session.execute(query):
-        label = transaction.description
-        name = party_name or transaction.payer
-        detail = join_details(format_money(abs(transaction.amount), currency), name)
-        yield SearchEntry(
-            SearchGroup.TRANSACTIONS,
-            TransactionsRoute(TransactionFilter(ids=(transaction.id,)), label),
-            SearchEntrySource(label, detail),
-            label,
-            detail=detail,
-            day=transaction.booked_on,
-            about=" ".join(
-                (name, _("Expense") if transaction.amount < 0 else pgettext("transaction", "Income"), context_words)
-            ),
-        )

@@ -2,8 +2,6 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable
-from types import ModuleType
 from typing import TYPE_CHECKING
 
 from secretariat.core.i18n import N_
@@ -11,35 +9,16 @@ from secretariat.core.routes import FeatureSettingsRoute
 from secretariat.features.association import FEATURE
 from secretariat.features.association.routes import IdentitySettingsRoute, SignatoriesRoute, UsersRoute
 from secretariat.hookspecs.cli import CLI_COMMANDS, CliCommands, Subparsers
-from secretariat.hookspecs.database import COMMIT_VALIDATORS, MODELS
-from secretariat.hookspecs.demo import DEMO_STEPS
+from secretariat.hookspecs.database import COMMIT_VALIDATORS
 from secretariat.hookspecs.palette import PALETTE_COMMANDS, PaletteCommand
-from secretariat.hookspecs.people import PERSONAL_DATA
 from secretariat.hookspecs.window import MENU_ENTRIES, SETTINGS_SECTIONS, Menu, MenuEntry, SectionSpec
 
 if TYPE_CHECKING:
     from collections.abc import Callable
 
-    from secretariat.db.personal_data import PersonalDataSpec
     from secretariat.db.unit_of_work import WriteUnit
-    from secretariat.demo.context import DemoContext
     from secretariat.ui.context import UiContext
     from secretariat.ui.kit.settings_section import SettingsSection
-
-
-@MODELS.implement(FEATURE)
-def _import_models() -> list[ModuleType]:
-    from secretariat.db import attachments
-    from secretariat.features.association import models
-
-    return [attachments, models]
-
-
-@PERSONAL_DATA.implement(FEATURE, order=25)
-def _declare_personal_data() -> Iterable[PersonalDataSpec]:
-    from secretariat.features.association.models import PERSONAL_DATA_SPECS
-
-    return PERSONAL_DATA_SPECS
 
 
 @COMMIT_VALIDATORS.implement(FEATURE)
@@ -57,20 +36,6 @@ def _add_commands(commands: Subparsers) -> None:
 
 
 CLI_COMMANDS.add(FEATURE, CliCommands(("features", "users"), _add_commands))
-
-
-@DEMO_STEPS.implement(FEATURE, order=10)
-def _create_demo_association(demo: DemoContext) -> None:
-    from secretariat.features.association.demo import create_demo_association
-
-    create_demo_association(demo.app, demo.profile)
-
-
-@DEMO_STEPS.implement(FEATURE, order=81)
-def _name_demo_signatory(demo: DemoContext) -> None:
-    from secretariat.features.association.commands import SaveSignatory
-
-    demo.app.association.save_signatory(SaveSignatory(name=demo.board.people[0].name, title="La coprésidente"))
 
 
 def _load_association_section() -> Callable[[UiContext], SettingsSection]:

@@ -18,7 +18,9 @@ from secretariat.db.personal_data import (
     ownerless_tables,
     pseudonym_column,
 )
+from secretariat.features.association import FEATURE
 from secretariat.features.association.rules import MeetingKind, MembershipYearKind, Territory
+from secretariat.hookspecs.people import PERSONAL_DATA
 
 
 class Association(Record):
@@ -184,3 +186,4 @@ PERSONAL_DATA_SPECS = (
     PersonalDataSpec(PeriodLock, N_("Dues")),
     PersonalDataSpec(CustomisedTemplate, N_("Settings")),
 )
+PERSONAL_DATA.add(FEATURE, PERSONAL_DATA_SPECS, order=25)

@@ -2,15 +2,19 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
-from datetime import date
+from collections.abc import Iterable, Iterator, Sequence
+from datetime import date, datetime
 
+from secretariat.application import Application
 from secretariat.core import locale_formatting
 from secretariat.core.i18n import _, ngettext
 from secretariat.core.routes import (
     BankLinesRoute,
 )
+from secretariat.features.bank import FEATURE
+from secretariat.features.bank.service import BankService
 from secretariat.hookspecs.dashboard import (
+    TODO_ITEMS,
     TodoItem,
     Urgency,
 )
@@ -30,3 +34,8 @@ def iter_bank_todos(days: Sequence[date], today: date) -> Iterator[TodoItem]:
             route=BankLinesRoute(),
             when=_("since {day}", day=locale_formatting.format_short_day_month(days[0], today)),
         )
+
+
+@TODO_ITEMS.implement(FEATURE, order=22)
+def _load_bank_todos(app: Application, now: datetime) -> Iterable[TodoItem]:
+    return iter_bank_todos(app.service(BankService).unmatched_dates(), now.date())

@@ -2,8 +2,8 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Sequence
-from datetime import date, datetime
+from collections.abc import Sequence
+from datetime import date
 from typing import TYPE_CHECKING
 
 from secretariat.core.i18n import N_
@@ -12,7 +12,6 @@ from secretariat.features.bank import FEATURE
 from secretariat.features.closing.hookspecs import BALANCE_CHECKS
 from secretariat.features.dues.hookspecs import PROBABLE_PAYMENTS
 from secretariat.hookspecs.cli import CLI_COMMANDS, CliCommands, Subparsers
-from secretariat.hookspecs.dashboard import TODO_ITEMS, TodoItem
 from secretariat.hookspecs.database import UNDO_GUARDS
 from secretariat.hookspecs.palette import PALETTE_COMMANDS, PaletteCommand
 from secretariat.hookspecs.window import PAGES, PageSpec, Tab
@@ -85,14 +84,6 @@ PAGES.add(
     ),
     order=30,
 )
-
-
-@TODO_ITEMS.implement(FEATURE, order=22)
-def _load_bank_todos(app: Application, now: datetime) -> Iterable[TodoItem]:
-    from secretariat.features.bank.dashboard import iter_bank_todos
-    from secretariat.features.bank.service import BankService
-
-    return iter_bank_todos(app.service(BankService).unmatched_dates(), now.date())
 
 
 @PALETTE_COMMANDS.implement(FEATURE, order=29)  # before the balances, which « banque » finds too

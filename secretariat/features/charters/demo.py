@@ -7,11 +7,14 @@ from random import Random
 
 from secretariat.application import Application
 from secretariat.demo.association_profiles import DemoProfile
+from secretariat.demo.context import DemoContext
 from secretariat.features.association.rules import Territory
+from secretariat.features.charters import FEATURE
 from secretariat.features.charters.commands import RecordLobbyingApproach, RecordSignatures, SaveCharter, SaveSignature
 from secretariat.features.charters.rules import CharterKind, SigningMethod
 from secretariat.features.charters.service import ChartersService
 from secretariat.features.meetings.demo.meetings import compute_board_dates
+from secretariat.hookspecs.demo import DEMO_STEPS
 
 _SEED = 40
 _MAX_MEMBERS = 400
@@ -137,3 +140,8 @@ def create_demo_charters(services: Application, profile: DemoProfile, today: dat
                 pledge_id=manifesto, made_on=ago(60 - 21 * rank), made_by="La coprésidente", official=official
             )
         )
+
+
+@DEMO_STEPS.implement(FEATURE, order=61)
+def _create_demo_charters(demo: DemoContext) -> None:
+    create_demo_charters(demo.app, demo.profile, demo.today)

@@ -2,9 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Mapping, Sequence
-from datetime import date, datetime
-from types import ModuleType
+from collections.abc import Iterable, Mapping
 from typing import TYPE_CHECKING
 
 from secretariat.core.i18n import N_
@@ -16,12 +14,8 @@ from secretariat.features.charters.routes import (
     SendSignatureCertificatesRoute,
 )
 from secretariat.features.mail.composer_hookspecs import COMPOSER_LETTERS
-from secretariat.features.mail.hookspecs import MAILING_KINDS, MAILING_TOPICS, MailingKind, MailingTopic
+from secretariat.features.mail.hookspecs import MAILING_TOPICS, MailingTopic
 from secretariat.features.mail.routes import ComposerRoute
-from secretariat.features.reports.hookspecs import REPORT_FIGURES, ReportContribution
-from secretariat.hookspecs.dashboard import TODO_ITEMS, TodoItem
-from secretariat.hookspecs.database import MODELS
-from secretariat.hookspecs.demo import DEMO_STEPS
 from secretariat.hookspecs.members_tab import (
     MEMBER_DATE_FILTERS,
     MEMBER_RECORD_SECTIONS,
@@ -30,8 +24,7 @@ from secretariat.hookspecs.members_tab import (
     MemberRecordSection,
 )
 from secretariat.hookspecs.palette import PALETTE_COMMANDS, PaletteCommand
-from secretariat.hookspecs.people import EXTERNAL_PEOPLE, PERSONAL_DATA, ExternalPerson
-from secretariat.hookspecs.search import SEARCH_SOURCES, SearchEntry
+from secretariat.hookspecs.people import EXTERNAL_PEOPLE, ExternalPerson
 from secretariat.hookspecs.window import PAGES, PageSpec, Tab
 
 if TYPE_CHECKING:
@@ -41,26 +34,10 @@ if TYPE_CHECKING:
 
     from secretariat.application import Application
     from secretariat.core.routes import Route
-    from secretariat.db.personal_data import PersonalDataSpec
-    from secretariat.demo.context import DemoContext
     from secretariat.features.mail.correspondence import Correspondence
     from secretariat.ui.context import UiContext
     from secretariat.ui.page_base import Page
     from secretariat.ui.widgets.inspector_items import ListEntry
-
-
-@MODELS.implement(FEATURE)
-def _import_models() -> list[ModuleType]:
-    from secretariat.features.charters import models
-
-    return [models]
-
-
-@REPORT_FIGURES.implement(FEATURE, order=20)
-def _describe_report_figures() -> ReportContribution:
-    from secretariat.features.charters.report_figures import REPORT_CONTRIBUTION
-
-    return REPORT_CONTRIBUTION
 
 
 @EXTERNAL_PEOPLE.implement(FEATURE)
@@ -68,13 +45,6 @@ def _list_external_people(session: Session) -> Iterable[ExternalPerson]:
     from secretariat.features.charters.queries import iter_signatories_without_record
 
     return iter_signatories_without_record(session)
-
-
-@PERSONAL_DATA.implement(FEATURE)
-def _declare_personal_data() -> Iterable[PersonalDataSpec]:
-    from secretariat.features.charters.models import PERSONAL_DATA_SPECS
-
-    return PERSONAL_DATA_SPECS
 
 
 def _load_signature_dates(app: Application) -> list[MemberDateField]:
@@ -93,13 +63,6 @@ MEMBER_DATE_FILTERS.add(FEATURE, MemberDateSource("charter", _load_signature_dat
 MEMBER_RECORD_SECTIONS.add(FEATURE, MemberRecordSection(FEATURE.title, _load_record_entries))
 
 
-@DEMO_STEPS.implement(FEATURE, order=61)
-def _create_demo_charters(demo: DemoContext) -> None:
-    from secretariat.features.charters.demo import create_demo_charters
-
-    create_demo_charters(demo.app, demo.profile, demo.today)
-
-
 def _load_page() -> Callable[[UiContext], Page]:
     from secretariat.features.charters.ui.page import ChartersPage
 
@@ -111,21 +74,6 @@ PAGES.add(
     PageSpec(key="pledges", tab=Tab.NETWORK, label=N_("Charters"), routes=(ChartersRoute,), load=_load_page),
     order=30,
 )
-
-
-@TODO_ITEMS.implement(FEATURE, order=71)
-def _load_lobbying_todos(app: Application, now: datetime) -> Iterable[TodoItem]:
-    from secretariat.features.charters.service import ChartersService
-    from secretariat.features.charters.summaries import iter_lobbying_todos
-
-    return iter_lobbying_todos(app.service(ChartersService).lobbying(), now.date())
-
-
-@MAILING_KINDS.implement(FEATURE, order=70)
-def _list_mailing_kinds() -> Sequence[MailingKind]:
-    from secretariat.features.charters.mailing_kinds import KINDS
-
-    return KINDS
 
 
 @COMPOSER_LETTERS.implement(FEATURE)
@@ -160,10 +108,3 @@ def _list_palette_commands() -> list[PaletteCommand]:
             route=NewCharterSignatureRoute(),
         ),
     ]
-
-
-@SEARCH_SOURCES.implement(FEATURE, order=75)
-def _iter_charter_entries(session: Session, now: datetime, today: date) -> Iterable[SearchEntry]:
-    from secretariat.features.charters.summaries import iter_charter_entries
-
-    return iter_charter_entries(session, now, today)

@@ -19,6 +19,7 @@ from secretariat.features.charters.service import ChartersService
 from secretariat.features.charters.text import CERTIFICATE, REQUEST
 from secretariat.features.mail.composer_hookspecs import MAX_SAMPLE_RECORDS, LetterTemplate
 from secretariat.features.mail.correspondence import Correspondence
+from secretariat.features.mail.hookspecs import MAILING_KINDS
 from secretariat.features.mail.rules.message_states import StaleReason
 from secretariat.features.mail.stale_mail import MEMBERS_ONLY
 from secretariat.features.mail.text.template_engine import MergeField, MergeFieldOrigin, TemplateType
@@ -53,3 +54,4 @@ KINDS = (
     ),
     _declare(template=CERTIFICATE, stale_checks={has_signature_lapsed: StaleReason.SIGNATURE}),
 )
+MAILING_KINDS.add(FEATURE, KINDS, order=70)

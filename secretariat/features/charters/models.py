@@ -15,8 +15,10 @@ from secretariat.db.personal_data import (
     ownerless_tables,
     pseudonym_column,
 )
+from secretariat.features.charters import FEATURE
 from secretariat.features.charters.rules import CharterKind, SigningMethod
 from secretariat.features.members.models import DELETE_WITH_PARTY
+from secretariat.hookspecs.people import PERSONAL_DATA
 
 
 class Charter(Record):
@@ -105,3 +107,4 @@ PERSONAL_DATA_SPECS = (
         file=CharterSignature.digest,
     ),
 )
+PERSONAL_DATA.add(FEATURE, PERSONAL_DATA_SPECS)

@@ -6,10 +6,11 @@ from collections.abc import Iterator
 
 from secretariat.core.i18n import N_, ngettext
 from secretariat.core.text_normalization import name_key
+from secretariat.features.charters import FEATURE
 from secretariat.features.charters.queries import load_charter_detail, load_charters, load_signatory_organisations
 from secretariat.features.charters.routes import ChartersRoute
 from secretariat.features.ledger.rules.periods import AccountingPeriod
-from secretariat.features.reports.hookspecs import ChapterSource, ReportContribution
+from secretariat.features.reports.hookspecs import REPORT_FIGURES, ChapterSource, ReportContribution
 from secretariat.features.reports.queries.figure_builders import (
     CountedFigure,
     ReportContext,
@@ -55,3 +56,4 @@ REPORT_CONTRIBUTION = ReportContribution(
     links={"pledge": (N_("See the signatories"), ChartersRoute)},
     chapters=(ChapterSource("charters", N_("Charters and manifestos"), list_charters, order=50),),
 )
+REPORT_FIGURES.add(FEATURE, REPORT_CONTRIBUTION, order=20)

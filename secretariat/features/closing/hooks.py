@@ -2,32 +2,14 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable
-from types import ModuleType
 from typing import TYPE_CHECKING
 
 from secretariat.features.closing import FEATURE
 from secretariat.hookspecs.cli import CLI_COMMANDS, CliCommands, Subparsers
-from secretariat.hookspecs.database import COMMIT_VALIDATORS, MODELS
-from secretariat.hookspecs.people import PERSONAL_DATA
+from secretariat.hookspecs.database import COMMIT_VALIDATORS
 
 if TYPE_CHECKING:
-    from secretariat.db.personal_data import PersonalDataSpec
     from secretariat.db.unit_of_work import WriteUnit
-
-
-@MODELS.implement(FEATURE)
-def _import_models() -> list[ModuleType]:
-    from secretariat.features.closing import models
-
-    return [models]
-
-
-@PERSONAL_DATA.implement(FEATURE, order=60)
-def _declare_personal_data() -> Iterable[PersonalDataSpec]:
-    from secretariat.features.closing.models import PERSONAL_DATA_SPECS
-
-    return PERSONAL_DATA_SPECS
 
 
 @COMMIT_VALIDATORS.implement(FEATURE)

@@ -13,7 +13,9 @@ from secretariat.db.personal_data import (
     PersonalDataSpec,
     ownerless_tables,
 )
+from secretariat.features.closing import FEATURE
 from secretariat.features.closing.rules.chart_of_accounts import LedgerAccount
+from secretariat.hookspecs.people import PERSONAL_DATA
 
 
 class AccountNumber(Record):
@@ -57,3 +59,4 @@ PERSONAL_DATA_SPECS = (
     ),
     *ownerless_tables(N_("Dues"), AccountNumber),
 )
+PERSONAL_DATA.add(FEATURE, PERSONAL_DATA_SPECS, order=60)

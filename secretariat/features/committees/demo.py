@@ -10,12 +10,15 @@ from typing import TYPE_CHECKING, Any
 
 from secretariat.application import Application
 from secretariat.demo.association_profiles import BOARD_RESERVE_COUNT, DemoProfile
+from secretariat.demo.context import DemoContext
 from secretariat.demo.sample_names import FIRST_NAMES
+from secretariat.features.committees import FEATURE
 from secretariat.features.committees.commands import EndMandate, SaveCommittee, SaveMandate
 from secretariat.features.committees.rows import CommitteePersonChoice
 from secretariat.features.committees.rules import CommitteeKind, MandateFunction, MandateOrigin, SignaturePower
 from secretariat.features.events.rules.events import EventKind
 from secretariat.features.members.rules.members import State
+from secretariat.hookspecs.demo import DEMO_STEPS
 
 if TYPE_CHECKING:
     from secretariat.application import Application
@@ -288,3 +291,19 @@ def assign_events_to_committees(app: Application, committee_ids: Mapping[Committ
     ):
         if ids := [row.id for row in rows if row.kind is kind]:
             app.events.assign_events_to_committee(ids, committee_ids[committee_kind])
+
+
+@DEMO_STEPS.implement(FEATURE, order=40)
+def _create_demo_committees(demo: DemoContext) -> None:
+    people = [person for person in demo.app.committees.person_choices()[:4000] if person.organisation_id is not None]
+    demo.random.shuffle(people)
+    demo.people = people
+    demo.board = create_demo_committees(
+        demo.app, demo.profile, *choose_board(demo.app, demo.profile, people, demo.today)
+    )
+    demo.commission = [demo.board.people[seat] for seat in COMMISSION_SEATS]
+
+
+@DEMO_STEPS.implement(FEATURE, order=51)
+def _assign_demo_events(demo: DemoContext) -> None:
+    assign_events_to_committees(demo.app, demo.board.committees, demo.today)

@@ -14,8 +14,10 @@ from secretariat.db.personal_data import (
     kept_column,
     ownerless_tables,
 )
+from secretariat.features.committees import FEATURE
 from secretariat.features.committees.rules import CommitteeKind, MandateFunction, MandateOrigin, SignaturePower
 from secretariat.features.members.models import FOLLOWS_MERGE
+from secretariat.hookspecs.people import PERSONAL_DATA
 
 
 class Committee(Record):
@@ -87,3 +89,4 @@ PERSONAL_DATA_SPECS = (
     ),
     *ownerless_tables(N_("Settings"), Committee, Declaration),
 )
+PERSONAL_DATA.add(FEATURE, PERSONAL_DATA_SPECS, order=30)

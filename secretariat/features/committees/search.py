@@ -12,15 +12,18 @@ from secretariat.core.i18n import _
 from secretariat.core.routes import (
     CommitteesRoute,
 )
+from secretariat.features.committees import FEATURE
 from secretariat.features.committees.models import Committee
 from secretariat.features.committees.rules import JOINABLE_KINDS
 from secretariat.hookspecs.search import (
+    SEARCH_SOURCES,
     SearchEntry,
     SearchEntrySource,
     SearchGroup,
 )
 
 
+@SEARCH_SOURCES.implement(FEATURE, order=25)
 def iter_committee_entries(session: Session, _now: datetime, _today: date) -> Iterator[SearchEntry]:
     """Yield search entries for the governing bodies."""
     for name, kind in session.execute(select(Committee.name, Committee.kind)):

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Sequence
-from datetime import date
+from datetime import date, datetime
 from typing import TYPE_CHECKING
 
 from secretariat.core.i18n import _, ngettext, pgettext
@@ -16,6 +16,7 @@ from secretariat.core.locale_formatting import (
 )
 from secretariat.core.routes import DuesRoute, NewPaymentRoute, Route
 from secretariat.features.association.rules import MembershipPeriod
+from secretariat.features.dues import FEATURE
 from secretariat.features.dues.routes import (
     CallMissingDuesRoute,
     CollectReceivableRoute,
@@ -41,8 +42,11 @@ from secretariat.features.dues.text.dues_phrases import format_held_cheque, form
 from secretariat.features.ledger.rules.kinds import ZERO
 from secretariat.features.mail.rows import MailingRow
 from secretariat.hookspecs.dashboard import (
+    KEY_FIGURES,
+    TODO_ITEMS,
     ChartShare,
     KeyFigure,
+    KeyFigureSource,
     ShareChart,
     TodoItem,
     Urgency,
@@ -413,3 +417,31 @@ def build_dues_figure(totals: SeasonTotals, *, has_calls: bool) -> KeyFigure:
         chart=ShareChart(shares=shares, description=join_details(sentence, left)),
         route=DuesRoute(),
     )
+
+
+@TODO_ITEMS.implement(FEATURE, order=20)
+def _load_debt_todos(app: Application, now: datetime) -> Iterable[TodoItem]:
+    debts = app.dues.debts_detail(now.date())
+    return (*iter_debt_todos(debts), *iter_other_debt_todos(debts, has_list=app.member_kind.has_organisations))
+
+
+@TODO_ITEMS.implement(FEATURE, order=21)
+def _load_campaign_todos(app: Application, now: datetime) -> Iterable[TodoItem]:
+    return load_campaign_todos(app, now.date())
+
+
+@TODO_ITEMS.implement(FEATURE, order=21)
+def _load_newcomer_todos(app: Application, _now: datetime) -> Iterable[TodoItem]:
+    return iter_newcomer_call_todos(app)
+
+
+@TODO_ITEMS.implement(FEATURE, order=23)
+def _load_cheque_todos(app: Application, now: datetime) -> Iterable[TodoItem]:
+    return iter_cheque_todos(app.dues.undeposited_cheques(), now.date())
+
+
+def _load_dues_figure(app: Application, _now: datetime) -> KeyFigure:
+    return build_dues_figure(app.dues.season_totals(), has_calls=app.member_kind.has_organisations)
+
+
+KEY_FIGURES.add(FEATURE, KeyFigureSource("dues", _load_dues_figure), order=20)

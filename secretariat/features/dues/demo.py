@@ -10,10 +10,13 @@ from random import Random
 from typing import TYPE_CHECKING, Any
 
 from secretariat.application import Application
+from secretariat.demo.context import DemoContext
+from secretariat.features.dues import FEATURE
 from secretariat.features.dues.commands import CallDues, CallMissingDues, RecordPayment, SaveScale
 from secretariat.features.dues.rules.scale_brackets import ScaleLineRow
 from secretariat.features.dues.rules.settlement import Prorata
 from secretariat.features.ledger.rules.kinds import PaymentMethod
+from secretariat.hookspecs.demo import DEMO_STEPS
 
 if TYPE_CHECKING:
     from secretariat.core.progress import Progress
@@ -119,3 +122,9 @@ def _generate_payments(random: Random, row: Any, year: int, today: date, called_
             allocation={row.id: amount},
         )
     ]
+
+
+@DEMO_STEPS.implement(FEATURE, order=30)
+def _create_demo_dues(demo: DemoContext) -> None:
+    scale_id = create_demo_scale(demo.app, demo.profile, demo.categories, demo.today)
+    create_demo_dues(demo.app, demo.random, demo.profile, scale_id, demo.today, demo.progress)

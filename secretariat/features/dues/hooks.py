@@ -2,9 +2,8 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator, Mapping, Sequence
-from datetime import date, datetime
-from types import ModuleType
+from collections.abc import Iterator, Mapping, Sequence
+from datetime import date
 from typing import TYPE_CHECKING
 
 from secretariat.core.i18n import N_
@@ -29,17 +28,13 @@ from secretariat.features.dues.routes import (
     SendRenewalLettersRoute,
 )
 from secretariat.features.mail.composer_hookspecs import COMPOSER_LETTERS
-from secretariat.features.mail.hookspecs import MAILING_KINDS, MAILING_TOPICS, MailingKind, MailingTopic
+from secretariat.features.mail.hookspecs import MAILING_TOPICS, MailingTopic
 from secretariat.features.mail.routes import ComposerRoute
 from secretariat.features.member_import.hookspecs import LISTED_PAYMENTS, ListedPayments
 from secretariat.features.members.hookspecs import BEFORE_DELETION, LATER_JOINERS, SEASON_ENROLMENTS, WRITE_OFF_DEBTS
 from secretariat.hookspecs.cli import CLI_COMMANDS, CliCommands, Subparsers
-from secretariat.hookspecs.dashboard import KEY_FIGURES, TODO_ITEMS, KeyFigure, KeyFigureSource, TodoItem
-from secretariat.hookspecs.database import BEFORE_COMMIT, COMMIT_VALIDATORS, MODELS, NOTICES, UNDO_HANDLERS
-from secretariat.hookspecs.demo import DEMO_STEPS
+from secretariat.hookspecs.database import BEFORE_COMMIT, COMMIT_VALIDATORS, NOTICES, UNDO_HANDLERS
 from secretariat.hookspecs.palette import PALETTE_COMMANDS, PALETTE_DETAILS, PaletteCommand
-from secretariat.hookspecs.people import PERSONAL_DATA
-from secretariat.hookspecs.search import SEARCH_SOURCES, SearchEntry
 from secretariat.hookspecs.window import PAGES, PageSpec, Tab
 
 if TYPE_CHECKING:
@@ -48,28 +43,12 @@ if TYPE_CHECKING:
     from sqlalchemy.orm import Session
 
     from secretariat.application import Application
-    from secretariat.db.personal_data import PersonalDataSpec
     from secretariat.db.undo import UndoHandler
     from secretariat.db.unit_of_work import WriteUnit
-    from secretariat.demo.context import DemoContext
     from secretariat.features.mail.correspondence import Correspondence
     from secretariat.features.member_import.hookspecs import ListedDuesSource
     from secretariat.ui.context import UiContext
     from secretariat.ui.page_base import Page
-
-
-@MODELS.implement(FEATURE)
-def _import_models() -> list[ModuleType]:
-    from secretariat.features.dues import models
-
-    return [models]
-
-
-@PERSONAL_DATA.implement(FEATURE, order=50)
-def _declare_personal_data() -> Iterable[PersonalDataSpec]:
-    from secretariat.features.dues.models import PERSONAL_DATA_SPECS
-
-    return PERSONAL_DATA_SPECS
 
 
 @BEFORE_COMMIT.implement(FEATURE, order=20)
@@ -168,14 +147,6 @@ CLI_COMMANDS.add(
 )
 
 
-@DEMO_STEPS.implement(FEATURE, order=30)
-def _create_demo_dues(demo: DemoContext) -> None:
-    from secretariat.features.dues.demo import create_demo_dues, create_demo_scale
-
-    scale_id = create_demo_scale(demo.app, demo.profile, demo.categories, demo.today)
-    create_demo_dues(demo.app, demo.random, demo.profile, scale_id, demo.today, demo.progress)
-
-
 def _load_page() -> Callable[[UiContext], Page]:
     from secretariat.features.dues.ui.page import DuesPage
 
@@ -208,51 +179,6 @@ PAGES.add(
 PAGES.add(
     FEATURE, PageSpec(key="scale", tab=Tab.DUES, label=N_("Fees"), routes=(DuesScalesRoute,), load=_load_page), order=40
 )
-
-
-@TODO_ITEMS.implement(FEATURE, order=20)
-def _load_debt_todos(app: Application, now: datetime) -> Iterable[TodoItem]:
-    from secretariat.features.dues.dashboard import iter_debt_todos, iter_other_debt_todos
-
-    debts = app.dues.debts_detail(now.date())
-    return (*iter_debt_todos(debts), *iter_other_debt_todos(debts, has_list=app.member_kind.has_organisations))
-
-
-@TODO_ITEMS.implement(FEATURE, order=21)
-def _load_campaign_todos(app: Application, now: datetime) -> Iterable[TodoItem]:
-    from secretariat.features.dues.dashboard import load_campaign_todos
-
-    return load_campaign_todos(app, now.date())
-
-
-@TODO_ITEMS.implement(FEATURE, order=21)
-def _load_newcomer_todos(app: Application, _now: datetime) -> Iterable[TodoItem]:
-    from secretariat.features.dues.dashboard import iter_newcomer_call_todos
-
-    return iter_newcomer_call_todos(app)
-
-
-@TODO_ITEMS.implement(FEATURE, order=23)
-def _load_cheque_todos(app: Application, now: datetime) -> Iterable[TodoItem]:
-    from secretariat.features.dues.dashboard import iter_cheque_todos
-
-    return iter_cheque_todos(app.dues.undeposited_cheques(), now.date())
-
-
-def _load_dues_figure(app: Application, _now: datetime) -> KeyFigure:
-    from secretariat.features.dues.dashboard import build_dues_figure
-
-    return build_dues_figure(app.dues.season_totals(), has_calls=app.member_kind.has_organisations)
-
-
-KEY_FIGURES.add(FEATURE, KeyFigureSource("dues", _load_dues_figure), order=20)
-
-
-@MAILING_KINDS.implement(FEATURE, order=20)
-def _list_mailing_kinds() -> Sequence[MailingKind]:
-    from secretariat.features.dues.mailing_kinds import KINDS
-
-    return KINDS
 
 
 @COMPOSER_LETTERS.implement(FEATURE)
@@ -353,20 +279,6 @@ def _list_palette_commands() -> list[PaletteCommand]:
             needs_organisations=True,
         ),
     ]
-
-
-@SEARCH_SOURCES.implement(FEATURE, order=80)
-def _iter_payment_entries(session: Session, now: datetime, today: date) -> Iterable[SearchEntry]:
-    from secretariat.features.dues.search import iter_payment_entries
-
-    return iter_payment_entries(session, now, today)
-
-
-@SEARCH_SOURCES.implement(FEATURE, order=82)
-def _iter_due_entries(session: Session, now: datetime, today: date) -> Iterable[SearchEntry]:
-    from secretariat.features.dues.search import iter_due_entries
-
-    return iter_due_entries(session, now, today)
 
 
 @PALETTE_DETAILS.implement(FEATURE)

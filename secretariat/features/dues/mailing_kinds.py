@@ -8,6 +8,7 @@ from typing import TYPE_CHECKING
 
 from secretariat.core.i18n import N_
 from secretariat.core.routes import Route
+from secretariat.features.dues import FEATURE
 from secretariat.features.dues.queries.stale_letters import (
     has_cancelled_invoice,
     has_debt_changed,
@@ -32,7 +33,7 @@ from secretariat.features.dues.text.letter_template_types import (
 )
 from secretariat.features.mail.composer_hookspecs import MAX_SAMPLE_RECIPIENTS, LetterTemplate
 from secretariat.features.mail.correspondence import Correspondence
-from secretariat.features.mail.hookspecs import MailingKind, StaleChecks
+from secretariat.features.mail.hookspecs import MAILING_KINDS, MailingKind, StaleChecks
 from secretariat.features.mail.rules.message_states import COPY_MAILING_KIND, StaleReason
 from secretariat.features.mail.stale_mail import MEMBERS_ONLY
 from secretariat.features.mail.text.template_engine import MergeField, MergeFieldOrigin, TemplateType
@@ -86,3 +87,4 @@ KINDS = (
     _declare(template=CERTIFICATE, stale_checks=_PAYMENT_CHECKS),
     MailingKind(name=COPY_MAILING_KIND, stale_checks={has_cancelled_invoice: StaleReason.OWED}),
 )
+MAILING_KINDS.add(FEATURE, KINDS, order=20)

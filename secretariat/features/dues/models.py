@@ -16,6 +16,7 @@ from secretariat.db.personal_data import (
     kept_column,
     ownerless_tables,
 )
+from secretariat.features.dues import FEATURE
 from secretariat.features.dues.rules.reductions import ReductionKind
 from secretariat.features.dues.rules.settlement import DuesOrigin, Prorata
 from secretariat.features.ledger.models import Receivable
@@ -23,6 +24,7 @@ from secretariat.features.ledger.rules.kinds import ZERO, PaymentMethod, Receiva
 from secretariat.features.mail.models import Message
 from secretariat.features.members.models import FOLLOWS_MERGE, MERGED_BY_OWN_RULE, Membership, MembershipState
 from secretariat.features.members.rules.discounts import Discount
+from secretariat.hookspecs.people import PERSONAL_DATA
 
 LIST_OPERATION_PREFIX = "list:"
 """Start of an imported payment's key, « list:2026:… », by which the next import knows it, credit included."""
@@ -258,3 +260,4 @@ PERSONAL_DATA_SPECS = (
     ),
     *ownerless_tables(N_("Dues"), Scale, ScaleLine, ScaleReduction, ActivityPrice, Campaign, OrderRefund),
 )
+PERSONAL_DATA.add(FEATURE, PERSONAL_DATA_SPECS, order=50)

@@ -18,6 +18,7 @@ from secretariat.core.locale_formatting import (
 )
 from secretariat.core.routes import Route
 from secretariat.features.association.queries import load_currency
+from secretariat.features.dues import FEATURE
 from secretariat.features.dues.models import Due
 from secretariat.features.dues.routes import LateDuesRoute, MemberDuesRoute, PaymentRoute, SendRemindersRoute
 from secretariat.features.dues.rows.debts import DebtRow, count_owing_members
@@ -29,6 +30,7 @@ from secretariat.features.members.models import (
     Party,
 )
 from secretariat.hookspecs.search import (
+    SEARCH_SOURCES,
     SearchEntry,
     SearchEntrySource,
     SearchGroup,
@@ -40,6 +42,7 @@ if TYPE_CHECKING:
 _SEARCHED_DUES_AGE = timedelta(days=3 * 365)  # keeps the index of an old, large association small
 
 
+@SEARCH_SOURCES.implement(FEATURE, order=80)
 def iter_payment_entries(session: Session, _now: datetime, _today: date) -> Iterator[SearchEntry]:
     """Yield a search entry per payment, found by its amount, its number, or its kind and its payer's name."""
     query = select(
@@ -81,6 +84,7 @@ def iter_payment_entries(session: Session, _now: datetime, _today: date) -> Iter
         )
 
 
+@SEARCH_SOURCES.implement(FEATURE, order=82)
 def iter_due_entries(session: Session, _now: datetime, today: date) -> Iterator[SearchEntry]:
     """Yield a search entry per recent due, found by its reference, its amount, or its kind and a name."""
     query = select(Due.party_id, Party.name, Due.reference, Due.amount, Due.called_on).join(

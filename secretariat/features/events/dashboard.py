@@ -3,9 +3,10 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator
-from datetime import date, timedelta
+from datetime import date, datetime, timedelta
 from itertools import groupby
 
+from secretariat.application import Application
 from secretariat.core import locale_formatting
 from secretariat.core.date_parsing import add_months
 from secretariat.core.i18n import _, ngettext
@@ -15,11 +16,16 @@ from secretariat.core.routes import (
     EventsRoute,
 )
 from secretariat.features.association.rules import MembershipPeriod
+from secretariat.features.events import FEATURE
 from secretariat.features.events.rows.events import EventRow, RegistrationBalanceRow
 from secretariat.features.events.rules.events import EventMode, EventStatus
 from secretariat.features.events.rules.tickets import ZERO
 from secretariat.hookspecs.dashboard import (
+    KEY_FIGURES,
+    TODO_ITEMS,
+    UPCOMING_DATES,
     KeyFigure,
+    KeyFigureSource,
     MonthChart,
     TodoItem,
     UpcomingDate,
@@ -154,3 +160,29 @@ def build_events_figure(events: Iterable[EventRow], today: date, year: Membershi
         ),
         route=EventsRoute(),
     )
+
+
+@TODO_ITEMS.implement(FEATURE, order=24)
+def _load_refund_todos(app: Application, now: datetime) -> Iterable[TodoItem]:
+    return iter_refund_todos(app.tickets.refunds_due(), now.date())
+
+
+@TODO_ITEMS.implement(FEATURE, order=40)
+def _load_event_todos(app: Application, now: datetime) -> Iterable[TodoItem]:
+    today = now.date()
+    return iter_event_todos(app.events.rows(today, today + timedelta(weeks=1)), today)
+
+
+@UPCOMING_DATES.implement(FEATURE, order=20)
+def _load_event_dates(app: Application, now: datetime) -> Iterable[UpcomingDate]:
+    today = now.date()
+    last_on = app.association.period(today + timedelta(days=31)).ends_on  # next year's too in the last month
+    return iter_event_dates(app.events.rows(today, last_on), today)
+
+
+def _load_events_figure(app: Application, now: datetime) -> KeyFigure:
+    year = app.association.period(now.date())
+    return build_events_figure(app.events.year_rows(year.year), now.date(), year)
+
+
+KEY_FIGURES.add(FEATURE, KeyFigureSource("events", _load_events_figure, needs_organisations=True), order=30)

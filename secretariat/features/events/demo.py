@@ -15,9 +15,11 @@ from secretariat.core.field_copying import copy_fields
 from secretariat.demo.association_profiles import METROPOLE, DemoProfile
 from secretariat.demo.context import DemoContext
 from secretariat.demo.schedule import SERIES, DemoEventSeries, compute_report_year, is_year_end_break, schedule_events
+from secretariat.features.events import FEATURE
 from secretariat.features.events.commands.events import BulkEvent, BulkRegistration, EventFields
 from secretariat.features.events.rules.events import CHARGED_STATES, EventKind, EventMode, EventState, RegistrationState
 from secretariat.features.members.commands import NewMemberData
+from secretariat.hookspecs.demo import DEMO_STEPS
 
 _LOOKAHEAD = timedelta(days=50)
 _GUEST_PRICES = {"breakfast": 15, "afterwork": 10, "workshop": 45}
@@ -310,3 +312,8 @@ def create_demo_events(demo: DemoContext) -> dict[int, BulkEvent]:
     saved = dict(zip(demo.app.events.add_events_in_bulk(events), events, strict=True))
     record_last_training_attendance(demo.app, today)
     return saved
+
+
+@DEMO_STEPS.implement(FEATURE, order=50)
+def _create_demo_events(demo: DemoContext) -> None:
+    demo.events = create_demo_events(demo)

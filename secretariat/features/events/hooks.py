@@ -3,8 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Mapping, Sequence
-from datetime import date, datetime, timedelta
-from types import ModuleType
 from typing import TYPE_CHECKING
 
 from secretariat.core.i18n import N_, ngettext
@@ -18,24 +16,12 @@ from secretariat.features.events.routes import (
     WriteToParticipantsRoute,
 )
 from secretariat.features.mail.composer_hookspecs import COMPOSER_LETTERS
-from secretariat.features.mail.hookspecs import MAILING_KINDS, MAILING_TOPICS, MailingKind, MailingTopic
+from secretariat.features.mail.hookspecs import MAILING_TOPICS, MailingTopic
 from secretariat.features.mail.routes import ComposerRoute
 from secretariat.features.member_import.hookspecs import TICKET_LIST_CHECKS
 from secretariat.hookspecs.cli import CLI_COMMANDS, CliCommands, Subparsers
-from secretariat.hookspecs.dashboard import (
-    KEY_FIGURES,
-    TODO_ITEMS,
-    UPCOMING_DATES,
-    KeyFigure,
-    KeyFigureSource,
-    TodoItem,
-    UpcomingDate,
-)
-from secretariat.hookspecs.database import BEFORE_COMMIT, MODELS, NOTICES
-from secretariat.hookspecs.demo import DEMO_STEPS
+from secretariat.hookspecs.database import BEFORE_COMMIT, NOTICES
 from secretariat.hookspecs.palette import PALETTE_COMMANDS, PALETTE_SUGGESTIONS, PaletteCommand, PaletteSuggestion
-from secretariat.hookspecs.people import PERSONAL_DATA
-from secretariat.hookspecs.search import SEARCH_SOURCES, SearchEntry
 from secretariat.hookspecs.window import PAGES, SETTINGS_SECTIONS, TICKET_FILE_DIALOGS, PageSpec, SectionSpec, Tab
 
 if TYPE_CHECKING:
@@ -46,28 +32,12 @@ if TYPE_CHECKING:
     from sqlalchemy.orm import Session
 
     from secretariat.application import Application
-    from secretariat.db.personal_data import PersonalDataSpec
     from secretariat.db.unit_of_work import WriteUnit
-    from secretariat.demo.context import DemoContext
     from secretariat.features.mail.correspondence import Correspondence
     from secretariat.features.mail.rows import MailingRow
     from secretariat.ui.context import UiContext
     from secretariat.ui.kit.settings_section import SettingsSection
     from secretariat.ui.page_base import Page
-
-
-@MODELS.implement(FEATURE)
-def _import_models() -> list[ModuleType]:
-    from secretariat.features.events import models
-
-    return [models]
-
-
-@PERSONAL_DATA.implement(FEATURE, order=40)
-def _declare_personal_data() -> Iterable[PersonalDataSpec]:
-    from secretariat.features.events.models import PERSONAL_DATA_SPECS
-
-    return PERSONAL_DATA_SPECS
 
 
 @BEFORE_COMMIT.implement(FEATURE, order=30)
@@ -98,13 +68,6 @@ def _add_commands(commands: Subparsers) -> None:
 
 
 CLI_COMMANDS.add(FEATURE, CliCommands(("events", "badges", "certificates"), _add_commands), order=30)
-
-
-@DEMO_STEPS.implement(FEATURE, order=50)
-def _create_demo_events(demo: DemoContext) -> None:
-    from secretariat.features.events.demo import create_demo_events
-
-    demo.events = create_demo_events(demo)
 
 
 def _load_page() -> Callable[[UiContext], Page]:
@@ -140,52 +103,11 @@ SETTINGS_SECTIONS.add(
 )
 
 
-@TODO_ITEMS.implement(FEATURE, order=24)
-def _load_refund_todos(app: Application, now: datetime) -> Iterable[TodoItem]:
-    from secretariat.features.events.dashboard import iter_refund_todos
-
-    return iter_refund_todos(app.tickets.refunds_due(), now.date())
-
-
-@TODO_ITEMS.implement(FEATURE, order=40)
-def _load_event_todos(app: Application, now: datetime) -> Iterable[TodoItem]:
-    from secretariat.features.events.dashboard import iter_event_todos
-
-    today = now.date()
-    return iter_event_todos(app.events.rows(today, today + timedelta(weeks=1)), today)
-
-
-@UPCOMING_DATES.implement(FEATURE, order=20)
-def _load_event_dates(app: Application, now: datetime) -> Iterable[UpcomingDate]:
-    from secretariat.features.events.dashboard import iter_event_dates
-
-    today = now.date()
-    last_on = app.association.period(today + timedelta(days=31)).ends_on  # next year's too in the last month
-    return iter_event_dates(app.events.rows(today, last_on), today)
-
-
-def _load_events_figure(app: Application, now: datetime) -> KeyFigure:
-    from secretariat.features.events.dashboard import build_events_figure
-
-    year = app.association.period(now.date())
-    return build_events_figure(app.events.year_rows(year.year), now.date(), year)
-
-
-KEY_FIGURES.add(FEATURE, KeyFigureSource("events", _load_events_figure, needs_organisations=True), order=30)
-
-
 @DEBTOR_EMAILS.implement(FEATURE)
 def _load_guest_emails(session: Session) -> dict[int, str]:
     from secretariat.features.events.queries.letter_recipients import load_guest_emails
 
     return load_guest_emails(session)
-
-
-@MAILING_KINDS.implement(FEATURE, order=30)
-def _list_mailing_kinds() -> Sequence[MailingKind]:
-    from secretariat.features.events.mailing_kinds import KINDS
-
-    return KINDS
 
 
 @COMPOSER_LETTERS.implement(FEATURE)
@@ -288,27 +210,6 @@ def _list_palette_commands() -> list[PaletteCommand]:
             route=EventSettingsRoute(),
         ),
     ]
-
-
-@SEARCH_SOURCES.implement(FEATURE, order=35)
-def _iter_event_entries(session: Session, now: datetime, today: date) -> Iterable[SearchEntry]:
-    from secretariat.features.events.search import iter_event_entries
-
-    return iter_event_entries(session, now, today)
-
-
-@SEARCH_SOURCES.implement(FEATURE, order=50)
-def _iter_remark_entries(session: Session, now: datetime, today: date) -> Iterable[SearchEntry]:
-    from secretariat.features.events.search import iter_remark_entries
-
-    return iter_remark_entries(session, now, today)
-
-
-@SEARCH_SOURCES.implement(FEATURE, order=55)
-def _iter_guest_entries(session: Session, now: datetime, today: date) -> Iterable[SearchEntry]:
-    from secretariat.features.events.search import iter_guest_entries
-
-    return iter_guest_entries(session, now, today)
 
 
 @PALETTE_SUGGESTIONS.implement(FEATURE, order=20)

@@ -8,11 +8,12 @@ from typing import TYPE_CHECKING
 
 from secretariat.core.i18n import N_
 from secretariat.core.routes import EventRoute, Route
+from secretariat.features.events import FEATURE
 from secretariat.features.events.letter_templates import CHANGE, INVITATION, REGISTRATION, REMINDER, THANKS
 from secretariat.features.events.service.event_mailings import is_event_message_stale, is_registration_cancelled
 from secretariat.features.mail.composer_hookspecs import MAX_SAMPLE_RECORDS, LetterTemplate
 from secretariat.features.mail.correspondence import Correspondence
-from secretariat.features.mail.hookspecs import StaleChecks
+from secretariat.features.mail.hookspecs import MAILING_KINDS, StaleChecks
 from secretariat.features.mail.rules.message_states import StaleReason
 from secretariat.features.mail.stale_mail import MEMBERS_ONLY
 from secretariat.features.mail.text.template_engine import MergeField, MergeFieldOrigin, TemplateType
@@ -43,3 +44,4 @@ KINDS = (
     _declare(template=CHANGE, stale_checks=_EVENT_CHECKS),
     _declare(template=THANKS),
 )
+MAILING_KINDS.add(FEATURE, KINDS, order=30)

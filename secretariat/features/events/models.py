@@ -18,6 +18,7 @@ from secretariat.db.personal_data import (
     ownerless_tables,
     pseudonym_column,
 )
+from secretariat.features.events import FEATURE
 from secretariat.features.events.rules.events import EventGroup, EventKind, EventMode, EventState, RegistrationState
 from secretariat.features.events.rules.tickets import RegistrationChannel
 from secretariat.features.ledger.models import (
@@ -29,6 +30,7 @@ from secretariat.features.ledger.models import (
     Split,
 )
 from secretariat.features.members.models import FOLLOWS_MERGE
+from secretariat.hookspecs.people import PERSONAL_DATA
 
 # What is owed for the places, its credit notes, and how money already received is shared; never a payment.
 _TICKET_DEBTS = (Receivable, ReceivableAdjustment, Invoice, InvoiceItem, Reallocation, Split)
@@ -191,3 +193,4 @@ PERSONAL_DATA_SPECS = (
     ),
     *ownerless_tables(N_("Events"), Event, CustomEventKind, EventOption, HalfDay),
 )
+PERSONAL_DATA.add(FEATURE, PERSONAL_DATA_SPECS, order=40)

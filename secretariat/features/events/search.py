@@ -18,12 +18,20 @@ from secretariat.core.locale_formatting import (
 )
 from secretariat.core.routes import EventRoute
 from secretariat.features.association.queries import load_time_zone
+from secretariat.features.events import FEATURE
 from secretariat.features.events.letter_templates import REMINDER
 from secretariat.features.events.models import CustomEventKind, Event, Registration
 from secretariat.features.events.routes import WriteToParticipantsRoute
 from secretariat.features.events.rules.events import NOT_COUNTED, RegistrationState
 from secretariat.hookspecs.palette import PaletteSuggestion
-from secretariat.hookspecs.search import SearchEntry, SearchEntrySource, SearchGroup, SearchRank, build_note_entry
+from secretariat.hookspecs.search import (
+    SEARCH_SOURCES,
+    SearchEntry,
+    SearchEntrySource,
+    SearchGroup,
+    SearchRank,
+    build_note_entry,
+)
 
 if TYPE_CHECKING:
     from secretariat.application import Application
@@ -32,6 +40,7 @@ if TYPE_CHECKING:
 _SOON = timedelta(days=30)
 
 
+@SEARCH_SOURCES.implement(FEATURE, order=35)
 def iter_event_entries(session: Session, _now: datetime, _today: date) -> Iterator[SearchEntry]:
     """Yield a search entry for each event, with its venue and description."""
     query = select(
@@ -64,6 +73,7 @@ def iter_event_entries(session: Session, _now: datetime, _today: date) -> Iterat
         )
 
 
+@SEARCH_SOURCES.implement(FEATURE, order=55)
 def iter_guest_entries(session: Session, _now: datetime, _today: date) -> Iterator[SearchEntry]:
     """Yield a search entry for each guest without a record, leading to their latest event."""
     zone = ZoneInfo(load_time_zone(session))
@@ -97,6 +107,7 @@ def iter_guest_entries(session: Session, _now: datetime, _today: date) -> Iterat
         )
 
 
+@SEARCH_SOURCES.implement(FEATURE, order=50)
 def iter_remark_entries(session: Session, _now: datetime, _today: date) -> Iterator[SearchEntry]:
     """Yield a search entry for each remark on a registration."""
     zone = ZoneInfo(load_time_zone(session))

@@ -3,8 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Mapping, Sequence
-from datetime import date, datetime
-from types import ModuleType
 from typing import TYPE_CHECKING
 
 from secretariat.core.i18n import N_, ngettext
@@ -12,46 +10,26 @@ from secretariat.core.routes import Route
 from secretariat.features.gifts import FEATURE
 from secretariat.features.gifts.routes import GiftsRoute, NewGiftRoute, SendTaxReceiptsRoute, TaxReceiptsRoute
 from secretariat.features.mail.composer_hookspecs import COMPOSER_LETTERS
-from secretariat.features.mail.hookspecs import MAILING_KINDS, MailingKind
 from secretariat.features.mail.routes import ComposerRoute
 from secretariat.features.members_tab.hookspecs import TIMELINE_ENTRIES
 from secretariat.hookspecs.cli import CLI_COMMANDS, CliCommands, Subparsers
-from secretariat.hookspecs.dashboard import TODO_ITEMS, TodoItem
-from secretariat.hookspecs.database import COMMIT_VALIDATORS, MODELS, NOTICES, UNDO_HANDLERS
-from secretariat.hookspecs.demo import DEMO_STEPS
+from secretariat.hookspecs.database import COMMIT_VALIDATORS, NOTICES, UNDO_HANDLERS
 from secretariat.hookspecs.members_tab import MEMBER_RECORD_SECTIONS, MemberRecordSection
 from secretariat.hookspecs.palette import PALETTE_COMMANDS, PaletteCommand
-from secretariat.hookspecs.people import EXTERNAL_PEOPLE, MERGE_COUNTERS, PERSONAL_DATA, ExternalPerson, RowCounter
-from secretariat.hookspecs.search import SEARCH_SOURCES, SearchEntry
+from secretariat.hookspecs.people import EXTERNAL_PEOPLE, MERGE_COUNTERS, ExternalPerson, RowCounter
 from secretariat.hookspecs.window import PAGES, PageSpec, Tab
 
 if TYPE_CHECKING:
     from sqlalchemy.orm import Session
 
     from secretariat.application import Application
-    from secretariat.db.personal_data import PersonalDataSpec
     from secretariat.db.undo import UndoHandler
     from secretariat.db.unit_of_work import WriteUnit
-    from secretariat.demo.context import DemoContext
     from secretariat.features.mail.correspondence import Correspondence
     from secretariat.features.members_tab.rows import MemberTimelineEntry
     from secretariat.ui.context import UiContext
     from secretariat.ui.page_base import Page
     from secretariat.ui.widgets.inspector_items import ListEntry
-
-
-@MODELS.implement(FEATURE)
-def _import_models() -> list[ModuleType]:
-    from secretariat.features.gifts import models
-
-    return [models]
-
-
-@PERSONAL_DATA.implement(FEATURE)
-def _declare_personal_data() -> Iterable[PersonalDataSpec]:
-    from secretariat.features.gifts.models import PERSONAL_DATA_SPECS
-
-    return PERSONAL_DATA_SPECS
 
 
 @EXTERNAL_PEOPLE.implement(FEATURE)
@@ -125,27 +103,6 @@ def _load_timeline_entries(session: Session, party_id: int, currency: str) -> It
     return iter_timeline_entries(session, party_id, currency)
 
 
-@SEARCH_SOURCES.implement(FEATURE, order=82)
-def _iter_search_entries(session: Session, _now: datetime, _today: date) -> Iterable[SearchEntry]:
-    from secretariat.features.gifts.summaries import iter_search_entries
-
-    return iter_search_entries(session)
-
-
-@TODO_ITEMS.implement(FEATURE)
-def _list_todo_items(app: Application, _now: datetime) -> Iterable[TodoItem]:
-    from secretariat.features.gifts.service import GiftsService
-
-    return app.service(GiftsService).todo_items()
-
-
-@MAILING_KINDS.implement(FEATURE, order=22)
-def _load_mailing_kinds() -> Iterable[MailingKind]:
-    from secretariat.features.gifts.mailing_kinds import KINDS
-
-    return KINDS
-
-
 @COMPOSER_LETTERS.implement(FEATURE)
 def _load_letters(app: Application, route: ComposerRoute, _added: Mapping[int, str]) -> Correspondence | None:
     if not isinstance(route, SendTaxReceiptsRoute):
@@ -153,12 +110,6 @@ def _load_letters(app: Application, route: ComposerRoute, _added: Mapping[int, s
     from secretariat.features.gifts.service import GiftsService
 
     return app.service(GiftsService).prepare_receipts(route.receipt_ids)
-
-
-@DEMO_STEPS.implement(FEATURE, order=95)
-def _switch_on_in_demo(demo: DemoContext) -> None:
-    if demo.app.member_kind.has_organisations:  # that demonstration shows every feature
-        demo.app.association.set_feature_enabled(FEATURE.name, True)
 
 
 @PALETTE_COMMANDS.implement(FEATURE)

@@ -8,12 +8,14 @@ from typing import TYPE_CHECKING
 from sqlalchemy import select
 
 from secretariat.core.i18n import N_
+from secretariat.features.gifts import FEATURE
 from secretariat.features.gifts.models import TaxReceipt
 from secretariat.features.gifts.queries import load_receipt_rows
 from secretariat.features.gifts.service import GiftsService
 from secretariat.features.gifts.templates import TAX_RECEIPT
 from secretariat.features.mail.composer_hookspecs import LetterTemplate
 from secretariat.features.mail.correspondence import Correspondence
+from secretariat.features.mail.hookspecs import MAILING_KINDS
 from secretariat.features.mail.models import Message
 from secretariat.features.mail.queries import PendingMessage
 from secretariat.features.mail.rules.message_states import StaleReason
@@ -43,3 +45,4 @@ KINDS = (
         stale_checks={_has_void_receipt: StaleReason.TAX_RECEIPT},
     ),
 )
+MAILING_KINDS.add(FEATURE, KINDS, order=22)

@@ -18,9 +18,11 @@ from secretariat.db.personal_data import (
     ownerless_tables,
     pseudonym_column,
 )
+from secretariat.features.gifts import FEATURE
 from secretariat.features.gifts.rules import BeneficiaryQuality
 from secretariat.features.ledger.rules.kinds import PaymentMethod
 from secretariat.features.members.models import FOLLOWS_MERGE
+from secretariat.hookspecs.people import PERSONAL_DATA
 
 
 class TaxEntitlement(Record):
@@ -116,3 +118,4 @@ PERSONAL_DATA_SPECS = (
     ),
     *ownerless_tables(N_("Tax receipts"), TaxEntitlement, TaxReceiptLine),
 )
+PERSONAL_DATA.add(FEATURE, PERSONAL_DATA_SPECS)

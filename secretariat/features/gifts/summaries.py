@@ -1,4 +1,4 @@
-"""Show gifts outside their page: on the home page, in a member's activity and in the global search."""
+"""Show gifts outside their page: on the home page and in a member's activity."""
 
 from __future__ import annotations
 
@@ -18,7 +18,6 @@ from secretariat.features.gifts.routes import TaxReceiptsRoute
 from secretariat.features.gifts.rows import GiftDeclaration, TaxReceiptRow
 from secretariat.features.members_tab.rows import MemberTimelineEntry, MemberTimelineTopic
 from secretariat.hookspecs.dashboard import TodoItem, Urgency
-from secretariat.hookspecs.search import SearchEntry, SearchEntrySource, SearchGroup
 
 _NOTICE = timedelta(days=60)
 
@@ -50,7 +49,7 @@ def format_receipt_state(receipt: TaxReceiptRow) -> str:
 
 def iter_todo_items(session: Session, today: date) -> Iterator[TodoItem]:
     """Yield the receipts to cancel, and last year's declaration from two months before its deadline."""
-    if not (receipts := list(_iter_routed_receipts(session))):
+    if not (receipts := list(iter_routed_receipts(session))):
         return
     for row, route in (pair for pair in receipts if pair[0].must_be_cancelled):
         yield TodoItem(
@@ -83,7 +82,7 @@ def iter_todo_items(session: Session, today: date) -> Iterator[TodoItem]:
 
 def iter_timeline_entries(session: Session, party_id: int, currency: str) -> Iterator[MemberTimelineEntry]:
     """Yield a member's tax receipts as entries of their activity."""
-    for row, route in _iter_routed_receipts(session, party_id):
+    for row, route in iter_routed_receipts(session, party_id):
         detail = join_details(format_money(row.amount, currency), _("cancelled") if row.cancelled_on else "")
         title = join_details(_("Tax receipt"), row.number)
         yield MemberTimelineEntry(
@@ -91,24 +90,8 @@ def iter_timeline_entries(session: Session, party_id: int, currency: str) -> Ite
         )
 
 
-def iter_search_entries(session: Session) -> Iterator[SearchEntry]:
-    """Yield an entry per tax receipt, found by its number or amount."""
-    for row, route in _iter_routed_receipts(session):
-        detail = join_details(row.donor.name, _("Tax receipt"), _("cancelled") if row.cancelled_on else "")
-        yield SearchEntry(
-            SearchGroup.PAYMENTS,
-            route,
-            SearchEntrySource(row.donor.name, join_details(_("Tax receipt"), row.number)),
-            format_money(row.amount, EUR),
-            detail=detail,
-            day=row.issued_on,
-            codes=(row.number,),
-            about=detail,
-            kind=_("Tax receipt"),
-        )
-
-
-def _iter_routed_receipts(session: Session, party_id: int = 0) -> Iterator[tuple[TaxReceiptRow, TaxReceiptsRoute]]:
+def iter_routed_receipts(session: Session, party_id: int = 0) -> Iterator[tuple[TaxReceiptRow, TaxReceiptsRoute]]:
+    """Yield each tax receipt, or those of one party, with the route that opens it."""
     if rows := load_receipt_rows(session, *([TaxReceipt.party_id == party_id] if party_id else [])):
         detail = load_association_detail(session)
         for row in rows:

@@ -6,14 +6,18 @@ A financial report turns red 30 days before its deadline, any other step in its 
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator
-from datetime import date
+from datetime import date, datetime
 
+from secretariat.application import Application
 from secretariat.core.i18n import _
+from secretariat.features.grants import FEATURE
 from secretariat.features.grants import text as grants_text
 from secretariat.features.grants.routes import GrantsRoute
 from secretariat.features.grants.rows import GrantDeadline
 from secretariat.features.grants.rules import DOSSIER_STEPS, NEAR_DAYS, GrantStepKind
+from secretariat.features.grants.service import GrantsService
 from secretariat.hookspecs.dashboard import (
+    TODO_ITEMS,
     TodoItem,
     Urgency,
 )
@@ -43,3 +47,8 @@ def iter_grant_todos(deadlines: Iterable[GrantDeadline], today: date) -> Iterato
             verb=_("Open"),
             route=GrantsRoute(row.id),
         )
+
+
+@TODO_ITEMS.implement(FEATURE, order=25)
+def _load_grant_todos(app: Application, now: datetime) -> Iterable[TodoItem]:
+    return iter_grant_todos(app.service(GrantsService).deadlines(), now.date())

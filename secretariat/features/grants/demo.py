@@ -8,8 +8,10 @@ from typing import Any
 
 from secretariat.application import Application
 from secretariat.demo.association_profiles import DemoProfile
+from secretariat.demo.context import DemoContext
 from secretariat.demo.placeholder_pdf import build_placeholder_pdf
 from secretariat.features.association.rules import Territory
+from secretariat.features.grants import FEATURE
 from secretariat.features.grants.commands import (
     RecordGrantAgreement,
     RecordGrantDecision,
@@ -24,6 +26,7 @@ from secretariat.features.grants.rules import GAP_KEY_PREFIX, GrantDocumentKind,
 from secretariat.features.grants.service import GrantsService
 from secretariat.features.ledger.commands import SaveTransaction, SplitDraft
 from secretariat.features.ledger.rules.kinds import CategoryKey
+from secretariat.hookspecs.demo import DEMO_STEPS
 
 _MAIN = "Animation de la filière"
 _FAIR = "Salon du numérique"
@@ -219,3 +222,8 @@ class _DemoGrantBuilder:
         self._service.attach_contents(
             subsidy_id, step, document_kind, [(f"{title}.pdf", build_placeholder_pdf(self._app, title))]
         )
+
+
+@DEMO_STEPS.implement(FEATURE, order=62)
+def _create_demo_grants(demo: DemoContext) -> None:
+    create_demo_grants(demo.app, demo.profile, demo.today, is_full_demo=demo.is_full)

@@ -15,7 +15,9 @@ from secretariat.db.personal_data import (
     PersonalDataSpec,
     ownerless_tables,
 )
+from secretariat.features.grants import FEATURE
 from secretariat.features.grants.rules import GAP_PERCENT, AidType, GrantDocumentKind, GrantStepKind
+from secretariat.hookspecs.people import PERSONAL_DATA
 
 
 class Funder(Record):
@@ -121,3 +123,4 @@ PERSONAL_DATA_SPECS = (
         file=GrantFile.digest,
     ),
 )
+PERSONAL_DATA.add(FEATURE, PERSONAL_DATA_SPECS)

@@ -13,13 +13,14 @@ from sqlalchemy.orm import Session
 from secretariat.core.i18n import N_, _
 from secretariat.core.locale_formatting import format_list, format_short_money, join_details
 from secretariat.features.association.queries import load_association
+from secretariat.features.grants import FEATURE
 from secretariat.features.grants.models import Grant
 from secretariat.features.grants.queries.book import load_grant_income
 from secretariat.features.grants.queries.grants import load_grants
 from secretariat.features.grants.routes import GrantsRoute
 from secretariat.features.grants.rows import GrantIncomeRow
 from secretariat.features.ledger.rules.periods import AccountingPeriod
-from secretariat.features.reports.hookspecs import ChapterSource, ReportContribution
+from secretariat.features.reports.hookspecs import REPORT_FIGURES, ChapterSource, ReportContribution
 from secretariat.features.reports.queries.counted_records import (
     load_held_events,
     load_membership_periods,
@@ -148,3 +149,4 @@ REPORT_CONTRIBUTION = ReportContribution(
     links={"subsidy": (N_("View the grant"), GrantsRoute)},
     chapters=(ChapterSource("grants", N_("Grants received"), list_funders, order=55, card=ReportCard.FUNDERS),),
 )
+REPORT_FIGURES.add(FEATURE, REPORT_CONTRIBUTION)

@@ -11,14 +11,17 @@ from secretariat.core.i18n import _
 from secretariat.core.locale_formatting import (
     join_details,
 )
+from secretariat.features.grants import FEATURE
 from secretariat.features.grants.queries.grants import load_grants
 from secretariat.features.grants.routes import GrantsRoute
 from secretariat.hookspecs.search import (
+    SEARCH_SOURCES,
     SearchEntry,
     build_work_entry,
 )
 
 
+@SEARCH_SOURCES.implement(FEATURE, order=65)
 def iter_grant_entries(session: Session, _now: datetime, today: date) -> Iterator[SearchEntry]:
     """Yield a search entry for each grant, which is also found by its funder."""
     for row in load_grants(session, today):

@@ -11,17 +11,13 @@ from secretariat.features.invoices import FEATURE
 from secretariat.features.invoices.routes import InvoicesRoute, SendInvoicesRoute
 from secretariat.features.ledger.routes import InvoiceReceivablesRoute
 from secretariat.features.mail.composer_hookspecs import COMPOSER_LETTERS
-from secretariat.features.mail.hookspecs import MAILING_KINDS, MailingKind
 from secretariat.features.mail.routes import ComposerRoute
 from secretariat.features.members_tab.hookspecs import TIMELINE_ENTRIES
 from secretariat.hookspecs.cli import CLI_COMMANDS, CliCommands, Subparsers
 from secretariat.hookspecs.palette import PALETTE_COMMANDS, PaletteCommand
-from secretariat.hookspecs.search import SEARCH_SOURCES, SearchEntry
 from secretariat.hookspecs.window import PAGES, PageSpec, Tab
 
 if TYPE_CHECKING:
-    from datetime import date, datetime
-
     from sqlalchemy.orm import Session
 
     from secretariat.application import Application
@@ -67,13 +63,6 @@ def _build_due_menu(view: DuesView) -> DueActionsBuilder:
     return InvoiceMenu(view.widget, view.context, view.show_form).build_actions
 
 
-@MAILING_KINDS.implement(FEATURE, order=21)
-def _load_mailing_kinds() -> Iterable[MailingKind]:
-    from secretariat.features.invoices.mailing_kinds import KINDS
-
-    return KINDS
-
-
 @COMPOSER_LETTERS.implement(FEATURE)
 def _load_letters(app: Application, route: ComposerRoute, _added: Mapping[int, str]) -> Correspondence | None:
     if not isinstance(route, SendInvoicesRoute):
@@ -95,10 +84,3 @@ def _list_palette_commands() -> list[PaletteCommand]:
     return [
         PaletteCommand(title=N_("Invoices"), keywords=N_("invoice credit note"), icon="file", route=InvoicesRoute())
     ]
-
-
-@SEARCH_SOURCES.implement(FEATURE, order=81)
-def _iter_invoice_entries(session: Session, _now: datetime, _today: date) -> Iterable[SearchEntry]:
-    from secretariat.features.invoices.search import iter_invoice_entries
-
-    return iter_invoice_entries(session)

@@ -10,10 +10,12 @@ from secretariat.core.i18n import N_
 from secretariat.features.dues.mailing_kinds import find_dues_field_route
 from secretariat.features.dues.queries.stale_letters import has_cancelled_invoice, has_due_or_payment_changed
 from secretariat.features.dues.service.campaigns import on_calls_sent
+from secretariat.features.invoices import FEATURE
 from secretariat.features.invoices.service import InvoicesService
 from secretariat.features.invoices.templates import DUES_CREDIT_NOTE, DUES_INVOICE
 from secretariat.features.mail.composer_hookspecs import LetterTemplate
 from secretariat.features.mail.correspondence import Correspondence
+from secretariat.features.mail.hookspecs import MAILING_KINDS
 from secretariat.features.mail.rules.message_states import StaleReason
 from secretariat.features.mail.text.template_engine import TemplateType
 
@@ -36,3 +38,4 @@ KINDS = (
     ),
     _declare(template=DUES_CREDIT_NOTE),
 )
+MAILING_KINDS.add(FEATURE, KINDS, order=21)

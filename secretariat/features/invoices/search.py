@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
+from datetime import date, datetime
 
 from sqlalchemy import select
 from sqlalchemy.orm import Session
@@ -10,13 +11,15 @@ from sqlalchemy.orm import Session
 from secretariat.core.i18n import _
 from secretariat.core.locale_formatting import format_money, join_details
 from secretariat.features.association.queries import load_currency
+from secretariat.features.invoices import FEATURE
 from secretariat.features.invoices.routes import InvoiceRoute
 from secretariat.features.ledger.models import Invoice
 from secretariat.features.members.models import Party
-from secretariat.hookspecs.search import SearchEntry, SearchEntrySource, SearchGroup
+from secretariat.hookspecs.search import SEARCH_SOURCES, SearchEntry, SearchEntrySource, SearchGroup
 
 
-def iter_invoice_entries(session: Session) -> Iterator[SearchEntry]:
+@SEARCH_SOURCES.implement(FEATURE, order=81)
+def iter_invoice_entries(session: Session, _now: datetime, _today: date) -> Iterator[SearchEntry]:
     """Yield a search entry per invoice or credit note, found by its number, its amount, or its kind and a name."""
     query = select(
         Invoice.id, Invoice.number, Invoice.cancels_id, Invoice.net, Invoice.tax, Invoice.issued_on, Party.name

@@ -3,4 +3,9 @@
 from secretariat.core.registry import Feature
 from secretariat.core.roles import Permission
 
-FEATURE = Feature(package=__name__, depends_on=("association", "mail", "members"), permission=Permission.MONEY)
+FEATURE = Feature(
+    package=__name__,
+    depends_on=("association", "mail", "members"),
+    permission=Permission.MONEY,
+    extra_models=("bank_models",),
+)

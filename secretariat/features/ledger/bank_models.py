@@ -21,6 +21,8 @@ from secretariat.db.personal_data import (
     ownerless_tables,
     pseudonym_column,
 )
+from secretariat.features.ledger import FEATURE
+from secretariat.hookspecs.people import PERSONAL_DATA
 
 
 class BankStatement(Record):
@@ -135,3 +137,4 @@ PERSONAL_DATA_SPECS = (
     ),
     *ownerless_tables(N_("Dues"), BankLayout),
 )
+PERSONAL_DATA.add(FEATURE, PERSONAL_DATA_SPECS, order=59)

@@ -10,12 +10,15 @@ from typing import TYPE_CHECKING, NamedTuple
 
 from secretariat.core.date_parsing import add_months
 from secretariat.core.i18n import N_
+from secretariat.demo.context import DemoContext
+from secretariat.features.ledger import FEATURE
 from secretariat.features.ledger.commands import SaveAccount, SaveReceivable, SaveTransaction, SplitDraft
 from secretariat.features.ledger.models import Budget
 from secretariat.features.ledger.rows.book import TransactionFilter, TransactionRow
 from secretariat.features.ledger.rules.kinds import ZERO, AccountKind, CategoryKey, PaymentMethod
 from secretariat.features.ledger.rules.periods import AccountingPeriod, list_years_since
 from secretariat.features.ledger.service import record_transaction
+from secretariat.hookspecs.demo import DEMO_STEPS
 
 if TYPE_CHECKING:
     from secretariat.application import Application
@@ -142,3 +145,8 @@ def _iter_cash_deposits(
             account_id=accounts[AccountKind.BANK],
             description="Dépôt d’espèces",
         )
+
+
+@DEMO_STEPS.implement(FEATURE, order=35)
+def _create_demo_book(demo: DemoContext) -> None:
+    create_demo_book(demo.app, is_club=False)

@@ -3,46 +3,16 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Sequence
-from datetime import date, datetime
-from types import ModuleType
 from typing import TYPE_CHECKING
 
 from secretariat.features.ledger import FEATURE
 from secretariat.hookspecs.cli import CLI_COMMANDS, CliCommands, Subparsers
-from secretariat.hookspecs.database import BEFORE_COMMIT, COMMIT_VALIDATORS, MODELS, NOTICES, UNDO_GUARDS, UNDO_HANDLERS
-from secretariat.hookspecs.demo import DEMO_STEPS
-from secretariat.hookspecs.people import PERSONAL_DATA
-from secretariat.hookspecs.search import SEARCH_SOURCES, SearchEntry
+from secretariat.hookspecs.database import BEFORE_COMMIT, COMMIT_VALIDATORS, NOTICES, UNDO_GUARDS, UNDO_HANDLERS
 
 if TYPE_CHECKING:
-    from sqlalchemy.orm import Session
-
     from secretariat.db.change_journal import RowChange
-    from secretariat.db.personal_data import PersonalDataSpec
     from secretariat.db.undo import UndoHandler
     from secretariat.db.unit_of_work import WriteUnit
-    from secretariat.demo.context import DemoContext
-
-
-@MODELS.implement(FEATURE)
-def _import_models() -> list[ModuleType]:
-    from secretariat.features.ledger import bank_models, models
-
-    return [models, bank_models]
-
-
-@PERSONAL_DATA.implement(FEATURE, order=45)
-def _declare_personal_data() -> Iterable[PersonalDataSpec]:
-    from secretariat.features.ledger.models import PERSONAL_DATA_SPECS
-
-    return PERSONAL_DATA_SPECS
-
-
-@PERSONAL_DATA.implement(FEATURE, order=59)
-def _declare_bank_data() -> Iterable[PersonalDataSpec]:
-    from secretariat.features.ledger.bank_models import PERSONAL_DATA_SPECS
-
-    return PERSONAL_DATA_SPECS
 
 
 @UNDO_HANDLERS.implement(FEATURE)
@@ -89,13 +59,6 @@ def _iter_bank_notices(unit: WriteUnit) -> Iterable[str]:
     return iter_released_line_notices(unit)
 
 
-@SEARCH_SOURCES.implement(FEATURE, order=81)
-def _iter_transaction_entries(session: Session, now: datetime, today: date) -> Iterable[SearchEntry]:
-    from secretariat.features.ledger.search import iter_transaction_entries
-
-    return iter_transaction_entries(session, now, today)
-
-
 def _add_commands(commands: Subparsers) -> None:
     from secretariat.features.ledger.cli import add_commands
 
@@ -103,10 +66,3 @@ def _add_commands(commands: Subparsers) -> None:
 
 
 CLI_COMMANDS.add(FEATURE, CliCommands(("finance",), _add_commands))
-
-
-@DEMO_STEPS.implement(FEATURE, order=35)
-def _create_demo_book(demo: DemoContext) -> None:
-    from secretariat.features.ledger.demo import create_demo_book
-
-    create_demo_book(demo.app, is_club=False)

@@ -22,6 +22,7 @@ from secretariat.db.personal_data import (
     ownerless_tables,
     pseudonym_column,
 )
+from secretariat.features.ledger import FEATURE
 from secretariat.features.ledger.rules.invoice_tax import Taxation
 from secretariat.features.ledger.rules.kinds import (
     ZERO,
@@ -35,6 +36,7 @@ from secretariat.features.ledger.rules.kinds import (
     TransactionKind,
 )
 from secretariat.features.members.models import FOLLOWS_MERGE, MERGED_BY_OWN_RULE, Membership, MembershipState
+from secretariat.hookspecs.people import PERSONAL_DATA
 
 
 class Account(Record):
@@ -465,3 +467,4 @@ PERSONAL_DATA_SPECS = (
     ),
     *ownerless_tables(N_("Accounts"), Account, FinanceCategory, Budget, TreasurerComment, Split, ConversionNote),
 )
+PERSONAL_DATA.add(FEATURE, PERSONAL_DATA_SPECS, order=45)

@@ -11,14 +11,16 @@ from sqlalchemy.orm import Session
 from secretariat.core.i18n import _
 from secretariat.core.locale_formatting import format_money, join_details
 from secretariat.features.association.queries import load_currency, load_enabled_features
+from secretariat.features.ledger import FEATURE
 from secretariat.features.ledger.models import Transaction
 from secretariat.features.ledger.routes import TransactionsRoute
 from secretariat.features.ledger.rows.book import TransactionFilter
 from secretariat.features.ledger.rules.kinds import TransactionKind
 from secretariat.features.members.models import Party
-from secretariat.hookspecs.search import SearchEntry, SearchEntrySource, SearchGroup
+from secretariat.hookspecs.search import SEARCH_SOURCES, SearchEntry, SearchEntrySource, SearchGroup
 
 
+@SEARCH_SOURCES.implement(FEATURE, order=81)
 def iter_transaction_entries(session: Session, _now: datetime, _today: date) -> Iterator[SearchEntry]:
     """Yield an entry per transaction, found by its amount or label; none while no page lists the transactions."""
     if "accounts_tab" not in load_enabled_features(session):

@@ -2,14 +2,17 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from datetime import datetime, timedelta
 
+from secretariat.application import Application
 from secretariat.core.i18n import _, ngettext
+from secretariat.features.mail import FEATURE
 from secretariat.features.mail.routes import FailedDeliveriesRoute, LettersToPostRoute, MailRoute
 from secretariat.features.mail.rows import MailingRow
 from secretariat.features.mail.rules.message_states import NEEDS_REVIEW_STATES, QUEUED_STATES, MessageState
 from secretariat.hookspecs.dashboard import (
+    TODO_ITEMS,
     TodoItem,
     Urgency,
 )
@@ -88,3 +91,8 @@ def iter_mailing_todos(all_mailings: Sequence[MailingRow], now: datetime) -> Ite
             verb=_("See"),
             route=MailRoute(),
         )
+
+
+@TODO_ITEMS.implement(FEATURE, order=31)
+def _load_mailing_todos(app: Application, now: datetime) -> Iterable[TodoItem]:
+    return iter_mailing_todos(app.outbox.mailings(), now)

@@ -2,14 +2,11 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator, Sequence
-from datetime import date, datetime
-from types import ModuleType
+from collections.abc import Iterator, Sequence
 from typing import TYPE_CHECKING
 
 from secretariat.core.i18n import N_, _
 from secretariat.features.mail import FEATURE
-from secretariat.features.mail.hookspecs import MAILING_KINDS, MailingKind
 from secretariat.features.mail.routes import (
     ComposerRoute,
     FailedDeliveriesRoute,
@@ -20,11 +17,9 @@ from secretariat.features.mail.routes import (
 )
 from secretariat.hookspecs.background import BACKGROUND_WORKERS, BackgroundWorker
 from secretariat.hookspecs.cli import CLI_COMMANDS, CliCommands, Subparsers
-from secretariat.hookspecs.dashboard import FIRST_STEPS, TODO_ITEMS, FirstStep, TodoItem
-from secretariat.hookspecs.database import MODELS, NOTICES, UNDO_GUARDS, UNDO_HANDLERS
+from secretariat.hookspecs.dashboard import FIRST_STEPS, FirstStep
+from secretariat.hookspecs.database import NOTICES, UNDO_GUARDS, UNDO_HANDLERS
 from secretariat.hookspecs.palette import PALETTE_COMMANDS, PaletteCommand
-from secretariat.hookspecs.people import PERSONAL_DATA
-from secretariat.hookspecs.search import SEARCH_SOURCES, SearchEntry
 from secretariat.hookspecs.window import (
     DIALOGS,
     FILE_OPENERS,
@@ -42,31 +37,15 @@ if TYPE_CHECKING:
     from pathlib import Path
 
     from PySide6.QtWidgets import QWidget
-    from sqlalchemy.orm import Session
 
     from secretariat.application import Application
     from secretariat.core.workstation_settings import Settings
     from secretariat.db.change_journal import RowChange
-    from secretariat.db.personal_data import PersonalDataSpec
     from secretariat.db.undo import UndoHandler
     from secretariat.db.unit_of_work import WriteUnit
     from secretariat.ui.context import UiContext
     from secretariat.ui.kit.settings_section import SettingsSection
     from secretariat.ui.page_base import Page
-
-
-@MODELS.implement(FEATURE)
-def _import_models() -> list[ModuleType]:
-    from secretariat.features.mail import models
-
-    return [models]
-
-
-@PERSONAL_DATA.implement(FEATURE, order=70)
-def _declare_personal_data() -> Iterable[PersonalDataSpec]:
-    from secretariat.features.mail.models import PERSONAL_DATA_SPECS
-
-    return PERSONAL_DATA_SPECS
 
 
 @NOTICES.implement(FEATURE, order=100)
@@ -182,20 +161,6 @@ def _load_first_step(app: Application, _settings: Settings) -> FirstStep:
     )
 
 
-@TODO_ITEMS.implement(FEATURE, order=31)
-def _load_mailing_todos(app: Application, now: datetime) -> Iterable[TodoItem]:
-    from secretariat.features.mail.dashboard import iter_mailing_todos
-
-    return iter_mailing_todos(app.outbox.mailings(), now)
-
-
-@MAILING_KINDS.implement(FEATURE, order=50)
-def _list_mailing_kinds() -> Sequence[MailingKind]:
-    from secretariat.features.mail.templates import MEMBER_LETTERS
-
-    return MEMBER_LETTERS
-
-
 @BACKGROUND_WORKERS.implement(FEATURE)
 def _get_sender(context: UiContext) -> BackgroundWorker:
     from secretariat.features.mail.ui.shared.background_sender import BackgroundMailSender
@@ -228,10 +193,3 @@ def _list_palette_commands() -> list[PaletteCommand]:
             route=MailAccountRoute(),
         ),
     ]
-
-
-@SEARCH_SOURCES.implement(FEATURE, order=95)
-def _iter_mailing_entries(session: Session, now: datetime, today: date) -> Iterable[SearchEntry]:
-    from secretariat.features.mail.search import iter_mailing_entries
-
-    return iter_mailing_entries(session, now, today)

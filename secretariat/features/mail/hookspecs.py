@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterable, Mapping
+from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, field
 from functools import cache
 from typing import TYPE_CHECKING
@@ -40,14 +40,14 @@ class MailingKind:
     can_unsubscribe: bool = False
 
 
-MAILING_KINDS: Hook[Callable[[], Iterable[MailingKind]]] = Hook()
-"""Import and return the feature's kinds of mailing. Those declared as ``LetterTemplate`` are listed in « Modèles »."""
+MAILING_KINDS: Hook[Sequence[MailingKind]] = Hook("mailing_kinds")
+"""Declare the feature's kinds of mailing. Those declared as ``LetterTemplate`` are listed in « Modèles »."""
 
 
 @cache
 def find_mailing_kinds(name: str) -> tuple[MailingKind, ...]:
     """Return the declarations with this name. Features that are off count, since their mail may still be queued."""
-    return tuple(kind for load_kinds in MAILING_KINDS.all() for kind in load_kinds() if kind.name == name)
+    return tuple(kind for declared in MAILING_KINDS.all() for kind in declared if kind.name == name)
 
 
 def _format_member_count(mailing: MailingRow) -> str:

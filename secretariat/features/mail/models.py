@@ -14,9 +14,11 @@ from secretariat.db.personal_data import (
     erased_column,
     kept_column,
 )
+from secretariat.features.mail import FEATURE
 from secretariat.features.mail.rules.message_states import MessageState
 from secretariat.features.members.models import FOLLOWS_MERGE
 from secretariat.features.members.rules.members import Channel
+from secretariat.hookspecs.people import PERSONAL_DATA
 
 
 class Mailing(Record):
@@ -149,3 +151,4 @@ PERSONAL_DATA_SPECS = (
         delete_on_erasure=True,
     ),
 )
+PERSONAL_DATA.add(FEATURE, PERSONAL_DATA_SPECS, order=70)

@@ -14,15 +14,18 @@ from secretariat.core.locale_formatting import (
     format_long_date,
 )
 from secretariat.features.association.queries import load_time_zone
+from secretariat.features.mail import FEATURE
 from secretariat.features.mail.models import Mailing
 from secretariat.features.mail.routes import MailingRoute
 from secretariat.hookspecs.search import (
+    SEARCH_SOURCES,
     SearchEntry,
     SearchEntrySource,
     SearchGroup,
 )
 
 
+@SEARCH_SOURCES.implement(FEATURE, order=95)
 def iter_mailing_entries(session: Session, _now: datetime, _today: date) -> Iterator[SearchEntry]:
     """Yield a search entry for the title of each mailing."""
     zone = ZoneInfo(load_time_zone(session))

@@ -16,14 +16,11 @@ from secretariat.features.mail.correspondence import Correspondence, LetterCorre
 from secretariat.features.mail.hookspecs import MAILING_KINDS
 from secretariat.features.mail.routes import ComposerRoute, EditTemplateRoute, WriteToMembersRoute
 from secretariat.features.mail.rows import Addressee, build_addressee
-from secretariat.features.mail.stale_mail import MEMBERS_ONLY
 from secretariat.features.mail.text.member_templates import (
-    CERTIFICATE,
     COPYABLE_TEMPLATES,
     CUSTOM_TEMPLATE_PREFIX,
     LETTER,
     NEW_TEMPLATE,
-    WELCOME,
     get_custom_template,
 )
 from secretariat.features.mail.text.template_engine import TemplateType, check_template, find_custom_merge_fields
@@ -69,16 +66,10 @@ declare_member_letter = partial(
 )
 """Declare a template that can be sent to any member."""
 
-MEMBER_LETTERS = (
-    declare_member_letter(template=LETTER),
-    declare_member_letter(template=WELCOME, stale_checks=MEMBERS_ONLY),
-    declare_member_letter(template=CERTIFICATE, stale_checks=MEMBERS_ONLY),
-)
-
 
 def list_letter_templates(features: Collection[str]) -> list[LetterTemplate]:
     """List the built-in templates of the features with these names, in display order."""
-    kinds = (kind for load_kinds in MAILING_KINDS.enabled(features) for kind in load_kinds())
+    kinds = (kind for declared in MAILING_KINDS.enabled(features) for kind in declared)
     return [kind for kind in kinds if isinstance(kind, LetterTemplate)]
 
 

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Iterator
 from dataclasses import dataclass
-from datetime import date, timedelta
+from datetime import date, datetime, timedelta
 from typing import TYPE_CHECKING
 
 from secretariat.core import locale_formatting
@@ -14,6 +14,7 @@ from secretariat.core.routes import CommitteesRoute, MeetingsRoute, Route, Statu
 from secretariat.features.association.rules import ASSEMBLIES, Territory
 from secretariat.features.committees.rows import DeclarationRow
 from secretariat.features.committees.rules import compute_declaration_deadline
+from secretariat.features.meetings import FEATURE
 from secretariat.features.meetings.planning.rows import MeetingPlan
 from secretariat.features.meetings.planning.rules import DeadlineStatus, MeetingDeadline, PlanningStep
 from secretariat.features.meetings.planning.text import format_deadline_rule, format_deadline_status
@@ -24,8 +25,12 @@ from secretariat.features.meetings.statutes.rows import StatutesInterview
 from secretariat.features.meetings.statutes.text import format_unanswered_count
 from secretariat.features.meetings.text.meeting_phrases import format_notice_period
 from secretariat.hookspecs.dashboard import (
+    KEY_FIGURES,
+    TODO_ITEMS,
+    UPCOMING_DATES,
     ChartShare,
     KeyFigure,
+    KeyFigureSource,
     ShareChart,
     TodoItem,
     UpcomingDate,
@@ -375,3 +380,35 @@ def load_assembly_figure(app: Application, today: date) -> KeyFigure:
         chart=ShareChart(shares=shares, total=total, mark=needed, description=sentence),
         route=MeetingRoute(assembly.id),
     )
+
+
+@TODO_ITEMS.implement(FEATURE, order=10)
+def _load_meeting_todos(app: Application, now: datetime) -> Iterable[TodoItem]:
+    return load_meeting_todos(app, now.date())
+
+
+@TODO_ITEMS.implement(FEATURE, order=50)
+def _load_minutes_todos(app: Application, now: datetime) -> Iterable[TodoItem]:
+    return iter_minutes_todos(app.meetings.meetings(), now.date())
+
+
+@TODO_ITEMS.implement(FEATURE, order=53)
+def _load_prefecture_todos(app: Application, now: datetime) -> Iterable[TodoItem]:
+    return load_prefecture_todos(app, now.date())
+
+
+@TODO_ITEMS.implement(FEATURE, order=72)
+def _load_statutes_todos(app: Application, _now: datetime) -> Iterable[TodoItem]:
+    return iter_statutes_todos(app.statutes.interview()) if app.statutes.is_interview_due() else ()
+
+
+@UPCOMING_DATES.implement(FEATURE, order=10)
+def _load_meeting_dates(app: Application, now: datetime) -> Iterable[UpcomingDate]:
+    return iter_meeting_dates(app.meetings.meetings(), now.date())
+
+
+def _load_assembly_figure(app: Application, now: datetime) -> KeyFigure:
+    return load_assembly_figure(app, now.date())
+
+
+KEY_FIGURES.add(FEATURE, KeyFigureSource("assembly", _load_assembly_figure), order=40)

@@ -4,8 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from contextlib import AbstractContextManager
-from datetime import date, datetime
-from types import ModuleType
+from datetime import date
 from typing import TYPE_CHECKING
 
 from secretariat.core.i18n import N_
@@ -15,7 +14,7 @@ from secretariat.features.committees.hookspecs import ASSEMBLY_DATES, COMMITTEE_
 from secretariat.features.dues.hookspecs import NEXT_VOTES
 from secretariat.features.events.ui.shared.hookspecs import CALENDAR_ENTRIES
 from secretariat.features.mail.composer_hookspecs import COMPOSER_LETTERS
-from secretariat.features.mail.hookspecs import MAILING_KINDS, MAILING_TOPICS, MailingKind, MailingTopic
+from secretariat.features.mail.hookspecs import MAILING_TOPICS, MailingTopic
 from secretariat.features.mail.routes import ComposerRoute
 from secretariat.features.meetings import FEATURE
 from secretariat.features.meetings.routes import (
@@ -34,20 +33,8 @@ from secretariat.features.meetings.routes import (
     StatuteSettingsRoute,
 )
 from secretariat.hookspecs.cli import CLI_COMMANDS, CliCommands, Subparsers
-from secretariat.hookspecs.dashboard import (
-    KEY_FIGURES,
-    TODO_ITEMS,
-    UPCOMING_DATES,
-    KeyFigure,
-    KeyFigureSource,
-    TodoItem,
-    UpcomingDate,
-)
-from secretariat.hookspecs.database import BEFORE_COMMIT, COMMIT_VALIDATORS, MODELS, NOTICES, UNDO_GUARDS
-from secretariat.hookspecs.demo import DEMO_STEPS
+from secretariat.hookspecs.database import BEFORE_COMMIT, COMMIT_VALIDATORS, NOTICES, UNDO_GUARDS
 from secretariat.hookspecs.palette import PALETTE_COMMANDS, PALETTE_SUGGESTIONS, PaletteCommand, PaletteSuggestion
-from secretariat.hookspecs.people import PERSONAL_DATA
-from secretariat.hookspecs.search import SEARCH_SOURCES, STORED_FILES, SearchEntry, StoredFile
 from secretariat.hookspecs.window import (
     DIALOGS,
     MENU_ENTRIES,
@@ -69,41 +56,13 @@ if TYPE_CHECKING:
 
     from secretariat.application import Application
     from secretariat.db.change_journal import RowChange
-    from secretariat.db.personal_data import PersonalDataSpec
     from secretariat.db.unit_of_work import WriteUnit
-    from secretariat.demo.context import DemoContext
     from secretariat.features.committees.rows import CommitteeWarning
     from secretariat.features.events.ui.shared.calendar_entry import EventCalendarEntry
     from secretariat.features.mail.correspondence import Correspondence
     from secretariat.ui.context import UiContext
     from secretariat.ui.kit.settings_section import SettingsSection
     from secretariat.ui.page_base import Page
-
-
-@MODELS.implement(FEATURE)
-def _import_models() -> list[ModuleType]:
-    from secretariat.features.meetings import models
-    from secretariat.features.meetings.decisions import models as decisions_models
-    from secretariat.features.meetings.live_meeting import models as live_meeting_models
-    from secretariat.features.meetings.minute_book import models as minute_book_models
-    from secretariat.features.meetings.proxies import models as proxies_models
-    from secretariat.features.meetings.voting import models as voting_models
-
-    return [
-        decisions_models,
-        live_meeting_models,
-        minute_book_models,
-        models,
-        proxies_models,
-        voting_models,
-    ]
-
-
-@PERSONAL_DATA.implement(FEATURE, order=80)
-def _declare_personal_data() -> Iterable[PersonalDataSpec]:
-    from secretariat.features.meetings.personal_data import PERSONAL_DATA_SPECS
-
-    return PERSONAL_DATA_SPECS
 
 
 @BEFORE_COMMIT.implement(FEATURE)
@@ -172,28 +131,6 @@ CLI_COMMANDS.add(
     FEATURE, CliCommands(("roll", "proxies", "extract", "register", "decisions"), _add_assembly_commands), order=40
 )
 CLI_COMMANDS.add(FEATURE, CliCommands(("resolutions", "elections", "offices"), _add_vote_commands), order=40)
-
-
-@DEMO_STEPS.implement(FEATURE, order=11)
-def _create_demo_statutes(demo: DemoContext) -> None:
-    from secretariat.features.meetings.demo.statutes import iter_demo_statutes
-
-    demo.app.association.set_statute(*iter_demo_statutes(date(demo.today.year - 6, 1, 1)))
-
-
-@DEMO_STEPS.implement(FEATURE, order=70)
-def _create_older_demo_meetings(demo: DemoContext) -> None:
-    from secretariat.features.meetings.demo.meetings import create_older_meetings, prepare_last_assembly
-
-    create_older_meetings(demo)
-    prepare_last_assembly(demo)
-
-
-@DEMO_STEPS.implement(FEATURE, order=74)
-def _create_latest_demo_meetings(demo: DemoContext) -> None:
-    from secretariat.features.meetings.demo.meetings import create_latest_meetings
-
-    create_latest_meetings(demo)
 
 
 def _load_page() -> Callable[[UiContext], Page]:
@@ -315,57 +252,6 @@ MENU_ENTRIES.add(
 )
 
 
-@TODO_ITEMS.implement(FEATURE, order=10)
-def _load_meeting_todos(app: Application, now: datetime) -> Iterable[TodoItem]:
-    from secretariat.features.meetings.dashboard import load_meeting_todos
-
-    return load_meeting_todos(app, now.date())
-
-
-@TODO_ITEMS.implement(FEATURE, order=50)
-def _load_minutes_todos(app: Application, now: datetime) -> Iterable[TodoItem]:
-    from secretariat.features.meetings.dashboard import iter_minutes_todos
-
-    return iter_minutes_todos(app.meetings.meetings(), now.date())
-
-
-@TODO_ITEMS.implement(FEATURE, order=53)
-def _load_prefecture_todos(app: Application, now: datetime) -> Iterable[TodoItem]:
-    from secretariat.features.meetings.dashboard import load_prefecture_todos
-
-    return load_prefecture_todos(app, now.date())
-
-
-@TODO_ITEMS.implement(FEATURE, order=72)
-def _load_statutes_todos(app: Application, _now: datetime) -> Iterable[TodoItem]:
-    from secretariat.features.meetings.dashboard import iter_statutes_todos
-
-    return iter_statutes_todos(app.statutes.interview()) if app.statutes.is_interview_due() else ()
-
-
-@UPCOMING_DATES.implement(FEATURE, order=10)
-def _load_meeting_dates(app: Application, now: datetime) -> Iterable[UpcomingDate]:
-    from secretariat.features.meetings.dashboard import iter_meeting_dates
-
-    return iter_meeting_dates(app.meetings.meetings(), now.date())
-
-
-def _load_assembly_figure(app: Application, now: datetime) -> KeyFigure:
-    from secretariat.features.meetings.dashboard import load_assembly_figure
-
-    return load_assembly_figure(app, now.date())
-
-
-KEY_FIGURES.add(FEATURE, KeyFigureSource("assembly", _load_assembly_figure), order=40)
-
-
-@MAILING_KINDS.implement(FEATURE, order=10)
-def _list_mailing_kinds() -> Sequence[MailingKind]:
-    from secretariat.features.meetings.mailing_kinds import KINDS
-
-    return KINDS
-
-
 @COMPOSER_LETTERS.implement(FEATURE)
 def _load_letters(app: Application, route: ComposerRoute, _added: Mapping[int, str]) -> Correspondence | None:
     match route:
@@ -478,41 +364,6 @@ def _list_palette_commands() -> list[PaletteCommand]:
             route=MinuteBookRoute(),
         ),
     ]
-
-
-@SEARCH_SOURCES.implement(FEATURE, order=10)
-def _iter_decision_entries(session: Session, now: datetime, today: date) -> Iterable[SearchEntry]:
-    from secretariat.features.meetings.search import iter_decision_entries
-
-    return iter_decision_entries(session, now, today)
-
-
-@SEARCH_SOURCES.implement(FEATURE, order=15)
-def _iter_stored_minutes_entries(session: Session, now: datetime, today: date) -> Iterable[SearchEntry]:
-    from secretariat.features.meetings.search import iter_stored_minutes_entries
-
-    return iter_stored_minutes_entries(session, now, today)
-
-
-@SEARCH_SOURCES.implement(FEATURE, order=20)
-def _iter_meeting_entries(session: Session, now: datetime, today: date) -> Iterable[SearchEntry]:
-    from secretariat.features.meetings.search import iter_meeting_entries
-
-    return iter_meeting_entries(session, now, today)
-
-
-@SEARCH_SOURCES.implement(FEATURE, order=100)
-def _iter_generated_minutes_entries(session: Session, now: datetime, today: date) -> Iterable[SearchEntry]:
-    from secretariat.features.meetings.search import iter_generated_minutes_entries
-
-    return iter_generated_minutes_entries(session, now, today)
-
-
-@STORED_FILES.implement(FEATURE)
-def _iter_stored_files(session: Session) -> Iterable[StoredFile]:
-    from secretariat.features.meetings.search import iter_stored_files
-
-    return iter_stored_files(session)
 
 
 @PALETTE_SUGGESTIONS.implement(FEATURE, order=10)

@@ -13,9 +13,11 @@ from secretariat.features.association.queries import load_stationery
 from secretariat.features.association.rules import ASSEMBLIES, MeetingKind, Statutes
 from secretariat.features.mail.composer_hookspecs import MAX_SAMPLE_RECORDS, LetterTemplate
 from secretariat.features.mail.correspondence import Correspondence
+from secretariat.features.mail.hookspecs import MAILING_KINDS
 from secretariat.features.mail.rules.message_states import StaleReason
 from secretariat.features.mail.stale_mail import MEMBERS_ONLY
 from secretariat.features.mail.text.template_engine import MergeField, MergeFieldOrigin, TemplateType
+from secretariat.features.meetings import FEATURE
 from secretariat.features.meetings.documents.convocation_letters import ConvocationLetters, build_convocation_letters
 from secretariat.features.meetings.documents.sample_convocation import SAMPLE_DRAFT, build_sample_convocation_values
 from secretariat.features.meetings.minute_book.mailing_check import check_mailed_minutes_current
@@ -133,3 +135,4 @@ KINDS = (
     _declare(template=SHORT_MINUTES_DRAFT),
     _declare(template=SHORT_MINUTES),
 )
+MAILING_KINDS.add(FEATURE, KINDS, order=10)

@@ -13,6 +13,7 @@ from secretariat.db.personal_data import (
     ownerless_tables,
     pseudonym_column,
 )
+from secretariat.features.meetings import FEATURE
 from secretariat.features.meetings.decisions.models import MeetingDecision
 from secretariat.features.meetings.live_meeting.models import (
     AttendeeMovement,
@@ -46,6 +47,7 @@ from secretariat.features.meetings.voting.models import (
     Resolution,
     VoteCount,
 )
+from secretariat.hookspecs.people import PERSONAL_DATA
 
 _MEETING = (kept_column(Meeting.held_on, N_("Day")), kept_column(Meeting.title, N_("Meeting")))
 _meeting_spec = partial(PersonalDataSpec, law=LegalRetention.MEETING)
@@ -181,3 +183,4 @@ PERSONAL_DATA_SPECS = (
         whose=(MeetingDecision.person_id,),
     ),
 )
+PERSONAL_DATA.add(FEATURE, PERSONAL_DATA_SPECS, order=80)

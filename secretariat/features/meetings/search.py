@@ -23,6 +23,7 @@ from secretariat.core.routes import StatutesRoute
 from secretariat.core.search_excerpts import iter_plain_paragraphs
 from secretariat.features.association.models import StatuteText
 from secretariat.features.association.queries import load_enabled_features
+from secretariat.features.meetings import FEATURE
 from secretariat.features.meetings.dashboard import list_meetings_to_convene
 from secretariat.features.meetings.decisions.models import MeetingDecision
 from secretariat.features.meetings.minute_book.models import SignedDocument
@@ -41,6 +42,8 @@ from secretariat.features.members.models import (
 from secretariat.hookspecs.palette import PaletteSuggestion
 from secretariat.hookspecs.search import (
     RESOLUTION_OUTCOMES,
+    SEARCH_SOURCES,
+    STORED_FILES,
     SearchEntry,
     SearchEntrySource,
     SearchGroup,
@@ -94,6 +97,7 @@ def _load_searched_meetings(session: Session) -> dict[int, _SearchedMeeting]:
     }
 
 
+@SEARCH_SOURCES.implement(FEATURE, order=20)
 def iter_meeting_entries(session: Session, _now: datetime, _today: date) -> Iterator[SearchEntry]:
     """Yield a search entry for each meeting, with its venue and agenda."""
     agendas: defaultdict[int, list[str]] = defaultdict(list)
@@ -121,6 +125,7 @@ def iter_meeting_entries(session: Session, _now: datetime, _today: date) -> Iter
         )
 
 
+@SEARCH_SOURCES.implement(FEATURE, order=10)
 def iter_decision_entries(session: Session, _now: datetime, _today: date) -> Iterator[SearchEntry]:
     """Yield search entries for decisions and resolutions; voted resolutions are grouped with decisions."""
     meetings_by_id = _load_searched_meetings(session)
@@ -170,6 +175,7 @@ def _needs_generating(meeting: _SearchedMeeting, body: str) -> bool:
     return has_references(body) or (meeting.has_generated_minutes and not body.strip())
 
 
+@SEARCH_SOURCES.implement(FEATURE, order=15)
 def iter_stored_minutes_entries(session: Session, _now: datetime, _today: date) -> Iterator[SearchEntry]:
     """Yield a search entry per paragraph of the minutes stored as plain text, including all signed ones."""
     meetings_by_id = _load_searched_meetings(session)
@@ -180,6 +186,7 @@ def iter_stored_minutes_entries(session: Session, _now: datetime, _today: date) 
             yield from _iter_paragraph_entries(meetings_by_id[meeting_id], body)
 
 
+@SEARCH_SOURCES.implement(FEATURE, order=100)
 def iter_generated_minutes_entries(session: Session, now: datetime, today: date) -> Iterator[SearchEntry]:
     """Yield a search entry per paragraph of draft minutes, whose generated sentences are in no table."""
     unsigned = select(MeetingMinutes.meeting_id, MeetingMinutes.body).join(
@@ -219,6 +226,7 @@ def _iter_paragraph_entries(meeting: _SearchedMeeting, body: str) -> Iterator[Se
         )
 
 
+@STORED_FILES.implement(FEATURE)
 def iter_stored_files(session: Session) -> Iterator[StoredFile]:
     """Yield the documents and annexes of meetings, the errata and the statutes."""
     meetings = _load_searched_meetings(session)

@@ -12,10 +12,13 @@ from secretariat.core.i18n import N_
 from secretariat.core.text_normalization import normalize
 from secretariat.demo import sample_names
 from secretariat.demo.association_profiles import DemoProfile, generate_headcounts
+from secretariat.demo.context import DemoContext
 from secretariat.features.association.rules import Territory
+from secretariat.features.members import FEATURE
 from secretariat.features.members.commands import NewConsent, NewContact, NewMemberData, SaveCategory, SaveCollege
 from secretariat.features.members.models import Headcount
 from secretariat.features.members.rules.members import Channel, ContactRoleKind, PartyKind, Purpose, State
+from secretariat.hookspecs.demo import DEMO_STEPS
 
 if TYPE_CHECKING:
     from secretariat.application import Application
@@ -291,3 +294,17 @@ def save_demo_members(app: Application, members: Sequence[NewMemberData]) -> Non
     ]
     with app.store.write(N_("Earlier headcounts recorded")) as unit:
         unit.insert_rows(Headcount, rows)
+
+
+@DEMO_STEPS.implement(FEATURE, order=20)
+def _create_demo_members(demo: DemoContext) -> None:
+    demo.categories, colleges = create_demo_categories(demo.app)
+    demo.members = generate_demo_members(
+        demo.random,
+        demo.profile,
+        today=demo.today,
+        active_count=demo.member_count,
+        categories=demo.categories,
+        colleges=colleges,
+    )
+    save_demo_members(demo.app, demo.members)

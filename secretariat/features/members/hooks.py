@@ -3,8 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator
-from datetime import date, datetime
-from types import ModuleType
 from typing import TYPE_CHECKING
 
 from secretariat.core.i18n import N_
@@ -12,11 +10,8 @@ from secretariat.features.association.hookspecs import MEMBER_KIND_CHECKS
 from secretariat.features.members import FEATURE
 from secretariat.features.members.routes import CustomFieldsRoute
 from secretariat.hookspecs.cli import CLI_COMMANDS, CliCommands, Subparsers
-from secretariat.hookspecs.database import MODELS, NOTICES
-from secretariat.hookspecs.demo import DEMO_STEPS
+from secretariat.hookspecs.database import NOTICES
 from secretariat.hookspecs.palette import PALETTE_SUGGESTIONS, PaletteSuggestion
-from secretariat.hookspecs.people import PERSONAL_DATA
-from secretariat.hookspecs.search import SEARCH_SOURCES, SearchEntry
 from secretariat.hookspecs.window import SETTINGS_SECTIONS, SectionSpec
 
 if TYPE_CHECKING:
@@ -26,25 +21,9 @@ if TYPE_CHECKING:
 
     from secretariat.application import Application
     from secretariat.core.member_kind import MemberKind
-    from secretariat.db.personal_data import PersonalDataSpec
     from secretariat.db.unit_of_work import WriteUnit
-    from secretariat.demo.context import DemoContext
     from secretariat.ui.context import UiContext
     from secretariat.ui.kit.settings_section import SettingsSection
-
-
-@MODELS.implement(FEATURE)
-def _import_models() -> list[ModuleType]:
-    from secretariat.features.members import models
-
-    return [models]
-
-
-@PERSONAL_DATA.implement(FEATURE, order=10)
-def _declare_personal_data() -> Iterable[PersonalDataSpec]:
-    from secretariat.features.members.personal_data import PERSONAL_DATA_SPECS
-
-    return PERSONAL_DATA_SPECS
 
 
 @NOTICES.implement(FEATURE, order=80)
@@ -61,22 +40,6 @@ def _add_commands(commands: Subparsers) -> None:
 
 
 CLI_COMMANDS.add(FEATURE, CliCommands(("cards",), _add_commands), order=10)
-
-
-@DEMO_STEPS.implement(FEATURE, order=20)
-def _create_demo_members(demo: DemoContext) -> None:
-    from secretariat.features.members.demo import create_demo_categories, generate_demo_members, save_demo_members
-
-    demo.categories, colleges = create_demo_categories(demo.app)
-    demo.members = generate_demo_members(
-        demo.random,
-        demo.profile,
-        today=demo.today,
-        active_count=demo.member_count,
-        categories=demo.categories,
-        colleges=colleges,
-    )
-    save_demo_members(demo.app, demo.members)
 
 
 @MEMBER_KIND_CHECKS.implement(FEATURE)
@@ -123,20 +86,6 @@ SETTINGS_SECTIONS.add(
     ),
     order=60,
 )
-
-
-@SEARCH_SOURCES.implement(FEATURE, order=5)
-def _iter_party_entries(session: Session, now: datetime, today: date) -> Iterable[SearchEntry]:
-    from secretariat.features.members.search import iter_party_entries
-
-    return iter_party_entries(session, now, today)
-
-
-@SEARCH_SOURCES.implement(FEATURE, order=45)
-def _iter_remark_entries(session: Session, now: datetime, today: date) -> Iterable[SearchEntry]:
-    from secretariat.features.members.search import iter_remark_entries
-
-    return iter_remark_entries(session, now, today)
 
 
 @PALETTE_SUGGESTIONS.implement(FEATURE)

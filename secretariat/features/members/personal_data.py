@@ -11,6 +11,7 @@ from secretariat.db.personal_data import (
     ownerless_tables,
     pseudonym_column,
 )
+from secretariat.features.members import FEATURE
 from secretariat.features.members.models import (
     Activity,
     Category,
@@ -46,6 +47,7 @@ from secretariat.features.members.rules.field_definitions import (
     REGISTRY_ID,
     list_fields_tagged,
 )
+from secretariat.hookspecs.people import PERSONAL_DATA
 
 _STATISTICAL_COLUMNS = (Party.legal_form, Party.ape, Party.ape_version, Party.country, Party.departement, Party.channel)
 """Party columns kept for statistics; every other one, including future ones, is erased."""
@@ -206,3 +208,4 @@ PERSONAL_DATA_SPECS = (
     PersonalDataSpec(NonDuplicatePair, "", beside=(NonDuplicatePair.one_id, NonDuplicatePair.other_id)),
     *ownerless_tables(N_("Settings"), Category, College, CustomField, CompetenceDomain, ImportMapping, SavedList),
 )
+PERSONAL_DATA.add(FEATURE, PERSONAL_DATA_SPECS, order=10)

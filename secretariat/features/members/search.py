@@ -20,6 +20,7 @@ from secretariat.core.routes import (
     SavedListRoute,
 )
 from secretariat.core.text_normalization import normalize, town_key
+from secretariat.features.members import FEATURE
 from secretariat.features.members.models import (
     CompetenceDomain,
     Contact,
@@ -35,12 +36,20 @@ from secretariat.features.members.routes import ActivityMembersRoute
 from secretariat.features.members.rules.extra_fields import format_extra_value, get_extra_title
 from secretariat.features.members.rules.members import ENDED, State
 from secretariat.hookspecs.palette import PaletteSuggestion
-from secretariat.hookspecs.search import SearchEntry, SearchEntrySource, SearchGroup, SearchRank, build_note_entry
+from secretariat.hookspecs.search import (
+    SEARCH_SOURCES,
+    SearchEntry,
+    SearchEntrySource,
+    SearchGroup,
+    SearchRank,
+    build_note_entry,
+)
 
 if TYPE_CHECKING:
     from secretariat.application import Application
 
 
+@SEARCH_SOURCES.implement(FEATURE, order=5)
 def iter_party_entries(session: Session, _now: datetime, today: date) -> Iterator[SearchEntry]:
     """Yield search entries for members, then the guardians who are no members, then contacts.
 
@@ -184,6 +193,7 @@ def _list_phones(row: Any, work_phone: str = "") -> tuple[tuple[str, str], ...]:
     return tuple(labels.items())
 
 
+@SEARCH_SOURCES.implement(FEATURE, order=45)
 def iter_remark_entries(session: Session, _now: datetime, _today: date) -> Iterator[SearchEntry]:
     """Yield a search entry for the remarks and custom fields of each member."""
     records_query = select(Party.id, Party.name, Party.notes, Party.extra).where(

@@ -5,7 +5,7 @@ from __future__ import annotations
 from bisect import bisect_left
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass
-from datetime import date, timedelta
+from datetime import date, datetime, timedelta
 from typing import TYPE_CHECKING
 
 from secretariat.core import locale_formatting
@@ -15,10 +15,14 @@ from secretariat.core.routes import MembersRoute
 from secretariat.features.members.rows import DuplicatePairRow
 from secretariat.features.members.rules.members import State
 from secretariat.features.members.rules.membership_history_completeness import MembershipHistoryCoverage
+from secretariat.features.members_tab import FEATURE
 from secretariat.features.members_tab.routes import ApplicantsRoute, DuplicatesRoute, UnreachableMembersRoute
 from secretariat.features.members_tab.rows import MemberRow
 from secretariat.hookspecs.dashboard import (
+    KEY_FIGURES,
+    TODO_ITEMS,
     KeyFigure,
+    KeyFigureSource,
     TodoItem,
     TrendChart,
     Urgency,
@@ -162,3 +166,20 @@ def iter_duplicate_todos(duplicates: Sequence[DuplicatePairRow]) -> Iterator[Tod
             verb=_("Compare"),
             route=DuplicatesRoute(),
         )
+
+
+@TODO_ITEMS.implement(FEATURE, order=60)
+def _load_member_todos(app: Application, now: datetime) -> Iterable[TodoItem]:
+    return iter_member_todos(load_member_figures(app, now.date()))
+
+
+@TODO_ITEMS.implement(FEATURE, order=61)
+def _load_duplicate_todos(app: Application, _now: datetime) -> Iterable[TodoItem]:
+    return iter_duplicate_todos(app.members.duplicates())
+
+
+def _load_members_figure(app: Application, now: datetime) -> KeyFigure:
+    return build_members_figure(load_member_figures(app, now.date()))
+
+
+KEY_FIGURES.add(FEATURE, KeyFigureSource("members", _load_members_figure), order=10)

@@ -2,8 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Mapping, Sequence
-from datetime import datetime
+from collections.abc import Mapping, Sequence
 from typing import TYPE_CHECKING
 
 from secretariat.core.i18n import N_, _
@@ -25,14 +24,8 @@ from secretariat.features.members_tab.routes import (
 from secretariat.hookspecs.cli import CLI_COMMANDS, CliCommands, Subparsers
 from secretariat.hookspecs.dashboard import (
     FIRST_STEPS,
-    KEY_FIGURES,
-    TODO_ITEMS,
     FirstStep,
-    KeyFigure,
-    KeyFigureSource,
-    TodoItem,
 )
-from secretariat.hookspecs.demo import DEMO_STEPS
 from secretariat.hookspecs.members_tab import MEMBER_RECORD_SECTIONS, MemberRecordSection
 from secretariat.hookspecs.palette import PALETTE_COMMANDS, PaletteCommand
 from secretariat.hookspecs.window import PAGES, PageSpec, Tab
@@ -42,7 +35,6 @@ if TYPE_CHECKING:
 
     from secretariat.application import Application
     from secretariat.core.workstation_settings import Settings
-    from secretariat.demo.context import DemoContext
     from secretariat.features.mail.correspondence import Correspondence
     from secretariat.ui.context import UiContext
     from secretariat.ui.page_base import Page
@@ -56,13 +48,6 @@ def _add_commands(commands: Subparsers) -> None:
 
 
 CLI_COMMANDS.add(FEATURE, CliCommands(("members",), _add_commands), order=10)
-
-
-@DEMO_STEPS.implement(FEATURE, order=21)
-def _create_demo_list(demo: DemoContext) -> None:
-    from secretariat.features.members_tab.demo import create_demo_list
-
-    create_demo_list(demo.app, demo.profile)
 
 
 def _load_page() -> Callable[[UiContext], Page]:
@@ -86,29 +71,6 @@ def _load_first_step(app: Application, _settings: Settings) -> FirstStep:
         route=MembersImportRoute(),
         is_done=bool(app.overview.rows(app.today)),
     )
-
-
-@TODO_ITEMS.implement(FEATURE, order=60)
-def _load_member_todos(app: Application, now: datetime) -> Iterable[TodoItem]:
-    from secretariat.features.members_tab.dashboard import iter_member_todos, load_member_figures
-
-    return iter_member_todos(load_member_figures(app, now.date()))
-
-
-@TODO_ITEMS.implement(FEATURE, order=61)
-def _load_duplicate_todos(app: Application, _now: datetime) -> Iterable[TodoItem]:
-    from secretariat.features.members_tab.dashboard import iter_duplicate_todos
-
-    return iter_duplicate_todos(app.members.duplicates())
-
-
-def _load_members_figure(app: Application, now: datetime) -> KeyFigure:
-    from secretariat.features.members_tab.dashboard import build_members_figure, load_member_figures
-
-    return build_members_figure(load_member_figures(app, now.date()))
-
-
-KEY_FIGURES.add(FEATURE, KeyFigureSource("members", _load_members_figure), order=10)
 
 
 @COMPOSER_LETTERS.implement(FEATURE)

@@ -2,12 +2,17 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
+from datetime import datetime
 
+from secretariat.application import Application
 from secretariat.core.i18n import _, ngettext
+from secretariat.features.newsletter import FEATURE
 from secretariat.features.newsletter.routes import NewsletterRoute
 from secretariat.features.newsletter.rows import IssueDetail
+from secretariat.features.newsletter.service import NewsletterService
 from secretariat.hookspecs.dashboard import (
+    TODO_ITEMS,
     TodoItem,
     Urgency,
 )
@@ -27,3 +32,8 @@ def iter_newsletter_todos(letter: IssueDetail | None) -> Iterator[TodoItem]:
             verb=_("Proofread"),
             route=NewsletterRoute(),
         )
+
+
+@TODO_ITEMS.implement(FEATURE, order=30)
+def _load_newsletter_todos(app: Application, _now: datetime) -> Iterable[TodoItem]:
+    return iter_newsletter_todos(app.service(NewsletterService).find_unsent_issue())

@@ -10,11 +10,14 @@ from secretariat.core.clock import FixedClock
 from secretariat.core.locale_formatting import format_day_month
 from secretariat.core.working_days import previous_working_day
 from secretariat.demo.association_profiles import DemoProfile
+from secretariat.demo.context import DemoContext
 from secretariat.demo.schedule import compute_next_assembly_date
 from secretariat.features.mail.mail_merge import queue_mailing
+from secretariat.features.newsletter import FEATURE
 from secretariat.features.newsletter.commands import SaveTender, SetBlock
 from secretariat.features.newsletter.rules import BlockKind, monday_of_week, standard_block_id
 from secretariat.features.newsletter.service import NewsletterService
+from secretariat.hookspecs.demo import DEMO_STEPS
 
 _TENDERS = (
     ("CHU Sainte-Ondine : audit de sécurité", "sainte-ondine/audit", ("Cybersécurité", "Réseaux et télécoms")),
@@ -68,3 +71,11 @@ def send_last_newsletter(app: Application, today: date) -> None:
         app.outbox.mark_sent(queue_mailing(app, letters, channels, enclosures=(), held_s=0))
     finally:
         store.clock = original_clock
+
+
+@DEMO_STEPS.implement(FEATURE, order=88)
+def _create_demo_newsletter(demo: DemoContext) -> None:
+    domains = {domain for member in demo.members for domain in member.domains}
+    create_demo_tenders(demo.app, demo.profile, demo.today, domains)
+    if demo.is_full:
+        send_last_newsletter(demo.app, demo.today)

@@ -13,7 +13,9 @@ from secretariat.db.personal_data import (
     PersonalDataSpec,
     ownerless_tables,
 )
+from secretariat.features.newsletter import FEATURE
 from secretariat.features.newsletter.rules import BlockKind
+from secretariat.hookspecs.people import PERSONAL_DATA
 
 
 class Issue(Record):
@@ -63,3 +65,4 @@ PERSONAL_DATA_SPECS = (
     PersonalDataSpec(IssueBlock, N_("Newsletter"), file=IssueBlock.digest),
     *ownerless_tables(N_("Newsletter"), Issue, Tender),
 )
+PERSONAL_DATA.add(FEATURE, PERSONAL_DATA_SPECS)

@@ -9,8 +9,9 @@ from sqlalchemy import func, select
 from secretariat.core.i18n import N_
 from secretariat.features.ledger.rules.periods import AccountingPeriod
 from secretariat.features.mail.models import Mailing, Message
+from secretariat.features.newsletter import FEATURE
 from secretariat.features.newsletter.text import NEWSLETTER
-from secretariat.features.reports.hookspecs import ReportContribution
+from secretariat.features.reports.hookspecs import REPORT_FIGURES, ReportContribution
 from secretariat.features.reports.queries.figure_builders import (
     CountedFigure,
     ReportContext,
@@ -42,3 +43,4 @@ REPORT_CONTRIBUTION = ReportContribution(
     sources=(count_newsletters,),
     links={},
 )
+REPORT_FIGURES.add(FEATURE, REPORT_CONTRIBUTION)

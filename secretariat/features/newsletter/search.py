@@ -9,15 +9,18 @@ from sqlalchemy import select
 from sqlalchemy.orm import Session
 
 from secretariat.core.i18n import _
+from secretariat.features.newsletter import FEATURE
 from secretariat.features.newsletter.models import Tender
 from secretariat.features.newsletter.routes import NewsletterRoute
 from secretariat.hookspecs.search import (
+    SEARCH_SOURCES,
     SearchEntry,
     SearchEntrySource,
     SearchGroup,
 )
 
 
+@SEARCH_SOURCES.implement(FEATURE, order=90)
 def iter_tender_entries(session: Session, _now: datetime, _today: date) -> Iterator[SearchEntry]:
     """Yield a search entry for the title of each call for tenders."""
     category = _("Calls for tenders")

@@ -9,9 +9,11 @@ from typing import Any
 from secretariat.application import Application
 from secretariat.core.clock import FixedClock
 from secretariat.demo.association_profiles import DemoProfile
+from secretariat.demo.context import DemoContext
 from secretariat.demo.schedule import compute_report_year, find_next_thursday
 from secretariat.features.association.rules import Territory
 from secretariat.features.mail.mail_merge import queue_mailing
+from secretariat.features.press import FEATURE
 from secretariat.features.press.letters import PressDocumentsService
 from secretariat.features.press.records import (
     ContactKind,
@@ -21,6 +23,7 @@ from secretariat.features.press.records import (
     SavePressRelease,
 )
 from secretariat.features.press.service import PressService
+from secretariat.hookspecs.demo import DEMO_STEPS
 
 _RELEASE_AGE = 45  # days ago
 _PEOPLE = (
@@ -177,3 +180,14 @@ def _save_contacts(press: Any, media: tuple[tuple[str, str], ...], sent_on: date
                 heard_on=sent_on - timedelta(days=30 * rank),
             )
         )
+
+
+@DEMO_STEPS.implement(FEATURE, order=63)
+def _create_earlier_demo_coverage(demo: DemoContext) -> None:
+    if demo.is_full:
+        create_earlier_coverage(demo.app, demo.profile, demo.today)
+
+
+@DEMO_STEPS.implement(FEATURE, order=87)
+def _create_demo_press(demo: DemoContext) -> None:
+    create_demo_press(demo.app, demo.profile, demo.today, is_full_demo=demo.is_full)

@@ -21,9 +21,9 @@ from secretariat.features.press.documents import (
     build_release_document,
     write_release,
 )
-from secretariat.features.press.figures import load_press_release_figures
 from secretariat.features.press.models import PressRelease
 from secretariat.features.press.records import PressContactRow, ReleaseDefaults, ReleaseRow
+from secretariat.features.press.report_figures import load_press_release_figures
 from secretariat.features.press.text import RELEASE, format_press_figures, format_quote_warning
 from secretariat.pdf.atomic_file_output import Target
 

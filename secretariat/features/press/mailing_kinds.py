@@ -8,6 +8,7 @@ from typing import TYPE_CHECKING
 from secretariat.core.routes import Route
 from secretariat.features.mail.composer_hookspecs import MAX_SAMPLE_RECORDS, LetterTemplate
 from secretariat.features.mail.correspondence import Correspondence
+from secretariat.features.mail.hookspecs import MAILING_KINDS
 from secretariat.features.mail.rules.message_states import StaleReason
 from secretariat.features.mail.text.template_engine import MergeField, MergeFieldOrigin, TemplateType
 from secretariat.features.press import FEATURE
@@ -40,3 +41,4 @@ KINDS = (
         stale_checks={has_release_changed: StaleReason.TEXT, is_release_unwanted: StaleReason.RELEASE},
     ),
 )
+MAILING_KINDS.add(FEATURE, KINDS, order=80)

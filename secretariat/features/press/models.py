@@ -15,7 +15,9 @@ from secretariat.db.personal_data import (
     ownerless_tables,
     pseudonym_column,
 )
+from secretariat.features.press import FEATURE
 from secretariat.features.press.records import ContactKind
+from secretariat.hookspecs.people import PERSONAL_DATA
 
 
 class PressContact(Record):
@@ -95,3 +97,4 @@ PERSONAL_DATA_SPECS = (
     ),
     *ownerless_tables(N_("Press"), PressRelease, PressCoverage),
 )
+PERSONAL_DATA.add(FEATURE, PERSONAL_DATA_SPECS)

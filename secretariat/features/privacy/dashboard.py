@@ -2,14 +2,17 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
-from datetime import date
+from collections.abc import Iterable, Iterator
+from datetime import date, datetime
 
+from secretariat.application import Application
 from secretariat.core import locale_formatting
 from secretariat.core.i18n import _, ngettext
+from secretariat.features.privacy import FEATURE
 from secretariat.features.privacy.routes import DataRequestsRoute, PeopleToEraseRoute
 from secretariat.features.privacy.rows import PrivacyReminders
 from secretariat.hookspecs.dashboard import (
+    TODO_ITEMS,
     TodoItem,
     Urgency,
 )
@@ -56,3 +59,8 @@ def iter_privacy_todos(reminders: PrivacyReminders, today: date) -> Iterator[Tod
             verb=_("See"),
             route=PeopleToEraseRoute(),
         )
+
+
+@TODO_ITEMS.implement(FEATURE, order=70)
+def _load_privacy_todos(app: Application, now: datetime) -> Iterable[TodoItem]:
+    return iter_privacy_todos(app.privacy.reminders(), now.date())

@@ -6,8 +6,11 @@ from datetime import date, timedelta
 from typing import Any
 
 from secretariat.application import Application
+from secretariat.demo.context import DemoContext
+from secretariat.features.privacy import FEATURE
 from secretariat.features.privacy.commands import SaveDataRequest
 from secretariat.features.privacy.rules.data_rights import DataSubjectRight
+from secretariat.hookspecs.demo import DEMO_STEPS
 
 
 def create_demo_privacy_request(app: Application, person: Any, today: date) -> None:
@@ -23,3 +26,8 @@ def create_demo_privacy_request(app: Application, person: Any, today: date) -> N
             answer="Copie remise en main propre",
         )
     )
+
+
+@DEMO_STEPS.implement(FEATURE, order=85)
+def _create_demo_request(demo: DemoContext) -> None:
+    create_demo_privacy_request(demo.app, demo.people[-1], demo.today)

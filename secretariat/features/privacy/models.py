@@ -16,7 +16,9 @@ from secretariat.db.personal_data import (
     pseudonym_column,
 )
 from secretariat.features.members.models import FOLLOWS_MERGE
+from secretariat.features.privacy import FEATURE
 from secretariat.features.privacy.rules.data_rights import DataSubjectRight, RetentionCategory
+from secretariat.hookspecs.people import PERSONAL_DATA
 
 
 class DataRequest(Record):
@@ -91,3 +93,4 @@ PERSONAL_DATA_SPECS = (
     ),
     *ownerless_tables(N_("Settings"), Retention),
 )
+PERSONAL_DATA.add(FEATURE, PERSONAL_DATA_SPECS, order=90)

@@ -4,14 +4,18 @@ from __future__ import annotations
 
 from collections import defaultdict
 from collections.abc import Iterable, Iterator, Sequence
-from datetime import date
+from datetime import date, datetime
 
+from secretariat.application import Application
 from secretariat.core import locale_formatting
 from secretariat.core.i18n import N_, _, ngettext
+from secretariat.features.projects import FEATURE
 from secretariat.features.projects.routes import ProjectRoute, RequestProjectNewsRoute
 from secretariat.features.projects.rows import ProjectRow
 from secretariat.features.projects.rules import ProjectStage
+from secretariat.features.projects.service import ProjectsService
 from secretariat.hookspecs.dashboard import (
+    TODO_ITEMS,
     TodoItem,
     Urgency,
 )
@@ -87,3 +91,8 @@ def _build_project_todo(project: ProjectRow, title: str, detail: str, due_on: da
         verb=_("Open"),
         route=ProjectRoute(project.id),
     )
+
+
+@TODO_ITEMS.implement(FEATURE, order=51)
+def _load_project_todos(app: Application, now: datetime) -> Iterable[TodoItem]:
+    return iter_project_todos(app.service(ProjectsService).projects(), now.date())

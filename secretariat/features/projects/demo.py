@@ -12,6 +12,7 @@ from typing import Any, NamedTuple
 from secretariat.application import Application
 from secretariat.core.clock import FixedClock
 from secretariat.core.working_days import next_working_day, previous_working_day
+from secretariat.demo.context import DemoContext
 from secretariat.features.association.commands import SetStatute
 from secretariat.features.association.rules import MeetingKind
 from secretariat.features.committees.demo import RAPPORTEUR_SEATS, DemoBoard
@@ -20,6 +21,7 @@ from secretariat.features.mail.mail_merge import queue_mailing
 from secretariat.features.meetings.demo.simulation import SECRETARY, LiveMeetingSimulator
 from secretariat.features.meetings.live_meeting.commands import OpenLiveMeeting
 from secretariat.features.members.rules.members import State
+from secretariat.features.projects import FEATURE
 from secretariat.features.projects.commands import (
     NameRapporteurs,
     SaveFollowUp,
@@ -30,6 +32,7 @@ from secretariat.features.projects.commands import (
 )
 from secretariat.features.projects.rules import ProjectProgress
 from secretariat.features.projects.service import ProjectsService
+from secretariat.hookspecs.demo import DEMO_STEPS
 
 _FRANCS_PER_EURO = 120  # approximate
 
@@ -298,3 +301,8 @@ def create_demo_projects(app: Application, board: DemoBoard, today: date, *, is_
     with committee.freeze_clock(today - timedelta(days=6)):
         committee.prepare_meeting(_COMING, f"Transitions {coming.year}", coming, _compute_closing_date(coming))
     committee.create_project(_NEW, f"Transitions {coming.year}", _compute_closing_date(coming))
+
+
+@DEMO_STEPS.implement(FEATURE, order=83)
+def _create_demo_projects(demo: DemoContext) -> None:
+    create_demo_projects(demo.app, demo.board, demo.today, is_full_demo=demo.is_full)

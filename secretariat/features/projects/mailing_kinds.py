@@ -7,6 +7,7 @@ from typing import TYPE_CHECKING
 
 from secretariat.features.mail.composer_hookspecs import MAX_SAMPLE_RECORDS, LetterTemplate
 from secretariat.features.mail.correspondence import Correspondence
+from secretariat.features.mail.hookspecs import MAILING_KINDS
 from secretariat.features.mail.rules.message_states import StaleReason
 from secretariat.features.mail.text.template_engine import TemplateType
 from secretariat.features.projects import FEATURE
@@ -35,3 +36,4 @@ KINDS = tuple(
     )
     for template in TEMPLATES
 )
+MAILING_KINDS.add(FEATURE, KINDS, order=40)

@@ -17,7 +17,9 @@ from secretariat.db.personal_data import (
     pseudonym_column,
 )
 from secretariat.features.members.models import FOLLOWS_MERGE
+from secretariat.features.projects import FEATURE
 from secretariat.features.projects.rules import Opinion, ProjectProgress, ProjectStopReason
+from secretariat.hookspecs.people import PERSONAL_DATA
 
 
 class LabelRules(Record):
@@ -144,3 +146,4 @@ PERSONAL_DATA_SPECS = (
     ),
     *ownerless_tables(N_("Labelled projects"), LabelRules, Examination, FollowUp),
 )
+PERSONAL_DATA.add(FEATURE, PERSONAL_DATA_SPECS)

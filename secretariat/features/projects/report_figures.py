@@ -9,11 +9,12 @@ from sqlalchemy import select
 from secretariat.core.i18n import N_, _, ngettext
 from secretariat.core.locale_formatting import format_day_month
 from secretariat.features.ledger.rules.periods import AccountingPeriod
+from secretariat.features.projects import FEATURE
 from secretariat.features.projects.models import Project
 from secretariat.features.projects.queries import load_aids_between, load_examined_between
 from secretariat.features.projects.routes import ProjectRoute
 from secretariat.features.projects.rules import ProjectStopReason
-from secretariat.features.reports.hookspecs import ChapterSource, ReportContribution
+from secretariat.features.reports.hookspecs import REPORT_FIGURES, ChapterSource, ReportContribution
 from secretariat.features.reports.queries.figure_builders import (
     CountedFigure,
     ReportContext,
@@ -103,3 +104,4 @@ REPORT_CONTRIBUTION = ReportContribution(
     links={"project": (N_("See the project"), ProjectRoute)},
     chapters=(ChapterSource("projects", N_("Labelled projects"), list_labelled_projects, order=20),),
 )
+REPORT_FIGURES.add(FEATURE, REPORT_CONTRIBUTION, order=10)

@@ -15,14 +15,18 @@ from secretariat.core.locale_formatting import (
 from secretariat.features.members.models import (
     Party,
 )
+from secretariat.features.projects import FEATURE
 from secretariat.features.projects.models import Examination, Project
 from secretariat.features.projects.routes import ProjectRoute
 from secretariat.hookspecs.search import (
+    RESOLUTION_OUTCOMES,
+    SEARCH_SOURCES,
     SearchEntry,
     build_work_entry,
 )
 
 
+@SEARCH_SOURCES.implement(FEATURE, order=60)
 def iter_project_entries(session: Session, _now: datetime, _today: date) -> Iterator[SearchEntry]:
     """Yield a search entry for each project, which is also found by its lead organisation."""
     projects = select(Project.id, Project.title, Project.summary, Project.call_title, Party.name)
@@ -32,6 +36,7 @@ def iter_project_entries(session: Session, _now: datetime, _today: date) -> Iter
         yield build_work_entry(ProjectRoute(id_), title, _("Project"), carrier, summary, join_details(carrier, call))
 
 
+@RESOLUTION_OUTCOMES.implement(FEATURE)
 def load_resolution_outcomes(session: Session) -> dict[tuple[int, str], str]:
     """Load the opinion that each resolution gives on a project, by the resolution's id and text."""
     examinations = select(Examination.resolution_id, Examination.text, Examination.opinion)

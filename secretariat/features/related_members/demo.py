@@ -4,7 +4,10 @@ from __future__ import annotations
 
 from secretariat.application import Application
 from secretariat.demo.association_profiles import DemoProfile
+from secretariat.demo.context import DemoContext
 from secretariat.features.members.commands import EditMember
+from secretariat.features.related_members import FEATURE
+from secretariat.hookspecs.demo import DEMO_STEPS
 
 
 def link_demo_subsidiaries(app: Application, profile: DemoProfile, board_party_ids: set[int]) -> None:
@@ -18,3 +21,8 @@ def link_demo_subsidiaries(app: Application, profile: DemoProfile, board_party_i
         app.members.edit_member(
             EditMember(party_id=party_id, version=version, parent_id=parent_id, territory=profile.territory)
         )
+
+
+@DEMO_STEPS.implement(FEATURE, order=80)
+def _link_demo_subsidiaries(demo: DemoContext) -> None:
+    link_demo_subsidiaries(demo.app, demo.profile, {person.organisation_id for person in demo.board.people})

@@ -7,6 +7,8 @@ from secretariat.db.model_base import Record
 from secretariat.db.personal_data import (
     PersonalDataSpec,
 )
+from secretariat.features.related_members import FEATURE
+from secretariat.hookspecs.people import PERSONAL_DATA
 
 
 class RelatedMembersSettings(Record):
@@ -22,3 +24,4 @@ class RelatedMembersSettings(Record):
 
 
 PERSONAL_DATA_SPECS = (PersonalDataSpec(RelatedMembersSettings, N_("Settings")),)
+PERSONAL_DATA.add(FEATURE, PERSONAL_DATA_SPECS)

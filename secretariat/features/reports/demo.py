@@ -9,11 +9,13 @@ from typing import TYPE_CHECKING
 from secretariat.demo.context import DemoContext
 from secretariat.demo.schedule import compute_report_year
 from secretariat.features.meetings.demo.meetings import find_last_assembly
+from secretariat.features.reports import FEATURE
 from secretariat.features.reports.commands import SaveReportChapter
 from secretariat.features.reports.mutations import freeze
 from secretariat.features.reports.queries.counted_records import load_held_events, load_year_span
 from secretariat.features.reports.queries.report_versions import load_report_versions
 from secretariat.features.reports.rules import PRESIDENT_CHAPTER
+from secretariat.hookspecs.demo import DEMO_STEPS
 
 if TYPE_CHECKING:
     from secretariat.application import Application
@@ -67,6 +69,7 @@ def write_demo_report(app: Application, year: int, word: str, chapters: Sequence
         app.reports.save_chapter(SaveReportChapter(year=year, key=key, title=title, text=text))
 
 
+@DEMO_STEPS.implement(FEATURE, order=73)  # before the assembly that approves it
 def write_report_to_approve(demo: DemoContext) -> None:
     """Write the report that the last assembly heard, and attach it a month before that assembly."""
     app = demo.app
@@ -82,5 +85,6 @@ def write_report_to_approve(demo: DemoContext) -> None:
     app.reports.attach_to_assembly(year, assembly.id)
 
 
+@DEMO_STEPS.implement(FEATURE, order=76)
 def write_current_report(demo: DemoContext) -> None:
     write_demo_report(demo.app, compute_report_year(demo.today), _CURRENT_WORD, _CURRENT_CHAPTERS)

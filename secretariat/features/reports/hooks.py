@@ -2,42 +2,22 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable
-from types import ModuleType
 from typing import TYPE_CHECKING
 
 from secretariat.core.i18n import N_
 from secretariat.core.routes import YearReportRoute
 from secretariat.features.reports import FEATURE
 from secretariat.hookspecs.cli import CLI_COMMANDS, CliCommands, Subparsers
-from secretariat.hookspecs.database import BEFORE_COMMIT, MODELS
-from secretariat.hookspecs.demo import DEMO_STEPS
+from secretariat.hookspecs.database import BEFORE_COMMIT
 from secretariat.hookspecs.palette import PALETTE_COMMANDS, PaletteCommand
-from secretariat.hookspecs.people import PERSONAL_DATA
 from secretariat.hookspecs.window import PAGES, PageSpec, Tab
 
 if TYPE_CHECKING:
     from collections.abc import Callable
 
-    from secretariat.db.personal_data import PersonalDataSpec
     from secretariat.db.unit_of_work import WriteUnit
-    from secretariat.demo.context import DemoContext
     from secretariat.ui.context import UiContext
     from secretariat.ui.page_base import Page
-
-
-@MODELS.implement(FEATURE)
-def _import_models() -> list[ModuleType]:
-    from secretariat.features.reports import models
-
-    return [models]
-
-
-@PERSONAL_DATA.implement(FEATURE, order=90)
-def _declare_personal_data() -> Iterable[PersonalDataSpec]:
-    from secretariat.features.reports.models import PERSONAL_DATA_SPECS
-
-    return PERSONAL_DATA_SPECS
 
 
 @BEFORE_COMMIT.implement(FEATURE)
@@ -54,20 +34,6 @@ def _add_commands(commands: Subparsers) -> None:
 
 
 CLI_COMMANDS.add(FEATURE, CliCommands(("report",), _add_commands))
-
-
-@DEMO_STEPS.implement(FEATURE, order=73)  # before the assembly that approves it
-def _write_demo_report_to_approve(demo: DemoContext) -> None:
-    from secretariat.features.reports.demo import write_report_to_approve
-
-    write_report_to_approve(demo)
-
-
-@DEMO_STEPS.implement(FEATURE, order=76)
-def _finish_demo_reports(demo: DemoContext) -> None:
-    from secretariat.features.reports.demo import write_current_report
-
-    write_current_report(demo)
 
 
 def _load_page() -> Callable[[UiContext], Page]:

@@ -48,5 +48,5 @@ class ReportContribution(NamedTuple):
     chapters: tuple[ChapterSource, ...] = ()
 
 
-REPORT_FIGURES: Hook[Callable[[], ReportContribution]] = Hook()
+REPORT_FIGURES: Hook[ReportContribution] = Hook("report_figures")
 """Add figures and chapters to the report. A feature that is off adds none, but still defines frozen figures."""

@@ -179,8 +179,8 @@ def list_indicators(features: Collection[str], member_kind: MemberKind = MemberK
         for key, indicator in _INDICATORS.items()
         if member_kind.has_organisations or key not in _CLUSTER_KEYS
     }
-    for build in REPORT_FIGURES.enabled(features):
-        indicators |= build().indicators
+    for contribution in REPORT_FIGURES.enabled(features):
+        indicators |= contribution.indicators
     cards = list(ReportCard)
     return dict(sorted(indicators.items(), key=lambda item: (cards.index(item[1].card), item[1].order)))
 

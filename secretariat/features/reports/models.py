@@ -12,7 +12,9 @@ from secretariat.db.personal_data import (
     PersonalDataSpec,
     ownerless_tables,
 )
+from secretariat.features.reports import FEATURE
 from secretariat.features.reports.rules import ReportCard
+from secretariat.hookspecs.people import PERSONAL_DATA
 
 
 class ReportVersion(Record):
@@ -99,3 +101,4 @@ PERSONAL_DATA_SPECS = (
     *ownerless_tables(N_("Activity report"), ReportVersion, ReportFigure, ReportText, ReportChapter),
     PersonalDataSpec(ReportPhoto, N_("Activity report"), file=ReportPhoto.digest),
 )
+PERSONAL_DATA.add(FEATURE, PERSONAL_DATA_SPECS, order=90)

@@ -9,9 +9,12 @@ from typing import Any
 
 from secretariat.application import Application
 from secretariat.core.text_normalization import sort_name
+from secretariat.demo.context import DemoContext
 from secretariat.features.members.rules.members import State
+from secretariat.features.tasks import FEATURE
 from secretariat.features.tasks.commands import AddNote, EditObjective, SaveTask
 from secretariat.features.tasks.rules.tasks import NoteKind, TaskState, TaskTerm
+from secretariat.hookspecs.demo import DEMO_STEPS
 
 _SHORT, _MEDIUM, _LONG = TaskTerm
 _TO_DO, _RUNNING, _DONE, _DROPPED = TaskState
@@ -89,3 +92,13 @@ def create_demo_objectives(services: Application, people: Sequence[Any], today: 
                 )
             )
         notes.edit_objective(EditObjective(id=notes.objectives()[-1].id, title=title, details=details))
+
+
+@DEMO_STEPS.implement(FEATURE, order=86)
+def _create_demo_notes(demo: DemoContext) -> None:
+    create_demo_notes(demo.app, demo.people, demo.today)
+
+
+@DEMO_STEPS.implement(FEATURE, order=82)
+def _create_demo_objectives(demo: DemoContext) -> None:
+    create_demo_objectives(demo.app, demo.board.people, demo.today)

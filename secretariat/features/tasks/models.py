@@ -14,7 +14,9 @@ from secretariat.db.personal_data import (
     kept_column,
 )
 from secretariat.features.members.models import DELETE_WITH_PARTY, FOLLOWS_MERGE
+from secretariat.features.tasks import FEATURE
 from secretariat.features.tasks.rules.tasks import NoteKind, TaskState, TaskTerm
+from secretariat.hookspecs.people import PERSONAL_DATA
 
 
 class Note(Record):
@@ -134,3 +136,4 @@ PERSONAL_DATA_SPECS = (
     ),
     PersonalDataSpec(Objective, N_("Objectives")),
 )
+PERSONAL_DATA.add(FEATURE, PERSONAL_DATA_SPECS, order=20)

@@ -19,9 +19,12 @@ from secretariat.features.association.queries import load_time_zone
 from secretariat.features.members.models import (
     Party,
 )
+from secretariat.features.tasks import FEATURE
 from secretariat.features.tasks.models import Note, Objective, PartyFile, Task
 from secretariat.features.tasks.queries import IS_PLANNED
 from secretariat.hookspecs.search import (
+    SEARCH_SOURCES,
+    STORED_FILES,
     SearchEntry,
     StoredFile,
     StoredFilePage,
@@ -30,6 +33,7 @@ from secretariat.hookspecs.search import (
 )
 
 
+@SEARCH_SOURCES.implement(FEATURE, order=40)
 def iter_note_entries(session: Session, _now: datetime, _today: date) -> Iterator[SearchEntry]:
     """Yield a search entry for each note and task."""
     zone = ZoneInfo(load_time_zone(session))
@@ -52,6 +56,7 @@ def iter_note_entries(session: Session, _now: datetime, _today: date) -> Iterato
         )
 
 
+@SEARCH_SOURCES.implement(FEATURE, order=70)
 def iter_objective_entries(session: Session, _now: datetime, _today: date) -> Iterator[SearchEntry]:
     """Yield a search entry for each objective, and for each planned task that is not about a member."""
     for title, details in session.execute(select(Objective.title, Objective.details)):
@@ -61,6 +66,7 @@ def iter_objective_entries(session: Session, _now: datetime, _today: date) -> It
         yield build_work_entry(AllTasksRoute(), text, _("Task"), objective or "", progress)
 
 
+@STORED_FILES.implement(FEATURE)
 def iter_stored_files(session: Session) -> Iterator[StoredFile]:
     """Yield the files kept with members' records."""
     zone = ZoneInfo(load_time_zone(session))

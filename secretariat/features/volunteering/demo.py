@@ -10,15 +10,18 @@ from random import Random
 from secretariat.application import Application
 from secretariat.core.field_copying import copy_fields
 from secretariat.demo.association_profiles import DemoProfile
-from secretariat.demo.schedule import iter_monthly_dates
+from secretariat.demo.context import DemoContext
+from secretariat.demo.schedule import compute_report_year, iter_monthly_dates
 from secretariat.features.committees.demo import DemoBoard
 from secretariat.features.committees.rules import CommitteeKind
 from secretariat.features.events.commands.events import BulkEvent
 from secretariat.features.events.rules.events import EventKind, RegistrationState
 from secretariat.features.events.rules.repetition import NthWeekday
 from secretariat.features.members.rules.members import State
+from secretariat.features.volunteering import FEATURE
 from secretariat.features.volunteering.commands import SaveHours, SetHourRate
 from secretariat.features.volunteering.service import VolunteeringService
+from secretariat.hookspecs.demo import DEMO_STEPS
 
 _SEED = 53
 # By kind of event: (task, number of volunteers, minutes each).
@@ -103,3 +106,18 @@ def record_attendance_hours(app: Application, years: range, pending_count: int =
             if occasion.minutes
         }:
             app.service(VolunteeringService).record_hours(year, keys)
+
+
+@DEMO_STEPS.implement(FEATURE, order=60)
+def _create_demo_hours(demo: DemoContext) -> None:
+    create_demo_hours(demo.app, demo.profile, demo.board, demo.events, demo.today)
+
+
+@DEMO_STEPS.implement(FEATURE, order=72)
+def _record_older_demo_attendance(demo: DemoContext) -> None:
+    record_attendance_hours(demo.app, range(demo.today.year - 2, compute_report_year(demo.today)))
+
+
+@DEMO_STEPS.implement(FEATURE, order=84)
+def _record_latest_demo_attendance(demo: DemoContext) -> None:
+    record_attendance_hours(demo.app, range(compute_report_year(demo.today), demo.today.year + 1), pending_count=2)

@@ -2,49 +2,27 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterable
+from collections.abc import Callable
 from dataclasses import replace
-from datetime import date, datetime
-from types import ModuleType
 from typing import TYPE_CHECKING
 
 from secretariat.core.i18n import N_
 from secretariat.core.routes import CommitteeRoute
 from secretariat.features.closing.hookspecs import PERIOD_DETAILS
 from secretariat.features.events.ui.shared.hookspecs import EVENT_ORGANISERS, EventOrganiser
-from secretariat.features.reports.hookspecs import REPORT_FIGURES, ReportContribution
 from secretariat.features.volunteering import FEATURE
 from secretariat.features.volunteering.routes import VolunteerHoursRoute
-from secretariat.hookspecs.database import MODELS
-from secretariat.hookspecs.demo import DEMO_STEPS
 from secretariat.hookspecs.palette import PALETTE_COMMANDS, PaletteCommand
-from secretariat.hookspecs.people import MERGE_COUNTERS, PERSONAL_DATA, RowCounter
-from secretariat.hookspecs.search import SEARCH_SOURCES, SearchEntry
+from secretariat.hookspecs.people import MERGE_COUNTERS, RowCounter
 from secretariat.hookspecs.window import PAGES, PageSpec, Tab
 
 if TYPE_CHECKING:
     from sqlalchemy.orm import Session
 
     from secretariat.application import Application
-    from secretariat.db.personal_data import PersonalDataSpec
-    from secretariat.demo.context import DemoContext
     from secretariat.features.closing.rows import PeriodAccounts
     from secretariat.ui.context import UiContext
     from secretariat.ui.page_base import Page
-
-
-@MODELS.implement(FEATURE)
-def _import_models() -> list[ModuleType]:
-    from secretariat.features.volunteering import models
-
-    return [models]
-
-
-@REPORT_FIGURES.implement(FEATURE)
-def _describe_report_figures() -> ReportContribution:
-    from secretariat.features.volunteering.report_figures import REPORT_CONTRIBUTION
-
-    return REPORT_CONTRIBUTION
 
 
 @MERGE_COUNTERS.implement(FEATURE)
@@ -52,36 +30,6 @@ def _get_merge_counter() -> RowCounter:
     from secretariat.features.volunteering.personal_data import HOURS_COUNTER
 
     return HOURS_COUNTER
-
-
-@PERSONAL_DATA.implement(FEATURE)
-def _declare_personal_data() -> Iterable[PersonalDataSpec]:
-    from secretariat.features.volunteering.personal_data import PERSONAL_DATA_SPECS
-
-    return PERSONAL_DATA_SPECS
-
-
-@DEMO_STEPS.implement(FEATURE, order=60)
-def _create_demo_hours(demo: DemoContext) -> None:
-    from secretariat.features.volunteering.demo import create_demo_hours
-
-    create_demo_hours(demo.app, demo.profile, demo.board, demo.events, demo.today)
-
-
-@DEMO_STEPS.implement(FEATURE, order=72)
-def _record_older_demo_attendance(demo: DemoContext) -> None:
-    from secretariat.demo.schedule import compute_report_year
-    from secretariat.features.volunteering.demo import record_attendance_hours
-
-    record_attendance_hours(demo.app, range(demo.today.year - 2, compute_report_year(demo.today)))
-
-
-@DEMO_STEPS.implement(FEATURE, order=84)
-def _record_latest_demo_attendance(demo: DemoContext) -> None:
-    from secretariat.demo.schedule import compute_report_year
-    from secretariat.features.volunteering.demo import record_attendance_hours
-
-    record_attendance_hours(demo.app, range(compute_report_year(demo.today), demo.today.year + 1), pending_count=2)
 
 
 @PERIOD_DETAILS.implement(FEATURE)
@@ -143,10 +91,3 @@ def _list_palette_commands() -> list[PaletteCommand]:
             route=VolunteerHoursRoute(),
         ),
     ]
-
-
-@SEARCH_SOURCES.implement(FEATURE, order=30)
-def _iter_club_entries(session: Session, now: datetime, today: date) -> Iterable[SearchEntry]:
-    from secretariat.features.volunteering.search import iter_club_entries
-
-    return iter_club_entries(session, now, today)

@@ -7,8 +7,9 @@ from secretariat.db.personal_data import (
     PersonalDataSpec,
     kept_column,
 )
+from secretariat.features.volunteering import FEATURE
 from secretariat.features.volunteering.models import HourRate, VolunteerHours
-from secretariat.hookspecs.people import RowCounter
+from secretariat.hookspecs.people import PERSONAL_DATA, RowCounter
 
 PERSONAL_DATA_SPECS = (
     PersonalDataSpec(
@@ -31,3 +32,4 @@ HOURS_COUNTER = RowCounter(
     "clock",
     lambda count: ngettext("{count} volunteer hours entry", "{count} volunteer hours entries", count),
 )
+PERSONAL_DATA.add(FEATURE, PERSONAL_DATA_SPECS)

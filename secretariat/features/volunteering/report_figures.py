@@ -6,7 +6,7 @@ from collections.abc import Iterator
 
 from secretariat.core.i18n import N_
 from secretariat.features.ledger.rules.periods import AccountingPeriod
-from secretariat.features.reports.hookspecs import ReportContribution
+from secretariat.features.reports.hookspecs import REPORT_FIGURES, ReportContribution
 from secretariat.features.reports.queries.figure_builders import (
     CountedFigure,
     ReportContext,
@@ -19,6 +19,7 @@ from secretariat.features.reports.rules import (
     Indicator,
     ReportCard,
 )
+from secretariat.features.volunteering import FEATURE
 from secretariat.features.volunteering.queries import load_hours_between
 from secretariat.features.volunteering.routes import VolunteerHoursRoute
 
@@ -63,3 +64,4 @@ REPORT_CONTRIBUTION = ReportContribution(
     sources=(count_hours,),
     links={"hours": (N_("See the hours"), lambda _id: VolunteerHoursRoute())},
 )
+REPORT_FIGURES.add(FEATURE, REPORT_CONTRIBUTION)

@@ -14,13 +14,16 @@ from secretariat.core.routes import (
 )
 from secretariat.features.committees.models import Committee
 from secretariat.features.committees.rules import JOINABLE_KINDS
+from secretariat.features.volunteering import FEATURE
 from secretariat.hookspecs.search import (
+    SEARCH_SOURCES,
     SearchEntry,
     SearchEntrySource,
     SearchGroup,
 )
 
 
+@SEARCH_SOURCES.implement(FEATURE, order=30)
 def iter_club_entries(session: Session, _now: datetime, _today: date) -> Iterator[SearchEntry]:
     """Yield search entries for the clubs and commissions."""
     for id_, name, kind in session.execute(select(Committee.id, Committee.name, Committee.kind)):

@@ -76,7 +76,7 @@ def send_all(app: Application) -> list[str]:
 
 def test_no_kind_of_email_leaves_for_a_deceased_member(app: Application) -> None:
     marc = add_person(app, "Marc")
-    kinds = [kind.name for load_kinds in MAILING_KINDS.all() for kind in load_kinds()]
+    kinds = [kind.name for declared in MAILING_KINDS.all() for kind in declared]
     mailings = {queue_messages(app, build_email(marc, "Marc", ADDRESS)): kind for kind in kinds}
     with app.store.write("Kinds set") as unit:  # queuing each kind as such would need its meeting, debt or event
         for mailing, kind in mailings.items():

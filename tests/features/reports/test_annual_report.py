@@ -28,7 +28,7 @@ from secretariat.features.meetings.rules.agenda_subjects import parse_report_yea
 from secretariat.features.members.commands import ChangeState, NewMemberData, SaveCategory, SetHeadcount
 from secretariat.features.members.models import Consent
 from secretariat.features.members.rules.members import Purpose, State
-from secretariat.features.press.figures import load_press_release_figures
+from secretariat.features.press.report_figures import load_press_release_figures
 from secretariat.features.reports import text as reports_text
 from secretariat.features.reports.commands import SaveReportSentence
 from secretariat.features.reports.models import ReportVersion

@@ -24,6 +24,7 @@ from secretariat.demo.schedule import (
 from secretariat.features.association.rules import MeetingKind
 from secretariat.features.committees.demo import DemoBoard, appoint_bureau_and_co_opt, create_demo_mandates
 from secretariat.features.committees.rules import CommitteeKind
+from secretariat.features.meetings import FEATURE
 from secretariat.features.meetings.commands import SaveDocument, SaveMeeting
 from secretariat.features.meetings.demo.simulation import (
     LiveMeetingSimulator,
@@ -34,6 +35,7 @@ from secretariat.features.meetings.demo.simulation import (
     simulate_older_assembly,
 )
 from secretariat.features.meetings.rows import MeetingRow
+from secretariat.hookspecs.demo import DEMO_STEPS
 
 _MAX_MEMBERS_FOR_QUORUM = 240  # above this, the assembly is a second call, which needs no quorum
 _BOARD_MEETING_COUNT = 4
@@ -82,6 +84,7 @@ def find_last_assembly(app: Application) -> MeetingRow:
     )
 
 
+@DEMO_STEPS.implement(FEATURE, order=74)
 def create_latest_meetings(demo: DemoContext) -> None:
     """Hold the last assembly and the board meetings since then, with their minutes, and plan the next meetings."""
     app = demo.app
@@ -226,3 +229,9 @@ def _build_board_meeting(board: DemoBoard, address: Mapping[str, Any], held_on: 
         with_typical_agenda=True,
         **address,
     )
+
+
+@DEMO_STEPS.implement(FEATURE, order=70)
+def _create_older_demo_meetings(demo: DemoContext) -> None:
+    create_older_meetings(demo)
+    prepare_last_assembly(demo)

@@ -6,8 +6,11 @@ from collections.abc import Iterator, Mapping
 from datetime import date
 from typing import Any
 
+from secretariat.demo.context import DemoContext
 from secretariat.features.association.commands import SetStatute
 from secretariat.features.association.rules import MeetingKind
+from secretariat.features.meetings import FEATURE
+from secretariat.hookspecs.demo import DEMO_STEPS
 
 _COMMON_RULES: Mapping[str, Any] = {
     "notice_mode": "clear",
@@ -81,3 +84,8 @@ def iter_demo_statutes(since: date) -> Iterator[SetStatute]:
         yield SetStatute(meeting_kind=kind, name=name, value=value, article=article, effective_on=since)
     for name in _UNSPECIFIED_RULES:
         yield SetStatute(meeting_kind=MeetingKind.ORDINARY, name=name, value=None, effective_on=since, is_silent=True)
+
+
+@DEMO_STEPS.implement(FEATURE, order=11)
+def _create_demo_statutes(demo: DemoContext) -> None:
+    demo.app.association.set_statute(*iter_demo_statutes(date(demo.today.year - 6, 1, 1)))

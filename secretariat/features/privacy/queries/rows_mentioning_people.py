@@ -43,7 +43,7 @@ from secretariat.features.tasks.models import Note, PartyFile, Task
 from secretariat.features.tasks.rules.email_signature_phones import is_mobile
 from secretariat.hookspecs.people import PERSONAL_DATA
 
-PERSONAL_DATA_SPECS = tuple(spec for declare in PERSONAL_DATA.all() for spec in declare())
+PERSONAL_DATA_SPECS = tuple(spec for specs in PERSONAL_DATA.all() for spec in specs)
 SPECS_BY_TABLE = {spec.name: spec for spec in PERSONAL_DATA_SPECS}
 
 

@@ -247,8 +247,8 @@ _SOURCES = (
 
 def list_chapter_sources(features: Collection[str] | None = None) -> dict[str, ChapterSource]:
     """Return the standard chapters by key, in default order: those of all features, or only of the given ones."""
-    builders = REPORT_FIGURES.all() if features is None else REPORT_FIGURES.enabled(features)
-    sources = (*_SOURCES, *(source for build in builders for source in build().chapters))
+    contributions = REPORT_FIGURES.all() if features is None else REPORT_FIGURES.enabled(features)
+    sources = (*_SOURCES, *(source for contribution in contributions for source in contribution.chapters))
     return {source.key: source for source in sorted(sources, key=lambda source: source.order)}
 
 

@@ -421,7 +421,9 @@ def compute_report_figures(
     """Return the report's figures in card order, and the source lines of each by figure key."""
     figures: list[IndicatorFigure] = []
     lines: dict[str, tuple[FigureSourceLine, ...]] = {}
-    contributed = (source for build in REPORT_FIGURES.enabled(context.features) for source in build().sources)
+    contributed = (
+        source for contribution in REPORT_FIGURES.enabled(context.features) for source in contribution.sources
+    )
     indicators = list_indicators(context.features, context.member_kind)
 
     def count(source: FigureSource, period: AccountingPeriod) -> dict[str, CountedFigure]:

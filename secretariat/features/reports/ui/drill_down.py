@@ -126,8 +126,8 @@ class DrillDownPanel(Panel):
         super().__init__("surface", margins=(0,), spacing=0)
         self._context = context
         self._links = dict(_LINK_TARGETS)
-        for build in REPORT_FIGURES.enabled(context.features):
-            self._links |= build().links
+        for contribution in REPORT_FIGURES.enabled(context.features):
+            self._links |= contribution.links
         self._tables: dict[_ColumnLayout, RowTableView] = {}
         self.table: RowTableView | None = None
         self.setFixedWidth(_WIDTH)

@@ -1,21 +1,19 @@
-"""Summarise the charters for the dashboard and the search."""
+"""Remind the user of the lobbying threshold on the home page."""
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from datetime import date, datetime
 
-from sqlalchemy import select
-from sqlalchemy.orm import Session
-
+from secretariat.application import Application
 from secretariat.core import locale_formatting
 from secretariat.core.i18n import _
-from secretariat.features.charters.models import Charter, CharterEdition
+from secretariat.features.charters import FEATURE
 from secretariat.features.charters.routes import ChartersRoute
 from secretariat.features.charters.rows import LobbyingSummary
+from secretariat.features.charters.service import ChartersService
 from secretariat.features.charters.text import format_lobbying_status
-from secretariat.hookspecs.dashboard import TodoItem, Urgency
-from secretariat.hookspecs.search import SearchEntry, build_work_entry
+from secretariat.hookspecs.dashboard import TODO_ITEMS, TodoItem, Urgency
 
 
 def iter_lobbying_todos(lobbying: LobbyingSummary | None, today: date) -> Iterator[TodoItem]:
@@ -38,10 +36,6 @@ def iter_lobbying_todos(lobbying: LobbyingSummary | None, today: date) -> Iterat
         )
 
 
-def iter_charter_entries(session: Session, _now: datetime, _today: date) -> Iterator[SearchEntry]:
-    """Yield a search entry for each charter, with the text of its latest edition."""
-    texts = dict(
-        session.execute(select(CharterEdition.pledge_id, CharterEdition.text).order_by(CharterEdition.number)).all()
-    )
-    for id_, title, kind in session.execute(select(Charter.id, Charter.title, Charter.kind)):
-        yield build_work_entry(ChartersRoute(id_), title, _(kind.label), text=texts.get(id_, ""))
+@TODO_ITEMS.implement(FEATURE, order=71)
+def _load_lobbying_todos(app: Application, now: datetime) -> Iterable[TodoItem]:
+    return iter_lobbying_todos(app.service(ChartersService).lobbying(), now.date())

@@ -11,10 +11,11 @@ from sqlalchemy.orm import Session
 from secretariat.core.i18n import N_
 from secretariat.features.association.queries import load_time_zone
 from secretariat.features.ledger.rules.periods import AccountingPeriod
+from secretariat.features.press import FEATURE
 from secretariat.features.press.queries import load_coverage
 from secretariat.features.press.records import PressFigures
 from secretariat.features.press.routes import PressRoute
-from secretariat.features.reports.hookspecs import ReportContribution
+from secretariat.features.reports.hookspecs import REPORT_FIGURES, ReportContribution
 from secretariat.features.reports.queries.counted_records import load_year_span
 from secretariat.features.reports.queries.figure_builders import CountedFigure, ReportContext, build_count_figure
 from secretariat.features.reports.rules import FigureSourceLine, Indicator, ReportCard
@@ -70,3 +71,4 @@ REPORT_CONTRIBUTION = ReportContribution(
     sources=(count_press,),
     links={"press": (N_("See the coverage"), lambda _id: PressRoute("coverage"))},
 )
+REPORT_FIGURES.add(FEATURE, REPORT_CONTRIBUTION)
