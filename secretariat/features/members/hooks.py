@@ -39,7 +39,7 @@ def _add_commands(commands: Subparsers) -> None:
     cli.add_commands(commands)
 
 
-CLI_COMMANDS.add(FEATURE, CliCommands(("cards",), _add_commands), order=10)
+CLI_COMMANDS.add(FEATURE, CliCommands(("cards",), _add_commands), order=11)
 
 
 @MEMBER_KIND_CHECKS.implement(FEATURE)
