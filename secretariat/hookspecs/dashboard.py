@@ -126,6 +126,8 @@ class KeyFigureSource:
     needs_organisations: bool = False
 
 
+# The GUI thread imports the ``dashboard`` modules before it shows the home page. They therefore import their services
+# inside their functions, which run in a worker.
 TODO_ITEMS: Hook[Callable[[Application, datetime], Iterable[TodoItem]]] = Hook("dashboard")
 """List what the user has to do. Items are sorted by urgency, late ones first, then by the ``order`` of their source."""
 

@@ -12,7 +12,6 @@ from secretariat.core.routes import (
     BankLinesRoute,
 )
 from secretariat.features.bank import FEATURE
-from secretariat.features.bank.service import BankService
 from secretariat.hookspecs.dashboard import (
     TODO_ITEMS,
     TodoItem,
@@ -38,4 +37,6 @@ def iter_bank_todos(days: Sequence[date], today: date) -> Iterator[TodoItem]:
 
 @TODO_ITEMS.implement(FEATURE, order=22)
 def _load_bank_todos(app: Application, now: datetime) -> Iterable[TodoItem]:
+    from secretariat.features.bank.service import BankService
+
     return iter_bank_todos(app.service(BankService).unmatched_dates(), now.date())

@@ -11,7 +11,6 @@ from secretariat.core.i18n import _
 from secretariat.features.charters import FEATURE
 from secretariat.features.charters.routes import ChartersRoute
 from secretariat.features.charters.rows import LobbyingSummary
-from secretariat.features.charters.service import ChartersService
 from secretariat.features.charters.text import format_lobbying_status
 from secretariat.hookspecs.dashboard import TODO_ITEMS, TodoItem, Urgency
 
@@ -38,4 +37,6 @@ def iter_lobbying_todos(lobbying: LobbyingSummary | None, today: date) -> Iterat
 
 @TODO_ITEMS.implement(FEATURE, order=71)
 def _load_lobbying_todos(app: Application, now: datetime) -> Iterable[TodoItem]:
+    from secretariat.features.charters.service import ChartersService
+
     return iter_lobbying_todos(app.service(ChartersService).lobbying(), now.date())

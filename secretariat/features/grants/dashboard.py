@@ -15,7 +15,6 @@ from secretariat.features.grants import text as grants_text
 from secretariat.features.grants.routes import GrantsRoute
 from secretariat.features.grants.rows import GrantDeadline
 from secretariat.features.grants.rules import DOSSIER_STEPS, NEAR_DAYS, GrantStepKind
-from secretariat.features.grants.service import GrantsService
 from secretariat.hookspecs.dashboard import (
     TODO_ITEMS,
     TodoItem,
@@ -51,4 +50,6 @@ def iter_grant_todos(deadlines: Iterable[GrantDeadline], today: date) -> Iterato
 
 @TODO_ITEMS.implement(FEATURE, order=25)
 def _load_grant_todos(app: Application, now: datetime) -> Iterable[TodoItem]:
+    from secretariat.features.grants.service import GrantsService
+
     return iter_grant_todos(app.service(GrantsService).deadlines(), now.date())
