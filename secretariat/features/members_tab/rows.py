@@ -286,7 +286,7 @@ class DepartementCount:
 class MembershipCounts:
     """Hold the key figures on a date. ``members`` are active; ``counted`` of them have a known headcount.
 
-    ``standings`` counts active members by dues status. ``departements`` omits members without one.
+    ``departements`` omits members without one.
     """
 
     members: int
@@ -295,5 +295,4 @@ class MembershipCounts:
     up_to_date: int
     late: int
     candidates: int
-    standings: Mapping[DuesStatus, int]
     departements: tuple[DepartementCount, ...]

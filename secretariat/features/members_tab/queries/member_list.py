@@ -311,7 +311,6 @@ def load_member_counts(session: Session, on: date) -> MembershipCounts:
         up_to_date=sum(count for status, count in status_counts.items() if status.is_up_to_date),
         late=status_counts[DuesStatus.LATE],
         candidates=sum(state is State.CANDIDATE for _id, _departement, state in rows),
-        standings=dict(status_counts),
         departements=_count_by_departement(active, headcounts),
     )
 
