@@ -8,7 +8,6 @@ from collections.abc import Iterator
 from datetime import date, datetime
 from typing import TYPE_CHECKING, NamedTuple
 
-from meetings.rules.states import HELD_MEETING_STATES
 from sqlalchemy import case, select
 from sqlalchemy.orm import Session
 
@@ -32,7 +31,7 @@ from secretariat.features.meetings.minutes.queries.minutes import load_rendered_
 from secretariat.features.meetings.minutes.rules.fact_placeholders import has_references
 from secretariat.features.meetings.models import Annex, Meeting, MeetingAgendaItem, MeetingDocument, MeetingMinutes
 from secretariat.features.meetings.routes import DecisionsRoute, MeetingRoute, MeetingStep
-from secretariat.features.meetings.rules.states import LOCKED_MINUTES, MeetingState, MinutesState
+from secretariat.features.meetings.rules.states import HELD_MEETING_STATES, LOCKED_MINUTES, MeetingState, MinutesState
 from secretariat.features.meetings.text.meeting_phrases import format_minutes_state
 from secretariat.features.meetings.voting.models import Resolution
 from secretariat.features.meetings.voting.rules.enums import ResolutionState

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
-from meetings.rules.states import ENDED_MEETING_STATES
 from sqlalchemy import select
 
 from secretariat.core.i18n import _
@@ -12,6 +11,7 @@ from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.queries import load_enabled_features
 from secretariat.features.committees.models import Mandate
 from secretariat.features.meetings.models import Meeting, Roll
+from secretariat.features.meetings.rules.states import ENDED_MEETING_STATES
 from secretariat.features.meetings.voting.models import Resolution
 from secretariat.features.meetings.voting.rules.enums import ResolutionState
 from secretariat.features.members.models import Contact

@@ -7,7 +7,6 @@ from dataclasses import replace
 from datetime import date
 from typing import Any
 
-from meetings.rules.states import ENDED_MEETING_STATES
 from sqlalchemy import func, select
 from sqlalchemy.orm import Session
 
@@ -17,6 +16,7 @@ from secretariat.features.association.rules import MeetingKind
 from secretariat.features.committees.models import Committee, Mandate
 from secretariat.features.mail.queries import load_messages_by_document
 from secretariat.features.meetings.models import Meeting
+from secretariat.features.meetings.rules.states import ENDED_MEETING_STATES
 from secretariat.features.meetings.voting.models import Recusal, Resolution
 from secretariat.features.meetings.voting.rules.result_snapshots import VoteFigures
 from secretariat.features.members.models import Contact, Party

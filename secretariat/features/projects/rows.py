@@ -7,9 +7,7 @@ from datetime import date
 from decimal import Decimal
 from fractions import Fraction
 
-from meetings.rules.states import ENDED_MEETING_STATES
-
-from secretariat.features.meetings.rules.states import MeetingState
+from secretariat.features.meetings.rules.states import ENDED_MEETING_STATES, MeetingState
 from secretariat.features.meetings.voting.rules.enums import ResolutionState
 from secretariat.features.meetings.voting.rules.result_snapshots import VoteFigures
 from secretariat.features.projects.rules import (

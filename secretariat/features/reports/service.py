@@ -7,7 +7,6 @@ from io import BytesIO
 from pathlib import Path
 from typing import TYPE_CHECKING
 
-from meetings.rules.states import ENDED_MEETING_STATES
 from sqlalchemy import func, select
 from sqlalchemy.orm import Session
 
@@ -20,7 +19,7 @@ from secretariat.db.attachments import read_attachment_file, store_attachment
 from secretariat.features.association import queries as association
 from secretariat.features.association.base_service import BaseService
 from secretariat.features.meetings.models import Meeting, MeetingDocument
-from secretariat.features.meetings.rules.states import DocumentState
+from secretariat.features.meetings.rules.states import ENDED_MEETING_STATES, DocumentState
 from secretariat.features.reports import mutations
 from secretariat.features.reports.commands import SaveReportChapter, SaveReportSentence
 from secretariat.features.reports.models import ReportChapter, ReportPhoto, ReportText, ReportVersion

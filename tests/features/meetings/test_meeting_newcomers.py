@@ -5,7 +5,6 @@ from __future__ import annotations
 from datetime import date
 
 import pytest
-from meetings.rules.states import ENDED_MEETING_STATES
 
 from secretariat.application import Application
 from secretariat.core.clock import FixedClock
@@ -14,7 +13,7 @@ from secretariat.features.association.rules import MeetingKind
 from secretariat.features.meetings.live_meeting.commands import MeetingCheckIn
 from secretariat.features.meetings.live_meeting.rules import ParticipationMode
 from secretariat.features.meetings.live_meeting.service.check_in import NotOnRollError
-from secretariat.features.meetings.rules.states import MeetingState
+from secretariat.features.meetings.rules.states import ENDED_MEETING_STATES, MeetingState
 from secretariat.features.meetings.service.meetings import MeetingStateError
 from tests.helpers.services.board_sample import at
 from tests.helpers.services.meeting_newcomers import join

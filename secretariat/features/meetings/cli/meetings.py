@@ -7,8 +7,6 @@ from datetime import date, datetime
 from typing import Any
 from zoneinfo import ZoneInfo
 
-from meetings.rules.convocation import CONVOCATION_WAYS, VERBAL_CONVOCATION
-
 from secretariat.cli.command_context import CommandContext, add_command, add_command_group, check_document_path
 from secretariat.cli.console import ConsoleProgress, echo, echo_error, echo_json, echo_table
 from secretariat.core.date_parsing import DateTense, parse_date
@@ -22,6 +20,7 @@ from secretariat.features.meetings.planning.text import (
     format_deadline_status,
     format_late_warning,
 )
+from secretariat.features.meetings.rules.convocation import CONVOCATION_WAYS, VERBAL_CONVOCATION
 from secretariat.features.meetings.rules.electoral_roll import RollEntry
 from secretariat.features.members.rules.members import Channel
 from secretariat.hookspecs.cli import Subparsers

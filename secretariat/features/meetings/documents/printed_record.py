@@ -4,8 +4,6 @@ from __future__ import annotations
 
 from datetime import time
 
-from meetings.rules.convocation import CONVOCATION_WAYS
-
 from secretariat.core.date_parsing import compute_end_datetime
 from secretariat.core.i18n import _, ngettext, pgettext
 from secretariat.core.locale_formatting import format_date, format_time
@@ -15,6 +13,7 @@ from secretariat.features.association.rules import ASSEMBLIES
 from secretariat.features.meetings.live_meeting.rules import QuorumCount
 from secretariat.features.meetings.pdf.minutes import Attendee, AttendeeGroup, MinutesContent
 from secretariat.features.meetings.rows import MeetingAttendanceRow, MeetingDetail, MinutesDraft
+from secretariat.features.meetings.rules.convocation import CONVOCATION_WAYS
 from secretariat.features.meetings.rules.quorum import QuorumFigures
 from secretariat.features.meetings.rules.states import LOCKED_MINUTES, AttendanceStatus
 from secretariat.features.meetings.text.meeting_phrases import (

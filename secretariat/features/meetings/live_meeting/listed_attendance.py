@@ -5,7 +5,6 @@ from __future__ import annotations
 from collections.abc import Sequence
 from dataclasses import replace
 
-from meetings.rules.states import HELD_MEETING_STATES
 from sqlalchemy.orm import Session
 
 from secretariat.core.field_copying import copy_fields
@@ -20,7 +19,7 @@ from secretariat.features.meetings.live_meeting.rules import (
 )
 from secretariat.features.meetings.models import Attendance, Meeting
 from secretariat.features.meetings.queries.meetings import is_short_minutes_started, load_attendance_records
-from secretariat.features.meetings.rules.states import AttendanceStatus, MinutesState
+from secretariat.features.meetings.rules.states import HELD_MEETING_STATES, AttendanceStatus, MinutesState
 
 MODE_BY_ATTENDANCE = {presence: mode for mode, presence in ATTENDANCE_BY_MODE.items()}
 

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Mapping
 from dataclasses import dataclass
 from datetime import date, timedelta
 
@@ -12,6 +13,17 @@ from secretariat.features.association.rules import (
     Territory,
     compute_sending_deadline,
 )
+from secretariat.features.members.rules.members import Channel
+
+VERBAL_CONVOCATION = "mouth"
+"""Stored way of a convocation made by word of mouth; the other ways are ``Channel`` values."""
+CONVOCATION_WAYS: Mapping[str, str] = {
+    Channel.EMAIL.value: N_("by e-mail"),
+    Channel.PAPER.value: N_("by post"),
+    Channel.REGISTERED.value: N_("by registered letter"),
+    Channel.HAND.value: N_("by hand"),
+    VERBAL_CONVOCATION: N_("by word of mouth"),
+}
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

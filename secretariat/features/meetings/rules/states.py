@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import enum
 
-from secretariat.core.i18n import N_, TextChoices
+from secretariat.core.i18n import N_, TextChoices, get_choice_labels
 from secretariat.features.association.rules import (
     MeetingKind,
 )
@@ -65,6 +65,14 @@ SERIES = {
     MeetingKind.BUREAU: "BUR",
     MeetingKind.COMMISSION: "COM",
 }
+
+
+ENDED_MEETING_STATES = frozenset({MeetingState.CLOSED, MeetingState.QUORUM_FAILED, MeetingState.CANCELLED})
+HELD_MEETING_STATES = ENDED_MEETING_STATES - {MeetingState.CANCELLED}
+STATE_LABELS = get_choice_labels(MeetingState)
+PRESENCE_LABELS = get_choice_labels(AttendanceStatus)
+MINUTES_LABELS = get_choice_labels(MinutesState)
+BALLOT_LABELS = get_choice_labels(Ballot)
 
 
 def awaits_closing(state: MeetingState, minutes: MinutesState) -> bool:

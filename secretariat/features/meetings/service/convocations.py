@@ -8,7 +8,6 @@ from datetime import date, datetime
 from mimetypes import guess_type
 from typing import TYPE_CHECKING
 
-from meetings.rules.states import ENDED_MEETING_STATES
 from sqlalchemy import bindparam, select
 
 from secretariat.core.errors import StaleRecordError, UserError
@@ -45,7 +44,7 @@ from secretariat.features.meetings.queries.meetings import (
 from secretariat.features.meetings.queries.members_to_convene import count_remaining_recipients
 from secretariat.features.meetings.rows import ConvocationDraft
 from secretariat.features.meetings.rules.convocation import compute_convocation_deadline
-from secretariat.features.meetings.rules.states import LOCKED_MINUTES, MeetingState
+from secretariat.features.meetings.rules.states import ENDED_MEETING_STATES, LOCKED_MINUTES, MeetingState
 from secretariat.features.meetings.service.service_base import MeetingsServiceBase, check_meeting_editable
 from secretariat.features.meetings.text.letter_templates import CANCELLATION, PROXY, get_convocation_template
 from secretariat.features.meetings.text.meeting_phrases import format_convocation_gaps

@@ -9,7 +9,6 @@ from dataclasses import replace
 from datetime import date
 from typing import Any
 
-from meetings.rules.states import ENDED_MEETING_STATES
 from sqlalchemy import select
 
 from secretariat.core.errors import NotFoundError, StaleRecordError, UserError
@@ -49,6 +48,7 @@ from secretariat.features.meetings.queries.quorum import load_meeting_quorum
 from secretariat.features.meetings.rows import AbsenceRow, MeetingDetail, MeetingRow, MinutesDraft, RollDetail
 from secretariat.features.meetings.rules.electoral_roll import find_takeover_warnings
 from secretariat.features.meetings.rules.states import (
+    ENDED_MEETING_STATES,
     SERIES,
     MeetingState,
     MinutesState,

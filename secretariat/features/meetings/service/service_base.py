@@ -2,8 +2,6 @@
 
 from __future__ import annotations
 
-from meetings.rules.states import ENDED_MEETING_STATES
-
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_
 from secretariat.db.unit_of_work import ReadUnit
@@ -12,7 +10,7 @@ from secretariat.features.meetings.models import Meeting
 from secretariat.features.meetings.queries import electoral_roll
 from secretariat.features.meetings.queries.meetings import load_meeting_detail, load_meeting_statutes
 from secretariat.features.meetings.rows import MeetingDetail, RollDetail
-from secretariat.features.meetings.rules.states import LOCKED_MINUTES
+from secretariat.features.meetings.rules.states import ENDED_MEETING_STATES, LOCKED_MINUTES
 
 
 class MinutesLockedError(UserError):

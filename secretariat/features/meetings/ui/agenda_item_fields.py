@@ -5,7 +5,6 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any
 
-from meetings.rules.states import BALLOT_LABELS
 from PySide6.QtCore import QObject
 from PySide6.QtWidgets import QLineEdit, QPlainTextEdit
 
@@ -20,7 +19,7 @@ from secretariat.features.meetings.rules.agenda_subjects import (
     guess_subject,
     omit_standard_text,
 )
-from secretariat.features.meetings.rules.states import AssemblyPart, Ballot
+from secretariat.features.meetings.rules.states import BALLOT_LABELS, AssemblyPart, Ballot
 from secretariat.features.meetings.text.meeting_phrases import format_majority_share
 from secretariat.features.meetings.voting.rules.for_against_majority import MajorityRule
 from secretariat.ui.actions import act

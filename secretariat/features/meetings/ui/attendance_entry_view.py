@@ -6,7 +6,6 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 from functools import partial
 
-from meetings.rules.states import PRESENCE_LABELS
 from PySide6.QtCore import Qt, Signal
 from PySide6.QtGui import QKeyEvent
 from PySide6.QtWidgets import QWidget
@@ -25,7 +24,7 @@ from secretariat.features.meetings.live_meeting.rules import QuorumCount
 from secretariat.features.meetings.planning.rows import SecondMeetingWindow
 from secretariat.features.meetings.proxies.rules import VOID_STATUSES
 from secretariat.features.meetings.rows import MeetingAttendanceRow, MeetingDetail
-from secretariat.features.meetings.rules.states import LOCKED_MINUTES, AttendanceStatus, MeetingState
+from secretariat.features.meetings.rules.states import LOCKED_MINUTES, PRESENCE_LABELS, AttendanceStatus, MeetingState
 from secretariat.features.meetings.text.meeting_phrases import format_quorum_count
 from secretariat.features.meetings.ui.meeting_forms import SecondMeetingDialog
 from secretariat.features.meetings.ui.void_proxy_strip import VoidProxyStrip

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from dataclasses import dataclass
 
-from meetings.rules.states import ENDED_MEETING_STATES
 from PySide6.QtGui import QResizeEvent
 from PySide6.QtWidgets import QWidget
 
@@ -15,6 +14,7 @@ from secretariat.core.text_normalization import search_key
 from secretariat.features.association.rules import ASSEMBLIES
 from secretariat.features.meetings.rows import MeetingDetail, RollDetail
 from secretariat.features.meetings.rules.electoral_roll import RollEntry
+from secretariat.features.meetings.rules.states import ENDED_MEETING_STATES
 from secretariat.features.meetings.text.meeting_phrases import (
     format_no_vote,
     format_quorum_summary,

@@ -5,8 +5,6 @@ from __future__ import annotations
 from collections.abc import Collection, Sequence
 from datetime import date
 
-from meetings.rules.states import MINUTES_LABELS
-
 from secretariat.core.i18n import _, ngettext, pgettext
 from secretariat.core.locale_formatting import (
     format_date_and_time,
@@ -20,6 +18,7 @@ from secretariat.features.meetings.rows import ConvocationProgress, MeetingDetai
 from secretariat.features.meetings.rules.electoral_roll import RollEntry
 from secretariat.features.meetings.rules.states import (
     LOCKED_MINUTES,
+    MINUTES_LABELS,
     AttendanceStatus,
     Ballot,
     MeetingState,

@@ -11,7 +11,6 @@ from datetime import date, datetime
 from itertools import takewhile
 from typing import Any
 
-from meetings.rules.states import HELD_MEETING_STATES
 from sqlalchemy import select
 from sqlalchemy.orm import Session
 
@@ -33,6 +32,7 @@ from secretariat.features.events.models import Event
 from secretariat.features.ledger.rules.periods import AccountingPeriod
 from secretariat.features.meetings.minutes.rules.markdown_escaping import escape_markdown_inline
 from secretariat.features.meetings.models import Meeting
+from secretariat.features.meetings.rules.states import HELD_MEETING_STATES
 from secretariat.features.members.models import Party
 from secretariat.features.members.rules.members import Gender, infer_gender
 from secretariat.features.reports.hookspecs import REPORT_FIGURES, ChapterSource

@@ -8,7 +8,6 @@ from datetime import date, datetime, time
 from typing import Any
 from zoneinfo import ZoneInfo
 
-from meetings.rules.states import HELD_MEETING_STATES
 from sqlalchemy import func, select
 
 from secretariat.core.date_parsing import add_months
@@ -26,7 +25,7 @@ from secretariat.features.dues.rules.settlement import DuesStatus, DuesStatusRes
 from secretariat.features.events.rules.events import EventKind
 from secretariat.features.ledger.rules.periods import DAY, AccountingPeriod
 from secretariat.features.meetings.models import Attendance, Meeting, Roll, RollLine
-from secretariat.features.meetings.rules.states import AttendanceStatus
+from secretariat.features.meetings.rules.states import HELD_MEETING_STATES, AttendanceStatus
 from secretariat.features.meetings.voting.models import Resolution
 from secretariat.features.meetings.voting.rules.enums import ResolutionState
 from secretariat.features.members.models import Category, CompetenceDomain, Headcount, Party, PartyDomain

@@ -6,7 +6,6 @@ from dataclasses import fields, replace
 from datetime import UTC, date, datetime, time
 from zoneinfo import ZoneInfo
 
-from meetings.rules.states import ENDED_MEETING_STATES
 from sqlalchemy import func, select
 from sqlalchemy.orm import Session
 
@@ -26,6 +25,7 @@ from secretariat.features.events.models import Event
 from secretariat.features.ledger.rules.periods import DAY, AccountingPeriod
 from secretariat.features.meetings.models import Meeting, MeetingAgendaItem, MeetingDocument
 from secretariat.features.meetings.rules.agenda_subjects import AgendaSubject, guess_subject, parse_report_year
+from secretariat.features.meetings.rules.states import ENDED_MEETING_STATES
 from secretariat.features.members.models import Membership, Party
 from secretariat.features.members.queries.membership_history_completeness import load_member_coverage
 from secretariat.features.reports.indicators import get_all_indicators, get_indicator_key, list_indicators

@@ -8,7 +8,6 @@ from datetime import date
 from typing import Any
 from zoneinfo import ZoneInfo
 
-from meetings.rules.states import HELD_MEETING_STATES
 from sqlalchemy.orm import Session
 
 from secretariat.core.errors import UserError
@@ -64,7 +63,13 @@ from secretariat.features.meetings.minutes.service.drafting import get_or_create
 from secretariat.features.meetings.models import Meeting, MeetingMinutes
 from secretariat.features.meetings.queries.meetings import is_short_minutes_started
 from secretariat.features.meetings.queries.minutes_data import load_minutes_draft
-from secretariat.features.meetings.rules.states import LOCKED_MINUTES, MeetingState, MinutesState, awaits_closing
+from secretariat.features.meetings.rules.states import (
+    HELD_MEETING_STATES,
+    LOCKED_MINUTES,
+    MeetingState,
+    MinutesState,
+    awaits_closing,
+)
 from secretariat.features.meetings.service.meetings import mark_meeting_ended
 from secretariat.pdf.atomic_file_output import Target
 from secretariat.pdf.printed_list import write_listing

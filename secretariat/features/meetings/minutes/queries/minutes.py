@@ -6,7 +6,6 @@ from collections.abc import Iterable, Iterator
 from dataclasses import replace
 from datetime import date, datetime, timedelta
 
-from meetings.rules.convocation import VERBAL_CONVOCATION
 from sqlalchemy import select
 from sqlalchemy.orm import Session
 
@@ -73,6 +72,7 @@ from secretariat.features.meetings.queries.meetings import (
 from secretariat.features.meetings.queries.quorum import load_opening_snapshot, rewind_to_opening
 from secretariat.features.meetings.rows import AgendaRow
 from secretariat.features.meetings.rules.agenda_subjects import AgendaSubject, get_standard_resolution_text
+from secretariat.features.meetings.rules.convocation import VERBAL_CONVOCATION
 from secretariat.features.meetings.rules.electoral_roll import find_guardian_note
 from secretariat.features.meetings.rules.states import AttendanceStatus, Ballot, MeetingState
 from secretariat.features.meetings.text.meeting_phrases import format_notice_warning, format_reasons

@@ -6,8 +6,6 @@ from collections import Counter
 from collections.abc import Iterable, Sequence
 from datetime import date, time
 
-from meetings.rules.convocation import CONVOCATION_WAYS, VERBAL_CONVOCATION
-
 from secretariat.core.date_parsing import compute_end_datetime
 from secretariat.core.i18n import N_, _, ngettext, pgettext
 from secretariat.core.locale_formatting import NO_BREAK, format_date, format_list, format_time
@@ -31,6 +29,7 @@ from secretariat.features.meetings.minutes.rules.name_formatting import (
     prefix_with_to,
 )
 from secretariat.features.meetings.minutes.rules.number_spelling import spell_fraction_with_article
+from secretariat.features.meetings.rules.convocation import CONVOCATION_WAYS, VERBAL_CONVOCATION
 from secretariat.features.meetings.text.meeting_phrases import format_meeting_kind, format_quorum_bounds, join_clauses
 from secretariat.features.members.rules.members import Gender
 

@@ -10,8 +10,6 @@ from datetime import date
 from functools import partial
 from textwrap import shorten
 
-from meetings.rules.convocation import CONVOCATION_WAYS
-
 from secretariat.core.i18n import N_, Reason, _
 from secretariat.core.locale_formatting import format_date, format_time
 from secretariat.core.text_normalization import capitalise_first, normalize
@@ -43,6 +41,7 @@ from secretariat.features.meetings.rules.agenda_subjects import (
     lacks_amended_statutes,
     omit_standard_text,
 )
+from secretariat.features.meetings.rules.convocation import CONVOCATION_WAYS
 from secretariat.features.meetings.voting.rules.enums import ResolutionState, VoteProcedure
 
 _VOTED = (ResolutionState.ADOPTED, ResolutionState.REJECTED)

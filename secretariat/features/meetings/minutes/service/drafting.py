@@ -6,8 +6,6 @@ import mimetypes
 import re
 from datetime import date
 
-from meetings.rules.convocation import VERBAL_CONVOCATION
-
 from secretariat.core.errors import UserError, ValidationError
 from secretariat.core.i18n import N_
 from secretariat.core.text_normalization import collapse_spaces
@@ -29,6 +27,7 @@ from secretariat.features.meetings.minutes.rules.fact_placeholders import (
 from secretariat.features.meetings.minutes.rules.minutes_generator import build_minutes_entries, is_linked_to_facts
 from secretariat.features.meetings.models import Annex, Meeting, MeetingMinutes
 from secretariat.features.meetings.queries.meetings import load_minutes_record
+from secretariat.features.meetings.rules.convocation import VERBAL_CONVOCATION
 from secretariat.features.meetings.rules.states import MeetingState, MinutesState
 from secretariat.features.meetings.service.convocations import mark_convened
 from secretariat.features.meetings.service.service_base import MeetingsServiceBase, check_minutes_not_signed

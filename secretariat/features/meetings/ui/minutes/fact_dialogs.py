@@ -10,8 +10,6 @@ from pathlib import Path
 from typing import Any
 from zoneinfo import ZoneInfo
 
-from meetings.rules.convocation import CONVOCATION_WAYS, VERBAL_CONVOCATION
-from meetings.rules.states import HELD_MEETING_STATES
 from PySide6.QtWidgets import QLineEdit, QWidget
 
 from secretariat.core.date_parsing import DateTense, find_nearest_datetime
@@ -36,7 +34,8 @@ from secretariat.features.meetings.minutes.rows import TITLE_AND_PLACE_FIELDS, M
 from secretariat.features.meetings.minutes.rules.fact_placeholders import MinutesPosition
 from secretariat.features.meetings.minutes.rules.meeting_facts import AnnexFact
 from secretariat.features.meetings.rows import MeetingDetail
-from secretariat.features.meetings.rules.states import AttendanceStatus
+from secretariat.features.meetings.rules.convocation import CONVOCATION_WAYS, VERBAL_CONVOCATION
+from secretariat.features.meetings.rules.states import HELD_MEETING_STATES, AttendanceStatus
 from secretariat.features.meetings.ui.minutes.generic_fact_dialog import FactDialog
 from secretariat.features.members.rules.members import Channel
 from secretariat.ui.actions import act

@@ -8,7 +8,6 @@ from functools import partial
 from itertools import pairwise
 from typing import TYPE_CHECKING, Any
 
-from meetings.rules.states import ENDED_MEETING_STATES
 from PySide6.QtCore import Qt
 from PySide6.QtWidgets import QPushButton, QVBoxLayout, QWidget
 
@@ -28,7 +27,7 @@ from secretariat.features.meetings.minute_book.rows import (
 from secretariat.features.meetings.minute_book.rules import SealKind
 from secretariat.features.meetings.routes import MinuteBookRoute, SendMinutesRoute
 from secretariat.features.meetings.rows import MeetingDetail
-from secretariat.features.meetings.rules.states import LOCKED_MINUTES
+from secretariat.features.meetings.rules.states import ENDED_MEETING_STATES, LOCKED_MINUTES
 from secretariat.features.meetings.ui.minutes.finishing import MinutesWorkflow
 from secretariat.features.meetings.ui.minutes.generic_fact_dialog import FactDialog
 from secretariat.features.meetings.ui.print_dialogs import MeetingPrintActions, open_prefecture_pack_dialog
