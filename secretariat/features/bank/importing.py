@@ -612,7 +612,12 @@ class StatementImporter:
 
     def _add_account(self, section: StatementSection) -> Account:
         end = section.number[-4:]
-        name = "HelloAsso" if self._file.is_online else _("Account …{end}", end=end) if end else _("Bank account")
+        if self._file.is_online:
+            name = "HelloAsso"
+        elif end:
+            name = _("Account …{end}", end=end)
+        else:
+            name = _("Bank account")
         names = set(self._unit.session.scalars(select(Account.name)))
         numbers = self._unit.session.scalars(select(Account.number)).all()
         if name in names or (end and any(number.endswith(end) for number in numbers)):

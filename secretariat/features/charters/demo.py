@@ -129,11 +129,10 @@ def create_demo_charters(services: Application, profile: DemoProfile, today: dat
             )
         )
     is_metropole = profile.territory is Territory.METROPOLE
-    officials = (
-        ("Présidence du conseil régional", "Députée de la circonscription")
-        if is_metropole
-        else ("Présidence de la province Sud",)
-    )
+    if is_metropole:
+        officials = ["Présidence du conseil régional", "Députée de la circonscription"]
+    else:
+        officials = ["Présidence de la province Sud"]
     for rank, official in enumerate(officials):
         charters.record_approach(
             RecordLobbyingApproach(

@@ -194,11 +194,10 @@ def build_signing_form(charter: CharterRow, line: SignatoryLine | None) -> Chart
     if line is not None and line.representative and not is_person:
         person = ", ".join(filter(None, (line.representative, line.function)))
         name = _("{name}, represented by {person},", name=name, person=person)
-    undertaking = (
-        _("{name} supports this manifesto, version {number} of {date}.")
-        if is_manifesto
-        else _("{name} agrees to abide by this charter, version {number} of {date}.")
-    )
+    if is_manifesto:
+        undertaking = _("{name} supports this manifesto, version {number} of {date}.")
+    else:
+        undertaking = _("{name} agrees to abide by this charter, version {number} of {date}.")
     choices = [] if is_person else [_("I agree to the publication of my organisation’s name.")]
     choices.append(_("I agree to the publication of my name and position."))
     if is_manifesto and (is_person or line is None):
@@ -207,11 +206,10 @@ def build_signing_form(charter: CharterRow, line: SignatoryLine | None) -> Chart
         )
     blanks = [] if line else [_("Organisation or person"), _("E-mail")]
     if not is_person:
-        blanks.append(
-            _("Name and position, if another person signs")
-            if line and line.representative
-            else _("Name and position of the signer")
-        )
+        if line and line.representative:
+            blanks.append(_("Name and position, if another person signs"))
+        else:
+            blanks.append(_("Name and position of the signer"))
     return CharterSigningForm(
         title=charter.title,
         subtitle=_format_subtitle(charter),

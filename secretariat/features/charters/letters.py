@@ -65,11 +65,12 @@ class CharterDocumentsService(LetterServiceBase):
             edition = detail.charter.edition
             lines = [line for line in detail.lines if line.id in only] or detail.to_ask
             recipients = _load_recipients(session, on, lines)
-            already_sent = (
-                {}
-                if only
-                else load_previous_messages(session, REQUEST.name, CharterEdition.__tablename__, edition.id, on)
-            )
+            if only:
+                already_sent = {}
+            else:
+                already_sent = load_previous_messages(
+                    session, REQUEST.name, CharterEdition.__tablename__, edition.id, on
+                )
             letter_addressees = []
             for line in lines:
                 skip_reason: Reason | None = (
@@ -104,13 +105,12 @@ class CharterDocumentsService(LetterServiceBase):
             detail = queries.load_charter_detail(session, pledge_id, on)
             lines = [line for line in detail.signatories if line.id in only or not only]
             recipients = _load_recipients(session, on, lines)
-            already_sent = (
-                {}
-                if only
-                else load_previous_messages(
+            if only:
+                already_sent = {}
+            else:
+                already_sent = load_previous_messages(
                     session, CERTIFICATE.name, CharterEdition.__tablename__, detail.charter.edition.id, on
                 )
-            )
             letter_addressees = tuple(
                 build_addressee(
                     recipients[line.id], exclusion_reason=find_already_sent_reason(already_sent, recipients[line.id])

@@ -153,12 +153,9 @@ def _load_signatures(
         for row in session.execute(query.order_by(CharterSignature.id)).mappings()
     ]
     withdrawal_dates = load_publication_withdrawals(session)
-    rows = [
-        replace(row, is_public=False, is_signer_public=False)
-        if row.signed_on <= withdrawal_dates.get(row.party_id or 0, date.min)
-        else row
-        for row in rows
-    ]
+    for index, signature in enumerate(rows):
+        if signature.signed_on <= withdrawal_dates.get(signature.party_id or 0, date.min):
+            rows[index] = replace(signature, is_public=False, is_signer_public=False)
     keys: dict[tuple[str, str | None], int] = {}
     if any(row.party_id is None for row in rows):
         keys = {

@@ -118,11 +118,10 @@ class ChartersService(BaseService):
             unit.add(edition)
             if editions:
                 unit.touch(charter)
-            message = (
-                N_("“{title}” corrected, signatures kept")
-                if is_correction
-                else N_("“{title}”: version {number} recorded")
-            )
+            if is_correction:
+                message = N_("“{title}” corrected, signatures kept")
+            else:
+                message = N_("“{title}”: version {number} recorded")
             unit.label(message, title=charter.title, number=edition.number)
             return charter.id
 
@@ -173,7 +172,12 @@ class ChartersService(BaseService):
                 ),
                 None,
             )
-            name = line.name if line else party.name if party else command.name
+            if line:
+                name = line.name
+            elif party:
+                name = party.name
+            else:
+                name = command.name
             if existing is None and not charter.is_open and not (line and line.is_member):
                 raise _build_field_error(
                     "name",

@@ -66,11 +66,10 @@ def export_signatories(target: Path, detail: CharterDetail) -> int:
         rows = [(line.name, line.signatures[0].signed_on, format_public_signer(line)) for line in detail.published]
         write_table(target, (_("Name"), _("Signature date"), _("Signer and position")), rows)
     elif suffix in (".html", ".json"):
-        text = (
-            _render_html(detail)
-            if suffix == ".html"
-            else json.dumps(build_public_signatory_data(detail), ensure_ascii=False, indent=2)
-        )
+        if suffix == ".html":
+            text = _render_html(detail)
+        else:
+            text = json.dumps(build_public_signatory_data(detail), ensure_ascii=False, indent=2)
         with write_atomically(target) as file:
             file.write_text(text, encoding="utf-8")
     else:

@@ -303,9 +303,18 @@ def _build_donor_rows(
     waiting: defaultdict[DonorKey, list[Gift]] = defaultdict(list)
     for gift in sorted(pending, key=lambda gift: gift.given_on):
         waiting[gift.donor_key].append(gift)
+
+    def get_row_id(key: DonorKey) -> int:
+        if isinstance(key, int):
+            return key
+        # A donor known only by name gets a negative id, which cannot collide with a party's.
+        if given[key]:
+            return -given[key][-1].id
+        return -waiting[key][0].transaction_id
+
     return {
         key: DonorRow(
-            id=key if isinstance(key, int) else -(given[key][-1].id if given[key] else waiting[key][0].transaction_id),
+            id=get_row_id(key),
             party_id=key if isinstance(key, int) else None,
             record_id=record_ids.get(key) if isinstance(key, int) else None,
             details=donor,

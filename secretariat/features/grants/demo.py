@@ -63,11 +63,14 @@ def create_demo_grants(app: Application, profile: DemoProfile, today: date, *, i
     In the full demo, each of the three regular funders gives every year.
     """
     is_metropole = profile.territory is Territory.METROPOLE
-    region, town, europe = (
-        ("Région Nouvelle-Aquitaine", "Niort Agglo", "Europe, FEDER")
-        if is_metropole
-        else ("Province Sud", "Ville de Nouméa", "Gouvernement de la Nouvelle-Calédonie")
-    )
+    if is_metropole:
+        region = "Région Nouvelle-Aquitaine"
+        town = "Niort Agglo"
+        europe = "Europe, FEDER"
+    else:
+        region = "Province Sud"
+        town = "Ville de Nouméa"
+        europe = "Gouvernement de la Nouvelle-Calédonie"
     builder = _DemoGrantBuilder(app, today, 1 if is_metropole else 60)
     last_year = today.year - 1
     funders = (region, "État", town)

@@ -125,11 +125,10 @@ class DossierPdfWriter:
 
     def _build_identity_rows(self) -> list[tuple[str, str]]:
         association = self._association
-        number = (
-            ("RIDET", locale_formatting.format_ridet(association.ridet))
-            if association.ridet
-            else ("SIRET", locale_formatting.format_siret(association.siret))
-        )
+        if association.ridet:
+            number = ("RIDET", locale_formatting.format_ridet(association.ridet))
+        else:
+            number = ("SIRET", locale_formatting.format_siret(association.siret))
         return [
             (_("Name"), association.name),
             number,

@@ -140,15 +140,13 @@ class ExpenseMatcher:
 
     def _list_candidates(self, line: ImportedExpense) -> list[GrantExpenseRow]:
         """List the free expenses near a line's date, else those of its year."""
-        return [
-            cost
-            for cost in self._free
-            if (
-                abs((cost.on - line.on).days) <= _SAME_EXPENSE_DAYS
-                if line.on and cost.on
-                else cost.year == line.year and (cost.shares or (cost.on or date.min) <= self._row.closed_on)
-            )
-        ]
+
+        def is_candidate(cost: GrantExpenseRow) -> bool:
+            if line.on and cost.on:
+                return abs((cost.on - line.on).days) <= _SAME_EXPENSE_DAYS
+            return cost.year == line.year and (bool(cost.shares) or (cost.on or date.min) <= self._row.closed_on)
+
+        return [cost for cost in self._free if is_candidate(cost)]
 
     def _list_namesakes(self, line: ImportedExpense) -> list[GrantExpenseRow]:
         return [cost for cost in self._list_candidates(line) if name_key(cost.label) == name_key(line.label)]

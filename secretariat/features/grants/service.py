@@ -513,7 +513,12 @@ class GrantDossierActions(GrantServiceBase):
         for index, (document_kind, name, content, is_generated) in enumerate(sources):
             if progress is not None:
                 progress.update(index, len(sources))
-            safe = content if is_generated else sanitize_pdf(content) if is_pdf(content) else b""
+            if is_generated:
+                safe = content
+            elif is_pdf(content):
+                safe = sanitize_pdf(content)
+            else:
+                safe = b""
             pages = count_pdf_pages(safe) if safe else 0
             files.append(DossierFile(kind=document_kind, name=name, content=content, preview_pdf=safe, pages=pages))
         return tuple(files)
@@ -813,11 +818,12 @@ def _choose_given_up(
     advances = [advance for advance in row.advances if advance is not existing]
     is_final = bool(advances) and all(advance.done_on for advance in advances)
     if rest:
-        message = (
-            N_("The remaining {amount} is no longer expected. If it will be paid, record this payment as an advance.")
-            if is_final
-            else N_("{amount} is still expected. Record the advance, or correct the amount granted.")
-        )
+        if is_final:
+            message = N_(
+                "The remaining {amount} is no longer expected. If it will be paid, record this payment as an advance."
+            )
+        else:
+            message = N_("{amount} is still expected. Record the advance, or correct the amount granted.")
         add_notice(unit, _(message, amount=format_money(rest, row.currency)))
     return rest if is_final else ZERO
 

@@ -88,7 +88,12 @@ def format_grant_status(row: GrantRow) -> tuple[str, str]:
     if kind is None:
         return (_("refused by the funder"), "neutral") if row.refusal else (_("settled in full"), "ok")
     due = next((deadline for deadline in row.deadlines if deadline.kind is kind), None)
-    tone = "neutral" if due is None or due.days_left > NEAR_DAYS else "bad" if due.days_left < 0 else "warn"
+    if due is None or due.days_left > NEAR_DAYS:
+        tone = "neutral"
+    elif due.days_left < 0:
+        tone = "bad"
+    else:
+        tone = "warn"
     if due is not None and row.standing is GrantStatus.TO_RENDER:
         return format_grant_deadline(due.due_on, today), "bad" if due.days_left <= NEAR_DAYS else "warn"
     if due is not None and kind is GrantStepKind.DECISION and due.days_left >= 0:
@@ -134,11 +139,9 @@ def format_funder_share(detail: GrantDetail) -> str:
     )
     text = _("{funder}: {share} (limit: {cap})") if row.cap_percent else _("{funder}: {share} of the cost")
     text = text.format(share=share, funder=row.funder, cap=format_whole_percent(row.cap_percent))
-    return (
-        _("{share} (based on the budget)", share=text)
-        if detail.actual_cost and detail.cost != detail.actual_cost
-        else text
-    )
+    if detail.actual_cost and detail.cost != detail.actual_cost:
+        return _("{share} (based on the budget)", share=text)
+    return text
 
 
 def format_budget_variance(planned: Decimal, actual: Decimal, currency: Currency) -> str:
@@ -158,11 +161,10 @@ def format_report_deadline(detail: GrantDetail) -> str:
     row = detail.row
     vote = detail.vote
     is_custom_date = row.report_due_on != compute_report_due_date(row.closed_on)
-    reason = (
-        _("This date is set by the agreement.")
-        if is_custom_date
-        else _("Six months after the end of the financial year.")
-    )
+    if is_custom_date:
+        reason = _("This date is set by the agreement.")
+    else:
+        reason = _("Six months after the end of the financial year.")
     if vote is None:
         return reason + " " + _("No assembly has these accounts on its agenda yet.")
     day = format_grant_date(vote.held_on, row.today)
@@ -361,11 +363,10 @@ def draft_grant_narrative(detail: GrantDetail, activity: YearActivitySummary) ->
             )
         )
     if detail.actual_cost:
-        cost = (
-            _("The action cost {kept}, against a budget of {planned}.")
-            if detail.planned
-            else _("The action cost {kept}.")
-        )
+        if detail.planned:
+            cost = _("The action cost {kept}, against a budget of {planned}.")
+        else:
+            cost = _("The action cost {kept}.")
         sentences.append(
             cost.format(
                 kept=format_grant_amount(detail.actual_cost, row.currency),

@@ -123,13 +123,11 @@ class InvoiceLetters(LetterCorrespondence):
             # A bank cuts a long label, which would then name only some of the places.
             reference = invoice.number if invoice.receivable_ids[1:] else f"{invoice.number} {debt.reference}"
             return build_payment_instructions(self.stationery.association, invoice.total - debt.handed_in, reference)
-        return (
-            self._build_parties_block(invoice)
-            if placeholder == PARTIES
-            else self._build_amounts_table(invoice)
-            if placeholder == INVOICE_LINES
-            else None
-        )
+        if placeholder == PARTIES:
+            return self._build_parties_block(invoice)
+        if placeholder == INVOICE_LINES:
+            return self._build_amounts_table(invoice)
+        return None
 
     def _build_parties_block(self, invoice: InvoiceRow) -> PaymentInstructions:
         title = N_("Credit note {number} of {date}") if invoice.cancels else N_("Invoice {number} of {date}")

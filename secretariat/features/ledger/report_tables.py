@@ -84,7 +84,12 @@ def build_result_tables(report: FinancialReport, shown_ids: Collection[int] = ()
         _add_up((income.amount, expense.amount and -expense.amount))
         for income, expense in zip(*(table.lines[-1].cells for table in tables), strict=True)
     ]
-    label = _("Result (surplus)") if report.result > 0 else _("Result (deficit)") if report.result else _("Result")
+    if report.result > 0:
+        label = _("Result (surplus)")
+    elif report.result:
+        label = _("Result (deficit)")
+    else:
+        label = _("Result")
     cells = _build_cells(report, TransactionFilter(figure=BookFigure.RESULT), results)
     tables.append(ReportTable("", headers, (ReportLine(label, cells, is_total=True),)))
     return tables if any(row.previous for row in report.categories) else _keep_columns(tables, (0, 2, 3))

@@ -222,9 +222,10 @@ def load_projects(session: Session, project_id: int | None = None) -> tuple[Proj
         [project_row.news_reference for project_row in rows if project_row.labelled_on],
         rows[0].closes_on or rows[0].received_on,
     )
-    return tuple(
-        replace(project_row, has_news_request=True, asked_on=request.sent_on)
-        if (request := sent.get(project_row.news_reference))
-        else project_row
-        for project_row in rows
-    )
+    projects = []
+    for project_row in rows:
+        if request := sent.get(project_row.news_reference):
+            projects.append(replace(project_row, has_news_request=True, asked_on=request.sent_on))
+        else:
+            projects.append(project_row)
+    return tuple(projects)

@@ -362,11 +362,9 @@ class ProjectsService(LetterServiceBase):
         """
         with self._store.write("") as unit:
             _project, row = lock_active_project(unit, command.project_id, N_("Opinion on “{title}” written"))
-            current = (
-                row.current_opinion
-                if row.current_opinion is not None and row.current_opinion.is_voted
-                else _require_awaited_opinion(row)
-            )
+            current = row.current_opinion
+            if current is None or not current.is_voted:
+                current = _require_awaited_opinion(row)
             reasons = command.reasons.strip()
             advice = command.advice.strip()
             examination = unit.load(Examination, current.id, command.version)

@@ -165,11 +165,10 @@ class ReportsService(BaseService):
 
     def set_chapter_included(self, year: int, key: str, is_included: bool) -> None:
         """Print a chapter or leave it out; its text is kept either way."""
-        message = (
-            N_("Chapter included in the report of {year}")
-            if is_included
-            else N_("Chapter left out of the report of {year}")
-        )
+        if is_included:
+            message = N_("Chapter included in the report of {year}")
+        else:
+            message = N_("Chapter left out of the report of {year}")
         with self._store.write(message, year=self._format_year(year)) as unit:
             mutations.require_draft_chapter(unit, year, key).is_included = is_included
 

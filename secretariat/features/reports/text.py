@@ -85,11 +85,9 @@ def format_size_bracket(lower_bound: int | None) -> str:
     if not lower_bound:
         return _("Headcount not known") if lower_bound is None else _("No employees")
     next_bound = dict(pairwise(HEADCOUNT_BRACKETS)).get(lower_bound)
-    return (
-        _("{least} to {most} jobs", least=lower_bound, most=next_bound - 1)
-        if next_bound
-        else _("{least} jobs or more", least=lower_bound)
-    )
+    if next_bound:
+        return _("{least} to {most} jobs", least=lower_bound, most=next_bound - 1)
+    return _("{least} jobs or more", least=lower_bound)
 
 
 def format_attendance_bracket(lower_bound: int) -> str:
@@ -129,9 +127,11 @@ def format_figure_label(report: AnnualReport, figure: IndicatorFigure) -> str:
 
 def format_secondary_title(card: ReportCard) -> str:
     """Return the heading of a card's secondary numbers; empty if it has none."""
-    return (
-        _("share") if card in SHARE_CARDS else _(_SECONDARY_TITLES[card]).lower() if card in _SECONDARY_TITLES else ""
-    )
+    if card in SHARE_CARDS:
+        return _("share")
+    if card in _SECONDARY_TITLES:
+        return _(_SECONDARY_TITLES[card]).lower()
+    return ""
 
 
 def format_secondary_values(card: ReportCard, figures: tuple[IndicatorFigure, ...]) -> list[str]:
@@ -321,7 +321,10 @@ def format_bullets(entries: Iterable[str]) -> str:
 
 
 def _format_signed(value: int) -> str:
-    return f"{'+' if value > 0 else MINUS}{NO_BREAK}{locale_formatting.format_number(abs(value))}" if value else "0"
+    if not value:
+        return "0"
+    sign = "+" if value > 0 else MINUS
+    return f"{sign}{NO_BREAK}{locale_formatting.format_number(abs(value))}"
 
 
 _NON_AREA_SUFFIXES = (":guests", ":outside", ":unknown")
@@ -385,14 +388,12 @@ def _describe_event_kinds(report: AnnualReport, figures: Sequence[IndicatorFigur
         parts.append(text)
     if len(parts) == 2:
         return _("{one}; {other}.", one=parts[0], other=parts[1])
-    return (
-        f"{parts[0]}."
-        if parts
-        else _(
-            "{kinds} are the most attended: {participations}.",
-            kinds=format_kind_with_article(figures[0]),
-            participations=format_participations(figures[0].value),
-        )
+    if parts:
+        return f"{parts[0]}."
+    return _(
+        "{kinds} are the most attended: {participations}.",
+        kinds=format_kind_with_article(figures[0]),
+        participations=format_participations(figures[0].value),
     )
 
 

@@ -98,11 +98,10 @@ class ClosingIssuesCard(CardPanel):
         gaps = accounts.gaps
         missing = ngettext("{count} item is missing", "{count} items are missing", len(gaps))
         self.title.setText(missing if gaps else _("Nothing is missing"))
-        self.note.setText(
-            _("You can still create the file. These items will be reported to the accountant.")
-            if gaps
-            else _("According to what is recorded in the program.")
-        )
+        if gaps:
+            self.note.setText(_("You can still create the file. These items will be reported to the accountant."))
+        else:
+            self.note.setText(_("According to what is recorded in the program."))
         self._show_issues(gaps, accounts.association.currency)
 
     def show_warnings(self, warnings: tuple[ClosingIssue, ...], currency: str) -> None:
@@ -156,13 +155,10 @@ class ExportDocumentRow(QWidget):
         kind = {".txt": "FEC", ".pdf": "PDF"}.get(get_export_extension(accounts, piece, table), "Excel")
         detail = table.detail
         lacks_siren = piece is AccountingDocumentKind.JOURNAL and accounts.wants_fec and not accounts.has_fec
-        if lacks_siren or kind == "FEC":
-            first = (
-                _("Enter the SIREN to get the FEC file")
-                if lacks_siren
-                else get_export_file_name(accounts, piece, table)
-            )
-            detail = f"{first} · {detail}"
+        if lacks_siren:
+            detail = _("Enter the SIREN to get the FEC file") + f" · {detail}"
+        elif kind == "FEC":
+            detail = f"{get_export_file_name(accounts, piece, table)} · {detail}"
         set_shown(self.complete, lacks_siren)
         self.title.setText(table.title)
         self.detail.setText(detail)
@@ -248,21 +244,19 @@ class PeriodLockCard(CardPanel):
         first = format_lock_status(accounts) if locking else ""
         if not locking and until is not None and until >= accounts.span.first_on:
             first = _("The accounts are already locked until {date}.", date=format_short_date(until))
-        effect = (
-            _("Transactions up to {date} can no longer be changed.", date=format_short_date(locking.until))
-            if locking
-            else _("Transactions up to {date} will no longer be editable.", date=format_short_date(last_on))
-        )
+        if locking:
+            effect = _("Transactions up to {date} can no longer be changed.", date=format_short_date(locking.until))
+        else:
+            effect = _("Transactions up to {date} will no longer be editable.", date=format_short_date(last_on))
         later = _("A bounced cheque or a mistake found later is recorded after that date.")
         self.text.setText(f"{first} {effect} {later}".strip())
         if locking:
             self.pill.set_state(pgettext("books", "Locked"), "ok", "done")
         else:
             self.pill.set_state(pgettext("books", "Open"), "info", "wait")
-        self.lock.setText(
-            _("Lock until {date}", date=format_short_date(last_on))
-            if accounts.is_over
-            else _("Can be locked from {date}", date=format_short_date(last_on + DAY))
-        )
+        if accounts.is_over:
+            self.lock.setText(_("Lock until {date}", date=format_short_date(last_on)))
+        else:
+            self.lock.setText(_("Can be locked from {date}", date=format_short_date(last_on + DAY)))
         self.lock.setEnabled(accounts.is_over)
         set_shown(self.lock, locking is None)

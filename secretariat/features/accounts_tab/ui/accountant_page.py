@@ -227,10 +227,12 @@ class AccountingExportView(Page):
             period_text if accounts.is_over else _("{span} · not over: provisional file", span=period_text)
         )
         self.period.show_accounts(accounts)
+        if accounts.year:
+            empty_title = _("No transactions in {year}", year=accounts.year)
+        else:
+            empty_title = _("No transactions in this period")
         self.empty.set_texts(
-            _("No transactions in {year}", year=accounts.year)
-            if accounts.year
-            else _("No transactions in this period"),
+            empty_title,
             _("Choose another period above."),
         )
         self.empty.set_actions([])

@@ -253,7 +253,12 @@ class TransactionForm(BookForm):
             span=6,
             required=True,
         )
-        amount = edited.amount if edited else settled.balance if settled else None
+        if edited:
+            amount = edited.amount
+        elif settled:
+            amount = settled.balance
+        else:
+            amount = None
         self.add_amount("amount", _("Amount"), amount and abs(amount), 6)
         if kind is CategoryKind.INCOME:
             self._add_person(_("Received from"))

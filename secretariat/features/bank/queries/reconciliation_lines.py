@@ -111,11 +111,10 @@ def load_unmatched_dates(session: Session) -> tuple[date, ...]:
 def load_member_proposals(session: Session, today: date, line_id: int, party_id: int) -> tuple[BankMatchProposal, ...]:
     """Load the match proposals for a bank line that the user attributed to a member."""
     rows = _load_match_rows(session, BankLine.id == line_id)
-    return (
-        propose_member_matches(rows[0].line, party_id, load_matching_context(session, rows[0].line.booked_on, today))
-        if rows
-        else ()
-    )
+    if not rows:
+        return ()
+    line = rows[0].line
+    return propose_member_matches(line, party_id, load_matching_context(session, line.booked_on, today))
 
 
 def _load_match_rows(

@@ -333,11 +333,9 @@ class StatementColumnDetector:
         return balance, bool(valid_dates) and valid_dates[0] > valid_dates[-1]
 
     def _is_balance(self, column: NumericColumn) -> bool:
-        return (
-            column.position in self._list("balance")
-            if self._is_pointed
-            else "balance" in self._meanings[column.position]
-        )
+        if self._is_pointed:
+            return column.position in self._list("balance")
+        return "balance" in self._meanings[column.position]
 
     def _find_fee_columns(self, numbers: Sequence[NumericColumn]) -> list[AmountColumn]:
         """Return the non-empty columns of bank or platform fees."""
@@ -420,11 +418,10 @@ class StatementColumnDetector:
             return (candidates[0].as_amount_column(),)
         with_negatives = [column for column in candidates if any((value or 0) < 0 for value in column.values)]
         if len(candidates) == 2 and are_debit_credit_pair(*candidates):
-            spent = (
-                with_negatives[0]
-                if len(with_negatives) == 1
-                else candidates[self._require_sign_answer(candidates[0].position) != "out"]
-            )
+            if len(with_negatives) == 1:
+                spent = with_negatives[0]
+            else:
+                spent = candidates[self._require_sign_answer(candidates[0].position) != "out"]
             return tuple(column.as_amount_column("out" if column is spent else "in") for column in candidates)
         if len(with_negatives) == 1:
             return (with_negatives[0].as_amount_column(),)

@@ -101,11 +101,11 @@ def _build_reader(
         if not module.is_whole(text):
             raise UnreadableFileError(camt.TRUNCATED_MESSAGE, file=file_name)
         return _build_structured_reader(kind, partial(module.read, text), answers)
-    rows: Callable[[], Iterable[Row]] = (
-        partial(qif.parse_qif_rows, fix_mojibake(decode_text(data)[0]))
-        if kind == "qif"
-        else open_raw_rows(data, file_name)
-    )
+    rows: Callable[[], Iterable[Row]]
+    if kind == "qif":
+        rows = partial(qif.parse_qif_rows, fix_mojibake(decode_text(data)[0]))
+    else:
+        rows = open_raw_rows(data, file_name)
     lacks_final_newline = (
         not kind and not data.startswith((*ZIP_SIGNATURES, b"\xd0\xcf")) and data.rstrip(b"\0")[-1:] not in b"\r\n>"
     )

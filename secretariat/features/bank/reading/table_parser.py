@@ -205,11 +205,9 @@ def _find_last_amount(cells: Sequence[str]) -> int | None:
     for cell in reversed(cells):
         match = _MONEY.search(cell)
         written = match[0] if match else cell
-        amount = (
-            parse_amount_cell(written, detect_decimal_mark([written]))
-            if 0 < len(written) < 20 and not parse_date_cell(written)
-            else None
-        )
+        if not 0 < len(written) < 20 or parse_date_cell(written):
+            continue
+        amount = parse_amount_cell(written, detect_decimal_mark([written]))
         if amount is not None:
             return amount
     return None

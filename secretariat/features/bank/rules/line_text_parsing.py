@@ -172,8 +172,10 @@ class ParsedBankLine:
         """Return the category that a word of the line suggests, with that word; words of names are skipped."""
         if self.line.amount < 0 and (match := _ACCOUNT_FEE.search(self.folded)):
             return CategoryKey.BANK_FEES, match[0]
+        if self.line.amount <= 0 and "note de frais" in self.folded:
+            return None
         words = [word for index, word in enumerate(self.words) if index not in name_indexes]
-        hints = _INCOME_HINTS if self.line.amount > 0 else () if "note de frais" in self.folded else _EXPENSE_HINTS
+        hints = _INCOME_HINTS if self.line.amount > 0 else _EXPENSE_HINTS
         return next(((key, word) for key, pattern in hints for word in words if pattern.fullmatch(word)), None)
 
     @property

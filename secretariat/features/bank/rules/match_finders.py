@@ -149,7 +149,12 @@ class DuesMatcher:
                     build_payment_date_clue(payment, parsed.line, self._open_on),
                     _build_reference_clue(parsed, candidate, quoted),
                 )
-                score = candidate.score + 1 if is_near else candidate.score - (1 if quoted else _EXCESS_PENALTY)
+                if is_near:
+                    score = candidate.score + 1
+                elif quoted:
+                    score = candidate.score - 1
+                else:
+                    score = candidate.score - _EXCESS_PENALTY
                 yield BankMatchProposal(
                     (build_payment_share(payment),),
                     score,
@@ -300,7 +305,12 @@ class DuesMatcher:
             else:
                 shares.append(spare._replace(is_credit=True))
             message = N_("{rest} more than the amount owed") if dues else N_("this member owes nothing")
-            penalty = _NO_DUE_PENALTY if not dues else _HINT_PENALTY if parsed.hint else _EXCESS_PENALTY
+            if not dues:
+                penalty = _NO_DUE_PENALTY
+            elif parsed.hint:
+                penalty = _HINT_PENALTY
+            else:
+                penalty = _EXCESS_PENALTY
             clue = Clue(ClueTopic.AMOUNT, "open" if dues else "against", message, {"rest": rest})
         elif not shares[-1].left:
             penalty = 1
@@ -386,17 +396,13 @@ def _find_proof(parsed: ParsedBankLine, candidate: MemberCandidate, quoted: Matc
 
 def _are_distinct_members(candidates: Sequence[MemberCandidate]) -> bool:
     """Return whether the line identifies several members; namesakes found by the same words count as one."""
-    return (
-        len(
-            {
-                candidate.name_match.word_indexes
-                if candidate.name_match and not (candidate.paid_on or candidate.guardian)
-                else candidate.party_id
-                for candidate in candidates
-            }
-        )
-        > 1
-    )
+    identities: set[frozenset[int] | int] = set()
+    for candidate in candidates:
+        if candidate.name_match and not (candidate.paid_on or candidate.guardian):
+            identities.add(candidate.name_match.word_indexes)
+        else:
+            identities.add(candidate.party_id)
+    return len(identities) > 1
 
 
 def _is_year_compatible(parsed: ParsedBankLine, year: int) -> bool:
@@ -570,7 +576,12 @@ class ReceivableMatcher:
             clues = candidate.clues
             proof = None
             is_meant = is_quoted or (purpose is not None and owed.category is purpose)
-            change = _PURPOSE_BONUS if is_meant else -_OTHER_PURPOSE_PENALTY if purpose or candidate.quoted else -1
+            if is_meant:
+                change = _PURPOSE_BONUS
+            elif purpose or candidate.quoted:
+                change = -_OTHER_PURPOSE_PENALTY
+            else:
+                change = -1
             if is_quoted:
                 clues = (*clues, _build_reference_clue(parsed, candidate, owed))
                 proof = _find_proof(parsed, candidate, owed)

@@ -265,11 +265,10 @@ class _Matcher:
             return
         for proposal in self._propose_from_history(parsed, candidates):
             if not settling:
-                yield (
-                    proposal
-                    if purpose is None or proposal.shares[0].category_key is purpose
-                    else proposal._replace(proof=None)
-                )
+                if purpose is None or proposal.shares[0].category_key is purpose:
+                    yield proposal
+                else:
+                    yield proposal._replace(proof=None)
             else:  # a habit would leave a bill or a place unpaid
                 yield proposal._replace(
                     score=min(proposal.score, max(other.score for other in settling) + 1, _HINT_SCORE), proof=None
@@ -328,11 +327,10 @@ class _Matcher:
     ) -> Iterator[BankMatchProposal]:
         """Yield the dues that a line may pay, ranked below another purpose if its label names only that."""
         for proposal in self._owing.propose(parsed, candidates):
-            yield (
-                proposal._replace(score=proposal.score * _RIVAL_SCORE // _SURE_SCORE)
-                if parsed.excludes_dues
-                else proposal
-            )
+            if parsed.excludes_dues:
+                yield proposal._replace(score=proposal.score * _RIVAL_SCORE // _SURE_SCORE)
+            else:
+                yield proposal
 
     def _propose_from_history(
         self, parsed: ParsedBankLine, candidates: Sequence[MemberCandidate]
@@ -346,11 +344,8 @@ class _Matcher:
             return  # each payout must be checked against its own HelloAsso payments
         is_from_member = any(candidate.is_payer or candidate.quoted for candidate in candidates)
         # Only direct debits and fees may vary in amount: purchases from one shop can be for anything.
-        leeway = (
-            abs(amount) / 4
-            if DIRECT_DEBIT_PATTERN.search(parsed.folded) or last.counterpart.key is CategoryKey.BANK_FEES
-            else 0
-        )
+        may_vary = DIRECT_DEBIT_PATTERN.search(parsed.folded) or last.counterpart.key is CategoryKey.BANK_FEES
+        leeway = abs(amount) / 4 if may_vary else 0
         is_habit = (
             len({(match.counterpart, match.label) for match in past_matches}) == 1
             and len({match.line.booked_on.replace(day=1) for match in past_matches}) > 1
@@ -389,14 +384,23 @@ class _Matcher:
             is_named = is_quoted or (
                 is_cheques and f"bordereau {short} " in " ".join((*_strip_leading_zeros(parsed), ""))
             )
+            if is_named:
+                reference_clue = Clue(
+                    ClueTopic.REFERENCE, "for", N_("{number} is in the description"), {"number": deposit_slip.number}
+                )
+            else:
+                reference_clue = Clue(ClueTopic.REFERENCE, "open", N_("not in the description"))
             clues = (
                 Clue(ClueTopic.AMOUNT, "for", N_("equal to the deposit of {day}"), {"day": deposit_slip.deposited_on}),
-                Clue(ClueTopic.REFERENCE, "for", N_("{number} is in the description"), {"number": deposit_slip.number})
-                if is_named
-                else Clue(ClueTopic.REFERENCE, "open", N_("not in the description")),
+                reference_clue,
             )
             share = build_slip_share(deposit_slip)
-            score = CERTAIN_SCORE if is_named else (_GOOD_SCORE if is_cheques else _WEAK_SCORE) - rank
+            if is_named:
+                score = CERTAIN_SCORE
+            elif is_cheques:
+                score = _GOOD_SCORE - rank
+            else:
+                score = _WEAK_SCORE - rank
             yield BankMatchProposal((share,), score, clues, MatchProof.NUMBER if is_named else None)
         if is_cheques and not (deposit_slips or line.is_online):
             yield from self._propose_mixed_deposits(line)
@@ -409,11 +413,10 @@ class _Matcher:
             stranger = Clue(ClueTopic.NAME, "against", N_("the description names someone else"))
             others = (stranger,) if parsed.payer_key and not is_cheques else ()
             for payment in near:
-                score = (
-                    (PROBABLE_SCORE if len(near) == 1 else _HINT_SCORE)
-                    if is_cheques and payment.is_cheque
-                    else _WEAK_SCORE
-                )
+                if is_cheques and payment.is_cheque:
+                    score = PROBABLE_SCORE if len(near) == 1 else _HINT_SCORE
+                else:
+                    score = _WEAK_SCORE
                 dated = build_payment_date_clue(payment, line, self._open_on)
                 if parsed.mentions(payment.name):
                     yield BankMatchProposal(
@@ -433,8 +436,13 @@ class _Matcher:
         is_found = False
         for chosen in (chosen for size in range(len(slips) + 1) for chosen in combinations(slips, size)):
             rest = line.amount - sum(slip.amount for slip in chosen)
-            singles = [[cheque] for cheque in cheques if cheque.amount == rest][:_MAX_CANDIDATES]
-            for added in [[]] if not rest else [cheques[: counts[rest]]] if rest in counts else singles:
+            if not rest:
+                completions: list[list[BankLineShare]] = [[]]
+            elif rest in counts:
+                completions = [cheques[: counts[rest]]]
+            else:
+                completions = [[cheque] for cheque in cheques if cheque.amount == rest][:_MAX_CANDIDATES]
+            for added in completions:
                 if len(shares := (*chosen, *added)) > 1:
                     is_found = True
                     values = {"parts": tuple(share.amount for share in shares), "total": line.amount}

@@ -163,17 +163,20 @@ def _score_candidate(candidate: MemberCandidate, name_indexes: list[frozenset[in
     A member named after another one in the text is taken to be the beneficiary.
     """
     is_misquoted = has_payer and not (candidate.is_payer or candidate.relative)
+    quoted_score = _MISQUOTED_SCORE if is_misquoted else _QUOTED_SCORE
+    if candidate.is_identified:
+        payer_score = _IDENTIFIER_SCORE
+    elif candidate.paid_on:
+        payer_score = _USUAL_PAYER_SCORE
+    elif candidate.relative:
+        payer_score = _GROUP_SCORE
+    else:
+        payer_score = 0
     scores = [
-        _IDENTIFIER_SCORE
-        if candidate.is_identified
-        else _USUAL_PAYER_SCORE
-        if candidate.paid_on
-        else _GROUP_SCORE
-        if candidate.relative
-        else 0,
+        payer_score,
         _GUARDIAN_SCORE if candidate.guardian else 0,
         candidate.name_match.score if candidate.name_match else 0,
-        0 if not candidate.quoted else _MISQUOTED_SCORE if is_misquoted else _QUOTED_SCORE,
+        quoted_score if candidate.quoted else 0,
     ]
     score = max(scores) + _CONFIRMATION_BONUS * (sum(map(bool, scores)) - 1)
     if (

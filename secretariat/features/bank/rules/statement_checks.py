@@ -156,11 +156,9 @@ def _has_period_end_balance(statement: StatementSummary) -> bool:
 def _compute_opening_balance(statement: StatementSummary) -> Decimal | None:
     if statement.opening is not None:
         return statement.opening
-    return (
-        statement.closing - statement.total
-        if statement.closing is not None and _has_period_end_balance(statement)
-        else None
-    )
+    if statement.closing is not None and _has_period_end_balance(statement):
+        return statement.closing - statement.total
+    return None
 
 
 def find_opening_balance(statement: StatementSummary) -> tuple[date, Decimal] | None:

@@ -136,19 +136,18 @@ class AccountPane(Panel):
         """Show one account, with a selector for all accounts. The parent view fills the table."""
         last = self._statement = detail.statement
         self.title.setText(format_statement_title(detail))
-        self._subtitle.setText(
-            ""
-            if last is None
-            else ngettext(
+        subtitle = ""
+        if last is not None:
+            subtitle = ngettext(
                 "{count} line, from {first} to {last}",
                 "{count} lines, from {first} to {last}",
                 last.line_count,
                 first=format_short_date(last.first_on),
                 last=format_short_date(last.last_on),
             )
-        )
-        if last is not None and detail.account.line_count != last.line_count:
-            self._subtitle.setText(self._subtitle.text() + " · " + _("{count} in all", count=detail.account.line_count))
+            if detail.account.line_count != last.line_count:
+                subtitle += " · " + _("{count} in all", count=detail.account.line_count)
+        self._subtitle.setText(subtitle)
         self._show_accounts(detail, all_accounts)
         self._statements = detail.statements
         self.files.setVisible(bool(detail.statements))

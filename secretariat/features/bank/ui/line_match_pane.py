@@ -75,17 +75,10 @@ def build_share_row(share: BankLineShare, currency: str) -> QWidget:
     """Build a widget showing a share's beneficiary, its amount and the remaining balance of its due."""
     name, noted = format_share_labels(share)
     tag = share.number if share.receivable_id else noted
-    left = (
-        []
-        if share.left is None
-        else [
-            label(
-                _("{amount} left", amount=format_bank_amount(abs(share.left), currency)),
-                "small",
-                tone="warn" if share.left else "ok",
-            )
-        ]
-    )
+    left = []
+    if share.left is not None:
+        left_text = _("{amount} left", amount=format_bank_amount(abs(share.left), currency))
+        left.append(label(left_text, "small", tone="warn" if share.left else "ok"))
     return wrap_layout(
         row(
             *([Pill(tag)] if tag else []),
@@ -602,18 +595,10 @@ class LineMatchPane(Panel):
             _("Recorded on {day} by {name}", day=format_date(line.matched_on), name=line.matched_by), spacing=8
         )
         card.add(*(build_share_row(share, line.currency) for share in line.shares))
-        buttons = (
-            []
-            if line.is_locked
-            else [
-                button(
-                    _("Unmatch"),
-                    icon="undo",
-                    on=partial(self.unmatch_requested.emit, line),
-                    needs=Permission.MONEY,
-                )
-            ]
-        )
+        buttons = []
+        if not line.is_locked:
+            unmatch = partial(self.unmatch_requested.emit, line)
+            buttons.append(button(_("Unmatch"), icon="undo", on=unmatch, needs=Permission.MONEY))
         if line.is_remembered and line.shares[0].kind in (MatchKind.PAYMENT, MatchKind.CLASSED):
             tip = _("This match will no longer be suggested for this payer or description.")
             text = _("Stop suggesting this for this payer")

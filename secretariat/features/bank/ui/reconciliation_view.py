@@ -463,7 +463,12 @@ class BankView(Page):
         theme.set_prop(self._summary, tone=tone if tone == "warn" else "")
         self.chips.set_counts({"certain": len(account.unmatched) - len(lines), "open": len(lines)})
         self.chips.chip("certain").setVisible(bool(self.certain.model.rows))
-        part = "all" if self._is_listing else "certain" if entry and not entry.row else "open"
+        if self._is_listing:
+            part = "all"
+        elif entry and not entry.row:
+            part = "certain"
+        else:
+            part = "open"
         self.chips.chip(part).setChecked(True)
         if entry is None:
             done = (

@@ -167,14 +167,24 @@ def build_signature_form(
     def build_command(typed: Mapping[str, Any]) -> SaveSignature:
         arguments: dict[str, Any] = {"name": signatory.name, "is_person": is_person} if signatory else {}
         arguments |= {**typed, **({"signer": "", "is_signer_public": False} if person.isChecked() else {})}
+        if existing:
+            party_id = existing.party_id
+        elif signatory is None or is_outsider:
+            party_id = None
+        else:
+            party_id = signatory.id
         return SaveSignature(
             id=existing.id if existing else None,
             version=existing.version if existing else None,
             pledge_id=charter.id,
-            party_id=existing.party_id if existing else None if signatory is None or is_outsider else signatory.id,
+            party_id=party_id,
             **arguments,
         )
 
+    if existing:
+        draft_name = f"signature:{existing.id}"
+    else:
+        draft_name = f"signature:new:{charter.edition.id}:{signatory.id if signatory else ''}"
     side_form = FormPanel(
         form,
         build_command,
@@ -182,9 +192,7 @@ def build_signature_form(
         hint=signatory.name if signatory else charter.title,
         verb=_("Save"),
         drafts=context.drafts,
-        draft_name=f"signature:{existing.id}"
-        if existing
-        else f"signature:new:{charter.edition.id}:{signatory.id if signatory else ''}",
+        draft_name=draft_name,
     )
     person.toggled.connect(lambda _is_on: update_fields())
     update_fields()

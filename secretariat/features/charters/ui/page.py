@@ -141,11 +141,10 @@ class CharterCard(CardPanel):
         }
         for status, status_lines in lines.items():
             asked_count = sum(line.asked_on is not None for line in status_lines)
-            caption = (
-                ngettext("{count} request sent", "{count} requests sent", asked_count)
-                if asked_count
-                else _("no request sent yet")
-            )
+            if asked_count:
+                caption = ngettext("{count} request sent", "{count} requests sent", asked_count)
+            else:
+                caption = _("no request sent yet")
             if pending_count := sum(line.has_pending_request for line in status_lines):
                 caption = ngettext("{count} request queued", "{count} requests queued", pending_count)
             if status is SignatureStatus.SIGNED:
@@ -344,22 +343,22 @@ class ChartersPage(Page):
         self._update_footer_and_inspector()
 
     def _build_export_notes(self) -> tuple[str, ...]:
+        if not self.detail:
+            return ()
         return (
-            (
-                f"{self.charter.title} · {format_edition(self.charter.edition)}",
-                *self.list.build_print_notes(format_signature_rate(self.detail)),
-            )
-            if self.detail
-            else ()
+            f"{self.charter.title} · {format_edition(self.charter.edition)}",
+            *self.list.build_print_notes(format_signature_rate(self.detail)),
         )
 
     def _update_footer_and_inspector(self) -> None:
         count = self.list.model.shown_count()
+        if self.context.can_write(Permission.SECRETARIAT):
+            hint = _("Space to tick · Enter to record a signature")
+        else:
+            hint = ""
         self.list.footer.set_texts(
             ngettext("{count} line", "{count} lines", count),
-            right=_("Space to tick · Enter to record a signature")
-            if self.context.can_write(Permission.SECRETARIAT)
-            else "",
+            right=hint,
         )
         self.bulk.set_count(ngettext("{count} selected line", "{count} selected lines", len(self.ticked_ids)))
         set_shown(self.bulk, bool(self.ticked_ids))
@@ -521,14 +520,15 @@ class ChartersPage(Page):
         last = signatory.signature
         ids = (signatory.id,)
         is_to_sign = signatory.is_counted and not signatory.is_signatory
-        signing: list[MenuItem] = (
-            [
+        signing: list[MenuItem]
+        if is_to_sign:
+            signing = [
                 (_("Record the signature"), partial(self.open_signature_form, signatory), True),
                 (_("Ask to sign"), partial(go, RequestSignaturesRoute(self.charter.id, ids)), True),
                 (_("Print the text to sign"), partial(self.print_signing_forms, ids), True),
             ]
-            if is_to_sign
-            else [
+        else:
+            signing = [
                 (_("Print the certificate"), partial(self.print_certificates, ids), signatory.is_signatory),
                 (
                     _("Send the certificate"),
@@ -536,11 +536,11 @@ class ChartersPage(Page):
                     signatory.is_signatory,
                 ),
             ]
-        )
-        changing: list[MenuItem] = (
-            []
-            if last is None
-            else [
+        changing: list[MenuItem]
+        if last is None:
+            changing = []
+        else:
+            changing = [
                 (_("Change the signature"), partial(self.open_signature_form, signatory, last), True),
                 (
                     _("Attach the signed copy…"),
@@ -558,7 +558,6 @@ class ChartersPage(Page):
                     True,
                 ),
             ]
-        )
         return build_grouped_menu(
             self, signing, changing, [(_("Open the member"), partial(go, MemberRoute(signatory.id)), signatory.id > 0)]
         )

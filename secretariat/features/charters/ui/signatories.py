@@ -102,7 +102,9 @@ def _get_capacity(line: SignatoryLine) -> str:
 
 
 def _format_published(line: SignatoryLine) -> str:
-    return (_("Yes") if line.is_published else _("No")) if line.is_signatory else NOTHING
+    if not line.is_signatory:
+        return NOTHING
+    return _("Yes") if line.is_published else _("No")
 
 
 def _format_request(line: SignatoryLine) -> str:
@@ -142,25 +144,26 @@ class SignatoryInspector(Inspector):
         """Show a signatory's status and signature history."""
         self._avatar.set_name(signatory.name)
         self.name.setText(signatory.name)
-        membership_text = (
-            _("No. {number}", number=signatory.number)
-            if signatory.number
-            else ""
-            if signatory.is_member
-            else _("Not a member")
-        )
+        if signatory.number:
+            membership_text = _("No. {number}", number=signatory.number)
+        elif signatory.is_member:
+            membership_text = ""
+        else:
+            membership_text = _("Not a member")
         self._about.setText(" · ".join(filter(None, (membership_text, signatory.city))))
         state = build_signatory_pill(signatory)
         self.state.set_state(state.text, state.tone, state.sign)
-        request_text = _("requested on {date}", date=format_date(signatory.asked_on)) if signatory.asked_on else ""
-        self._request_label.setText(
-            "" if not signatory.is_to_ask else _("request queued") if signatory.has_pending_request else request_text
-        )
-        self.sign_button.setText(
-            _("Change the signature")
-            if signatory.is_signatory or not signatory.is_counted
-            else _("Record the signature")
-        )
+        request_text = ""
+        if signatory.is_to_ask:
+            if signatory.has_pending_request:
+                request_text = _("request queued")
+            elif signatory.asked_on:
+                request_text = _("requested on {date}", date=format_date(signatory.asked_on))
+        self._request_label.setText(request_text)
+        if signatory.is_signatory or not signatory.is_counted:
+            self.sign_button.setText(_("Change the signature"))
+        else:
+            self.sign_button.setText(_("Record the signature"))
         clear_layout(self._signatures)
         for signature in signatory.signatures:
             self._signatures.addWidget(self._build_signature_widget(signature))

@@ -51,9 +51,11 @@ _LANDSCAPE_FROM = 7
 
 def get_export_extension(accounts: PeriodAccounts, piece: AccountingDocumentKind, table: AccountingTable) -> str:
     """Return an export document's file extension: ``.txt`` (FEC), ``.pdf`` or ``.xlsx``."""
-    return (
-        ".txt" if piece is AccountingDocumentKind.JOURNAL and accounts.has_fec else ".pdf" if table.is_pdf else ".xlsx"
-    )
+    if piece is AccountingDocumentKind.JOURNAL and accounts.has_fec:
+        return ".txt"
+    if table.is_pdf:
+        return ".pdf"
+    return ".xlsx"
 
 
 def get_export_file_name(accounts: PeriodAccounts, piece: AccountingDocumentKind, table: AccountingTable) -> str:
@@ -214,4 +216,8 @@ def _build_header_notes(accounts: PeriodAccounts) -> tuple[str, ...]:
 def _format_cell(cell: Cell, code: str) -> str:
     if isinstance(cell, Decimal):
         return format_money(cell, code)
-    return format_short_date(cell) if isinstance(cell, date) else "" if cell is None else str(cell)
+    if isinstance(cell, date):
+        return format_short_date(cell)
+    if cell is None:
+        return ""
+    return str(cell)

@@ -64,6 +64,12 @@ def iter_fec_lines(accounts: PeriodAccounts) -> Iterator[FecLine]:
     for number, entry in enumerate(accounts.entries, start=1):
         for line in entry.lines:
             member, name = accounts.members[line.party_id] if line.party_id else ("", "")
+            if member:
+                party_code = f"M{member}"
+            elif line.party_id:
+                party_code = f"P{line.party_id}"
+            else:
+                party_code = ""
             yield FecLine(
                 book=entry.book.value,
                 book_name=_(entry.book.label),
@@ -71,7 +77,7 @@ def iter_fec_lines(accounts: PeriodAccounts) -> Iterator[FecLine]:
                 on=entry.on,
                 account=line.account,
                 account_name=line.account_name,
-                party=f"M{member}" if member else f"P{line.party_id}" if line.party_id else "",
+                party=party_code,
                 party_name=name,
                 piece=entry.piece,
                 piece_on=entry.on,

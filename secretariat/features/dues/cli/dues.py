@@ -183,11 +183,13 @@ def list_dues(context: CommandContext, arguments: Namespace) -> None:
         ],
     )
     figures = compute_campaign_figures(rows)
+    if is_automatic:
+        message = N_("Expected {called}, received {collected}, late {late}.")
+    else:
+        message = N_("Requested {called}, received {collected}, late {late}.")
     echo(
         _(
-            N_("Expected {called}, received {collected}, late {late}.")
-            if is_automatic
-            else N_("Requested {called}, received {collected}, late {late}."),
+            message,
             called=format_amount(figures.called.amount),
             collected=format_amount(figures.collected.amount),
             late=format_amount(figures.late.amount),

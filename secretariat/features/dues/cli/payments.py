@@ -289,4 +289,8 @@ def _find_deposit_slip(app: Application, number: str) -> DepositSlipRow:
 
 
 def _format_state(row: DepositSlipRow) -> str:
-    return pgettext("slip", "Undone") if row.cancelled_on else pgettext("slip", "Credited") if row.is_matched else ""
+    if row.cancelled_on:
+        return pgettext("slip", "Undone")
+    if row.is_matched:
+        return pgettext("slip", "Credited")
+    return ""

@@ -31,6 +31,18 @@ def build_dues_table(dues: Sequence[DueRow], currency: str, on: date) -> LetterT
     date_title = _("Requested on")
     if all(due.is_automatic or not due.is_due for due in dues):
         date_title = _("Owed since") if all(due.called_on <= on for due in dues) else _("Owed from")
+    total: tuple[str, ...]
+    if len(dues) > 1:
+        total = (
+            _("Total"),
+            "",
+            "",
+            format_sum(due.called for due in dues),
+            format_sum(due.paid for due in dues),
+            format_sum(due.balance for due in dues),
+        )
+    else:
+        total = ()
     return LetterTable(
         titles=(
             pgettext("one year", "Dues") if dues[0].is_due else _("For"),
@@ -49,16 +61,7 @@ def build_dues_table(dues: Sequence[DueRow], currency: str, on: date) -> LetterT
             )
             for due in dues
         ),
-        total=(
-            _("Total"),
-            "",
-            "",
-            format_sum(due.called for due in dues),
-            format_sum(due.paid for due in dues),
-            format_sum(due.balance for due in dues),
-        )
-        if len(dues) > 1
-        else (),
+        total=total,
         figures=frozenset({3, 4, 5}),
     )
 
@@ -101,24 +104,22 @@ def build_payment_instructions(association: AssociationDetail, owed: Decimal, re
     """Build the « How to pay » block for transfer or cheque, with a transfer QR code for euros."""
     amount = format_money(owed, association.currency)
     holder = association.account_holder or association.name
-    transfer = (
-        ((_("Transfer to"), holder), (_("IBAN"), format_iban(association.iban)), (_("BIC"), association.bic))
-        if association.iban
-        else ()
-    )
+    transfer = []
+    if association.iban:
+        transfer = [(_("Transfer to"), holder), (_("IBAN"), format_iban(association.iban)), (_("BIC"), association.bic)]
     lines = (
         *transfer,
         (_("Reference to quote"), reference),
         (_("Amount"), amount),
         (_("Cheque payable to"), holder),
     )
-    is_euro = association.currency == "EUR"
+    qr_payload = ""
+    if association.currency == "EUR":
+        qr_payload = build_sepa_qr_payload(holder=holder, iban=association.iban, amount=owed, text=reference)
     return PaymentInstructions(
         title=_("How to pay"),
         lines=tuple(line for line in lines if line[1]),
-        code=build_sepa_qr_payload(holder=holder, iban=association.iban, amount=owed, text=reference)
-        if is_euro
-        else "",
+        code=qr_payload,
     )
 
 

@@ -203,11 +203,9 @@ class CorrectionLetters(DuesCallLetters):
 
     def build_placeholder_part(self, placeholder: Placeholder, addressee: Addressee) -> LetterPart | None:
         """Build the inherited block, omitting the payment instructions if the due is settled."""
-        return (
-            None
-            if placeholder == PAYMENT_INSTRUCTIONS and not self._get_due(addressee).balance
-            else super().build_placeholder_part(placeholder, addressee)
-        )
+        if placeholder == PAYMENT_INSTRUCTIONS and not self._get_due(addressee).balance:
+            return None
+        return super().build_placeholder_part(placeholder, addressee)
 
     def build_extra_values(self, addressee: Addressee) -> Mapping[str, Any]:
         """Add the amount before correction, the balance, credit and lateness to the template values."""

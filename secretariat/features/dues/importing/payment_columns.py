@@ -352,12 +352,12 @@ class DuesColumns:
                 entry = ParsedDuesEntry(columns=tuple(exempt), year=year, is_paid=False, is_exempt=True)
                 yield replace(entry, unknown_columns=tuple(unknown))
                 continue
-            explained = [
-                replace(column, read=partial(_return_value, choices[column.index] == _PAID))
-                if choices.get(column.index)
-                else column
-                for column in columns
-            ]
+            explained = []
+            for column in columns:
+                if choices.get(column.index):
+                    explained.append(replace(column, read=partial(_return_value, choices[column.index] == _PAID)))
+                else:
+                    explained.append(column)
             if (payment := self._read_year(cells, header_year, explained)) is not None:
                 yield replace(payment, unknown_columns=tuple(unknown)) if unknown else payment
 
@@ -638,11 +638,9 @@ class DuesColumns:
         """Classify a column such as « Mode », « Date » or « Réduction » that follows a dues column."""
         words = set(split_header_words(header))
         if words & _DISCOUNT and words <= _DISCOUNT | _PRICES | _NEUTRAL | {"code"}:
-            return (
-                DuesColumn(index=index, read=self._parse_flag_or_amount, is_discount=True)
-                if any(map(self._parse_flag_or_amount, cells))
-                else None
-            )
+            if any(map(self._parse_flag_or_amount, cells)):
+                return DuesColumn(index=index, read=self._parse_flag_or_amount, is_discount=True)
+            return None
         if words & _METHOD_HEADERS and words <= _NEUTRAL | _RECEIVED and any(map(_parse_method, cells)):
             return DuesColumn(index=index, read=_parse_method_cell, is_proof=True, is_method=True)
         if "acompte" in words and words <= _NEUTRAL | _PRICES | {"acompte"} and "date" not in words:
@@ -698,7 +696,11 @@ class DuesColumns:
         if cell.isdecimal() and len(cell) > _MAX_AMOUNT_DIGITS:
             return method, _ChequeNumber(cell if method is PaymentMethod.CHEQUE else "")
         value = self._parse_flag_or_amount(cell)
-        return ZERO if value in (False, ZERO) else (method, value) if isinstance(value, Decimal) else method
+        if value in (False, ZERO):
+            return ZERO
+        if isinstance(value, Decimal):
+            return (method, value)
+        return method
 
     def _parse_balance_cell(self, cell: str, *, is_settled: bool) -> Decimal | bool:
         """Parse the amount left to pay; True if it is unknown, zero for « Soldé : oui »."""
@@ -708,9 +710,12 @@ class DuesColumns:
     def _parse_payment_date(self, cell: str, *, is_whole: bool = True) -> date | None:
         """Parse a date of the last ten years, or return None; « mars 2026 » means 1 March."""
         try:
-            text = (
-                f"1 {cell}" if _MONTH.fullmatch(cell) else swap_month_and_day(cell) if self._has_month_first else cell
-            )
+            if _MONTH.fullmatch(cell):
+                text = f"1 {cell}"
+            elif self._has_month_first:
+                text = swap_month_and_day(cell)
+            else:
+                text = cell
             day = parse_date(text, DateTense.PAST, self._today, require_year=is_whole)
         except UserError:
             return None

@@ -204,6 +204,13 @@ def load_due_rows(
         term = find_next_due_date(parts, balance - held, due_on)
         last_day = get_last_day_to_pay(due_on, origin)
         others = covered.get(id_, ())
+        if is_cancelled:
+            standing = DuesStatus.EXEMPT
+        else:
+            standing = compute_single_due_status(amount, received, term if parts else last_day, on, held)
+        is_reminded = reminded_on is not None and (
+            reminded_on > due_on or (reminded_on == due_on and origin is DuesOrigin.AUTOMATIC)
+        )
         rows.append(
             DueRow(
                 id=id_,
@@ -230,16 +237,11 @@ def load_due_rows(
                 called_on=called_on,
                 due_on=term,
                 instalments=parts,
-                standing=DuesStatus.EXEMPT
-                if is_cancelled
-                else compute_single_due_status(amount, received, term if parts else last_day, on, held),
+                standing=standing,
                 last_paid_on=last_paid_on,
                 last_sent_on=mailed.get(id_) or sent_on,
                 awaits_call=origin is DuesOrigin.UNCALLED and not (mailed.get(id_) or sent_on),
-                reminded_on=reminded_on
-                if reminded_on is not None
-                and (reminded_on > due_on or (reminded_on == due_on and origin is DuesOrigin.AUTOMATIC))
-                else None,
+                reminded_on=reminded_on if is_reminded else None,
                 promised_on=promised_on,
                 debited_on=debited_on,
                 awaited_online_until=awaited_online_until,

@@ -238,16 +238,20 @@ def load_payers(
     }
     payers = (
         Payer(
-            # Without any address, the receipt of somebody who is no member is printed to be handed over.
-            reader=reader
-            if reader.number or reader.email or reader.address_lines
-            else replace(reader, channel=Channel.PAPER, address_lines=(reader.name,), address_problem=None),
+            reader=_fall_back_to_paper(reader),
             payments=tuple(payment for id_, payment in payments.items() if id_ in ids_by_party[party_id][0]),
             dues=tuple(due for id_, due in dues.items() if id_ in ids_by_party[party_id][1]),
         )
         for party_id, reader in _load_readers(session, on, people).items()
     )
     return tuple(sorted(payers, key=lambda payer: (payer.reader.sort_key, payer.reader.party_id)))
+
+
+def _fall_back_to_paper(reader: MemberAddressee) -> MemberAddressee:
+    if reader.number or reader.email or reader.address_lines:
+        return reader
+    # Without any address, the receipt of somebody who is no member is printed to be handed over.
+    return replace(reader, channel=Channel.PAPER, address_lines=(reader.name,), address_problem=None)
 
 
 def load_payment_request_ids(session: Session, people: Iterable[Debtor]) -> dict[int, list[int]]:
@@ -298,11 +302,9 @@ def find_acknowledged_payers(
     def find_letter(party_id: int, payment_id: int) -> Any:
         about = (campaign_id,) if campaign_id is not None else (None, payment_id)
         last = next((letter for letter in by_party[party_id] if letter.about_id in about), None)
-        return (
-            None
-            if last is None or has_changed_since_mailing(session, last.id, Payment, Payment.id == payment_id)
-            else last
-        )
+        if last is None or has_changed_since_mailing(session, last.id, Payment, Payment.id == payment_id):
+            return None
+        return last
 
     sent_dates = {}
     for payer in people:

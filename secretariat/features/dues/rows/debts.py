@@ -169,13 +169,11 @@ class DebtRow:
     @property
     def collection_status(self) -> CollectionStatus:
         """Return whether the debt is not late yet, held back from reminders, or to be reminded."""
-        return (
-            CollectionStatus.TO_COME
-            if not self.late
-            else CollectionStatus.LEFT_OUT
-            if self.held
-            else CollectionStatus.TO_REMIND
-        )
+        if not self.late:
+            return CollectionStatus.TO_COME
+        if self.held:
+            return CollectionStatus.LEFT_OUT
+        return CollectionStatus.TO_REMIND
 
 
 def count_owing_members(rows: Collection[DebtRow]) -> int:
@@ -230,9 +228,8 @@ class DebtsDetail:
         """
         rows = (*self.rows, *self.others)
         matching = [row for row in rows if row.collection_status is status]
-        amounts = (
-            (row.owed - row.late for row in rows)
-            if status is CollectionStatus.TO_COME
-            else (row.late for row in matching)
-        )
+        if status is CollectionStatus.TO_COME:
+            amounts = (row.owed - row.late for row in rows)
+        else:
+            amounts = (row.late for row in matching)
         return DuesTotal(amount=sum(amounts, ZERO), count=len(matching))

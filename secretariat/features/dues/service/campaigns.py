@@ -157,10 +157,12 @@ class CampaignActions(BaseService):
             campaign = _load_open_campaign(unit, command.campaign_id)
             plan = enrol(unit, build_late_call_terms(campaign, command, self._today(unit)), progress=progress)
             _check_somebody_called(plan)
+            if len(plan.dues) == 1:
+                message = N_("Dues {year} requested from one more member")
+            else:
+                message = N_("Dues {year} requested from {count} more members")
             unit.label(
-                N_("Dues {year} requested from one more member")
-                if len(plan.dues) == 1
-                else N_("Dues {year} requested from {count} more members"),
+                message,
                 year=campaign.label or str(campaign.year),
                 count=len(plan.dues),
             )

@@ -255,10 +255,12 @@ class DepositSlipActions(PaymentActions):
                     N_("Payment {number} is not a cheque awaiting deposit."), number=cheque.number
                 )
             if cheque.deposit_from > on:
+                if cheque.booked_on is None:
+                    message = N_("The cheque from {name} must not be deposited before {date}.")
+                else:
+                    message = N_("The cheque of {name} was received on {date}: the slip cannot be earlier.")
                 raise NoFundsAvailableError(
-                    N_("The cheque from {name} must not be deposited before {date}.")
-                    if cheque.booked_on is None
-                    else N_("The cheque of {name} was received on {date}: the slip cannot be earlier."),
+                    message,
                     name=get_payer_name(unit, cheque),
                     date=format_short_date(cheque.deposit_from),
                 )

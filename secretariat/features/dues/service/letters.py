@@ -373,13 +373,12 @@ class DuesLettersService(LetterServiceBase):
             hold = debtor.find_hold(on, is_notice=is_notice)
             return hold.reason if hold else None
 
-        enclosures = (
-            ()
-            if is_notice
-            else build_previous_documents_enclosure(
+        if is_notice:
+            enclosures = ()
+        else:
+            enclosures = build_previous_documents_enclosure(
                 self._store, _("Dues request or invoice"), load_payment_request_ids(session, recipients)
             )
-        )
         return {
             **self._load_letter_fields(
                 unit, kind, [debtor.reader for debtor in recipients], with_bank=not is_notice, annexes=enclosures

@@ -452,7 +452,12 @@ class DuesPaymentImporter:
                 return False
         is_household = len(member.rate_sharers) > 1
         is_joint = bool(member.couple and entry.amount and member.own_columns.isdisjoint(entry.columns))
-        refs = member.rate_sharers if is_household else member.couple if is_joint else frozenset((member.ref,))
+        if is_household:
+            refs = member.rate_sharers
+        elif is_joint:
+            refs = member.couple
+        else:
+            refs = frozenset((member.ref,))
         account = self._accounts.setdefault((entry.year, refs), _Account(entry.year, refs, is_household))
         totals = [due.total for due in self._get_season(entry.year).list_dues(refs) if due.total is not None]
         if totals:

@@ -99,11 +99,9 @@ _HOLD_STYLES = {
 
 def format_reminder_level(level: ReminderLevel) -> str:
     """Format a reminder level, such as « Relance 2 » or « Mise en demeure »."""
-    return (
-        _(level.label)
-        if level is ReminderLevel.NOTICE
-        else _("Reminder {rank}", rank=tuple(ReminderLevel).index(level) + 1)
-    )
+    if level is ReminderLevel.NOTICE:
+        return _(level.label)
+    return _("Reminder {rank}", rank=tuple(ReminderLevel).index(level) + 1)
 
 
 def _format_next_letter(row: DebtRow) -> str:
@@ -321,14 +319,11 @@ class DebtorInspector(Inspector):
         self.remind.setVisible(bool(debt.late))
         clear_layout(self._dues)
         for due in reversed(debt.dues):
-            head = row(
-                *(
-                    (label(due.label, "strong"), label(due.reference, "small"), None)
-                    if due.is_due
-                    else ((label(due.label, "strong", wrap=True), 1),)
-                ),
-                label(format_money(due.balance, code), "strong"),
-            )
+            balance = label(format_money(due.balance, code), "strong")
+            if due.is_due:
+                head = row(label(due.label, "strong"), label(due.reference, "small"), None, balance)
+            else:
+                head = row((label(due.label, "strong", wrap=True), 1), balance)
             self._dues.addWidget(
                 wrap_layout(column(head, label(_format_due_detail(due, code), "small", wrap=True), spacing=0))
             )
@@ -368,17 +363,13 @@ class DebtorInspector(Inspector):
         today = self._column_context.today
         code = self._column_context.currency
         local = self._context.to_local_time
-        lines = [
-            (
-                local(note.at).date(),
-                note.subject or collapse_spaces(note.text),
-                _("Promised for {day}", day=format_short_day_month(note.promised_on, today))
-                if note.promised_on
-                else _("Exchange"),
-                "warn",
-            )
-            for note in history[2]
-        ]
+        lines = []
+        for note in history[2]:
+            if note.promised_on:
+                caption = _("Promised for {day}", day=format_short_day_month(note.promised_on, today))
+            else:
+                caption = _("Exchange")
+            lines.append((local(note.at).date(), note.subject or collapse_spaces(note.text), caption, "warn"))
         lines += [
             (
                 payment.paid_on,

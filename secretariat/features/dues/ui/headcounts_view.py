@@ -252,13 +252,17 @@ class HeadcountEntryForm(CardPanel):
 
     def _get_previous_count(self) -> int | None:
         entry = self._get_member_row()
-        return None if entry is None else entry.known if entry.declared is None else entry.declared
+        if entry is None:
+            return None
+        if entry.declared is None:
+            return entry.known
+        return entry.declared
 
     def _get_member_hint(self, _party_id: int) -> tuple[str, str]:
         if (count := self._get_previous_count()) is None:
-            return "help", _("No headcount is known yet") if self._get_member_row() else _(
-                "This year’s dues do not depend on its headcount"
-            )
+            if self._get_member_row():
+                return "help", _("No headcount is known yet")
+            return "help", _("This year’s dues do not depend on its headcount")
         return "ok", ngettext("{count} employee so far", "{count} employees so far", count)
 
     def _get_count_hint(self, count: int) -> tuple[str, str] | None:
@@ -419,8 +423,12 @@ class DuesAdjustmentPreviewPanel(SidePanel):
         over = _(
             "The year {year} is over. The headcounts will be used for the next dues.", year=headcounts.campaign.label
         )
-        none = _("Dues that change bracket will appear here.")
-        self.shares.setText((", ".join(filter(None, shares)) if count else none) if headcounts.is_open else over)
+        if not headcounts.is_open:
+            self.shares.setText(over)
+        elif count:
+            self.shares.setText(", ".join(filter(None, shares)))
+        else:
+            self.shares.setText(_("Dues that change bracket will appear here."))
         self._called.setText(_("Requested for {year}", year=headcounts.campaign.label))
         self.before.setText(format_money(headcounts.called, code))
         self.after.setText(format_money(headcounts.called + change, code))
@@ -469,11 +477,10 @@ def _iter_steps(
         title = ngettext(
             "{count} invoiced due will not be corrected", "{count} invoiced dues will not be corrected", count
         )
-        remedy = (
-            _("First cancel the invoice with a credit note (right-click the due)")
-            if has_invoices
-            else _("To cancel an invoice, switch on “Invoices” in Settings › Features")
-        )
+        if has_invoices:
+            remedy = _("First cancel the invoice with a credit note (right-click the due)")
+        else:
+            remedy = _("To cancel an invoice, switch on “Invoices” in Settings › Features")
         yield "file", "plum", title, remedy
     if count := len(with_outcome(HeadcountOutcome.BY_HAND)):
         title = ngettext(

@@ -357,8 +357,12 @@ class PaymentBatchSummary(QObject):
         left = None if total is None else total - entered
         self._batch = batch
         self.gap = abs(left or ZERO)
-        self._remaining_title.setText("" if left is None else _("Left to enter") if left >= 0 else _("Too much"))
-        self.remaining_label.setText("" if left is None else format_money(abs(left), code))
+        if left is None:
+            self._remaining_title.setText("")
+            self.remaining_label.setText("")
+        else:
+            self._remaining_title.setText(_("Left to enter") if left >= 0 else _("Too much"))
+            self.remaining_label.setText(format_money(abs(left), code))
         self._bar_entered.setText(_("Entered: {amount}", amount=format_money(entered, code)))
         self._bar_status.setText(text or (_("{amount} left", amount=format_money(left, code)) if left else ""))
         theme.set_prop(self._bar_status, tone={"ok": "ok", "warning": "warn", "error": "bad"}.get(state, ""))

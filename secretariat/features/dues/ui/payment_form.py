@@ -532,11 +532,10 @@ class PaymentForm(CardPanel):
             self.focus(controls.get(key, self.name))
         elif isinstance(error, DuplicateChequeError):
             detail = _("Correct the cheque number, or type the next name.")
-        self._duplicate_number = (
-            str(error.values.get("number", ""))
-            if isinstance(error, (DuplicateChequeError, DuplicatePaymentError))
-            else ""
-        )
+        if isinstance(error, (DuplicateChequeError, DuplicatePaymentError)):
+            self._duplicate_number = str(error.values.get("number", ""))
+        else:
+            self._duplicate_number = ""
         self.strip.set_result(tone, message, detail)
         set_shown(self.see_duplicate_link, bool(self._duplicate_number))
 

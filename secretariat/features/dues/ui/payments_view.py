@@ -406,11 +406,12 @@ class PaymentsView(QWidget):
         if len(rows) < 2:
             rows = self.list.model.shown_rows()
             total = self.list.get_total_if_filtered()
-            count_text = (
-                ngettext("{count} payment of {total}", "{count} payments of {total}", len(rows), total=total)
-                if total
-                else ngettext("{count} payment", "{count} payments", len(rows))
-            )
+            if total:
+                count_text = ngettext(
+                    "{count} payment of {total}", "{count} payments of {total}", len(rows), total=total
+                )
+            else:
+                count_text = ngettext("{count} payment", "{count} payments", len(rows))
         else:
             count_text = ngettext("{count} payment selected", "{count} payments selected", len(rows))
         self.list.footer.set_texts(count_text, self._format_received_total(rows))

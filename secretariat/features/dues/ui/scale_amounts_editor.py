@@ -115,21 +115,23 @@ class BracketRow(QWidget):
     def find_amount_error(self) -> UserError | None:
         """Return the error for a missing or invalid amount, or None."""
         try:
-            return (
-                None
-                if self.amount.checked_value() is not None
-                else UserError(N_("Enter an amount, or 0 if the dues are free."))
-            )
+            amount = self.amount.checked_value()
         except UserError as error:
             return error
+        if amount is None:
+            return UserError(N_("Enter an amount, or 0 if the dues are free."))
+        return None
 
     def show_error(self, error: UserError | None) -> None:
         """Show an error and highlight its field; None clears the error."""
         self.message.setText(str(error or ""))
         self.message.setVisible(error is not None)
-        is_bound = isinstance(error, InvalidBracketError)
-        is_start = isinstance(error, BracketStartError)
-        self.invalid_field = self.from_edit if is_start else self.to_edit if is_bound else self.amount
+        if isinstance(error, BracketStartError):
+            self.invalid_field = self.from_edit
+        elif isinstance(error, InvalidBracketError):
+            self.invalid_field = self.to_edit
+        else:
+            self.invalid_field = self.amount
         for edit in (self.from_edit, self.to_edit, self.amount):
             set_prop(edit, state="error" if error is not None and edit is self.invalid_field else "")
 
@@ -248,11 +250,10 @@ class ScaleCategoryCard(CardPanel):
             bracket.set_flat(is_flat, self.category.name if is_flat and self._is_brief else "")
         self._head.setVisible(not (is_flat and self._is_brief))
         if not self.rows:
-            hint = (
-                _("These members are exempt from dues.")
-                if self.category.is_honorary
-                else _("Enter an amount so that this category’s dues can be requested.")
-            )
+            if self.category.is_honorary:
+                hint = _("These members are exempt from dues.")
+            else:
+                hint = _("Enter an amount so that this category’s dues can be requested.")
         self._hint.setText(hint)
         self._hint.setVisible(bool(hint))
 

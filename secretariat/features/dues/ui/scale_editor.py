@@ -281,13 +281,9 @@ class ScaleView(QWidget):
         self._show_list()
         if self._is_dirty:
             return
-        scale_id = (
-            self._next_scale_id
-            if self._next_scale_id is not None
-            else self._current_scale.id
-            if self._current_scale is not None
-            else None
-        )
+        scale_id = self._next_scale_id
+        if scale_id is None and self._current_scale is not None:
+            scale_id = self._current_scale.id
         self._next_scale_id = None
         selected = next((scale for scale in detail.scales if scale.id == scale_id), None)
         if selected is None and detail.scales:

@@ -340,16 +340,18 @@ def build_cancel_payment_form(
     form.add_text("reason", pgettext("dues", "Reason"), required=True, help=_("For example: insufficient funds."))
     reversal = _ReversalSelector()
     day = DateEdit(DateTense.PAST, today, today=lambda: today)
+    if has_bank:
+        help_text = _(
+            "A payment entered by mistake is removed from the accounts, except in locked periods. Its bank line, "
+            "if any, is unmatched."
+        )
+    else:
+        help_text = _("A payment entered by mistake is removed from the accounts, except in locked periods.")
     form.add(
         "ending",
         _("What happened"),
         reversal,
-        help=_(
-            "A payment entered by mistake is removed from the accounts, except in locked periods. Its bank line, "
-            "if any, is unmatched."
-        )
-        if has_bank
-        else _("A payment entered by mistake is removed from the accounts, except in locked periods."),
+        help=help_text,
     )
     form.add(
         "ended_on",

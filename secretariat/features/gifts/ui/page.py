@@ -243,8 +243,10 @@ class TaxReceiptList(_BookList[TaxReceiptRow]):
 
 
 def _build_receipt_pill(row: TaxReceiptRow) -> PillSpec:
-    tone = "neutral" if row.cancelled_on else "bad" if row.must_be_cancelled else "ok"
-    return PillSpec(text=format_receipt_state(row), tone=tone)
+    text = format_receipt_state(row)
+    if row.cancelled_on:
+        return PillSpec(text=text, tone="neutral")
+    return PillSpec(text=text, tone="bad" if row.must_be_cancelled else "ok")
 
 
 class GiftsPage(ListGroupPage):

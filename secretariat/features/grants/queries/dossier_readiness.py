@@ -94,11 +94,10 @@ class _DossierDocumentFinder:
         self._is_request = step is GrantStepKind.REQUEST
         self._association = load_association(session)
         self._officers = load_officers(session, self._today)
-        self.year = (
-            load_financial_year_containing(session, self._today).year - 1
-            if self._is_request
-            else grant_detail.row.year_to
-        )
+        if self._is_request:
+            self.year = load_financial_year_containing(session, self._today).year - 1
+        else:
+            self.year = grant_detail.row.year_to
         self._votes = load_accounts_votes(session)
         self._vote = (
             next((vote for vote in self._votes if vote.is_approved), None) if self._is_request else grant_detail.vote
@@ -130,11 +129,10 @@ class _DossierDocumentFinder:
                     files=tuple((file.name, file.digest) for file in attached),
                 )
             elif row is not None:
-                yield (
-                    self._reuse_earlier_file(row)
-                    if self._is_request and row.readiness is DocumentReadiness.MISSING
-                    else row
-                )
+                if self._is_request and row.readiness is DocumentReadiness.MISSING:
+                    yield self._reuse_earlier_file(row)
+                else:
+                    yield row
 
     def _reuse_earlier_file(self, row: DossierDocumentRow) -> DossierDocumentRow:
         """Reuse a document attached to another application this year, unless accounts were voted since."""
@@ -181,13 +179,12 @@ class _DossierDocumentFinder:
             for question in QUESTIONS[self._step]
             if question.is_needed
         }
+        cost = grant_detail.planned if self._is_request else grant_detail.actual_cost
         answers |= {
             _("SIRET or RIDET, in the settings"): association.siret or association.ridet,
             _("Registered office, in the settings"): association.city,
             _("Legal representative, in “Officers and board”"): self._representative_name,
-            _("Expenses of the action"): "yes"
-            if (grant_detail.planned if self._is_request else grant_detail.actual_cost)
-            else "",
+            _("Expenses of the action"): "yes" if cost else "",
         }
         for line in grant_detail.lines if self._is_request and grant_detail.planned else ():
             if not line.planned:

@@ -437,21 +437,19 @@ class GrantDossierDialog(ModalDialog):
         self._file_index = file_index
         chosen = self._get_selected_document()
         readable = [file for file in self._get_files(document_kind) if file.preview_pdf]
-        self.complete.setText(
-            _("Review the narrative")
-            if document_kind is GrantDocumentKind.STORY
-            else format_complete_button_label(self.dossier)
-        )
+        if document_kind is GrantDocumentKind.STORY:
+            self.complete.setText(_("Review the narrative"))
+        else:
+            self.complete.setText(format_complete_button_label(self.dossier))
         self.preview_title.setText(chosen.title)
         self._preview_stack.setCurrentIndex(0 if readable or self.files is None else 1)
         if readable:
             self.preview.show_pdf(readable[file_index].preview_pdf, readable[file_index].pages if from_end else 1)
         elif self.files is not None:
-            message = (
-                _("No preview is available. The file will be included in the ZIP.")
-                if chosen.is_available
-                else chosen.detail
-            )
+            if chosen.is_available:
+                message = _("No preview is available. The file will be included in the ZIP.")
+            else:
+                message = chosen.detail
             self.absent.set_texts(chosen.title, message[:1].upper() + message[1:])
             self.supply.setVisible(not chosen.is_available)
 

@@ -220,11 +220,10 @@ def open_grant_step_form(page: Page, row: GrantRow, kind: GrantStepKind, *, is_s
         make = SetGrantStepDates
         send = service.set_step_dates
         fixed_values["kind"] = kind
-        legal_hint = (
-            _("Legal deadline: {day}", day=format_date(compute_report_due_date(row.closed_on)))
-            if kind is GrantStepKind.REPORT
-            else ""
-        )
+        if kind is GrantStepKind.REPORT:
+            legal_hint = _("Legal deadline: {day}", day=format_date(compute_report_due_date(row.closed_on)))
+        else:
+            legal_hint = ""
         form.add_date("done_on", _("Grant file sent on"), done_on, tense=DateTense.PAST, span=6)
         form.add_date("due_on", _("To send by"), step.due_on, tense=DateTense.COMING, span=6, help=legal_hint)
     dialog = FormDialog(
@@ -514,11 +513,9 @@ def format_complete_button_label(dossier: GrantDossier) -> str:
 
 
 def _build_full_time_hint(posts: str) -> tuple[str, str] | None:
-    return (
-        None
-        if (count := parse_full_time_equivalent(posts)) is None
-        else ("ok", _("{count} FTE", count=format_number(count)))
-    )
+    if (count := parse_full_time_equivalent(posts)) is None:
+        return None
+    return ("ok", _("{count} FTE", count=format_number(count)))
 
 
 def _open_dialog(

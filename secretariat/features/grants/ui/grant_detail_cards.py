@@ -40,7 +40,11 @@ def build_grant_progress_steps(detail: GrantDetail) -> list[ProgressStep]:
 
 
 def _get_step_state(grant: GrantRow, kind: GrantStepKind, *, is_done: bool) -> StepState:
-    return "done" if is_done else "current" if kind is grant.current else "later"
+    if is_done:
+        return "done"
+    if kind is grant.current:
+        return "current"
+    return "later"
 
 
 def _build_dated_step(grant: GrantRow, kind: GrantStepKind) -> ProgressStep:
@@ -217,11 +221,10 @@ class GrantDossierCard(CardPanel):
             for file in dossier.detail.files
             if (file.step, file.paper) == (dossier.step, GrantDocumentKind.DOSSIER)
         ]
-        self.copy.setText(
-            _("The file that was sent, “{name}”, is kept in Files.", name=saved_names[-1])
-            if saved_names
-            else _("The grant file has been sent.")
-        )
+        if saved_names:
+            self.copy.setText(_("The file that was sent, “{name}”, is kept in Files.", name=saved_names[-1]))
+        else:
+            self.copy.setText(_("The grant file has been sent."))
         self.copy.setVisible(sent_on is not None)
         for part in (self.count, self.entries):
             part.setVisible(sent_on is None)

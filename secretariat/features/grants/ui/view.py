@@ -469,7 +469,12 @@ class GrantsView(Page):
     def activate(self) -> None:
         """Focus the list, the steps if the list is hidden, or the add button if there is no grant."""
         is_empty = self._stack.currentIndex()
-        (self.first_grant_button if is_empty else self.steps if self.list.isHidden() else self.list.table).setFocus()
+        if is_empty:
+            self.first_grant_button.setFocus()
+        elif self.list.isHidden():
+            self.steps.setFocus()
+        else:
+            self.list.table.setFocus()
 
     def go_to(self, route: Route) -> None:
         """Show the grant that the route names, or start a new one."""

@@ -88,4 +88,7 @@ def load_invoice_rows(
 
 
 def _parse_received(stored: Sequence[str] | None) -> tuple[Decimal, date | None] | None:
-    return (Decimal(stored[0]), date.fromisoformat(stored[1]) if stored[1] else None) if stored else None
+    if not stored:
+        return None
+    received_on = date.fromisoformat(stored[1]) if stored[1] else None
+    return Decimal(stored[0]), received_on

@@ -421,9 +421,14 @@ def _iter_transaction_entries(
             continue
         if total:
             postings.insert(0, Posting(PostingTarget(TargetKind.ACCOUNT, split.own_account_id), total))
-        cause = _CAUSES_BY_KIND.get(split.kind) or (
-            EntryCause.TRANSFERRED if is_transfer else EntryCause.SPENT if total < 0 else EntryCause.RECEIVED
-        )
+        if split.kind in _CAUSES_BY_KIND:
+            cause = _CAUSES_BY_KIND[split.kind]
+        elif is_transfer:
+            cause = EntryCause.TRANSFERRED
+        elif total < 0:
+            cause = EntryCause.SPENT
+        else:
+            cause = EntryCause.RECEIVED
         if cause is EntryCause.REFUNDED and split.category_id is not None:  # an income went back, not a credit
             cause = EntryCause.RETURNED
         voucher = split.number or f"OP-{split.transaction_id}"

@@ -275,7 +275,12 @@ def build_project_deadlines_card(project: ProjectRow, delays: ProjectLeadTimes, 
         (_("Rapporteurs' scores"), days.review_on, project.note is not None, ""),
         (_("Committee, at the latest"), days.committee_on, is_voted, meeting_note),
     ):
-        look = ("checkcircle", "ok") if is_met else ("alert", "bad") if day < today and not is_over else None
+        if is_met:
+            look = ("checkcircle", "ok")
+        elif day < today and not is_over:
+            look = ("alert", "bad")
+        else:
+            look = None
         card.add(
             _build_icon_row(
                 *(look or ("clock", "text2")), title, " · ".join(filter(None, (format_long_date(day), more)))

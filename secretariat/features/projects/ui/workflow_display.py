@@ -108,26 +108,22 @@ def choose_next_project_action(project: ProjectRow, today: date) -> ProjectPageA
     if project.stop is not None:
         return ProjectPageAction.RESUME
     if stage is ProjectStage.TO_NOTIFY and current is not None:
-        return (
-            ProjectPageAction.MAILING
-            if current.is_written
-            else ProjectPageAction.NOTIFY
-            if current.is_complete
-            else ProjectPageAction.OPINION
-        )
+        if current.is_written:
+            return ProjectPageAction.MAILING
+        if current.is_complete:
+            return ProjectPageAction.NOTIFY
+        return ProjectPageAction.OPINION
     if stage is ProjectStage.SCHEDULED and current is not None:
         if current.state is ResolutionState.REJECTED:
             return ProjectPageAction.OPINION
         if current.meeting_state is MeetingState.OPEN:
             return ProjectPageAction.SITTING
         if project.note is not None:
-            return (
-                ProjectPageAction.OPINION
-                if not current.reasons
-                else ProjectPageAction.SITTING
-                if current.given_on == today
-                else ProjectPageAction.MEETING
-            )
+            if not current.reasons:
+                return ProjectPageAction.OPINION
+            if current.given_on == today:
+                return ProjectPageAction.SITTING
+            return ProjectPageAction.MEETING
     if stage in (ProjectStage.REVIEW, ProjectStage.SCHEDULED):
         return ProjectPageAction.MARKS if len(project.reviews) >= RAPPORTEUR_COUNT else ProjectPageAction.RAPPORTEURS
     if (
@@ -160,14 +156,32 @@ def build_project_steps(project: ProjectRow, today: date) -> list[ProgressStep]:
 
     count = len(project.reviews)
     news = project.follow_up_on
+    if project.admitted_on:
+        file_detail = format_date(project.admitted_on)
+    else:
+        file_detail = format_deadline(days.file_on if days else None)
+    if score is None:
+        score_detail = format_deadline(days.review_on if days else None)
+    else:
+        score_detail = projects_text.format_score_out_of_five(score)
+    if submitted:
+        committee_detail = format_date(submitted.given_on)
+    else:
+        committee_detail = format_deadline(days.committee_on if days else None)
+    if voted is None:
+        opinion_detail = ""
+    elif voted.notified_on:
+        opinion_detail = format_date(voted.notified_on)
+    elif voted.is_written:
+        opinion_detail = _("queued for sending")
+    else:
+        opinion_detail = format_deadline(project.closes_on)
     step_specs: tuple[tuple[ProjectPageAction, str, bool, str], ...] = (
         (
             ProjectPageAction.EDIT,
             _("Project file"),
             project.admitted_on is not None,
-            format_date(project.admitted_on)
-            if project.admitted_on
-            else format_deadline(days.file_on if days else None),
+            file_detail,
         ),
         (
             ProjectPageAction.RAPPORTEURS,
@@ -179,27 +193,19 @@ def build_project_steps(project: ProjectRow, today: date) -> list[ProgressStep]:
             ProjectPageAction.MARKS,
             _("Scoring"),
             score is not None,
-            format_deadline(days.review_on if days else None)
-            if score is None
-            else projects_text.format_score_out_of_five(score),
+            score_detail,
         ),
         (
             ProjectPageAction.MEETING if submitted else ProjectPageAction.SCHEDULE,
             _("Committee"),
             voted is not None,
-            format_date(submitted.given_on) if submitted else format_deadline(days.committee_on if days else None),
+            committee_detail,
         ),
         (
             ProjectPageAction.NOTIFY if voted and voted.is_complete else ProjectPageAction.OPINION,
             _("Opinion"),
             bool(voted and voted.notified_on),
-            ""
-            if voted is None
-            else format_date(voted.notified_on)
-            if voted.notified_on
-            else _("queued for sending")
-            if voted.is_written
-            else format_deadline(project.closes_on),
+            opinion_detail,
         ),
         (
             ProjectPageAction.NEWS,
@@ -218,7 +224,13 @@ def build_project_steps(project: ProjectRow, today: date) -> list[ProgressStep]:
     current_index = None if project.stage is ProjectStage.CLOSED else next(unfinished, None)
     steps = []
     for rank, (action, name, is_done, detail) in enumerate(step_specs):
-        state: StepState = "done" if is_done else "current" if rank == current_index else "later"
+        state: StepState
+        if is_done:
+            state = "done"
+        elif rank == current_index:
+            state = "current"
+        else:
+            state = "later"
         steps.append(
             ProgressStep(
                 key=action.name, name=name, detail=detail if is_done or current_index is not None else "", state=state

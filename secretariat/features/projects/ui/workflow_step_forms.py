@@ -158,6 +158,10 @@ class ProjectForms:
             )
             adjournment_note = _(message, date=format_date(adjournment.given_on), call=follows.call_title)
             values["summary"] = f"{follows.summary}\n{adjournment_note}".strip()
+        if existing:
+            draft_name = f"project:{existing.id}"
+        else:
+            draft_name = f"project:new:{project.id if project else ''}"
         self._page.open_editor(
             form,
             values,
@@ -167,7 +171,7 @@ class ProjectForms:
             self._service.save_project,
             title=_("Edit the application") if existing else _("New project"),
             then=then,
-            draft=f"project:{existing.id}" if existing else f"project:new:{project.id if project else ''}",
+            draft=draft_name,
         )
 
     def open_rapporteurs_form(self, project: ProjectRow, people: Sequence[CommitteePersonChoice]) -> None:
@@ -225,11 +229,10 @@ class ProjectForms:
         def update_score() -> None:
             marks = [form.value(key) for key in keys]
             is_complete = all(mark is not None and mark <= MAX_MARK for mark in marks)
-            score_label.setText(
-                projects_text.format_score_out_of_five(grid.compute_score(marks))
-                if is_complete
-                else _("Score each criterion from 0 to 5")
-            )
+            if is_complete:
+                score_label.setText(projects_text.format_score_out_of_five(grid.compute_score(marks)))
+            else:
+                score_label.setText(_("Score each criterion from 0 to 5"))
 
         form.changed.connect(update_score)
         self._page.open_editor(
@@ -413,11 +416,10 @@ class ProjectForms:
     def open_stop_form(self, project: ProjectRow) -> None:
         """Open the form that ends a project or withdraws its label."""
         form = FormWidget()
-        stops = (
-            [ProjectStopReason.WITHDRAWN]
-            if project.labelled_on
-            else [ProjectStopReason.INADMISSIBLE, ProjectStopReason.GIVEN_UP]
-        )
+        if project.labelled_on:
+            stops = [ProjectStopReason.WITHDRAWN]
+        else:
+            stops = [ProjectStopReason.INADMISSIBLE, ProjectStopReason.GIVEN_UP]
         form.add("stop", _("State"), ComboField([(reason, _(reason.label)) for reason in stops]), 8)
         form.add("on", _("Day"), self._build_date_edit(DateTense.PAST), 4, required=True)
         form.add_paragraphs("reason", _("Reason"), required=True)

@@ -186,11 +186,9 @@ def list_governing_bodies(context: ReportContext, span: AccountingPeriod) -> str
     def get_label(seat: MandateRow) -> str:
         if seat.function is not MandateFunction.MEMBER:
             return seat.title
-        return (
-            _("Other members of the board")
-            if seat.body_kind is CommitteeKind.BOARD
-            else _("Other members of the bureau")
-        )
+        if seat.body_kind is CommitteeKind.BOARD:
+            return _("Other members of the board")
+        return _("Other members of the bureau")
 
     entries = []
     for label, holders in group_by_key(people, get_label).items():

@@ -141,7 +141,11 @@ class ReportContext:
         if party_id is None:
             return GUESTS
         code: str = self.parties[party_id].departement
-        return UNKNOWN if not code else OUTSIDE if self.territory and code not in self.territory else code
+        if not code:
+            return UNKNOWN
+        if self.territory and code not in self.territory:
+            return OUTSIDE
+        return code
 
 
 FigureSource = Callable[[ReportContext, AccountingPeriod], Iterator[CountedFigure]]

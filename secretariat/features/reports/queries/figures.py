@@ -469,13 +469,19 @@ def _party_ids(figure: CountedFigure | None) -> set[int | None]:
 
 def _add_comparison(current: CountedFigure, before: dict[str, CountedFigure]) -> IndicatorFigure:
     previous = before.get(current.key)
+    if previous:
+        previous_value = previous.value
+    elif before and current.name:
+        previous_value = 0
+    else:
+        previous_value = None
     return IndicatorFigure(
         key=current.key,
         name=current.name,
         value=current.value,
         whole=current.whole,
         aside=current.aside,
-        before=previous.value if previous else 0 if before and current.name else None,
+        before=previous_value,
         before_whole=previous.whole if previous else None,
         before_aside=previous.aside if previous else None,
     )
@@ -486,10 +492,8 @@ def _sort_figures(figures: Iterable[IndicatorFigure]) -> tuple[IndicatorFigure, 
 
     def get_sort_key(figure: IndicatorFigure) -> tuple[int, int, str]:
         rank = ranks[get_indicator_key(figure.key)]
-        return (
-            (rank, 0, "")
-            if figure.indicator.card in FIXED_ORDER_CARDS
-            else (rank, -figure.value, normalize(figure.name))
-        )
+        if figure.indicator.card in FIXED_ORDER_CARDS:
+            return (rank, 0, "")
+        return (rank, -figure.value, normalize(figure.name))
 
     return tuple(sorted(figures, key=get_sort_key))

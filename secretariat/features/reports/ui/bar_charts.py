@@ -98,8 +98,12 @@ class FigureBarChart(QWidget):
             is_chosen = line.key == self._chosen
             has_focus = self.hasFocus() and index == self.current_index
             painter.setPen(QPen(look.color("focus"), 2) if has_focus else Qt.PenStyle.NoPen)
-            is_lit = is_chosen or index == self._hovered
-            painter.setBrush(look.color("selected" if is_chosen else "hover") if is_lit else Qt.BrushStyle.NoBrush)
+            if is_chosen:
+                painter.setBrush(look.color("selected"))
+            elif index == self._hovered:
+                painter.setBrush(look.color("hover"))
+            else:
+                painter.setBrush(Qt.BrushStyle.NoBrush)
             painter.drawRoundedRect(self.get_line_rect(index).adjusted(1, 1, -1, -1), 4, 4)
         if self.lines:
             self._paint(painter)

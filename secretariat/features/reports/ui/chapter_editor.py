@@ -323,12 +323,11 @@ class ReportChapterEditor(QWidget):
                 self._context.drafts.discard(name)
             else:
                 self._context.drafts.save(name, draft | {"over_title": command.title, "over_text": command.text})
-        self._chapters = tuple(
-            replace(chapter, title=command.title, text=command.text)
-            if self._get_draft_name(chapter.key) == name
-            else chapter
-            for chapter in self._chapters
-        )
+        chapters = list(self._chapters)
+        for index, chapter in enumerate(chapters):
+            if self._get_draft_name(chapter.key) == name:
+                chapters[index] = replace(chapter, title=command.title, text=command.text)
+        self._chapters = tuple(chapters)
 
     def _on_save_refused(self, name: str, error: UserError) -> None:
         if isinstance(error, StaleRecordError):

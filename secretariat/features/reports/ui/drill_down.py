@@ -195,10 +195,11 @@ class DrillDownPanel(Panel):
             recount_notice if figure.key in detail.changed else "",
         )
         title, width = _AMOUNTS.get(unit) or _COUNTS.get(figure.key.partition(":")[0], (N_("How many"), 84))
+        whole_width = width if unit is FigureUnit.MONEY else 56
         shape = _ColumnLayout(
             any(item.on for item in lines),
             (_(title), width) if any(item.amount is not None for item in lines) else None,
-            (_("Out of"), width if unit is FigureUnit.MONEY else 56) if any(item.whole for item in lines) else None,
+            (_("Out of"), whole_width) if any(item.whole for item in lines) else None,
         )
         name = f"{reports_text.format_figure_label(report, figure)} {report.label}"
         if get_indicator_key(figure.key) not in detail.counted_keys:
@@ -234,15 +235,8 @@ class DrillDownPanel(Panel):
         frozen, current = ({entry.key: entry for entry in source.figures} for source in (report, detail.today))
         for key in detail.changed:
             figure = frozen.get(key) or current[key]
-            (was, old), (now, new) = (
-                (
-                    reports_text.format_figure_value(report, item),
-                    reports_text.convert_figure_value(item.value, item.whole, item.unit, report.currency),
-                )
-                if item
-                else (NOTHING, None)
-                for item in (frozen.get(key), current.get(key))
-            )
+            was, old = _build_text_and_number(report, frozen.get(key))
+            now, new = _build_text_and_number(report, current.get(key))
             indicator_label = reports_text.format_figure_label(report, replace(figure, name=""))
             name = f"{figure.name} · {indicator_label.lower()}" if figure.name else indicator_label
             rows.append(DrillDownRow(id=key, key=key, label=name, amount=was, value=old, other=now, other_value=new))
@@ -310,6 +304,13 @@ class DrillDownPanel(Panel):
     def _export(self) -> None:
         if self.table is not None:
             export_list_to_file(self._context, self, build_exportable_list(self.table))
+
+
+def _build_text_and_number(report: AnnualReport, figure: IndicatorFigure | None) -> tuple[str, int | Decimal | None]:
+    if figure is None:
+        return NOTHING, None
+    text = reports_text.format_figure_value(report, figure)
+    return text, reports_text.convert_figure_value(figure.value, figure.whole, figure.unit, report.currency)
 
 
 def _build_row(rank: int, source_line: FigureSourceLine, unit: FigureUnit, currency: str) -> DrillDownRow:

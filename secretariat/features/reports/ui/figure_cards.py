@@ -154,14 +154,14 @@ class ReportSentenceBox(QWidget):
         set_prop(self.text_label, role="" if self._sentence.text else "faint")
         self.setVisible(bool(self.text_label.text()))
         needs_review = has_outdated_numbers(report, self._card)
-        self.outdated_warning.setText(
-            _(
+        if needs_review:
+            warning = _(
                 "The figures have changed. Suggested text: {sentence}",
                 sentence=suggest_card_sentence(report, self._card),
             )
-            if needs_review
-            else ""
-        )
+        else:
+            warning = ""
+        self.outdated_warning.setText(warning)
         self.outdated_warning.setVisible(needs_review)
         self.pencil.setVisible(not self.is_frozen and not self.is_open)
         if not self.is_open and not self.is_frozen and self._context.drafts.get(self._get_draft_key()):
@@ -349,13 +349,13 @@ class ReportFigureCard(Panel):
         icon = "mail" if card is ReportCard.COMERS else ""
         permission = Permission.COMMON if card is ReportCard.COMERS else None  # this link writes to members
         self.link = button("", "link", icon=icon, compact=True, on=self.link_requested.emit, needs=permission)
-        self.lines = (
-            StackedFigureBar()
-            if card is ReportCard.COMERS
-            else FigureValueList()
-            if card in FACT_CARDS
-            else FigureBarChart()
-        )
+        self.lines: StackedFigureBar | FigureValueList | FigureBarChart
+        if card is ReportCard.COMERS:
+            self.lines = StackedFigureBar()
+        elif card in FACT_CARDS:
+            self.lines = FigureValueList()
+        else:
+            self.lines = FigureBarChart()
         self.sentence = ReportSentenceBox(context, card)
         head = row((self.title, 1), self.hint, self.legend, self.link, spacing=12, margins=(6, 0, 6, 0))
         self.add(head, self.lines, None, self.sentence)
@@ -394,6 +394,10 @@ class ReportFigureCard(Panel):
 
 def _build_chart_line(report: AnnualReport, figure: IndicatorFigure, aside: str) -> FigureChartRow:
     is_fact = figure.indicator.card in FACT_CARDS
+    if is_fact:
+        comparison = reports_text.format_compared_value_with_year(report, figure)
+    else:
+        comparison = reports_text.format_figure_change(figure)
     return FigureChartRow(
         key=figure.key,
         label=reports_text.format_figure_label(report, figure),
@@ -402,9 +406,7 @@ def _build_chart_line(report: AnnualReport, figure: IndicatorFigure, aside: str)
         before=figure.before,
         figure=reports_text.format_figure_value(report, figure),
         description=describe_figure(report, figure),
-        beside=reports_text.format_compared_value_with_year(report, figure)
-        if is_fact
-        else reports_text.format_figure_change(figure),
+        beside=comparison,
     )
 
 
@@ -445,11 +447,10 @@ class ReportCardGrid(QWidget):
         widget = ReportFigureCard(self._context, card, self)
         widget.lines.opened.connect(self.opened)
         widget.lines.reached.connect(self.reached)
-        widget.link_requested.connect(
-            self._write_to_absent_members
-            if card is ReportCard.COMERS
-            else lambda: self.opened.emit(f"{ALL_FIGURES_PREFIX}{card}")
-        )
+        if card is ReportCard.COMERS:
+            widget.link_requested.connect(self._write_to_absent_members)
+        else:
+            widget.link_requested.connect(lambda: self.opened.emit(f"{ALL_FIGURES_PREFIX}{card}"))
         set_shown(widget, card in self._initial_cards)
         return widget
 

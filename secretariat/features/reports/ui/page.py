@@ -110,11 +110,13 @@ class ReportHeader(PageHeader):
         self.compared.set_options(earlier)
         self.compared.set_value(report.compared_year)
         self.compared.setVisible(report.frozen_on is None and bool(earlier))
-        self.attach_button.setText(
-            _("Attach to the AGM of {day}", day=locale_formatting.format_short_day_month(assembly.held_on))
-            if assembly
-            else ""
-        )
+        if assembly:
+            attach_text = _(
+                "Attach to the AGM of {day}", day=locale_formatting.format_short_day_month(assembly.held_on)
+            )
+        else:
+            attach_text = ""
+        self.attach_button.setText(attach_text)
         self.attach_button.setVisible(assembly is not None)
 
 
