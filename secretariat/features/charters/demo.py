@@ -18,9 +18,8 @@ from secretariat.hookspecs.demo import DEMO_STEPS
 
 _SEED = 40
 _MAX_MEMBERS = 400
-# days ago
-_CHARTER_AGE = 700
-_MANIFESTO_AGE = 120
+_CHARTER_AGE = 700  # days
+_MANIFESTO_AGE = 120  # days
 _SIGNED = 121 / 184
 _OUTDATED = 40 / 184
 _SUPPORTING = 47 / 184

@@ -104,7 +104,7 @@ if TYPE_CHECKING:
     from secretariat.pdf.atomic_file_output import Target
 
 UNDO_PAYMENT = "finance.cancel_payment"
-_RETENTION_YEARS = 10  # accounts are kept that long, so an earlier date is a typo
+RETENTION_YEARS = 10  # accounts are kept that long, so an earlier date is a typo
 _SUNDRY_NUMBERS = {CategoryKind.INCOME: 758000, CategoryKind.EXPENSE: 658000}
 _REFUND_METHODS = {AccountKind.CASH: PaymentMethod.CASH, AccountKind.CHEQUES: PaymentMethod.CHEQUE}
 _REQUIRED_KINDS = (AccountKind.BANK, AccountKind.CASH, AccountKind.CHEQUES)
@@ -170,6 +170,7 @@ class LedgerService(BaseService):
                 number for number in map(str, count(_SUNDRY_NUMBERS[command.kind])) if number not in taken
             )
             usual_number = category.ledger_number if category.kind is command.kind else free_number
+            # A default category that keeps its label stores no name, so that it is still translated.
             category.name = "" if category.key and _(category.key.label) == command.name else command.name
             category.kind = command.kind
             category.is_hidden = command.is_hidden
@@ -261,14 +262,16 @@ class LedgerService(BaseService):
         Raises ``ValidationError``, or ``NotEditableError`` if another feature owns it or it has an invoice.
         """
         with self._store.write(N_("Saved: {name}"), name=command.description) as unit:
-            amount = _check_amount(unit, "amount", command.amount)
+            amount = check_field_amount(unit, "amount", command.amount)
             _check_date(command.called_on, self._today(unit), "called_on")
             receivable = Receivable() if command.id is None else _load_own_receivable(unit, command.id, command.version)
             current, paid = (ZERO, ZERO) if command.id is None else load_amount_and_paid(unit.session, command.id)
+            # A ratio also suits bills, whose amounts are negative, and refuses a change of sign.
             if paid and not 0 < paid / amount <= 1:
                 message = N_("{paid} are paid already: the amount cannot be lower.")
                 paid_text = format_money(abs(paid), load_currency(unit.session))
                 raise ValidationError({"amount": UserError(message, paid=paid_text)})
+            # The user typed the adjusted total, whereas the column holds the amount before adjustments.
             receivable.amount = (receivable.amount or ZERO) + amount - current
             receivable.finance_category_id = unit.get(FinanceCategory, command.category_id).id
             receivable.description = command.description
@@ -395,7 +398,7 @@ def record_transaction(unit: WriteUnit, command: SaveTransaction) -> Transaction
     today = load_today(unit)
     _check_date(command.paid_on, today, "paid_on")
     for split in command.splits:
-        _check_amount(unit, "amount", split.amount)
+        check_field_amount(unit, "amount", split.amount)
     _check_not_overpaid(unit, command)
     if command.id is not None:
         transaction = _load_editable_transaction(unit, command.id, command.version)
@@ -426,6 +429,7 @@ def record_transaction(unit: WriteUnit, command: SaveTransaction) -> Transaction
         is_same_cheque = transaction.deposit_from is None or not is_redated
         booked_on = booked_on if is_redated else transaction.booked_on or booked_on
     if (transaction.amount, transaction.account_id) != (command.amount, account_id):
+        # The tick confirmed the former amount on the former account.
         transaction.is_cleared = False
     if is_same_cheque and (transaction.cheque_number, transaction.bank) != (command.cheque_number, command.bank):
         command = replace(command, cheque_number=clean_cheque_number(command.cheque_number))
@@ -457,7 +461,7 @@ def _record_refund(unit: WriteUnit, command: RecordRefund) -> Transaction:
         raise ValidationError({"category_id": UserError(N_("Choose a category."))})
     original = rows[0]
     _check_date(command.refunded_on, load_today(unit), "refunded_on", earliest=original.booked_on)
-    amount = _check_amount(unit, "amount", command.amount)
+    amount = check_field_amount(unit, "amount", command.amount)
     split = SplitDraft(amount, category_id=parts[0].category_id, event_id=parts[0].event_id)
     account = unit.get(Account, command.account_id)
     method = _REFUND_METHODS.get(account.kind, PaymentMethod.TRANSFER)
@@ -521,10 +525,11 @@ def _save_account(unit: WriteUnit, command: SaveAccount) -> int:
     _check_name_is_free(command.name, (other for other in accounts if other is not account and other.name))
     if account.kind is not command.kind:
         _check_kind_remains(account, accounts, "kind")
-    opening = (_check_amount(unit, "opening_balance", command.opening_balance), command.opened_on)
+    opening = (check_field_amount(unit, "opening_balance", command.opening_balance), command.opened_on)
     if opening != (account.opening_balance, account.opened_on):
         open_on = load_first_unlocked_date(unit.session)
         if account.opened_on is None and open_on > date.min:
+            # Earlier balances are computed backwards from this one, and locked ones must not move (decision 045).
             account.opening_counts_from = open_on
         account.opening_balance, account.opened_on = opening
     account.name = command.name
@@ -582,6 +587,7 @@ def _check_not_overpaid(unit: WriteUnit, command: SaveTransaction) -> None:
         amount, paid = load_amount_and_paid(session, receivable.id)
         replaced = select(Split.amount).filter_by(transaction_id=command.id or 0, receivable_id=receivable.id)
         paid -= sum(session.scalars(replaced), ZERO)
+        # The bounds are unordered because a bill is negative. With ``paid``, an existing excess can still be lowered.
         limits = (ZERO, paid, ZERO if receivable.cancelled_on else amount)
         if not min(limits) <= paid + split.amount <= max(limits):
             left = format_money(abs(limits[-1] - paid), load_currency(session))
@@ -590,6 +596,7 @@ def _check_not_overpaid(unit: WriteUnit, command: SaveTransaction) -> None:
 
 
 def set_receipt(unit: WriteUnit, record: Transaction | Receivable, receipt: ReceiptFile) -> None:
+    """Store a file as the receipt of a record; one without content removes the receipt."""
     media_type = mimetypes.guess_type(receipt.name)[0] or "application/octet-stream"
     digest = None
     if receipt.content:
@@ -598,7 +605,8 @@ def set_receipt(unit: WriteUnit, record: Transaction | Receivable, receipt: Rece
     record.receipt_digest = digest
 
 
-def _check_amount(unit: WriteUnit, field: str, amount: Decimal) -> Decimal:
+def check_field_amount(unit: WriteUnit, field: str, amount: Decimal) -> Decimal:
+    """Return an amount that suits the currency, or raise ``ValidationError`` for a field."""
     try:
         return check_amount(amount, load_currency(unit.session))
     except UserError as error:
@@ -612,7 +620,7 @@ def _check_date(day: date, today: date, field: str, earliest: date = date.min) -
         raise ValidationError(
             {field: UserError(N_("This date is in the future. Record the payment once it has been made."))}
         )
-    if day < add_months(today, -12 * _RETENTION_YEARS):
+    if day < add_months(today, -12 * RETENTION_YEARS):
         raise ValidationError({field: UserError(N_("This day is more than ten years ago. Check the year."))})
 
 

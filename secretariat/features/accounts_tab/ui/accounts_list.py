@@ -59,6 +59,8 @@ def _build_account_command(row: AccountRow) -> SaveAccount:
 
 
 class AccountsList(BookList[AccountRow]):
+    """List the accounts and open their forms."""
+
     title = N_("Accounts")
 
     def show_book(self) -> None:

@@ -22,6 +22,8 @@ from secretariat.ui.widgets.validated_form_grid import FormWidget
 
 
 class FinanceCategoriesList(BookList[FinanceCategoryRow]):
+    """List the categories and open their forms."""
+
     title = N_("Categories")
 
     def show_book(self) -> None:

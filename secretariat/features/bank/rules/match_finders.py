@@ -46,7 +46,8 @@ _MAX_COMBINED_DUES = 8  # bounds the search for dues of several members that add
 _MAX_SAME_AMOUNT = 3
 _ADVANCE_DAYS = 60  # a due called longer than this after a line takes no part of it
 _AMOUNT_ONLY_SCORE = 45
-# if the amount is not the one owed
+
+# The penalties apply if the amount is not the one owed.
 _HINT_PENALTY = 4
 _EXCESS_PENALTY = 14
 _PARTIAL_PENALTY = 18
@@ -439,10 +440,11 @@ def _build_reference_clue(parsed: ParsedBankLine, candidate: MemberCandidate, qu
     return Clue(ClueTopic.REFERENCE, "open", N_("not in the description"))
 
 
-# added to the member's score
+# These are added to the member's score.
 _RECORDED_BONUS = 2
 _EXACT_BONUS = 1
 _PARTIAL_ADJUSTMENT = -14
+
 _UNNAMED_SCORE = 50
 _MAX_CANDIDATES = 5
 _CASHING_DAYS = 60  # days within which a cheque that was sent is cashed

@@ -31,9 +31,9 @@ def build_dues_table(dues: Sequence[DueRow], currency: str, on: date) -> LetterT
     date_title = _("Requested on")
     if all(due.is_automatic or not due.is_due for due in dues):
         date_title = _("Owed since") if all(due.called_on <= on for due in dues) else _("Owed from")
-    total: tuple[str, ...]
+    total_row: tuple[str, ...] = ()
     if len(dues) > 1:
-        total = (
+        total_row = (
             _("Total"),
             "",
             "",
@@ -41,8 +41,6 @@ def build_dues_table(dues: Sequence[DueRow], currency: str, on: date) -> LetterT
             format_sum(due.paid for due in dues),
             format_sum(due.balance for due in dues),
         )
-    else:
-        total = ()
     return LetterTable(
         titles=(
             pgettext("one year", "Dues") if dues[0].is_due else _("For"),
@@ -61,7 +59,7 @@ def build_dues_table(dues: Sequence[DueRow], currency: str, on: date) -> LetterT
             )
             for due in dues
         ),
-        total=total,
+        total=total_row,
         figures=frozenset({3, 4, 5}),
     )
 

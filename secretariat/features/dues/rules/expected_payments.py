@@ -73,6 +73,7 @@ def compute_expected_amounts(
     owed = [(due, plans.get(due.id, ())) for due in dues if due.balance > 0]
     owed = [(due, parts) for due, parts in owed if due.is_due] or owed
     first = min((find_next_due_date(parts, due.balance, due.due_on) for due, parts in owed), default=on)
+    # An amount is overdue only from the day after its date.
     cutoff = max(first, on) + timedelta(days=1)
     return {
         due.id: part for due, parts in owed if (part := compute_overdue_amount(parts, due.balance, due.due_on, cutoff))

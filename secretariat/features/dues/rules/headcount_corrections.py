@@ -84,8 +84,10 @@ class DueBasis:
         if not change:
             return HeadcountOutcome.AMEND  # only the bracket changes
         if self.is_invoiced:
+            # The invoice needs a credit note first.
             return HeadcountOutcome.INVOICED
         if self.by_hand:
+            # The user's adjustment may already include the change (decision 044).
             return HeadcountOutcome.BY_HAND
         if self.called + change < self.paid:
             return HeadcountOutcome.CREDIT
@@ -96,6 +98,7 @@ def compute_tax_change(net: Decimal, tax: Decimal, change: Decimal, currency: Cu
     """Return by how much a due's tax changes, at the same rate, when its net amount does."""
     if not (tax and net and change):
         return ZERO
+    # The rate is recovered from the amounts, to one decimal because of the overseas rate of 8.5 %.
     return compute_vat(net + change, round(tax * 100 / net, 1), currency) - tax
 
 

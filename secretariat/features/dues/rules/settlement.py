@@ -148,6 +148,7 @@ def split_payment(
     parts: dict[int, Decimal] = {}
     if chosen is None:
         remaining = amount
+        # The sort is stable, so ties keep the order above.
         for due in sorted(open_dues.values(), key=lambda due: (due.id not in first_ids, due.balance != amount)):
             if remaining <= 0:
                 break
@@ -181,6 +182,7 @@ def compute_dues_status(
     all_called = sorted((due for due in dues if due.called_on <= on), key=lambda due: (due.due_on, due.id))
     # A call for a future year decides the status only if it is the member's first.
     called = [due for due in all_called if due.starts_on <= on or due.due_on < on] or all_called
+    # A held cheque is no income yet, but its payer has nothing more to do, and is not late (decision 042).
     held = {due.id: min(due.held, due.balance) for due in called if due.held and due.balance > 0}
     held_total = sum(held.values(), ZERO)
     unpaid = [due for due in apply_allocations(called, held) if due.balance > 0]

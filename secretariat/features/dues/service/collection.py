@@ -11,7 +11,7 @@ from sqlalchemy import select
 from secretariat.core.errors import UserError, ValidationError
 from secretariat.core.i18n import N_, _
 from secretariat.core.locale_formatting import format_money
-from secretariat.core.money import Currency, check_amount
+from secretariat.core.money import Currency
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.base_service import BaseService
 from secretariat.features.association.queries import load_currency, load_today
@@ -51,6 +51,7 @@ from secretariat.features.ledger.queries.allocations import (
     load_allocations,
 )
 from secretariat.features.ledger.rules.kinds import ZERO, AdjustmentKind
+from secretariat.features.ledger.service import check_field_amount
 from secretariat.features.members.models import Party
 from secretariat.features.tasks.models import Note
 
@@ -112,11 +113,9 @@ class DueActions(BaseService):
         with self._store.write(N_("Due adjusted")) as unit:
             due = unit.load(Due, command.id, command.version)
             currency = load_currency(unit.session)
-            try:
-                amount = check_amount(command.amount, currency)
-            except UserError as error:
-                raise ValidationError({"amount": error}) from error
+            amount = check_field_amount(unit, "amount", command.amount)
             called, paid = load_amount_and_paid(unit, due)
+            # Saving the same amount is how the user corrects the reason of the last change.
             if amount == called:
                 last = (
                     select(ReceivableAdjustment)
@@ -154,10 +153,7 @@ class DueActions(BaseService):
             due = unit.load(Due, command.id, command.version)
             currency = load_currency(unit.session)
             today = self._today(unit)
-            try:
-                amounts = {kind: check_amount(amount, currency) for kind, amount in command.amounts.items()}
-            except UserError as error:
-                raise ValidationError({"amounts": error}) from error
+            amounts = {kind: check_field_amount(unit, "amounts", amount) for kind, amount in command.amounts.items()}
             before, _paid = load_amount_and_paid(unit, due)
             for kind, amount in amounts.items():
                 _add_line(

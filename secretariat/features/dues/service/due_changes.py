@@ -76,6 +76,7 @@ def insert_dues(
             progress.update(start, len(dues))
         block = enumerate(dues[start : start + _CHUNK_SIZE], start=first + start)
         ids += unit.insert_rows(Due, [build_row(due, number) for number, due in block])
+    # As a line of its due, a reduction needs no special case in invoices and accounts (decision 044).
     reductions = [
         {
             "receivable_id": due_id,

@@ -388,7 +388,8 @@ class DuesPaymentImporter:
                     for column in entry.unknown_columns:
                         self._unknown_cells[column].append(member.cells[column])
                     self._warnings[member.position] += self._list_cell_warnings(member, entry)
-                    if self._add_claim(member, entry) if entry.is_paid else self._add_exemption(member, entry):
+                    add_entry = self._add_claim if entry.is_paid else self._add_exemption
+                    if add_entry(member, entry):
                         self._used_columns[member.position] += entry.columns
                 elif entry.is_paid and entry.year:
                     warning = _(
@@ -472,7 +473,11 @@ class DuesPaymentImporter:
         due = self._ledger.dues.get((member.ref, entry.year))
         if not entry.is_exempt or len(member.rate_sharers) > 1 or (due is not None and due.received):
             return False
-        if due.amount and not self._was_imported if due is not None else self._find_price(member, entry.year)[0]:
+        if due is None:
+            needs_waiver = bool(self._find_price(member, entry.year)[0])
+        else:
+            needs_waiver = bool(due.amount) and not self._was_imported
+        if needs_waiver:
             self._exemptions.append(ListedClaim(member, entry))
             label = pgettext("column", "Dues {year}", year=self._years[entry.year].label)
             self._payments[member.position].append(Difference(label=label, before="", after=_("Nothing to pay")))

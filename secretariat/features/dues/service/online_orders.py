@@ -343,6 +343,7 @@ class OrderRecorder:
             if not taken:
                 continue
             excess -= taken
+            # A payment cannot be rewritten once it is locked or a later transaction refers to it (decision 080).
             if payment.paid_on < self._open_on or find_record_by(self._session, Transaction.payment_id, payment.id):
                 correction = self._refund(payment, parts, max(payment.paid_on, self._open_on))
                 correction.operation = f"{_CORRECTION_PREFIX}{correction.id}"

@@ -127,9 +127,8 @@ class OrderListImporter(DuesPaymentImporter):
     def _compare_payments(self, lines: Iterable[ListedMember]) -> None:
         members: dict[str, list[ListedMember]] = defaultdict(list)
         for member in lines:
-            if not (
-                member.couple and member.ref != min(member.couple, key=abs)
-            ):  # both people carry the line's one amount
+            # Both people of a couple carry the line's one amount.
+            if not member.couple or member.ref == min(member.couple, key=abs):
                 members[self._order_columns.get_cell(member.cells, "order")].append(member)
         for reference, listed in members.items():
             for member in listed:

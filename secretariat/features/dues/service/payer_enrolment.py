@@ -58,6 +58,7 @@ class PayerEnrolment:
         real_parts: dict[int, Decimal] = {}
         for charge_id, part in parts.items():
             if part > 0:
+                # A negative id stands for an expected due, which does not exist until the member is enrolled.
                 due_id = self._create_due(charge_id) if charge_id < 0 else charge_id
                 real_parts[due_id] = real_parts.get(due_id, ZERO) + part
         return real_parts

@@ -99,7 +99,7 @@ from secretariat.features.ledger.rules.kinds import (
     PaymentMethod,
     PaymentReversal,
 )
-from secretariat.features.ledger.service import record_transaction, set_receipt
+from secretariat.features.ledger.service import RETENTION_YEARS, check_field_amount, record_transaction, set_receipt
 from secretariat.features.members.models import Party
 
 _CANCELLATION_LABELS = {
@@ -270,7 +270,6 @@ def _load_credit(unit: WriteUnit, payment: Payment) -> Allocation:
 PAYMENT_TABLES = frozenset(kind.__tablename__ for kind in (Payment, Split, Due))  # the tables that a payment changes
 _AS_PROPOSED = FullPaymentChoices()
 _MAX_IDS_IN_QUERY = 5_000
-_RETENTION_YEARS = 10  # accounts are kept that long, so an earlier date is a typo
 PAYMENTS_COUNTER = "dues.cancel_payments"
 
 
@@ -342,6 +341,7 @@ class PaymentActions(BaseService):
         if _may_enrol(unit, command, day):
             lock_due_creation(unit)  # enrolling takes this lock before any due; other payments must not wait for it
         _lock_debts(unit, party_id, command.payer, command.allocation or ())
+        # A command that is sent again has the same operation key, and must not record a second payment.
         same = select(Payment.id).where(Payment.operation == command.operation)
         if corrected is None and command.operation and (existing_id := unit.session.scalar(same)):
             return [existing_id]
@@ -488,7 +488,7 @@ class PaymentActions(BaseService):
             unit.session.execute(select(Payment.id).where(Payment.id == command.id).with_for_update())
             payment = unit.load(Payment, command.id, command.version)
             currency = load_currency(unit.session)
-            amount = _check_field_amount("amount", command.amount, currency)
+            amount = check_field_amount(unit, "amount", command.amount)
             credit = _load_credit(unit, payment).amount
             if amount > credit:
                 error = UserError(
@@ -520,6 +520,7 @@ class PaymentActions(BaseService):
             unit.label(_CANCELLATION_LABELS[command.ending], name=get_payer_name(unit, payment))
             today = self._today(unit)
             first = min(max(payment.paid_on, load_first_unlocked_date(unit.session)), today)
+            # A mistake is corrected as far back as the lock allows; a bounce or a refund has its own date.
             ended_on = command.ended_on or (today if command.ending else first)
             _check_date_since(payment, "ended_on", ended_on, today)
             reversal = reverse_payment(unit, payment, command.reason, today, ended_on, command.ending)
@@ -533,13 +534,6 @@ def _check_date_since(payment: Payment, field: str, day: date, today: date) -> N
         raise ValidationError({field: UserError(message, date=format_short_date(payment.paid_on))})
 
 
-def _check_field_amount(field: str, amount: Decimal, currency: Currency) -> Decimal:
-    try:
-        return check_amount(amount, currency)
-    except UserError as error:
-        raise ValidationError({field: error}) from error
-
-
 def _add_bounce_fee(unit: WriteUnit, payment: Payment, reversal: Reversal | None, fee: Decimal, on: date) -> None:
     """Record a bank's fee on the account that lost the payment, or on the bank account if it never reached one."""
     account = unit.get(Account, (reversal and reversal.account_id) or payment.account_id)
@@ -547,7 +541,7 @@ def _add_bounce_fee(unit: WriteUnit, payment: Payment, reversal: Reversal | None
     expense = Transaction(
         account_id=load_default_account_id(unit.session) if is_in_hand else account.id,
         paid_on=reversal.paid_on if reversal else on,
-        amount=-_check_field_amount("fee", fee, load_currency(unit.session)),
+        amount=-check_field_amount(unit, "fee", fee),
         description=_("Fee for the unpaid payment {number}", number=payment.number),
     )
     category_id = load_category_id(unit.session, CategoryKey.BANK_FEES)
@@ -655,7 +649,7 @@ def _validate_payment(command: RecordPayment, currency: Currency, day: date) -> 
         errors["amount"] = error
     if command.paid_on > day:
         errors["paid_on"] = UserError(N_("A payment cannot be dated in the future. Enter the date it was received."))
-    elif command.paid_on < add_months(day, -12 * _RETENTION_YEARS):
+    elif command.paid_on < add_months(day, -12 * RETENTION_YEARS):
         errors["paid_on"] = UserError(N_("This day is more than ten years ago. Check the year."))
     if errors:
         raise ValidationError(errors)

@@ -234,9 +234,8 @@ def build_debt_columns(context: DuesColumnContext) -> tuple[TableColumn, ...]:
     )
 
 
-# in the tooltip
-_MAX_NOTES = 10
-_MAX_NOTE_LENGTH = 200
+_MAX_NOTES = 10  # in the tooltip
+_MAX_NOTE_LENGTH = 200  # in the tooltip
 _History = tuple[Sequence[PaymentRow], Sequence[MessageRow], Sequence[PartyNoteRow]]
 _HOLD_LINKS = {
     ReminderHoldReason.AT_BANK: (N_("See the bank lines"), BankLinesRoute()),

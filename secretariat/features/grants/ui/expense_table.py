@@ -33,9 +33,8 @@ _MAX_VISIBLE_ROWS = 8
 _LEAD = 15
 _AMOUNT_WIDTH = 116
 _OTHER_ACTION_COLORS = ("info_fill", "plum_fill", "warn_fill")
-# in the legend
-_MAX_NAMED_ACTIONS = 2
-_MAX_NAME_LENGTH = 32
+_MAX_NAMED_ACTIONS = 2  # in the legend
+_MAX_NAME_LENGTH = 32  # in the legend
 
 
 class _ExpenseTotalRow(QWidget):

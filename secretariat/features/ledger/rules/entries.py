@@ -185,6 +185,7 @@ class ReceivableHistory:
 
     def is_advance(self, on: date) -> bool:
         """Return whether the money held on a date pays a due whose season has not started."""
+        # Otherwise a club's result would depend on whether its members renew in June or in September (decision 070).
         return on < self.earned_on and self.kind is ReceivableKind.DUE and self.allows_advance
 
     def compute_amount(self, on: date) -> Decimal:
@@ -200,6 +201,7 @@ class ReceivableHistory:
         tax = next((invoice.tax for invoice in reversed(self.invoices) if invoice.on <= on), None)
         if tax is None:
             tax = sum((change.amount for change in self.changes if change.is_tax and change.on <= on), ZERO)
+        # The tax never exceeds the amount, and both are negative for a bill.
         return max(tax, amount) if self.amount < 0 else min(tax, amount)
 
     def compute_paid_tax(self, on: date, paid: Decimal, currency: Currency) -> Decimal:
@@ -273,6 +275,7 @@ def build_entries(
         for split in receivable.splits:
             postings_by_split[split.id] = [receivable.build_posting(receivable.debt_target, -split.amount)]
     entries += _iter_transaction_entries(splits, postings_by_split)
+    # The sort is stable, so an advance is set apart after the payment of the same day that brought it.
     return sorted(entries + advances, key=attrgetter("on"))
 
 

@@ -33,6 +33,7 @@ class AccountingPeriod(NamedTuple):
 def compute_tax_receipt_deadline(closed_on: date) -> date:
     """Compute the deadline for declaring a financial year's tax receipts (CGI art. 222 bis, COT-12)."""
     if (closed_on.month, closed_on.day) == (12, 31):
+        # For a calendar year, the deadline is the second working day after 1 May.
         return next_working_day(next_working_day(date(closed_on.year + 1, 5, 2)) + DAY)
     return AccountingPeriod.from_months(closed_on + DAY, 3).last_on
 

@@ -99,9 +99,8 @@ class ReportChapterEditor(QWidget):
         self._context = context
         self._live = LiveQuery(self, context)
         self._chapters: tuple[ReportChapterRow, ...] = ()
-        # the second is selected as soon as it is listed
         self._key = PRESIDENT_CHAPTER
-        self._wanted_key = ""
+        self._wanted_key = ""  # selected as soon as it is listed
         self._shown: tuple[str, str, str] | None = None  # draft name, title and text held by the fields
         self._submitted: dict[str, tuple[str, str]] = {}  # title and text being saved, by draft name
         self._conflicts: set[str] = set()

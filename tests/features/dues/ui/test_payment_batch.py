@@ -44,10 +44,9 @@ from tests.helpers.workstations import other_workstation
 
 NOON = datetime(2027, 6, 1, 12, tzinfo=ZoneInfo("Europe/Paris"))
 FORTY = [f"{first}{vowel}x Conseil" for first in "DGJKMPRZ" for vowel in "aeiou"]
-# they owe 600, 300 and 1 200 €
-BRUME = 1
-CAILLOU = 2
-NACELLE = 3
+BRUME = 1  # owes 600 €
+CAILLOU = 2  # owes 300 €
+NACELLE = 3  # owes 1 200 €
 
 
 def opened_on(
