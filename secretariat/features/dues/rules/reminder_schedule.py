@@ -11,9 +11,9 @@ from secretariat.core.i18n import N_, Reason, TextChoices, _
 from secretariat.core.locale_formatting import format_date
 from secretariat.features.mail.rules.message_states import REMINDER_MAILING_KINDS
 
+# Kinds of the dues mailings in the outbox.
 CALL = "dues_call"
 REMINDER, NOTICE = REMINDER_MAILING_KINDS
-"""Kinds of the dues mailings in the outbox."""
 
 OTHER_REMINDER = "payment_reminder"
 """Kind of the reminders for places, sales and sponsors, which never count towards a formal notice."""
