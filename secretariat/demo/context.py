@@ -13,7 +13,7 @@ from secretariat.demo.association_profiles import DemoProfile
 
 if TYPE_CHECKING:
     from secretariat.application import Application
-    from secretariat.features.committees.demo import DemoBoard
+    from secretariat.features.committees.demo_board import DemoBoard
     from secretariat.features.committees.rows import CommitteePersonChoice
     from secretariat.features.events.commands.events import BulkEvent
     from secretariat.features.members.commands import NewMemberData

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
-from dataclasses import dataclass
 from datetime import date, timedelta
 from itertools import count
 from typing import TYPE_CHECKING, Any
@@ -14,6 +13,7 @@ from secretariat.demo.context import DemoContext
 from secretariat.demo.sample_names import FIRST_NAMES
 from secretariat.features.committees import FEATURE
 from secretariat.features.committees.commands import EndMandate, SaveCommittee, SaveMandate
+from secretariat.features.committees.demo_board import LOTS, DemoBoard
 from secretariat.features.committees.rows import CommitteePersonChoice
 from secretariat.features.committees.rules import CommitteeKind, MandateFunction, MandateOrigin, SignaturePower
 from secretariat.features.events.rules.events import EventKind
@@ -22,8 +22,6 @@ from secretariat.hookspecs.demo import DEMO_STEPS
 
 if TYPE_CHECKING:
     from secretariat.application import Application
-
-LOTS = 3
 TERM_YEARS = 3
 ELECTED_LOT = 2
 _HISTORY_FROM = date(2018, 1, 1)
@@ -46,23 +44,6 @@ RAPPORTEUR_SEATS = (2, 4, 5, 6, 7)
 COMMISSION_SEATS = (8, 9, 10, 12, *RAPPORTEUR_SEATS)
 """Indexes of the board seats whose holders form the label commission."""
 _CLUB_SEATS = (11, 13, 3)
-
-
-@dataclass(frozen=True, slots=True, kw_only=True)
-class DemoBoard:
-    """Hold the committee ids and the board members in seat order; ``others`` are candidates and former members."""
-
-    committees: Mapping[CommitteeKind, int]
-    people: Sequence[Any]
-    others: Sequence[Any]
-
-    @property
-    def id(self) -> int:
-        return self.committees[CommitteeKind.BOARD]
-
-    def get_lot_members(self, lot: int) -> list[Any]:
-        """Return the board members of a renewal lot, numbered from 0."""
-        return [person for index, person in enumerate(self.people) if index % LOTS == lot]
 
 
 def create_demo_committees(

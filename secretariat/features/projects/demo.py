@@ -15,7 +15,8 @@ from secretariat.core.working_days import next_working_day, previous_working_day
 from secretariat.demo.context import DemoContext
 from secretariat.features.association.commands import SetStatute
 from secretariat.features.association.rules import MeetingKind
-from secretariat.features.committees.demo import RAPPORTEUR_SEATS, DemoBoard
+from secretariat.features.committees.demo import RAPPORTEUR_SEATS
+from secretariat.features.committees.demo_board import DemoBoard
 from secretariat.features.committees.rules import CommitteeKind
 from secretariat.features.mail.mail_merge import queue_mailing
 from secretariat.features.meetings.demo.simulation import SECRETARY, LiveMeetingSimulator

@@ -12,7 +12,7 @@ from secretariat.core.field_copying import copy_fields
 from secretariat.demo.association_profiles import DemoProfile
 from secretariat.demo.context import DemoContext
 from secretariat.demo.schedule import compute_report_year, iter_monthly_dates
-from secretariat.features.committees.demo import DemoBoard
+from secretariat.features.committees.demo_board import DemoBoard
 from secretariat.features.committees.rules import CommitteeKind
 from secretariat.features.events.commands.events import BulkEvent
 from secretariat.features.events.rules.events import EventKind, RegistrationState

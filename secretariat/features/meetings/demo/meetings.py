@@ -22,7 +22,8 @@ from secretariat.demo.schedule import (
     find_next_thursday,
 )
 from secretariat.features.association.rules import MeetingKind
-from secretariat.features.committees.demo import DemoBoard, appoint_bureau_and_co_opt, create_demo_mandates
+from secretariat.features.committees.demo import appoint_bureau_and_co_opt, create_demo_mandates
+from secretariat.features.committees.demo_board import DemoBoard
 from secretariat.features.committees.rules import CommitteeKind
 from secretariat.features.meetings import FEATURE
 from secretariat.features.meetings.commands import SaveDocument, SaveMeeting

@@ -11,7 +11,8 @@ from zoneinfo import ZoneInfo
 
 from secretariat.application import Application
 from secretariat.features.association.rules import MeetingKind
-from secretariat.features.committees.demo import ELECTED_LOT, TERM_YEARS, DemoBoard
+from secretariat.features.committees.demo import ELECTED_LOT, TERM_YEARS
+from secretariat.features.committees.demo_board import DemoBoard
 from secretariat.features.meetings.commands import RecordPresence, SaveAgendaItem, SaveMinutes
 from secretariat.features.meetings.decisions.commands import SaveDecision
 from secretariat.features.meetings.live_meeting.commands import (

@@ -1,0 +1,28 @@
+"""Describe the board of the demonstration association, which later steps use."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass
+from typing import Any
+
+from secretariat.features.committees.rules import CommitteeKind
+
+LOTS = 3
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class DemoBoard:
+    """Hold the committee ids and the board members in seat order; ``others`` are candidates and former members."""
+
+    committees: Mapping[CommitteeKind, int]
+    people: Sequence[Any]
+    others: Sequence[Any]
+
+    @property
+    def id(self) -> int:
+        return self.committees[CommitteeKind.BOARD]
+
+    def get_lot_members(self, lot: int) -> list[Any]:
+        """Return the board members of a renewal lot, numbered from 0."""
+        return [person for index, person in enumerate(self.people) if index % LOTS == lot]
