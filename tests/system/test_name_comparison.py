@@ -7,12 +7,12 @@ from collections import Counter
 from importlib import import_module
 
 import pytest
-import secretariat.features.dues.cli.dues_basis
 
 import secretariat.core.text_normalization
 import secretariat.features.bank.cli
 import secretariat.features.dues.cli.dues
 import secretariat.features.dues.cli.enrolments
+import secretariat.features.dues.cli.scales
 import secretariat.features.dues.service.activities
 import secretariat.features.dues.service.member_list_enrolments
 import secretariat.features.dues.service.rates
@@ -67,7 +67,7 @@ ALLOWED = {
     secretariat.features.member_import.dues_options: 2,
     secretariat.features.dues.service.rates: 3,
     secretariat.features.member_import.importer: 1,
-    secretariat.features.dues.cli.dues_basis: 1,
+    secretariat.features.dues.cli.scales: 1,
     secretariat.features.events.rules.participant_import.table_parser: 1,
     secretariat.formats.workbook_reader: 1,  # the name of a sheet
     secretariat.formats.workbook_writer: 1,
