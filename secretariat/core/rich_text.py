@@ -9,6 +9,8 @@ from itertools import groupby
 from typing import TYPE_CHECKING, NamedTuple
 from urllib.parse import quote, unquote
 
+from secretariat.core.tones import OptionalTone
+
 if TYPE_CHECKING:
     from markdown_it import MarkdownIt
     from markdown_it.token import Token
@@ -33,7 +35,7 @@ class MarkdownRun(NamedTuple):
     text: str
     is_bold: bool = False
     is_italic: bool = False
-    tone: str = ""
+    tone: OptionalTone = ""
     link: str = ""
     image: str = ""
 

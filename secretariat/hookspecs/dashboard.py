@@ -13,6 +13,7 @@ from datetime import date, datetime, time
 from typing import TYPE_CHECKING
 
 from secretariat.core.registry import Hook
+from secretariat.core.tones import OptionalTone, Tone
 
 if TYPE_CHECKING:
     from secretariat.application import Application
@@ -35,7 +36,7 @@ class TodoItem:
     key: str
     urgency: Urgency
     icon: str
-    tone: str
+    tone: Tone
     title: str
     detail: str = ""
     when: str = ""
@@ -64,7 +65,7 @@ class UpcomingDate:
     starts: time | None
     title: str
     detail: str
-    tone: str
+    tone: Tone
     route: Route
 
 
@@ -112,7 +113,7 @@ class KeyFigure:
     title: str
     figure: str
     sentence: str
-    tone: str = ""
+    tone: OptionalTone = ""
     chart: TrendChart | MonthChart | ShareChart
     route: Route
 

@@ -6,9 +6,49 @@ import json
 from dataclasses import dataclass
 from functools import cache
 from string import Template
-from typing import Protocol
+from typing import Literal, Protocol, get_args
 
 from secretariat.core.resources import resource_path
+from secretariat.core.tones import Tone
+
+# The property values that resources/theme/style.qss selects. A secondary button and an empty role are the defaults.
+ButtonKind = Literal[
+    "primary",
+    "secondary",
+    "danger",
+    "quiet",
+    "link",
+    "drop",
+    "inverse",
+    "undo",
+    "segment",
+    "tab",
+    "subtab",
+    "bare",
+    "card",
+    "nav",
+    "row",
+    "tag",
+]
+LabelRole = Literal[
+    "",
+    "caption",
+    "small",
+    "muted",
+    "faint",
+    "field",
+    "medium",
+    "strong",
+    "sub",
+    "title",
+    "fig",
+    "hero",
+    "giant",
+    "inverse",
+    "lead",
+    "group",
+]
+PanelKind = Literal["window", "surface", "sunken", "card", "soft", "dialog", "inverse", "asking"]
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -72,15 +112,12 @@ class ThemeValues(Protocol):
     def px(self, pixels: int) -> int: ...
 
 
-_TONES = ("ok", "warn", "bad", "info", "plum", "neutral")
-
-
 def build_stylesheet(theme: ThemeValues, icon_paths: dict[str, str]) -> str:
     """Build the Qt style sheet for a theme. ``icon_paths`` maps icon names to files."""
     colours = {name: theme.hex(name) for name in load_design_tokens().light}
     sizes = {name: str(theme.px(step.px)) for name, step in load_design_tokens().steps.items()}
     heights = {f"c{n}": str(theme.px(n)) for n in (18, 20, 22, 24, 26, 28, 30, 32, 34, 36, 38, 42, 44, 46)}
-    tiles = [f'QFrame[tile="{tone}"] {{ background: {theme.hex(tone + "_soft")}; }}' for tone in (*_TONES, "accent")]
+    tiles = [f'QFrame[tile="{tone}"] {{ background: {theme.hex(tone + "_soft")}; }}' for tone in get_args(Tone)]
     template = Template(resource_path("theme", "style.qss").read_text(encoding="utf-8"))
     return template.substitute(
         **{**colours, **sizes, **heights},

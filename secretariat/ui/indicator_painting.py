@@ -9,6 +9,7 @@ from PySide6.QtCore import QPointF, QRect, QRectF, QSize, Qt
 from PySide6.QtGui import QColor, QFontMetrics, QPainter, QPainterPath, QPen, QPixmap
 
 from secretariat.core.text_normalization import initials
+from secretariat.core.tones import Tone
 from secretariat.ui import theme
 
 AVATAR_TONES = ("plum", "ok", "warn", "info", "bad", "neutral")
@@ -21,7 +22,7 @@ class PillSpec:
     """Describe a status badge. ``sign`` is done, part, act, wait, none, or empty for no symbol."""
 
     text: str
-    tone: str = "neutral"
+    tone: Tone = "neutral"
     sign: str = ""
 
 
@@ -40,7 +41,7 @@ def clear_pixmap_cache() -> None:
     _pixmaps.clear()
 
 
-def get_tone_text_token(tone: str) -> str:
+def get_tone_text_token(tone: Tone) -> str:
     """Return the colour token for text on a tone's soft background."""
     return "accent_text" if tone == "accent" else tone
 

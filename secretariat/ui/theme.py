@@ -11,7 +11,8 @@ from PySide6.QtGui import QColor, QFont, QFontDatabase, QPalette
 from PySide6.QtWidgets import QApplication, QWidget
 
 from secretariat.core.resources import read_icon_svg, resource_path
-from secretariat.ui.design_tokens import high_contrast, load_design_tokens
+from secretariat.core.tones import OptionalTone
+from secretariat.ui.design_tokens import ButtonKind, LabelRole, high_contrast, load_design_tokens
 
 FAMILY = "Inter"
 FALLBACKS = ["Segoe UI Variable", "Segoe UI", "Noto Sans", "DejaVu Sans"]
@@ -280,8 +281,17 @@ class Theme(QObject):
         return self._folder
 
 
-def set_prop(widget: QWidget, **values: object) -> None:
+def set_prop(
+    widget: QWidget,
+    *,
+    kind: ButtonKind | None = None,
+    role: LabelRole | None = None,
+    tone: OptionalTone | None = None,
+    **values: object,
+) -> None:
     """Change dynamic properties that the style sheet reads, and restyle the widget if one really changed."""
+    typed = {"kind": kind, "role": role, "tone": tone}
+    values.update({name: value for name, value in typed.items() if value is not None})
     changed = False
     for name, value in values.items():
         if widget.property(name) != value:

@@ -16,6 +16,7 @@ from secretariat.core.locale_formatting import (
     join_details,
 )
 from secretariat.core.money import EUR, XPF, Currency
+from secretariat.core.tones import OptionalTone
 from secretariat.features.bank.rows import (
     AccountFinding,
     BankAccountDetail,
@@ -104,7 +105,7 @@ def format_statement_issue(account_finding: AccountFinding) -> str:
     return _("{said}, and the balance differs by {amount}.", said=message, amount=amount) if amount else f"{message}."
 
 
-def describe_balance_check(detail: BankAccountDetail) -> tuple[str, str]:
+def describe_balance_check(detail: BankAccountDetail) -> tuple[OptionalTone, str]:
     """Return ``(tone, message)`` for the check of an account's balance.
 
     The tone is ``ok`` only if the check was possible and passed.
@@ -135,7 +136,7 @@ def describe_balance_check(detail: BankAccountDetail) -> tuple[str, str]:
     return _describe_reconciliation(detail.reconciliation, detail.currency)
 
 
-def _describe_reconciliation(reconciliation: BankReconciliation, currency: str) -> tuple[str, str]:
+def _describe_reconciliation(reconciliation: BankReconciliation, currency: str) -> tuple[OptionalTone, str]:
     if difference := reconciliation.difference:
         return "warn", _(
             "Your accounts differ from the bank by {amount}. Check the opening balance, the ignored lines and the "

@@ -10,6 +10,7 @@ from secretariat.core.amount_in_words import spell_amount
 from secretariat.core.i18n import _, pgettext
 from secretariat.core.locale_formatting import format_date, format_list, format_money, format_short_date
 from secretariat.core.money import EUR
+from secretariat.core.tones import OptionalTone
 from secretariat.features.dues.text.dues_phrases import format_means
 from secretariat.features.gifts.rows import TaxReceiptRow, find_signature
 from secretariat.features.ledger.rules.kinds import ZERO
@@ -40,7 +41,7 @@ class TaxReceiptLetters(LetterCorrespondence):
     def _find_signature(self, receipt: TaxReceiptRow) -> bytes | None:
         return find_signature(self.stationery.signatories, receipt.issuer.signatory_name)
 
-    def format_status(self, addressees: Collection[Addressee]) -> tuple[str, str]:
+    def format_status(self, addressees: Collection[Addressee]) -> tuple[str, OptionalTone]:
         if all(row.cancelled_on or self._find_signature(row) for row in self.receipts.values()):
             return "", ""
         return _("To be printed and signed by hand"), "warn"

@@ -12,6 +12,7 @@ from typing import NamedTuple
 from secretariat.core import locale_formatting
 from secretariat.core.i18n import N_, _, ngettext, pgettext
 from secretariat.core.money import EUR, Currency
+from secretariat.core.tones import Tone
 from secretariat.features.grants import rules as shares_and_funding_limits
 from secretariat.features.grants.rows import (
     DossierDocumentRow,
@@ -48,7 +49,7 @@ _CONVERTED_THRESHOLD_NOTE = N_(
 class GrantWarning(NamedTuple):
     """Hold a warning about a grant; ``tone`` is ``bad``, ``warn``, ``info`` or ``neutral``."""
 
-    tone: str
+    tone: Tone
     text: str
     detail: str = ""
 
@@ -81,7 +82,7 @@ def format_deadline_task(deadline: GrantDeadline) -> str:
     return _(_TASK_LABELS[deadline.kind], title=deadline.grant.title)
 
 
-def format_grant_status(row: GrantRow) -> tuple[str, str]:
+def format_grant_status(row: GrantRow) -> tuple[str, Tone]:
     """Return (short status label, tone) for a grant."""
     kind = row.current
     today = row.today
@@ -89,7 +90,7 @@ def format_grant_status(row: GrantRow) -> tuple[str, str]:
         return (_("refused by the funder"), "neutral") if row.refusal else (_("settled in full"), "ok")
     due = next((deadline for deadline in row.deadlines if deadline.kind is kind), None)
     if due is None or due.days_left > NEAR_DAYS:
-        tone = "neutral"
+        tone: Tone = "neutral"
     elif due.days_left < 0:
         tone = "bad"
     else:
@@ -247,7 +248,7 @@ def iter_funding_warnings(detail: GrantDetail) -> Iterator[GrantWarning]:
 
 
 def _build_ceiling_warning(
-    detail: GrantDetail, tone: str, template: str, amount: Decimal | None = None
+    detail: GrantDetail, tone: Tone, template: str, amount: Decimal | None = None
 ) -> GrantWarning:
     format_sum = partial(format_grant_amount, currency=detail.row.currency)
     explanation = _(

@@ -16,6 +16,7 @@ from secretariat.core.file_names import safe_file_name
 from secretariat.core.i18n import N_, _
 from secretariat.core.locale_formatting import format_date, format_list
 from secretariat.core.progress import Progress
+from secretariat.core.tones import OptionalTone
 from secretariat.features.association.letterhead_data import build_letterhead
 from secretariat.features.association.rows import SignatoryRow, Stationery
 from secretariat.features.mail.family_letters import (
@@ -192,7 +193,7 @@ class Correspondence(ABC):
 
         return replace(self, addressees=tuple(map(reroute, self.addressees))) if bounce_dates else self
 
-    def format_status(self, addressees: Collection[Addressee]) -> tuple[str, str]:
+    def format_status(self, addressees: Collection[Addressee]) -> tuple[str, OptionalTone]:
         """Return (text, tone) for the composer's header, such as a deadline status or the total requested."""
         return "", ""
 

@@ -11,6 +11,7 @@ from secretariat.core import locale_formatting
 from secretariat.core.i18n import _, ngettext
 from secretariat.core.locale_formatting import join_details
 from secretariat.core.routes import CommitteesRoute, MeetingsRoute, Route, StatutesRoute
+from secretariat.core.tones import OptionalTone
 from secretariat.features.association.rules import ASSEMBLIES, Territory
 from secretariat.features.committees.rows import DeclarationRow
 from secretariat.features.committees.rules import compute_declaration_deadline
@@ -367,7 +368,7 @@ def load_assembly_figure(app: Application, today: date) -> KeyFigure:
     )
     total = max(quorum.base, 1)
     if needed is None:
-        tone = ""
+        tone: OptionalTone = ""
     elif counted >= needed:
         tone = "ok"
     else:

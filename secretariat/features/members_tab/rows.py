@@ -11,6 +11,7 @@ from typing import Any, NamedTuple
 
 from secretariat.core.i18n import N_, TextChoices
 from secretariat.core.routes import Route
+from secretariat.core.tones import Tone
 from secretariat.features.dues.rows.dues import DueRow
 from secretariat.features.dues.rules.settlement import DuesStatus, DuesStatusResult
 from secretariat.features.mail.rows import MessageRow
@@ -228,7 +229,7 @@ class MemberTimelineEntry:
     key: str
     topic: MemberTimelineTopic | None
     icon: str
-    tone: str
+    tone: Tone
     title: str
     detail: str
     on: date | None = None

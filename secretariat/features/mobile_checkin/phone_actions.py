@@ -16,6 +16,7 @@ from secretariat.core.i18n import N_, _, ngettext
 from secretariat.core.locale_formatting import format_money, format_time
 from secretariat.core.signed_qr_codes import UNKNOWN_CODE_MESSAGE, CodeRejectedError, is_scanned_code
 from secretariat.core.text_normalization import collapse_spaces
+from secretariat.core.tones import Tone
 from secretariat.db.idempotency import RetryableOperation
 from secretariat.features.events.commands.events import RegisterParticipant
 from secretariat.features.events.rows.events import EventCheckInResult, EventDetail, PromotedParticipant
@@ -124,7 +125,7 @@ class PhoneActionResult:
     nobody was checked in; the phone then shows the message until it is acknowledged.
     """
 
-    tone: str
+    tone: Tone
     text: str
     detail: str = ""
     verdict: str = ""

@@ -15,6 +15,7 @@ from secretariat.core.i18n import N_, _
 from secretariat.core.locale_formatting import format_long_date, format_money, format_short_day_month, join_details
 from secretariat.core.routes import EventRoute, MemberRoute, Route
 from secretariat.core.text_normalization import collapse_spaces
+from secretariat.core.tones import Tone
 from secretariat.db.attachments import attachment_text
 from secretariat.db.change_journal import journal_change, journal_entry
 from secretariat.db.change_polling import POLL_OVERLAP
@@ -163,7 +164,7 @@ def _iter_ticket_lines(session: Session, party_id: int, caller_id: int, today: d
 
 def _iter_task_lines(session: Session, party_id: int, today: date) -> Iterator[CallerBriefingLine]:
     for task in load_tasks(session, party_id)[:_MAX_TASKS]:
-        tone = "bad" if task.due_on and task.due_on < today else "warn"
+        tone: Tone = "bad" if task.due_on and task.due_on < today else "warn"
         when = format_short_day_month(task.due_on, today) if task.due_on else ""
         yield CallerBriefingLine("check", tone, _("To do: {text}", text=task.text), when)
 

@@ -16,6 +16,7 @@ from secretariat.core.search_excerpts import (
     split_sentences,
 )
 from secretariat.core.search_query import SearchQuery
+from secretariat.core.tones import ForegroundColour
 from secretariat.features.meetings.routes import MeetingRoute, MeetingStep, MinutesQuote
 from secretariat.features.search.rules import MatchQuality
 from secretariat.hookspecs.search import SearchEntry, SearchGroup
@@ -173,6 +174,6 @@ class CallerBriefingLine:
     """Hold one fact to know about a caller, with its icon, tone and date text."""
 
     icon: str
-    tone: str
+    tone: ForegroundColour
     text: str
     when: str = ""

@@ -51,7 +51,7 @@ def open_backup_viewer(
             viewer.close()
             adopt_backup(window, usable_file)
 
-        banner.add_action(button(_("Work in this copy from now on"), "ghost", compact=True, on=adopt_file))
+        banner.add_action(button(_("Work in this copy from now on"), compact=True, on=adopt_file))
     viewer.show_banner(banner)
     restore_window_geometry(viewer, encode_window_geometry(window))
     viewer.show()

@@ -19,6 +19,7 @@ from secretariat.db.kept_versions import MissingActionsReport, acknowledge_repor
 from secretariat.db.typed_values import TypedValue
 from secretariat.ui import theme
 from secretariat.ui.actions import act
+from secretariat.ui.design_tokens import ButtonKind
 from secretariat.ui.dialogs.base import ModalDialog
 from secretariat.ui.list_export import ExportableList, preview_list_print
 from secretariat.ui.widgets.basic_controls import button, fill_layout, label, row, set_shown
@@ -60,7 +61,7 @@ class MissingActionsDialog(ModalDialog):
         should_go_back = may_go_back and is_author and settings is None and reports[0].is_going_back_cheaper
         self.restore_button = button(
             _("Go back to that version…"),
-            "primary" if should_go_back else "ghost",
+            "primary" if should_go_back else "secondary",
             compact=not should_go_back,
             on=self.restore_version,
             needs=Permission.ADMINISTRATION,
@@ -87,7 +88,7 @@ class MissingActionsDialog(ModalDialog):
             self.hide_button = self.add_button(_("Hide this warning"), on=self.hide_warning)
         elif self._version is not None:
             self.delete_button = self.add_button(_("Delete that version…"), "danger", on=self.delete_version)
-        close_kind = "secondary" if should_go_back else "primary"
+        close_kind: ButtonKind = "secondary" if should_go_back else "primary"
         self.add_button(_("Close"), close_kind, on=self.reject, is_default=True).setFocus()
 
     def _format_advice(self, should_go_back: bool) -> str:

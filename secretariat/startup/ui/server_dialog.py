@@ -315,7 +315,7 @@ class MovedFileBanner(QObject):
         self._file = store.target
         go_to_server = partial(window.open_target, window.settings.moved_files[self._file])
         self.server_button = button(_("Open it on the server"), "secondary", compact=True, on=go_to_server)
-        self.file_button = button(_("Work in this file…"), "ghost", compact=True, on=self._use_file_again)
+        self.file_button = button(_("Work in this file…"), compact=True, on=self._use_file_again)
         self.strip.add_action(self.server_button)
         self.strip.add_action(self.file_button)
         window.show_banner(self.strip)

@@ -66,7 +66,7 @@ class UnsafeLocationBanner(QObject):
         self._window = window
         self._target: str = window.context.app.store.target
         self.share_button = button(_("Share through this folder"), "primary", compact=True, on=self.share)
-        self.stay_button = button(_("Leave it there"), "ghost", compact=True, on=self.keep_location)
+        self.stay_button = button(_("Leave it there"), compact=True, on=self.keep_location)
         self.strip.add_action(self.share_button)
         self.strip.add_action(self.stay_button)
         window.show_banner(self.strip)

@@ -13,6 +13,6 @@ from secretariat.ui.widgets.notice_bar import ResultStrip
 def show_upgrade_banner(window: Any, sentences: Sequence[str]) -> ResultStrip:
     """Show the first sentence as the banner's message, and the others under it."""
     strip = ResultStrip("info", sentences[0], " ".join(sentences[1:]))
-    strip.add_action(button(_("Close"), "ghost", compact=True, on=strip.deleteLater))
+    strip.add_action(button(_("Close"), compact=True, on=strip.deleteLater))
     window.show_banner(strip)
     return strip

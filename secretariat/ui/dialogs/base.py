@@ -23,6 +23,7 @@ from PySide6.QtWidgets import QDialog, QPushButton, QWidget
 from secretariat.core.i18n import _
 from secretariat.core.roles import Permission
 from secretariat.ui import theme
+from secretariat.ui.design_tokens import ButtonKind
 from secretariat.ui.form_drafts import FormDrafts
 from secretariat.ui.help_request import request_help
 from secretariat.ui.widgets.basic_controls import button, column, divider_line, icon_button, label, row, set_shown
@@ -106,7 +107,7 @@ class ModalDialog(QDialog):
     def add_button(
         self,
         text: str,
-        kind: str = "secondary",
+        kind: ButtonKind = "secondary",
         *,
         icon: str = "",
         on: Callable[..., Any] | None = None,

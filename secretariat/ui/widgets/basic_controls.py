@@ -23,7 +23,9 @@ from PySide6.QtWidgets import (
 
 from secretariat.core.i18n import _, pgettext
 from secretariat.core.roles import Permission
+from secretariat.core.tones import OptionalTone, Tone
 from secretariat.ui import indicator_painting, theme
+from secretariat.ui.design_tokens import ButtonKind, LabelRole
 from secretariat.ui.double_click_guard import allow_rapid_clicks, call_unless_busy
 from secretariat.ui.icons import icon_pixmap, set_icon
 from secretariat.ui.permissions import get_permission, restrict
@@ -34,7 +36,9 @@ LayoutPart = QWidget | QLayout | int | None
 LayoutItem = LayoutPart | tuple[LayoutPart, int | Qt.AlignmentFlag]
 
 
-def label(text: str = "", role: str = "", *, tone: str = "", wrap: bool = False, name: str = "") -> QLabel:
+def label(
+    text: str = "", role: LabelRole = "", *, tone: OptionalTone = "", wrap: bool = False, name: str = ""
+) -> QLabel:
     """Create a plain-text label with a style sheet role (title, sub, strong, small, muted, caption…)."""
     widget = QLabel(text)
     widget.setTextFormat(Qt.TextFormat.PlainText)
@@ -92,7 +96,7 @@ def show_added_widgets(layout: QLayout) -> None:
 
 def button(
     text: str,
-    kind: str = "secondary",
+    kind: ButtonKind = "secondary",
     *,
     icon: str = "",
     on: Callable[..., Any] | None = None,
@@ -103,7 +107,7 @@ def button(
 ) -> QPushButton:
     """Create a button that calls ``on`` when clicked.
 
-    ``kind`` is primary, secondary, quiet, link, danger, inverse or undo. ``needs`` defaults to what ``on`` needs.
+    ``needs`` defaults to what ``on`` needs.
     """
     widget = PlainButton(text)
     widget.setProperty("kind", kind)
@@ -129,7 +133,7 @@ def icon_button(
     name: str,
     *,
     on: Callable[..., Any] | None = None,
-    kind: str = "quiet",
+    kind: ButtonKind = "quiet",
     key: str = "",
     compact: bool = False,
     repeatable: bool = False,
@@ -299,7 +303,7 @@ class Pill(QWidget):
     def __init__(
         self,
         text: str = "",
-        tone: str = "neutral",
+        tone: Tone = "neutral",
         sign: str = "",
         *,
         small: bool = False,
@@ -312,7 +316,7 @@ class Pill(QWidget):
         self.set_state(text, tone, sign)
         theme.current().changed.connect(self.updateGeometry)
 
-    def set_state(self, text: str, tone: str = "neutral", sign: str = "") -> None:
+    def set_state(self, text: str, tone: Tone = "neutral", sign: str = "") -> None:
         """Set the badge's label, tone and symbol. An empty label hides it."""
         self._spec = indicator_painting.PillSpec(text=text, tone=tone, sign=sign)
         self.setAccessibleName(text)
@@ -384,14 +388,14 @@ class ThemedIcon(QWidget):
 class IconTile(QFrame):
     """Show an icon on a softly coloured square of 32, 36 or 48 pixels."""
 
-    def __init__(self, icon: str, tone: str = "neutral", size: int = 36, parent: QWidget | None = None) -> None:
+    def __init__(self, icon: str, tone: Tone = "neutral", size: int = 36, parent: QWidget | None = None) -> None:
         super().__init__(parent)
         self.setProperty("tile", tone)
         self.setFixedSize(size, size)
         self._picture = ThemedIcon(icon, indicator_painting.get_tone_text_token(tone), 24 if size >= 48 else 18)
         self.setLayout(row((self._picture, Qt.AlignmentFlag.AlignCenter)))
 
-    def set_picture(self, icon: str, tone: str) -> None:
+    def set_picture(self, icon: str, tone: Tone) -> None:
         theme.set_prop(self, tile=tone)
         self._picture.set_picture(icon, indicator_painting.get_tone_text_token(tone))
 

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from PySide6.QtWidgets import QWidget
 
+from secretariat.core.tones import OptionalTone
 from secretariat.ui.indicator_painting import BarPart
 from secretariat.ui.theme import set_prop
 from secretariat.ui.widgets.basic_controls import column, label
@@ -21,7 +22,7 @@ class CardFigure(QWidget):
         self._detail = label("", "small")
         self.setLayout(column(self._legend, self._amount, self._detail, spacing=1))
 
-    def show_amount(self, amount: str, detail: str, *, tone: str = "") -> None:
+    def show_amount(self, amount: str, detail: str, *, tone: OptionalTone = "") -> None:
         """Show the formatted amount and the caption below it."""
         self._amount.setText(amount)
         self._detail.setText(detail)

@@ -8,6 +8,7 @@ from PySide6.QtCore import QRectF, QSize, Qt
 from PySide6.QtGui import QFontMetrics, QPainter, QPaintEvent
 from PySide6.QtWidgets import QPushButton, QSizePolicy, QWidget
 
+from secretariat.core.tones import OptionalTone
 from secretariat.ui import indicator_painting, theme
 from secretariat.ui.indicator_painting import BarPart
 from secretariat.ui.widgets.basic_controls import ThemedIcon, column, fill_layout, label, row
@@ -249,7 +250,7 @@ class KeyFigureButton(QPushButton):
         self.setSizePolicy(QSizePolicy.Policy.Expanding, QSizePolicy.Policy.Minimum)
         self.set_figure(figure, sentence)
 
-    def set_figure(self, figure: str, sentence: str = "", tone: str = "") -> None:
+    def set_figure(self, figure: str, sentence: str = "", tone: OptionalTone = "") -> None:
         """Set the card's figure, caption and caption tone."""
         self.figure.setText(figure)
         self.sentence.setText(sentence)

@@ -6,11 +6,13 @@ from PySide6.QtCore import QSize, Qt
 from PySide6.QtGui import QResizeEvent
 from PySide6.QtWidgets import QLabel, QSizePolicy, QWidget
 
+from secretariat.ui.design_tokens import LabelRole
+
 
 class ElidedLabel(QLabel):
     """Show one line of text; if it is elided, the tooltip has the full text."""
 
-    def __init__(self, text: str = "", role: str = "", parent: QWidget | None = None) -> None:
+    def __init__(self, text: str = "", role: LabelRole = "", parent: QWidget | None = None) -> None:
         super().__init__(parent)
         self._full_text = text
         self.setTextFormat(Qt.TextFormat.PlainText)

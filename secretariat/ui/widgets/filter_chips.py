@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
+from typing import Literal
 
 from PySide6.QtCore import QRect, Qt, Signal
 from PySide6.QtGui import QKeyEvent, QMouseEvent, QPainter, QPaintEvent
@@ -27,7 +28,13 @@ class Chip(QPushButton):
     removed = Signal()
 
     def __init__(
-        self, text: str, *, key: str = "", count: int | None = None, kind: str = "state", parent: QWidget | None = None
+        self,
+        text: str,
+        *,
+        key: str = "",
+        count: int | None = None,
+        kind: Literal["state", "field"] = "state",
+        parent: QWidget | None = None,
     ) -> None:
         super().__init__(parent)
         self.key = key

@@ -12,12 +12,18 @@ from PySide6.QtGui import QKeySequence, QShortcut
 from PySide6.QtWidgets import QComboBox, QLineEdit, QSizePolicy, QWidget
 
 from secretariat.core.i18n import _
+from secretariat.core.tones import OptionalTone
 from secretariat.ui.debounce import make_debounce_timer
 from secretariat.ui.icons import FieldIcon
 from secretariat.ui.theme import set_prop
 from secretariat.ui.widgets.basic_controls import KeyCap, ThemedIcon, column, label, row, set_shown
 
-_SIGNS = {"error": ("errorc", "bad"), "warning": ("alert", "warn"), "ok": ("check", "ok"), "help": ("info", "text2")}
+_SIGNS: dict[str, tuple[str, OptionalTone]] = {
+    "error": ("errorc", "bad"),
+    "warning": ("alert", "warn"),
+    "ok": ("check", "ok"),
+    "help": ("info", ""),
+}
 
 _SEARCH_PADDING = 46  # width of a search field's icon and borders
 
@@ -95,10 +101,10 @@ class FieldMessage(QWidget):
         set_shown(self, bool(text))
         self._message.setText(text)
         if state in _SIGNS:
-            name, token = _SIGNS[state]
-            self._sign.set_picture(name, token)
+            name, tone = _SIGNS[state]
+            self._sign.set_picture(name, tone or "text2")
             self._sign.setVisible(state != "help")
-            set_prop(self._message, tone=token if state != "help" else "")
+            set_prop(self._message, tone=tone)
 
 
 class SearchField(QLineEdit):

@@ -21,6 +21,8 @@ from PySide6.QtWidgets import (
 from secretariat.core.fuzzy import find_similar_names
 from secretariat.core.i18n import _
 from secretariat.core.roles import Permission
+from secretariat.core.tones import Tone
+from secretariat.ui.design_tokens import LabelRole, PanelKind
 from secretariat.ui.help_request import request_help
 from secretariat.ui.widgets.basic_controls import (
     IconTile,
@@ -43,7 +45,7 @@ class Panel(QFrame):
 
     def __init__(
         self,
-        kind: str = "surface",
+        kind: PanelKind = "surface",
         *,
         margins: tuple[int, ...] = (16,),
         spacing: int = 12,
@@ -60,7 +62,7 @@ class Panel(QFrame):
         fill_layout(self.content, *items)
 
 
-def make_centred_panel(widget: QWidget, kind: str = "surface") -> Panel:
+def make_centred_panel(widget: QWidget, kind: PanelKind = "surface") -> Panel:
     """Create a panel with one widget centred vertically, typically an empty state."""
     panel = Panel(kind)
     panel.add(None, widget, None)
@@ -104,7 +106,7 @@ class SectionTitle(QWidget):
         on_link: Callable[[], Any] | None = None,
         needs: Permission | None = None,
         icon: str = "",
-        role: str = "strong",
+        role: LabelRole = "strong",
         parent: QWidget | None = None,
     ) -> None:
         super().__init__(parent)
@@ -256,7 +258,7 @@ class EmptyState(QWidget):
         text: str = "",
         actions: Sequence[QPushButton] = (),
         *,
-        tone: str = "neutral",
+        tone: Tone = "neutral",
         has_help: bool = True,
         parent: QWidget | None = None,
     ) -> None:

@@ -10,6 +10,7 @@ from PySide6.QtCore import QEvent, Qt, QTimer, Signal
 from PySide6.QtWidgets import QFrame, QHBoxLayout, QSizePolicy, QWidget
 
 from secretariat.core.i18n import _
+from secretariat.core.tones import Tone
 from secretariat.ui import indicator_painting
 from secretariat.ui.debounce import make_debounce_timer
 from secretariat.ui.screen_reader import announce
@@ -230,9 +231,9 @@ class NoticeBar(QFrame):
 
 
 class ResultStrip(QFrame):
-    """Show an inline message with an icon and a detail line. ``tone`` is ok, warn, bad, info or neutral."""
+    """Show an inline message with an icon and a detail line."""
 
-    def __init__(self, tone: str = "info", text: str = "", detail: str = "", parent: QWidget | None = None) -> None:
+    def __init__(self, tone: Tone = "info", text: str = "", detail: str = "", parent: QWidget | None = None) -> None:
         super().__init__(parent)
         self._sign = ThemedIcon("info", "info", 18)
         self.text = label("", "strong", wrap=True)
@@ -247,7 +248,7 @@ class ResultStrip(QFrame):
         )
         self.set_result(tone, text, detail)
 
-    def set_result(self, tone: str, text: str, detail: str = "") -> None:
+    def set_result(self, tone: Tone, text: str, detail: str = "") -> None:
         """Set the strip's tone, message and detail. An empty message hides the strip."""
         set_prop(self, strip=tone)
         self._sign.set_picture(_SIGNS.get(tone, "info"), indicator_painting.get_tone_text_token(tone))

@@ -9,6 +9,7 @@ from typing import Any, Literal
 
 from secretariat.core.i18n import _
 from secretariat.core.text_normalization import normalize
+from secretariat.core.tones import ForegroundColour
 
 ColumnKind = Literal["text", "strong", "muted", "amount", "number", "pill", "tick", "icon_text", "two_lines"]
 ColumnAlign = Literal["left", "right", "center"]
@@ -44,7 +45,7 @@ class TableColumn:
     max_width: int = 10_000
     stretch: int = 0
     kind: ColumnKind = "text"
-    tone: Callable[[Any], str] | None = None
+    tone: Callable[[Any], ForegroundColour] | None = None
     sign: Callable[[Any], str] | None = None
     second: Callable[[Any], str] | None = None
     tip: Callable[[Any], str] | None = None

@@ -3,11 +3,12 @@
 from __future__ import annotations
 
 from dataclasses import replace
-from typing import Any
+from typing import Any, cast
 
 from PySide6.QtCore import QPoint, QRect, Qt
 from PySide6.QtGui import QColor, QFont, QFontMetrics, QPainter, QStaticText, QTextOption
 
+from secretariat.core.tones import Tone
 from secretariat.ui import indicator_painting, theme
 from secretariat.ui.icons import icon_pixmap
 from secretariat.ui.theme import with_tabular_figures
@@ -148,7 +149,7 @@ class CellPainter:
         key = (text, column.tone(row) if column.tone else "neutral", column.sign(row) if column.sign else "", width)
         spec = self._pills.get(key)
         if spec is None:
-            spec = indicator_painting.PillSpec(text=text, tone=key[1], sign=key[2])
+            spec = indicator_painting.PillSpec(text=text, tone=cast("Tone", key[1]), sign=key[2])
             if (excess := indicator_painting.pill_size(spec).width() - width) > 0:
                 metrics = self._metrics[3]
                 room = max(metrics.horizontalAdvance(text) - excess, 0)

@@ -10,6 +10,7 @@ from PySide6.QtGui import QFontMetrics, QPainter, QPaintEvent
 from PySide6.QtWidgets import QSizePolicy, QWidget
 
 from secretariat.core.i18n import _
+from secretariat.core.tones import Tone
 from secretariat.ui import theme
 from secretariat.ui.widgets.basic_controls import button, column
 
@@ -21,7 +22,7 @@ class TimelineItem:
     when: str
     title: str
     detail: str = ""
-    tone: str = "neutral"
+    tone: Tone = "neutral"
 
 
 class _TimelineCanvas(QWidget):

@@ -34,7 +34,7 @@ from secretariat.ui.widgets.double_submit_guard import FormSubmission
 from secretariat.ui.widgets.labelled_search_combo_fields import ComboField, EnumField, FieldRow
 from secretariat.ui.widgets.name_picker import NamePicker
 
-FieldValidator = Callable[[Any], tuple[str, str] | None]
+FieldCheck = Callable[[Any], tuple[str, str] | None]
 COLUMNS = 12
 ORIGINAL_VALUES_KEY = "before"
 _NOTE_HEIGHT = 104
@@ -68,7 +68,7 @@ class FieldOptions(TypedDict, total=False):
     span: int
     help: str
     missing: str
-    check: FieldValidator | None
+    check: FieldCheck | None
 
 
 def get_control_value(control: QWidget) -> Any:
@@ -181,7 +181,7 @@ class FormWidget(QWidget):
         self.version = row.version if row else None
         self.draft_name = f"{name}:{row.id if row else 'new'}"
         self.fields: dict[str, FieldRow] = {}
-        self._checks: dict[str, FieldValidator] = {}
+        self._checks: dict[str, FieldCheck] = {}
         self._required: dict[str, str] = {}
         self._keys: dict[QObject, str] = {}
         self._initial: dict[str, Any] = {}
@@ -224,7 +224,7 @@ class FormWidget(QWidget):
         *,
         value: object = _NOT_GIVEN,
         required: bool = False,
-        check: FieldValidator | None = None,
+        check: FieldCheck | None = None,
         help: str = "",
         missing: str = "",
     ) -> FieldRow:
@@ -381,7 +381,7 @@ class FormWidget(QWidget):
             self._towns[key] = CommuneCompleter(postcode, town, towns_of)
             self._towns[key].towns_updated.connect(lambda: self.validate(key))
 
-    def set_check(self, key: str, check: FieldValidator) -> None:
+    def set_check(self, key: str, check: FieldCheck) -> None:
         """Set or replace the validator of a field."""
         self._checks[key] = check
 

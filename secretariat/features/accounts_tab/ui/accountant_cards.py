@@ -24,6 +24,7 @@ from secretariat.features.closing.text import (
 from secretariat.features.dues.routes import LateDuesRoute, NewDepositSlipRoute
 from secretariat.features.ledger.routes import TransactionsRoute
 from secretariat.features.ledger.rules.periods import DAY
+from secretariat.ui.design_tokens import LabelRole
 from secretariat.ui.widgets.basic_controls import (
     IconTile,
     Pill,
@@ -73,7 +74,7 @@ def _build_amount_label() -> QLabel:
     return widget
 
 
-def _build_wrapped_label(text: str, role: str) -> QLabel:
+def _build_wrapped_label(text: str, role: LabelRole) -> QLabel:
     """Build a word-wrapped label no taller than its text, to avoid needless scrolling."""
     widget = label(text, role)
     widget.setWordWrap(True)

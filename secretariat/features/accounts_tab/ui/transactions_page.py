@@ -37,6 +37,7 @@ from secretariat.features.ledger.rows.book import AccountRow, ReceivableFilter, 
 from secretariat.features.ledger.rules.kinds import AccountKind, CategoryKind, ReceivableKind
 from secretariat.ui.actions import act
 from secretariat.ui.context import UiContext
+from secretariat.ui.design_tokens import ButtonKind
 from secretariat.ui.dialogs.base import ModalDialog
 from secretariat.ui.live_query import LiveQuery
 from secretariat.ui.page_base import Page
@@ -92,7 +93,7 @@ class TransactionsPage(Page):
         self._choices_query.set_low_priority()
 
     def _build_button(
-        self, text: str, on: Callable[[], object], kind: str = "secondary", icon: str = "plus"
+        self, text: str, on: Callable[[], object], kind: ButtonKind = "secondary", icon: str = "plus"
     ) -> QPushButton:
         return button(text, kind, icon=icon, on=on, needs=Permission.MONEY)
 

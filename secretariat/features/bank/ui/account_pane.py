@@ -19,6 +19,7 @@ from secretariat.core.locale_formatting import (
     join_details,
 )
 from secretariat.core.roles import Permission
+from secretariat.core.tones import OptionalTone
 from secretariat.features.bank.rows import BankAccountDetail, BankReconciliation, StatementRow
 from secretariat.features.bank.text import (
     describe_balance_check,
@@ -165,7 +166,7 @@ class AccountPane(Panel):
         if not needs_balance:
             self.balance.clear()
 
-    def _show_status(self, tone: str, text: str) -> None:
+    def _show_status(self, tone: OptionalTone, text: str) -> None:
         self._status_icon.set_picture(*_STATUS_ICONS[tone])
         self.status_label.setText(text)
         theme.set_prop(self.status_label, tone=tone)

@@ -10,6 +10,7 @@ from decimal import Decimal
 
 from secretariat.core.i18n import _, ngettext, pgettext
 from secretariat.core.locale_formatting import format_short_date
+from secretariat.core.tones import Tone
 from secretariat.features.bank.rows import BankAccountDetail, ReconciliationLineRow
 from secretariat.features.bank.rules.line_text_parsing import split_bank_prefix
 from secretariat.features.bank.rules.matching_types import (
@@ -21,7 +22,7 @@ from secretariat.features.bank.rules.matching_types import (
 from secretariat.features.bank.text import format_bank_amount, format_match_proof, format_share_labels
 from secretariat.ui.widgets.table_column import TableColumn, checkbox_column
 
-BankPillState = tuple[str, str, str]
+BankPillState = tuple[str, Tone, str]
 """The text, tone and icon of a status pill."""
 
 CERTAIN_ID = 0

@@ -12,6 +12,7 @@ from secretariat.application import Application
 from secretariat.core.i18n import _
 from secretariat.core.locale_formatting import NOTHING, format_date, format_short_date
 from secretariat.core.routes import Route
+from secretariat.core.tones import Tone
 from secretariat.features.charters.routes import ChartersRoute
 from secretariat.features.charters.rows import SignatoryLine, SignatureRow
 from secretariat.features.charters.rules import SignatureStatus
@@ -37,7 +38,7 @@ from secretariat.ui.widgets.inspector_items import ListEntry
 from secretariat.ui.widgets.layout_containers import Inspector, Panel, SidePanelSection
 from secretariat.ui.widgets.table_column import checkbox_column
 
-SIGNATURE_STATUS_STYLES = {
+SIGNATURE_STATUS_STYLES: dict[SignatureStatus, tuple[Tone, str]] = {
     SignatureStatus.SIGNED: ("ok", "done"),
     SignatureStatus.OUTDATED: ("warn", "part"),
     SignatureStatus.UNSIGNED: ("info", "wait"),

@@ -10,6 +10,7 @@ from typing import Any
 
 from secretariat.core.i18n import _, ngettext, pgettext
 from secretariat.core.locale_formatting import format_date, format_list, format_long_date, format_money
+from secretariat.core.tones import OptionalTone
 from secretariat.features.dues.documents.letter_blocks import (
     build_dues_table,
     build_headcount_coupon,
@@ -54,7 +55,7 @@ class DebtLetters(LetterCorrespondence):
 
     debtors: Mapping[int, Debtor]
 
-    def format_status(self, addressees: Collection[Addressee]) -> tuple[str, str]:
+    def format_status(self, addressees: Collection[Addressee]) -> tuple[str, OptionalTone]:
         """Return a message giving the total that the addressees owe, and its neutral tone."""
         owed = sum((self.debtors[addressee.party_id].owed for addressee in addressees), ZERO)
         return _("{amount} to ask for", amount=self._format_money(owed)), "neutral"
@@ -176,7 +177,7 @@ class RenewalLetters(LetterCorrespondence):
 class HeadcountRequestLetters(DuesCallLetters):
     """Render the letters that ask members again for their headcount, without asking for payment."""
 
-    def format_status(self, addressees: Collection[Addressee]) -> tuple[str, str]:
+    def format_status(self, addressees: Collection[Addressee]) -> tuple[str, OptionalTone]:
         return LetterCorrespondence.format_status(self, addressees)
 
     def build_extra_values(self, addressee: Addressee) -> Mapping[str, Any]:

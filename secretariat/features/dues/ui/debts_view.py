@@ -25,6 +25,7 @@ from secretariat.core.locale_formatting import (
 from secretariat.core.roles import Permission
 from secretariat.core.routes import BankLinesRoute, DuesRoute, MemberRoute, NewPaymentRoute, Route
 from secretariat.core.text_normalization import collapse_spaces
+from secretariat.core.tones import OptionalTone, Tone
 from secretariat.features.dues.routes import (
     NewCampaignRoute,
     SendFormalNoticeRoute,
@@ -87,7 +88,7 @@ from secretariat.ui.widgets.page_header import PageHeader
 from secretariat.ui.widgets.table_column import TableColumn
 from secretariat.ui.widgets.timeline import TimelineItem, TimelineWidget
 
-_HOLD_STYLES = {
+_HOLD_STYLES: dict[ReminderHoldReason, tuple[Tone, str]] = {
     **dict.fromkeys((ReminderHoldReason.PROMISED, ReminderHoldReason.UNSENT), ("warn", "part")),
     **dict.fromkeys(
         (ReminderHoldReason.AT_BANK, ReminderHoldReason.DEBIT, ReminderHoldReason.ONLINE), ("info", "wait")
@@ -362,7 +363,7 @@ class DebtorInspector(Inspector):
         today = self._column_context.today
         code = self._column_context.currency
         local = self._context.to_local_time
-        lines = []
+        lines: list[tuple[date, str, str, Tone]] = []
         for note in history[2]:
             if note.promised_on:
                 caption = _("Promised for {day}", day=format_short_day_month(note.promised_on, today))
@@ -532,7 +533,7 @@ class DebtsCard(CardPanel):
                 count = ngettext("{count} due", "{count} dues", dues)
             elif status is CollectionStatus.TO_REMIND and notices and reminders:
                 count = _("{reminders} to remind, {notices} to give notice to", reminders=reminders, notices=notices)
-            tone = "bad" if status is CollectionStatus.TO_REMIND and figure.count else ""
+            tone: OptionalTone = "bad" if status is CollectionStatus.TO_REMIND and figure.count else ""
             self.figures[status].show_amount(format_money(figure.amount, code), count, tone=tone)
         parts = [
             BarPart(value=float(figure.amount), token=self._parts[status].token, text=self._parts[status].text)

@@ -17,6 +17,7 @@ from secretariat.core.locale_formatting import format_date, format_day_month, fo
 from secretariat.core.name_matching import NameChoice
 from secretariat.core.roles import Permission
 from secretariat.core.routes import DuesRoute, MemberRoute
+from secretariat.core.tones import Tone
 from secretariat.features.dues.commands import AdjustDuesToHeadcounts, RecordHeadcounts
 from secretariat.features.dues.routes import (
     MemberDuesRoute,
@@ -69,7 +70,7 @@ from secretariat.ui.widgets.validated_form_grid import FormWidget
 if TYPE_CHECKING:
     from secretariat.importing.proposal import ColumnProposal
 
-_OUTCOME_STYLES: Mapping[HeadcountOutcome, tuple[str, str]] = {
+_OUTCOME_STYLES: Mapping[HeadcountOutcome, tuple[Tone, str]] = {
     HeadcountOutcome.UNKNOWN: ("bad", "act"),
     HeadcountOutcome.AMEND: ("info", "wait"),
     HeadcountOutcome.COMPLEMENT: ("warn", "part"),
@@ -79,7 +80,7 @@ _OUTCOME_STYLES: Mapping[HeadcountOutcome, tuple[str, str]] = {
     HeadcountOutcome.CORRECTED: ("ok", "done"),
     HeadcountOutcome.SAME: ("ok", "done"),
 }
-_DEFAULT_STYLE = ("neutral", "none")
+_DEFAULT_STYLE: tuple[Tone, str] = ("neutral", "none")
 
 
 def format_headcount_effect(row: DueHeadcountRow | None, currency: str) -> str:
@@ -451,7 +452,7 @@ class DuesAdjustmentPreviewPanel(SidePanel):
 
 def _iter_steps(
     rows: Sequence[DueHeadcountRow], currency: str, has_invoices: bool
-) -> Iterator[tuple[str, str, str, str]]:
+) -> Iterator[tuple[str, Tone, str, str]]:
     """Yield (icon, tone, title, detail) for each kind of correction or exclusion among the rows."""
 
     def with_outcome(outcome: HeadcountOutcome) -> list[DueHeadcountRow]:

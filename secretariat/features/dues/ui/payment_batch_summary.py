@@ -17,6 +17,7 @@ from secretariat.core.i18n import _, ngettext, pgettext
 from secretariat.core.locale_formatting import format_list, format_money, format_short_day_month, format_short_money
 from secretariat.core.money import get_currency
 from secretariat.core.roles import Permission
+from secretariat.core.tones import OptionalTone
 from secretariat.features.dues.rows.deposits import (
     DepositSlipRow,
     HeldCheque,
@@ -29,6 +30,7 @@ from secretariat.features.dues.text.dues_phrases import describe_payment_parts, 
 from secretariat.features.dues.ui.payment_columns import DuesColumnContext
 from secretariat.features.ledger.rules.kinds import ZERO
 from secretariat.ui import theme
+from secretariat.ui.design_tokens import ButtonKind
 from secretariat.ui.icons import set_icon
 from secretariat.ui.indicator_painting import BarPart, PillSpec
 from secretariat.ui.kit.side_panel_form import SIDE_PANEL_WIDTH
@@ -365,7 +367,8 @@ class PaymentBatchSummary(QObject):
             self.remaining_label.setText(format_money(abs(left), code))
         self._bar_entered.setText(_("Entered: {amount}", amount=format_money(entered, code)))
         self._bar_status.setText(text or (_("{amount} left", amount=format_money(left, code)) if left else ""))
-        theme.set_prop(self._bar_status, tone={"ok": "ok", "warning": "warn", "error": "bad"}.get(state, ""))
+        tones: dict[str, OptionalTone] = {"ok": "ok", "warning": "warn", "error": "bad"}
+        theme.set_prop(self._bar_status, tone=tones.get(state, ""))
         for bar in self._bars:
             part = BarPart(value=float(entered), token="warn_fill" if state == "warning" else "ok_fill", text="")
             bar.set_parts(
@@ -419,7 +422,7 @@ class PaymentBatchSummary(QObject):
         ):
             part.setVisible(is_cheques and bool(has_content))
         self._key.setVisible(is_cheques)
-        kind = "primary" if is_done and to_deposit else "secondary"
+        kind: ButtonKind = "primary" if is_done and to_deposit else "secondary"
         for print_button in self.print_buttons:
             print_button.setVisible(is_cheques)
             print_button.setEnabled(bool(to_deposit))

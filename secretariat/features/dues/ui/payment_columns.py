@@ -11,6 +11,7 @@ from secretariat.core.locale_formatting import (
     format_short_date,
     format_short_money,
 )
+from secretariat.core.tones import ForegroundColour, Tone
 from secretariat.features.dues.rows.dues import PaymentRow
 from secretariat.features.dues.text.dues_phrases import (
     describe_payment_cancellation,
@@ -47,7 +48,7 @@ def build_payment_columns(context: DuesColumnContext) -> tuple[TableColumn, ...]
     In exports, amounts not received are zero so that the column adds up.
     """
 
-    def tone(row: PaymentRow) -> str:
+    def tone(row: PaymentRow) -> ForegroundColour:
         return "text3" if row.cancelled_on else "text"
 
     def format_method(row: PaymentRow) -> str:
@@ -149,7 +150,7 @@ def build_payment_columns(context: DuesColumnContext) -> tuple[TableColumn, ...]
     )
 
 
-def _get_status_pill(row: PaymentRow) -> tuple[str, str, str]:
+def _get_status_pill(row: PaymentRow) -> tuple[str, Tone, str]:
     if row.cancelled_on:
         return (
             format_payment_reversal(row.ending),
@@ -172,7 +173,7 @@ def format_payment_status(row: PaymentRow) -> str:
     return _get_status_pill(row)[0]
 
 
-def get_payment_status_style(row: PaymentRow) -> tuple[str, str]:
+def get_payment_status_style(row: PaymentRow) -> tuple[Tone, str]:
     """Return the (tone, symbol) of a payment's status badge."""
     return _get_status_pill(row)[1:]
 

@@ -19,6 +19,7 @@ from secretariat.core.i18n import N_, _, pgettext
 from secretariat.core.locale_formatting import format_list, format_money
 from secretariat.core.money import get_currency
 from secretariat.core.roles import Permission
+from secretariat.core.tones import Tone
 from secretariat.features.dues.commands import Cheque
 from secretariat.features.dues.rows.deposits import PayerAccount, PayerKey, PaymentDestinations
 from secretariat.features.dues.rows.dues import PaymentDraft
@@ -516,7 +517,7 @@ class PaymentForm(CardPanel):
         """Show why the payment was not recorded; the focus stays in the name unless a field is invalid."""
         message = str(error)
         detail = ""
-        tone = "bad"
+        tone: Tone = "bad"
         if isinstance(error, DuplicatePaymentError):
             detail = _("If this is another payment, press Enter to record it.")
             tone = "warn"

@@ -17,6 +17,7 @@ from secretariat.core.locale_formatting import (
     format_short_money,
     join_details,
 )
+from secretariat.core.tones import Tone
 from secretariat.features.dues.rows.dues import DueRow, format_due_status
 from secretariat.features.dues.rows.season_list import SeasonMemberRow
 from secretariat.features.dues.rules.scale_brackets import format_bracket
@@ -30,7 +31,7 @@ UNPAID = "open"
 TO_RENEW = "to_renew"
 EARLIER = "earlier"
 
-_DUE_STYLES = {
+_DUE_STYLES: dict[DuesStatus, tuple[Tone, str]] = {
     DuesStatus.UP_TO_DATE: ("ok", "done"),
     DuesStatus.CHEQUES_HELD: ("info", "done"),
     DuesStatus.PARTLY: ("warn", "part"),
@@ -162,7 +163,7 @@ def _read_due(name: str, member: SeasonMemberRow) -> Any:
     return None if member.due is None else getattr(member.due, name)
 
 
-def _get_status(member: SeasonMemberRow, *, has_calls: bool) -> tuple[str, str, str]:
+def _get_status(member: SeasonMemberRow, *, has_calls: bool) -> tuple[str, Tone, str]:
     """Return the (text, tone, symbol) of a member's status badge."""
     if member.is_to_renew:
         return _("To renew"), "info", "wait"

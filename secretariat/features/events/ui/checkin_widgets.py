@@ -11,6 +11,7 @@ from PySide6.QtWidgets import QApplication, QFrame, QLineEdit, QMenu, QWidget
 
 from secretariat.core.i18n import _
 from secretariat.core.roles import Permission
+from secretariat.core.tones import Tone
 from secretariat.features.events.rows.events import ParticipantSuggestion, RegistrationRow
 from secretariat.features.events.rules.events import RegistrationState
 from secretariat.features.events.rules.participant_import.participant_line import is_participant_list
@@ -82,7 +83,7 @@ class CheckInResultBanner(QFrame):
 
     def show_message(
         self,
-        tone: str,
+        tone: Tone,
         text: str,
         detail: str = "",
         *,

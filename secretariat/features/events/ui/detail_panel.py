@@ -10,6 +10,7 @@ from PySide6.QtWidgets import QBoxLayout, QLabel, QPushButton, QWidget
 
 from secretariat.core.i18n import _, ngettext, pgettext
 from secretariat.core.roles import Permission
+from secretariat.core.tones import OptionalTone
 from secretariat.features.events.routes import WriteToParticipantsRoute
 from secretariat.features.events.rows.events import EventDetail, EventRow
 from secretariat.features.events.rules.events import EventKind, EventState, EventStatus, RegistrationState
@@ -171,7 +172,13 @@ class EventPanel(SidePanel):
         identity.add(row((self._title, 1), self.details), when, self._summary, facts)
         figures = self._figures_row = row(spacing=0)
         self._figures: dict[str, tuple[QLabel, QLabel]] = {}
-        tones = {"registered": "", "present": "ok", "expected": "", "excused": "", "waiting": "warn"}
+        tones: dict[str, OptionalTone] = {
+            "registered": "",
+            "present": "ok",
+            "expected": "",
+            "excused": "",
+            "waiting": "warn",
+        }
         for name, tone in tones.items():
             figure = label("0", "fig", tone=tone)
             caption = label("", "small")

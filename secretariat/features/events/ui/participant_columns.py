@@ -6,12 +6,13 @@ from dataclasses import replace
 from typing import Any
 
 from secretariat.core.i18n import _
+from secretariat.core.tones import ForegroundColour
 from secretariat.features.events.rows.events import RegistrationRow, last_name_sort_key
 from secretariat.features.events.rules.events import RegistrationState
 from secretariat.features.events.ui.shared import event_text
 from secretariat.ui.widgets.table_column import TableColumn
 
-_STATE_ICONS = {
+_STATE_ICONS: dict[RegistrationState, tuple[str, ForegroundColour]] = {
     RegistrationState.PRESENT: ("checkcircle", "ok"),
     RegistrationState.EXCUSED: ("minus", "text2"),
     RegistrationState.ABSENT: ("minus", "text2"),

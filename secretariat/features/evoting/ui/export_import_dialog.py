@@ -15,6 +15,7 @@ from secretariat.core.errors import UserError
 from secretariat.core.i18n import _
 from secretariat.core.progress import Progress
 from secretariat.core.roles import Permission
+from secretariat.core.tones import OptionalTone, Tone
 from secretariat.core.untrusted_files import write_untrusted_file
 from secretariat.features.evoting import VOTE_FILE_EXTENSIONS
 from secretariat.features.evoting.commands import ImportOnlineVotes
@@ -215,13 +216,13 @@ class EvotingDialog(ModalDialog):
         self.main.setEnabled(import_context is not None if prepares else can_import and preview is not None)
         self._show_footnote(*self._build_footnote(prepares, is_narrow=is_narrow))
 
-    def _show_footnote(self, sign: str, text: str, tone: str = "") -> None:
+    def _show_footnote(self, sign: str, text: str, tone: OptionalTone = "") -> None:
         set_prop(self.footnote_label, tone=tone)
         self._sign.set_picture(sign, tone or "text2")
         self._sign.setVisible(bool(text))
         self.footnote_label.setText(text)
 
-    def _build_footnote(self, prepares: bool, *, is_narrow: bool) -> tuple[str, ...]:
+    def _build_footnote(self, prepares: bool, *, is_narrow: bool) -> tuple[str, str] | tuple[str, str, Tone]:
         import_context = self._import_context
         preview = self.import_view.preview
         if (

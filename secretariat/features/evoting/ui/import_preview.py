@@ -13,6 +13,7 @@ from PySide6.QtWidgets import QWidget
 
 from secretariat.core.i18n import N_, _, ngettext
 from secretariat.core.locale_formatting import format_day_month, format_list, format_short_day_month, format_time
+from secretariat.core.tones import ForegroundColour, Tone
 from secretariat.features.evoting.rules.ballot_lines import (
     UNRESOLVED_BALLOT_STATUSES,
     BallotLine,
@@ -108,7 +109,9 @@ def strip_common_prefix(headers: Sequence[str]) -> list[str]:
     return ["…" + " ".join(tokens[shared:]) for tokens in split]
 
 
-def format_answer_cell(line: BallotLine, column_index: int, import_context: VoteImportContext) -> tuple[str, str, str]:
+def format_answer_cell(
+    line: BallotLine, column_index: int, import_context: VoteImportContext
+) -> tuple[str, str, ForegroundColour]:
     """Return the (text, icon, tone) of a parsed answer; a secret answer is masked."""
     ticks = line.ticks.get(column_index)
     poll = import_context.polls_by_key.get(line.poll_keys.get(column_index, ""))
@@ -485,7 +488,7 @@ class VoteImportBanner(ResultStrip):
         is_all_known = bool(preview.earlier) and not preview.replaces and preview.blocker is VoteImportBlocker.FILE
         self.has_question = bool(self._button_options) and (preview.blocker in _CONFIRMATION_QUESTIONS or is_all_known)
 
-    def _show_message(self, tone: str, text: str, detail: str = "", verb: str = "", **options: object) -> None:
+    def _show_message(self, tone: Tone, text: str, detail: str = "", verb: str = "", **options: object) -> None:
         self._button_options = options
         self.action.setText(verb)
         self.action.setVisible(bool(verb))

@@ -11,6 +11,7 @@ from PySide6.QtGui import QFontMetrics, QKeyEvent, QResizeEvent
 from PySide6.QtWidgets import QAbstractItemView, QGridLayout, QLabel, QWidget
 
 from secretariat.core.i18n import _, pgettext
+from secretariat.core.tones import ForegroundColour
 from secretariat.features.evoting.rules.ballot_lines import UNRESOLVED_BALLOT_STATUSES, BallotLine, BallotStatus
 from secretariat.features.evoting.rules.column_detection import (
     COLUMN_ROLE_VALUES,
@@ -51,7 +52,10 @@ _PADDING = 16
 _SIGN = 38
 _ARROW = 36
 _SAMPLE = 500  # Number of lines measured for column widths.
-_SIGNS = {BallotStatus.COUNTED: ("check", "text"), **dict.fromkeys(UNRESOLVED_BALLOT_STATUSES, ("alert", "warn"))}
+_SIGNS: dict[BallotStatus, tuple[str, ForegroundColour]] = {
+    BallotStatus.COUNTED: ("check", "text"),
+    **dict.fromkeys(UNRESOLVED_BALLOT_STATUSES, ("alert", "warn")),
+}
 
 
 class _Table(RowTableView):
@@ -187,12 +191,17 @@ class BallotLinesTable(CardPanel):
         least = combo_width = min(_measure_widths([self.combos[index].currentText()], _ARROW)[0], 170)
         if _is_answer(meaning):
 
-            def get_answer_part(part: int, ballot: BallotLine) -> str:
-                return evoting_text.format_answer_cell(ballot, index, self._import_context)[part]
+            def describe_answer(ballot: BallotLine) -> tuple[str, str, ForegroundColour]:
+                return evoting_text.format_answer_cell(ballot, index, self._import_context)
 
-            text, sign, tone = (partial(get_answer_part, part) for part in range(3))
-            width = _measure_widths(map(text, lines), _SIGN, least)[0]
-            return make_column(kind="icon_text", width=width, text=text, sign=sign, tone=tone)
+            width = _measure_widths((describe_answer(ballot)[0] for ballot in lines), _SIGN, least)[0]
+            return make_column(
+                kind="icon_text",
+                width=width,
+                text=lambda ballot: describe_answer(ballot)[0],
+                sign=lambda ballot: describe_answer(ballot)[1],
+                tone=lambda ballot: describe_answer(ballot)[2],
+            )
         with_day = len({ballot.at.date() for ballot in lines if ballot.at is not None}) > 1
 
         def cell(ballot: BallotLine) -> str:
@@ -265,7 +274,7 @@ def _wrap_to_two_lines(text: str, metrics: QFontMetrics, width: int) -> str:
     return "\n".join(metrics.elidedText(part, Qt.TextElideMode.ElideMiddle, width) for part in parts)
 
 
-def _get_tone(ballot: BallotLine) -> str:
+def _get_tone(ballot: BallotLine) -> ForegroundColour:
     return _SIGNS.get(ballot.status, ("", "text2"))[1]
 
 

@@ -10,6 +10,7 @@ from PySide6.QtGui import QKeyEvent
 from PySide6.QtWidgets import QGridLayout, QLabel, QWidget
 
 from secretariat.core.i18n import _, ngettext
+from secretariat.core.tones import OptionalTone, Tone
 from secretariat.features.evoting.rules.import_context import VoteImportContext
 from secretariat.features.evoting.rules.import_preview import VoteImportPreview, count_expected_votes
 from secretariat.features.evoting.rules.totals import BallotBox, compute_remaining_votes, find_totals_mismatch
@@ -182,7 +183,7 @@ def _get_field_keys(box: BallotBox, edited_polls: frozenset[str]) -> tuple[str, 
     return tuple(key for key in box.poll.count_labels if has_all or key not in (BLANK, NULL) or key in box.total_counts)
 
 
-def _format_totals_status(box: BallotBox, college: str, votes: int) -> tuple[str, str]:
+def _format_totals_status(box: BallotBox, college: str, votes: int) -> tuple[str, OptionalTone]:
     """Return the (text, tone) showing whether totals add up, e.g. « reste 7 voix »."""
     counts = box.counts.get(college, Counter())
     if box.poll.seats is not None:
@@ -197,5 +198,5 @@ def _format_totals_status(box: BallotBox, college: str, votes: int) -> tuple[str
         return ngettext("{count} vote left", "{count} votes left", rest), "warn" if counts else ""
     if not votes:
         return "", ""
-    tone = "warn" if find_totals_mismatch(box.poll, counts, votes) else "ok"
+    tone: Tone = "warn" if find_totals_mismatch(box.poll, counts, votes) else "ok"
     return _("{at} of {count}", at=votes, count=votes), tone

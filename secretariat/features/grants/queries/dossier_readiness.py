@@ -81,7 +81,7 @@ def get_dossier_form_number(grant_detail: GrantDetail, step: GrantStepKind) -> s
 class _DossierDocumentFinder:
     """Locate each document of a dossier. A file attached to the grant overrides any other source.
 
-    The ``_<kind>_paper`` methods are looked up by name from the document kind.
+    The ``_build_<kind>_row`` methods are looked up by name from the document kind.
     """
 
     def __init__(

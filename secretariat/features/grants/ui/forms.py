@@ -71,7 +71,7 @@ from secretariat.ui.widgets.notice_bar import ResultStrip
 from secretariat.ui.widgets.table_checkable import CheckableTableView
 from secretariat.ui.widgets.table_column import TableColumn, checkbox_column
 from secretariat.ui.widgets.table_model import RowTableModel
-from secretariat.ui.widgets.validated_form_grid import FieldValidator, FormWidget
+from secretariat.ui.widgets.validated_form_grid import FieldCheck, FormWidget
 from secretariat.ui.widgets.value_edits import CountEdit, MoneyEdit
 
 _YEAR_ERROR = N_("Enter a four-digit year.")
@@ -85,7 +85,7 @@ def build_name_completion_field(existing_names: Sequence[str], name: str) -> QLi
     return field
 
 
-def build_new_name_check(existing_names: Sequence[str], message: str) -> FieldValidator:
+def build_new_name_check(existing_names: Sequence[str], message: str) -> FieldCheck:
     """Build a field check that flags an unknown name, because a typo would create a duplicate."""
     names = {name_key(name): name for name in existing_names}
 

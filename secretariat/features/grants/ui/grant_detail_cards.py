@@ -10,6 +10,7 @@ from PySide6.QtCore import Signal
 from secretariat.core import locale_formatting
 from secretariat.core.i18n import _, ngettext
 from secretariat.core.roles import Permission
+from secretariat.core.tones import Tone
 from secretariat.features.grants import text as grants_text
 from secretariat.features.grants.rows import DossierDocumentRow, GrantDetail, GrantDossier, GrantRow
 from secretariat.features.grants.rules import (
@@ -84,7 +85,7 @@ def _build_payment_step(grant_detail: GrantDetail, kind: GrantStepKind) -> Progr
 
 def build_readiness_pill(document: DossierDocumentRow) -> indicator_painting.PillSpec:
     """Build the status badge of a dossier document."""
-    styles = {
+    styles: dict[DocumentReadiness, tuple[Tone, str]] = {
         DocumentReadiness.READY: ("ok", "done"),
         DocumentReadiness.AWAITED: ("warn", "part"),
         DocumentReadiness.MISSING: ("bad", "wait"),

@@ -18,6 +18,7 @@ from secretariat.core.identifier_validation import check_email
 from secretariat.core.roles import Permission
 from secretariat.core.routes import MemberRoute
 from secretariat.core.text_normalization import matches_search_key
+from secretariat.core.tones import OptionalTone
 from secretariat.features.mail.rows import MailingRow, MessageRow
 from secretariat.features.mail.rules.message_states import (
     IN_PROGRESS_STATES,
@@ -287,7 +288,7 @@ class FailedDeliveriesSection(SidePanelSection):
 class MailingCountLabel(QWidget):
     """Show a count with its caption."""
 
-    def __init__(self, tone: str = "") -> None:
+    def __init__(self, tone: OptionalTone = "") -> None:
         super().__init__()
         self._number = label("", "fig", tone=tone)
         self._text = label("", "small")

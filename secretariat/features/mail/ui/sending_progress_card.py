@@ -19,6 +19,7 @@ from secretariat.features.mail.rules.message_states import (
 )
 from secretariat.features.mail.ui.shared import delivery_status_text as mailing_text
 from secretariat.features.mail.ui.shared.background_sender import BackgroundMailSender
+from secretariat.ui.design_tokens import ButtonKind
 from secretariat.ui.icons import set_icon
 from secretariat.ui.indicator_painting import BarPart
 from secretariat.ui.permissions import needs
@@ -51,7 +52,7 @@ class MarkSentButton(QWidget):
     all_requested = Signal()
     some_requested = Signal()
 
-    def __init__(self, text: str, kind: str = "link", parent: QWidget | None = None) -> None:
+    def __init__(self, text: str, kind: ButtonKind = "link", parent: QWidget | None = None) -> None:
         super().__init__(parent)
         self.all = button(text, kind, on=self.all_requested.emit, compact=True)
         self.more = icon_button("down", _("Choose the date or the messages sent"), on=self._open_menu, compact=True)

@@ -15,6 +15,7 @@ from secretariat.core.file_names import safe_file_name
 from secretariat.core.i18n import N_, Reason, _, ngettext
 from secretariat.core.locale_formatting import format_date, format_long_date, format_short_date
 from secretariat.core.progress import Progress
+from secretariat.core.tones import OptionalTone
 from secretariat.features.association.rows import SignatoryRow
 from secretariat.features.association.rules import ASSEMBLIES
 from secretariat.features.mail.correspondence import Correspondence, LetterCorrespondence, ObstacleSource
@@ -132,7 +133,7 @@ class ConvocationLetters(Correspondence):
     def with_signers(self, signers: tuple[SignatoryRow, ...]) -> Self:
         return replace(self, draft=replace(self.draft, signatories=signers))
 
-    def format_status(self, addressees: Collection[Addressee]) -> tuple[str, str]:
+    def format_status(self, addressees: Collection[Addressee]) -> tuple[str, OptionalTone]:
         """Return a label and a tone saying whether the convocation meets the notice period."""
         if not self.draft.meeting.shows_deadline:
             return super().format_status(addressees)

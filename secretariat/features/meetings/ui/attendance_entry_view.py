@@ -16,6 +16,7 @@ from secretariat.core.name_matching import NameChoice
 from secretariat.core.roles import Permission
 from secretariat.core.signed_qr_codes import is_code_or_prefix, is_scanned_code
 from secretariat.core.text_normalization import is_name_prefix, search_key
+from secretariat.core.tones import Tone
 from secretariat.features.association.rules import ASSEMBLIES
 from secretariat.features.committees.rules import CommitteeKind
 from secretariat.features.committees.ui.shared.officers_dialog import ask_officers, find_page, format_members_question
@@ -54,7 +55,7 @@ from secretariat.ui.widgets.table_checkable import CheckableTableView
 from secretariat.ui.widgets.table_column import TableColumn, checkbox_column
 from secretariat.ui.widgets.table_model import RowTableModel
 
-_PRESENCE_STYLES = {
+_PRESENCE_STYLES: dict[AttendanceStatus, tuple[Tone, str]] = {
     AttendanceStatus.PRESENT: ("ok", "done"),
     AttendanceStatus.REMOTE: ("info", "done"),
     AttendanceStatus.REPRESENTED: ("plum", "part"),
@@ -85,7 +86,7 @@ def _has_void_proxy(line: _AttendanceTableRow) -> bool:
     return line.row.proxy is not None and line.row.proxy.standing in VOID_STATUSES
 
 
-def _get_style(line: _AttendanceTableRow) -> tuple[str, str]:
+def _get_style(line: _AttendanceTableRow) -> tuple[Tone, str]:
     if _has_void_proxy(line) or (line.row.proxy is not None and line.row.proxy.waived):
         return "warn", "act"
     return _PRESENCE_STYLES[line.row.presence] if line.row.presence else ("neutral", "wait")

@@ -12,6 +12,7 @@ from secretariat.core.locale_formatting import (
     format_short_day_month,
     format_time,
 )
+from secretariat.core.tones import Tone
 from secretariat.features.association.rules import ASSEMBLIES, MeetingKind
 from secretariat.features.meetings.routes import MeetingStep
 from secretariat.features.meetings.rows import ConvocationProgress, MeetingDetail, MeetingRow, RecipientRow
@@ -34,7 +35,7 @@ from secretariat.features.meetings.text.meeting_phrases import (
 from secretariat.ui.indicator_painting import PillSpec
 from secretariat.ui.widgets.progress_stepper import ProgressStep, StepState
 
-_BALLOT_TONES = {Ballot.OPEN: "info", Ballot.SECRET: "plum", Ballot.NONE: "neutral"}
+_BALLOT_TONES: dict[Ballot, Tone] = {Ballot.OPEN: "info", Ballot.SECRET: "plum", Ballot.NONE: "neutral"}
 
 _MAX_LISTED_NAMES = 5  # further names are only counted
 
@@ -102,14 +103,15 @@ def build_meeting_state_pill(meeting: MeetingDetail) -> PillSpec:
         return PillSpec(text=_("To convene"), tone="bad" if is_urgent else "warn", sign="act")
     if meeting.unconvened:
         return PillSpec(text=format_to_convene_count(len(meeting.unconvened)), tone="warn", sign="act")
-    text, tone, sign = {
+    pills: dict[MeetingState, tuple[str, Tone, str]] = {
         MeetingState.DRAFT: (_("Write minutes"), "warn", "act"),
         MeetingState.CONVENED: (_("Convened"), "ok", "done"),
         MeetingState.OPEN: (_("In session"), "info", "part"),
         MeetingState.QUORUM_FAILED: (_("Quorum not reached"), "bad", "act"),
         MeetingState.CLOSED: (_("Held"), "ok", "done"),
         MeetingState.CANCELLED: (_("Cancelled"), "neutral", "none"),
-    }[meeting.state]
+    }
+    text, tone, sign = pills[meeting.state]
     return PillSpec(text=text, tone=tone, sign=sign)
 
 

@@ -14,6 +14,7 @@ from PySide6.QtGui import QKeySequence, QResizeEvent, QShortcut
 from PySide6.QtWidgets import QBoxLayout, QPushButton, QSizePolicy, QWidget
 
 from secretariat.core.i18n import _
+from secretariat.core.tones import Tone
 from secretariat.features.member_import.rows import (
     STATUS_LABELS,
     ImportAnswers,
@@ -32,6 +33,7 @@ from secretariat.features.member_import.ui.import_questions import (
 from secretariat.importing.ui.column_review import ValueQuestionList
 from secretariat.ui import theme
 from secretariat.ui.context import UiContext
+from secretariat.ui.design_tokens import LabelRole
 from secretariat.ui.dialogs.base import SHORT_WINDOW_HEIGHT
 from secretariat.ui.widgets.basic_controls import (
     Avatar,
@@ -105,9 +107,8 @@ class ImportOptionCard(QPushButton):
     def show_option(self, option: ImportLineOption, key: int, *, is_member: bool) -> None:
         """Show an option and its key number, with an avatar if it stands for an existing member."""
         clear_layout(self._content)
-        labels = [
-            ElidedLabel(text, role) for text, role in ((option.title, "strong"), (option.detail, "small")) if text
-        ]
+        lines: tuple[tuple[str, LabelRole], ...] = ((option.title, "strong"), (option.detail, "small"))
+        labels = [ElidedLabel(text, role) for text, role in lines if text]
         initials = [Avatar(option.title, 32, square=True)] if is_member else []
         parts = [wrap_layout(row(*initials, (column(*labels, spacing=0), 1), KeyCap(str(key)), spacing=10))]
         for is_same, text in option.evidence:
@@ -192,7 +193,7 @@ class ImportLinePanel(Panel):
             card.setVisible(index < len(options))
 
     def _add_detail(self, title: str, text: str, below: str = "") -> None:
-        texts = ((title, "caption"), (text, ""), (below, "small"))
+        texts: tuple[tuple[str, LabelRole], ...] = ((title, "caption"), (text, ""), (below, "small"))
         labels = [label(content, role, wrap=True) for content, role in texts if content]
         self._list.addWidget(wrap_layout(column(*labels, spacing=2)))
 
@@ -202,7 +203,7 @@ _MAX_NAMES = 8
 _NARROW_WIDTH = 900
 _NON_MEMBER_CHIP = "nobody"  # lines that are headings, totals, gifts, refunds or further contacts
 _KEYS = (("1", "&"), ("2", "é"), ("3", '"'))  # on a French keyboard, digits need the Shift key
-_TONES = {
+_TONES: dict[LineStatus, tuple[Tone, str]] = {
     LineStatus.NEW: ("ok", "done"),
     LineStatus.CHANGED: ("info", "part"),
     LineStatus.UNCHANGED: ("neutral", "none"),
@@ -307,7 +308,7 @@ def format_line_outcome(line: ImportLine) -> str:
     }[line.status]
 
 
-def _pill_style(line: ImportLine) -> tuple[str, str]:
+def _pill_style(line: ImportLine) -> tuple[Tone, str]:
     is_skipped = line.done or (line.choice is MemberImportAction.SKIP and line.status is not LineStatus.DOUBTFUL)
     if line.status is LineStatus.DOUBTFUL and not line.needs_choice:
         chosen = {

@@ -8,12 +8,13 @@ from decimal import Decimal
 from secretariat.core import locale_formatting
 from secretariat.core.i18n import N_, _, ngettext
 from secretariat.core.postcode_lookup import departement_name
+from secretariat.core.tones import ForegroundColour, Tone
 from secretariat.features.members.rules.members import STATE_LABELS, ContactRoleKind, State
 from secretariat.features.members_tab.member_display_status import STATUS_LABELS, MemberStatus
 from secretariat.features.members_tab.rows import MemberRow
 
 # Tone and sign of the pill of each status.
-STATUS_STYLES: Mapping[MemberStatus, tuple[str, str]] = {
+STATUS_STYLES: Mapping[MemberStatus, tuple[Tone, str]] = {
     MemberStatus.UP_TO_DATE: ("ok", "done"),
     MemberStatus.CHEQUES_HELD: ("info", "done"),
     MemberStatus.PARTLY: ("warn", "part"),
@@ -33,8 +34,8 @@ STATUS_STYLES: Mapping[MemberStatus, tuple[str, str]] = {
     MemberStatus.DECEASED: ("neutral", "none"),
 }
 
-_PAID = ("{amount}", "checkcircle", "text")
-_DUES: Mapping[MemberStatus, tuple[str, str, str]] = {
+_PAID: tuple[str, str, ForegroundColour] = ("{amount}", "checkcircle", "text")
+_DUES: Mapping[MemberStatus, tuple[str, str, ForegroundColour]] = {
     MemberStatus.CHEQUES_HELD: (N_("cheques handed in"), "clock", "text2"),
     MemberStatus.PARTLY: (N_("{amount} left"), "clock", "warn"),
     MemberStatus.DUE: (N_("{amount} to come"), "clock", "info"),
@@ -47,14 +48,14 @@ _DUES: Mapping[MemberStatus, tuple[str, str, str]] = {
     MemberStatus.CANDIDATE: (N_("after the board’s decision"), "clock", "text2"),
 }
 # The column is titled with the running year, so these name their own year and give no amount.
-_COMING_DUES: Mapping[MemberStatus, tuple[str, str, str]] = {
+_COMING_DUES: Mapping[MemberStatus, tuple[str, str, ForegroundColour]] = {
     MemberStatus.NOT_CALLED: (N_("paid for {year}"), "checkcircle", "text"),
     MemberStatus.DUE: (N_("to pay for {year}"), "clock", "info"),
     MemberStatus.PARTLY: (N_("to pay for {year}"), "clock", "warn"),
     MemberStatus.LATE: (N_("to pay for {year}"), "alert", "bad"),
 }
 
-ROLE_TONES: Mapping[ContactRoleKind, str] = {
+ROLE_TONES: Mapping[ContactRoleKind, Tone] = {
     ContactRoleKind.REPRESENTATIVE: "accent",
     ContactRoleKind.ALTERNATE: "info",
     ContactRoleKind.INVOICING: "neutral",
@@ -72,7 +73,7 @@ def format_status_cell(status: MemberStatus) -> str:
     return _(STATE_LABELS[State.ACTIVE]) if status is MemberStatus.NOT_CALLED else format_member_status(status)
 
 
-def get_dues_cell_style(row: MemberRow) -> tuple[str, str, str]:
+def get_dues_cell_style(row: MemberRow) -> tuple[str, str, ForegroundColour]:
     """Return the ``(text template, icon name, tone)`` of a member's cell in the dues column."""
     if row.coming_year and row.status in _COMING_DUES:
         return _COMING_DUES[row.status]

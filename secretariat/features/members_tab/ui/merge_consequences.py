@@ -12,6 +12,7 @@ from secretariat.core.locale_formatting import format_money
 from secretariat.features.ledger.rules.kinds import ZERO
 from secretariat.features.merge.rows import DuplicateDues, MergeEffect, MergePreview
 from secretariat.ui import theme
+from secretariat.ui.design_tokens import LabelRole
 from secretariat.ui.widgets.basic_controls import ThemedIcon, button, column, label, row
 from secretariat.ui.widgets.layout_containers import Panel
 
@@ -21,7 +22,7 @@ _INDENT = 26  # the width of a radio button
 _TOP = Qt.AlignmentFlag.AlignTop
 
 
-def build_wrapped_label(text: str, role: str) -> QLabel:
+def build_wrapped_label(text: str, role: LabelRole) -> QLabel:
     """Build a word-wrapped label that is only as tall as its text needs."""
     widget = label(text, role, wrap=True)
     widget.setSizePolicy(QSizePolicy.Policy.Preferred, QSizePolicy.Policy.Preferred)

@@ -12,6 +12,7 @@ from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_, _, ngettext
 from secretariat.core.locale_formatting import NOTHING, format_date, format_list
 from secretariat.core.roles import Permission
+from secretariat.core.tones import Tone
 from secretariat.features.members.rows import DuplicatePairRow
 from secretariat.features.members.rules.members import PartyKind
 from secretariat.features.members_tab.rows import MemberRow
@@ -209,7 +210,10 @@ def build_merge_headers(comparison: MergePreview, *, is_narrow: bool) -> QWidget
     """Build the column headers of the kept and absorbed records, without avatars if ``is_narrow``."""
     grid = _build_grid()
     grid.addWidget(QWidget(), 0, 0)
-    both = ((comparison.kept, _("Kept record"), "accent"), (comparison.absorbed, _("Merged record"), "neutral"))
+    both: tuple[tuple[RecordCard, str, Tone], ...] = (
+        (comparison.kept, _("Kept record"), "accent"),
+        (comparison.absorbed, _("Merged record"), "neutral"),
+    )
     for index, (card, caption, tone) in enumerate(both, 1):
         initials = [] if is_narrow else [Avatar(card.name, 36, square=not comparison.is_person)]
         grid.addLayout(row(*initials, (_build_header(card, Pill(caption, tone, small=True)), 1), spacing=10), 0, index)

@@ -25,6 +25,7 @@ from secretariat.ui import theme
 from secretariat.ui.actions import act
 from secretariat.ui.barcode_scanner import ScanHandler
 from secretariat.ui.context import UiContext
+from secretariat.ui.design_tokens import LabelRole
 from secretariat.ui.help_request import request_help
 from secretariat.ui.screen_reader import announce
 from secretariat.ui.widgets.basic_controls import (
@@ -171,7 +172,7 @@ class MobileCheckInWindow(QWidget, ScanHandler):
         self.guide_link = button(_("Read the guide"), "link", on=self._open_guide, compact=True)
         self._firewall_advice = wrap_layout(column(self.firewall, row(self.guide_link, None), spacing=2))
         self._firewall_advice.hide()
-        instructions = (
+        instructions: tuple[tuple[LabelRole, str], ...] = (
             ("", _("1. Connect the phones to the same Wi-Fi as this computer.")),
             ("", _("2. Point their camera at this code, then tap the link.")),
             (

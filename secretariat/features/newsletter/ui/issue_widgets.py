@@ -11,6 +11,7 @@ from PySide6.QtWidgets import QFrame, QLabel, QLineEdit, QWidget
 from secretariat.core.i18n import _, ngettext, pgettext
 from secretariat.core.locale_formatting import format_time, format_weekday
 from secretariat.core.roles import Permission
+from secretariat.core.tones import Tone
 from secretariat.features.mail.ui.shared.composer_page import FOOT_HEIGHT
 from secretariat.features.newsletter.rows import IssueDetail
 from secretariat.features.newsletter.rules import IssueState
@@ -53,11 +54,12 @@ class NewsletterIssueHeader(PageHeader):
         """Show an issue's week, readership and status; ``left_out_count`` readers have nothing to read."""
         left_out_count = min(left_out_count, issue.reader_count) if issue.state is IssueState.DRAFT else 0
         self.set_texts(_("Newsletter, week {week}", week=issue.number), format_reader_counts(issue, left_out_count))
-        text, tone, sign = {
+        pills: dict[IssueState, tuple[str, Tone, str]] = {
             IssueState.DRAFT: (pgettext("letter", "Ready"), "ok", "done"),
             IssueState.SENT: (pgettext("letter", "Sent"), "neutral", "done"),
             IssueState.SKIPPED: (pgettext("letter", "Skipped"), "neutral", "none"),
-        }[issue.state]
+        }
+        text, tone, sign = pills[issue.state]
         if issue.state is IssueState.DRAFT and not has_recipients:
             text = pgettext("letter", "Not ready")
             tone = "warn"

@@ -16,6 +16,7 @@ from secretariat.core.name_matching import NameChoice
 from secretariat.core.roles import Permission
 from secretariat.core.routes import Route
 from secretariat.core.text_normalization import is_same_name
+from secretariat.core.tones import Tone
 from secretariat.features.privacy.commands import SaveDataRequest
 from secretariat.features.privacy.routes import DataRequestsRoute, PersonalDataRoute
 from secretariat.features.privacy.rows import DataRequestRow, DataSubjectRow
@@ -259,7 +260,7 @@ def _load_data(app: Application) -> tuple[tuple[DataRequestRow, ...], tuple[Data
     return app.privacy.requests(), app.privacy.people()
 
 
-def _get_pill_style(request: DataRequestRow, today: date) -> tuple[str, str]:
+def _get_pill_style(request: DataRequestRow, today: date) -> tuple[Tone, str]:
     """Return the tone and the sign that show a request's state."""
     if request.answered_on:
         return "ok", "done"

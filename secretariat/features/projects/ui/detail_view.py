@@ -20,6 +20,7 @@ from secretariat.features.projects.rows import FollowUpRow, LabelRulesRow, Opini
 from secretariat.features.projects.rules import ProjectLeadTimes, ProjectStage, find_disputed_criteria
 from secretariat.features.projects.ui import workflow_display
 from secretariat.features.projects.ui.workflow_display import ProjectPageAction
+from secretariat.ui.design_tokens import LabelRole
 from secretariat.ui.kit.master_detail_page import DetailHeading
 from secretariat.ui.permissions import restrict
 from secretariat.ui.widgets.basic_controls import (
@@ -62,7 +63,7 @@ def _build_card(
     return card, heading
 
 
-def _build_titled_label(title: str, text: str, role: str = "") -> QLabel:
+def _build_titled_label(title: str, text: str, role: LabelRole = "") -> QLabel:
     return label(_("{title}: {text}", title=title, text=text), role, wrap=True)
 
 

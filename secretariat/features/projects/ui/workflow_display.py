@@ -9,6 +9,7 @@ from secretariat.core.i18n import N_, _, ngettext
 from secretariat.core.locale_formatting import format_short_date, format_short_day_month
 from secretariat.core.roles import Permission
 from secretariat.core.text_normalization import search_key
+from secretariat.core.tones import Tone
 from secretariat.features.meetings.rules.states import MeetingState
 from secretariat.features.meetings.voting.rules.enums import ResolutionState
 from secretariat.features.projects import text as projects_text
@@ -40,7 +41,7 @@ class ProjectPageAction(enum.StrEnum):
         return None if self in (ProjectPageAction.MEETING, ProjectPageAction.MAILING) else Permission.SECRETARIAT
 
 
-_OPINION_STYLES = {
+_OPINION_STYLES: dict[Opinion, tuple[Tone, str]] = {
     Opinion.LABELLED: ("ok", "done"),
     Opinion.RESERVES: ("ok", "part"),
     Opinion.ADJOURNED: ("warn", "wait"),
@@ -69,12 +70,12 @@ def build_project_search_key(project: ProjectRow) -> str:
     return search_key(project.title, project.carrier, project.call_title, number, *project.partners)
 
 
-def get_opinion_pill(opinion: Opinion) -> tuple[str, str, str]:
+def get_opinion_pill(opinion: Opinion) -> tuple[str, Tone, str]:
     """Return the (text, tone, symbol) of an opinion's pill."""
     return _(opinion.label), *_OPINION_STYLES[opinion]
 
 
-def get_project_state_pill(project: ProjectRow) -> tuple[str, str, str]:
+def get_project_state_pill(project: ProjectRow) -> tuple[str, Tone, str]:
     """Return the (text, tone, symbol) of a project's status pill."""
     stage = project.stage
     current = project.current_opinion
@@ -90,7 +91,7 @@ def get_project_state_pill(project: ProjectRow) -> tuple[str, str, str]:
     return text, "info", "wait"
 
 
-def get_opinion_vote_pill(opinion: OpinionRow) -> tuple[str, str, str]:
+def get_opinion_vote_pill(opinion: OpinionRow) -> tuple[str, Tone, str]:
     """Return the (text, tone, symbol) of the pill for the vote on an opinion."""
     if opinion.is_given and opinion.opinion is not None:
         return get_opinion_pill(opinion.opinion)

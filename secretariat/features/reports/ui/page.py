@@ -17,6 +17,7 @@ from secretariat.core.i18n import _
 from secretariat.core.progress import Progress
 from secretariat.core.roles import Permission
 from secretariat.core.routes import Route, YearReportRoute
+from secretariat.core.tones import Tone
 from secretariat.features.meetings.routes import MeetingRoute
 from secretariat.features.reports import text as reports_text
 from secretariat.features.reports.rows import AnnualReport, ReportAssembly, ReportDetail
@@ -120,7 +121,7 @@ class ReportHeader(PageHeader):
         self.attach_button.setVisible(assembly is not None)
 
 
-def _get_status_pill(report: AnnualReport) -> tuple[str, str, str]:
+def _get_status_pill(report: AnnualReport) -> tuple[str, Tone, str]:
     if report.approved_on is not None:
         return _("Approved on {day}", day=locale_formatting.format_short_day_month(report.approved_on)), "ok", "done"
     if report.frozen_on is not None:

@@ -14,6 +14,7 @@ from secretariat.core.locale_formatting import (
     format_weekday,
 )
 from secretariat.core.text_normalization import is_same_name, name_key
+from secretariat.core.tones import Tone
 
 MAX_NOTE_LENGTH = 20_000  # characters
 MAX_TASK_LENGTH = 200  # characters
@@ -30,7 +31,7 @@ class NoteKind(TextChoices):
 
 EDITABLE_NOTE_KINDS = (NoteKind.CALL, NoteKind.NOTE, NoteKind.APPOINTMENT)
 """Kinds that the user types; an e-mail cannot be edited."""
-NOTE_KIND_STYLES = {
+NOTE_KIND_STYLES: dict[NoteKind, tuple[str, Tone]] = {
     NoteKind.CALL: ("phone", "warn"),
     NoteKind.NOTE: ("note", "neutral"),
     NoteKind.APPOINTMENT: ("calendar", "info"),

@@ -13,6 +13,7 @@ from secretariat.core.file_names import ASSOCIATION_SUFFIX
 from secretariat.core.i18n import N_, _, ngettext
 from secretariat.core.progress import Progress
 from secretariat.core.roles import Permission
+from secretariat.core.tones import Tone
 from secretariat.db.backup import Backup
 from secretariat.db.engines import get_database_name
 from secretariat.db.kept_versions import MissingActionsReport, list_other_versions
@@ -118,7 +119,7 @@ class BackupsSection(SettingsSection):
         self.backup_button = button(_("Make a backup…"), "primary", icon="upload", on=self._offer_destinations)
         fill_layout(self.head, self.backup_button)
         self.copy_status = ResultStrip("info")
-        self.stop_button = button(_("Stop copying there"), "ghost", compact=True, on=lambda: self._set_mirror(None))
+        self.stop_button = button(_("Stop copying there"), compact=True, on=lambda: self._set_mirror(None))
         self.copy_status.add_action(self.stop_button)
         self.body.add(self.copy_status)
         self.model = RowTableModel(COLUMNS)
@@ -171,7 +172,7 @@ class BackupsSection(SettingsSection):
         if mirror is not None:
             is_mirrored = state.copies.is_mirror_available and state.copies.mirrored_at is not None
             if is_mirrored:
-                tone = "info"
+                tone: Tone = "info"
                 title = _("Backups will also be copied to the second location")
             else:
                 tone = "warn"

@@ -18,6 +18,7 @@ from secretariat.core.i18n import _, pgettext
 from secretariat.core.locale_formatting import format_short_date
 from secretariat.core.roles import Permission
 from secretariat.core.text_normalization import search_key
+from secretariat.core.tones import Tone
 from secretariat.features.association.rules.statutes_in_force import SINCE_ALWAYS
 from secretariat.features.committees.commands import EndMandate
 from secretariat.features.committees.rows import CommitteePersonChoice, CommitteeRow, MandateRow
@@ -51,7 +52,7 @@ from secretariat.ui.widgets.table_view import RowTableView
 _SOON_DAYS = 90
 
 
-def _get_status_pill(mandate: MandateRow, today: date) -> tuple[str, str, str]:
+def _get_status_pill(mandate: MandateRow, today: date) -> tuple[str, Tone, str]:
     if mandate.starts_on > today:
         return _("To come"), "info", "wait"
     if not mandate.is_sitting:

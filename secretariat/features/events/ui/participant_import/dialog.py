@@ -18,6 +18,7 @@ from secretariat.core import locale_formatting
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_, _, ngettext, pgettext
 from secretariat.core.roles import Permission
+from secretariat.core.tones import Tone
 from secretariat.features.events.commands.tickets import ImportParticipants, ParticipantFile
 from secretariat.features.events.letter_templates import REGISTRATION, format_import_warnings
 from secretariat.features.events.routes import WriteToParticipantsRoute
@@ -156,7 +157,7 @@ class ParticipantImportFrame(ModalDialog):
         fill_layout(self.footer, self.confirm, (self.footer_hint, 1))
         self.record = self.add_form_buttons("")
 
-    def show_problem(self, text: str, tone: str = "bad") -> None:
+    def show_problem(self, text: str, tone: Tone = "bad") -> None:
         """Show an error or warning above the list; an empty text hides it."""
         self.problem.set_result(tone, text)
         self._problem.setVisible(bool(text))

@@ -11,6 +11,7 @@ from PySide6.QtWidgets import QPlainTextEdit, QTextEdit, QWidget
 
 from secretariat.core.i18n import _, ngettext, pgettext
 from secretariat.core.locale_formatting import format_day_month, format_money
+from secretariat.core.tones import Tone
 from secretariat.features.dues.text.dues_phrases import format_payment_method
 from secretariat.features.events.rows.participant_import import ParticipantImportDetail
 from secretariat.features.events.rules.participant_import import planned_action_labels
@@ -168,7 +169,7 @@ def _get_answer(step: ParticipantImportStep) -> str:
     return step.line.status
 
 
-def _get_pill_style(step: ParticipantImportStep) -> tuple[str, str]:
+def _get_pill_style(step: ParticipantImportStep) -> tuple[Tone, str]:
     """Return the (tone, sign) of a step's action pill."""
     if step.action in (ParticipantImportAction.CHOOSE, ParticipantImportAction.UNCLEAR):
         return "warn", "act"

@@ -7,6 +7,7 @@ from datetime import date, datetime
 
 from secretariat.core import locale_formatting
 from secretariat.core.routes import EventRoute, Route
+from secretariat.core.tones import Tone
 from secretariat.features.events.rows.events import EventRow
 from secretariat.features.events.rules.events import EventStatus
 from secretariat.features.events.ui.shared import event_text
@@ -39,7 +40,7 @@ class EventCalendarEntry:
         return self.id.startswith("event:")
 
     @property
-    def tone(self) -> str:
+    def tone(self) -> Tone:
         return event_text.GROUP_TONES[self.group]
 
     @property

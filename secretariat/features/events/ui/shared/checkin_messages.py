@@ -7,6 +7,7 @@ from typing import NamedTuple
 
 from secretariat.core import locale_formatting
 from secretariat.core.i18n import _, ngettext
+from secretariat.core.tones import Tone
 from secretariat.features.events.rows.events import (
     EventCardHolder,
     EventCheckInResult,
@@ -20,7 +21,7 @@ from secretariat.features.events.ui.shared import event_text
 class CheckInMessage(NamedTuple):
     """Hold a check-in message; ``tone`` is ok, warn or bad."""
 
-    tone: str
+    tone: Tone
     text: str
     detail: str = ""
 

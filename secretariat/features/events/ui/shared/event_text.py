@@ -9,6 +9,7 @@ from functools import partial
 from secretariat.core import locale_formatting
 from secretariat.core.i18n import N_, _, ngettext, pgettext
 from secretariat.core.text_normalization import matches_search_key, search_key
+from secretariat.core.tones import Tone
 from secretariat.features.events.rows.events import EventDetail, EventRow, RegistrationRow
 from secretariat.features.events.rules.events import (
     CLUB_KINDS,
@@ -30,7 +31,7 @@ MODES = {
     EventMode.REMOTE: N_("Remote"),
     EventMode.HYBRID: N_("On site and remote"),
 }
-GROUP_TONES: dict[str, str] = {
+GROUP_TONES: dict[str, Tone] = {
     EventGroup.GATHERING: "info",
     EventGroup.CLUB: "ok",
     EventGroup.TRAINING: "warn",
@@ -80,7 +81,7 @@ def list_legend_items() -> tuple[tuple[str, str], ...]:
 
 def build_status_pill(status: EventStatus) -> PillSpec:
     """Return the text, colour and sign that display an event status."""
-    states = {
+    states: dict[EventStatus, tuple[str, Tone, str]] = {
         EventStatus.DRAFT: (pgettext("event", "To prepare"), "neutral", "none"),
         EventStatus.OPEN: (pgettext("event", "Open"), "ok", "done"),
         EventStatus.FULL: (pgettext("event", "Full"), "warn", "part"),

@@ -6,6 +6,7 @@ from PySide6.QtCore import Signal
 from PySide6.QtWidgets import QFrame
 
 from secretariat.core.i18n import _
+from secretariat.core.tones import OptionalTone
 from secretariat.ui.widgets.basic_controls import (
     Pill,
     button,
@@ -50,6 +51,6 @@ class ComposerHeader(QFrame):
         self.subtitle.setText(subtitle)
         set_shown(self.subtitle, bool(subtitle))
 
-    def show_status(self, text: str, tone: str) -> None:
+    def show_status(self, text: str, tone: OptionalTone) -> None:
         """Show the mailing's status in a pill, such as a missed deadline or the amount requested."""
         self.status.set_state(text, tone or "neutral", _STATUS_SIGNS.get(tone, ""))

@@ -6,6 +6,7 @@ import re
 from collections import Counter
 from collections.abc import Collection, Sequence
 from itertools import islice
+from typing import Literal
 
 from PySide6.QtCore import Qt, Signal
 from PySide6.QtWidgets import QCheckBox, QFrame, QWidget
@@ -47,9 +48,9 @@ class SendChecklistItem(QWidget):
             row((self._sign, Qt.AlignmentFlag.AlignTop), (column(self.text, self._detail, spacing=0), 1), spacing=10)
         )
 
-    def set_status(self, tone: str, text: str, detail: str) -> None:
-        """Set the check's icon and texts; ``tone`` is ok, wait or warn."""
-        self._sign.set_picture(_SIGNS[tone], "ok_fill" if tone == "ok" else "warn_fill")
+    def set_status(self, status: Literal["ok", "wait", "warn"], text: str, detail: str) -> None:
+        """Set the check's icon and texts."""
+        self._sign.set_picture(_SIGNS[status], "ok_fill" if status == "ok" else "warn_fill")
         self.text.setText(text)
         self._detail.setText(detail)
 

@@ -26,6 +26,7 @@ from PySide6.QtWidgets import QCheckBox, QFrame, QSizePolicy, QTextEdit, QWidget
 
 from secretariat.core.i18n import _
 from secretariat.core.text_normalization import capitalise_first
+from secretariat.core.tones import OptionalTone, Tone
 from secretariat.features.mail.text.template_engine import find_merge_field
 from secretariat.features.mail.text.template_parser import (
     Paragraph,
@@ -58,7 +59,7 @@ _SYNTAX_TOKENS = ("{{", "{%", "{#", "**")
 _MARGIN = 28
 
 
-def describe_tile(part: TemplateFieldNode | TemplateRawNode, values: Mapping[str, Any]) -> tuple[str, str]:
+def describe_tile(part: TemplateFieldNode | TemplateRawNode, values: Mapping[str, Any]) -> tuple[str, Tone]:
     """Return the (label, tone) of a merge field's tile; a field common to all recipients shows its value."""
     field = find_merge_field(part.name) if isinstance(part, TemplateFieldNode) else None
     if not isinstance(part, TemplateFieldNode) or field is None or not field.label:
@@ -71,7 +72,7 @@ def describe_tile(part: TemplateFieldNode | TemplateRawNode, values: Mapping[str
     return value[:1].upper() + value[1:] if "|capitalize" in part.raw else value, "neutral"
 
 
-def draw_tile(painter: QPainter, rect: QRectF, text: str, tone: str, *, strong: bool = False) -> None:
+def draw_tile(painter: QPainter, rect: QRectF, text: str, tone: Tone, *, strong: bool = False) -> None:
     """Draw a merge field as one line of text in a rounded box."""
     look = theme.current()
     painter.save()
@@ -88,14 +89,14 @@ def draw_tile(painter: QPainter, rect: QRectF, text: str, tone: str, *, strong: 
     painter.restore()
 
 
-def tile_font(tone: str, *, strong: bool = False) -> Any:
+def tile_font(tone: Tone, *, strong: bool = False) -> Any:
     """Return the font of a tile's text."""
     if strong:
         return theme.current().font("bodyb")
     return theme.current().font("bodym" if tone == "accent" else "body")
 
 
-def tile_width(text: str, tone: str, *, strong: bool = False) -> float:
+def tile_width(text: str, tone: Tone, *, strong: bool = False) -> float:
     return QFontMetricsF(tile_font(tone, strong=strong)).horizontalAdvance(text) + 2 * _PADDING
 
 
@@ -106,7 +107,7 @@ class MergeFieldTileRenderer(QPyTextObject):
         name = str(text_format.property(NAME) or "")
         if not name:
             return QSizeF(0, 1)
-        tone = str(text_format.property(TONE))
+        tone = text_format.property(TONE)
         strong = bool(text_format.property(STRONG))
         height = QFontMetricsF(tile_font(tone, strong=strong)).height()
         return QSizeF(tile_width(name, tone, strong=strong), height)
@@ -122,11 +123,13 @@ class MergeFieldTileRenderer(QPyTextObject):
         name = str(text_format.property(NAME) or "")
         if name:
             draw_tile(
-                painter, QRectF(rect), name, str(text_format.property(TONE)), strong=bool(text_format.property(STRONG))
+                painter, QRectF(rect), name, text_format.property(TONE), strong=bool(text_format.property(STRONG))
             )
 
 
-def build_tile_format(plain: QTextCharFormat, raw: str, name: str, tone: str, choice: int = -1) -> QTextCharFormat:
+def build_tile_format(
+    plain: QTextCharFormat, raw: str, name: str, tone: OptionalTone, choice: int = -1
+) -> QTextCharFormat:
     """Build the character format of a merge field's tile.
 
     ``raw`` is its template source; ``choice`` is the node index of a currently empty conditional passage.

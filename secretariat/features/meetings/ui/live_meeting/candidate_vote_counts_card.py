@@ -9,6 +9,7 @@ from PySide6.QtCore import Qt, Signal
 from PySide6.QtWidgets import QLabel, QWidget
 
 from secretariat.core.i18n import _, ngettext, pgettext
+from secretariat.core.tones import Tone
 from secretariat.features.meetings.text.meeting_phrases import format_reasons, join_clauses
 from secretariat.features.meetings.ui.live_meeting.meeting_state import ElectionRoundPreview
 from secretariat.features.meetings.voting.rows import CandidateRow, ElectionRow, RoundRow
@@ -90,7 +91,7 @@ class _CandidateScores:
     has_preview: bool
 
 
-def _describe_winner(candidate: CandidateRow, scores: _CandidateScores) -> tuple[str, str, str] | None:
+def _describe_winner(candidate: CandidateRow, scores: _CandidateScores) -> tuple[str, Tone, str] | None:
     """Return the status (text, tone, sign) of a candidate who is or would be elected, else ``None``."""
     is_woman = candidate.gender is Gender.WOMAN
     is_elected = candidate.elected_in is not None
@@ -222,7 +223,7 @@ class CandidateVoteCountsCard(CardPanel):
 
     def _describe_unelected(
         self, candidate_id: int, scores: _CandidateScores, seats: int, *, is_sorted: bool
-    ) -> tuple[str, str, str]:
+    ) -> tuple[str, Tone, str]:
         """Return the status (text, tone, sign) that explains why a candidate has no seat; the text may be empty."""
         if candidate_id in scores.tied_ids:
             return _("Tied"), "warn", "act"

@@ -13,6 +13,7 @@ from PySide6.QtWidgets import QWidget
 from secretariat.core.field_copying import copy_fields
 from secretariat.core.i18n import _, ngettext, pgettext
 from secretariat.core.locale_formatting import format_date
+from secretariat.core.tones import Tone
 from secretariat.features.association.rules import TieBreak
 from secretariat.features.meetings.text.meeting_phrases import format_vote_count
 from secretariat.features.meetings.ui.live_meeting import captions as live_meeting_text
@@ -63,7 +64,7 @@ def assess_round_counts(
     preview: ElectionRoundPreview | None,
     is_approved: bool = False,
     asks_age: bool = False,
-) -> tuple[bool, str, str, str]:
+) -> tuple[bool, Tone, str, str]:
     """Check the counts of an open round and return ``(can close, tone, message, detail)``.
 
     ``votes`` has one total per candidate (yes plus no in an approval election). ``marked`` is the number of votes
@@ -155,7 +156,7 @@ def format_advance_ballots_hint(round_: RoundRow | None) -> str:
     )
 
 
-def format_seats_filled(election: ElectionRow, filled: int) -> tuple[str, str, str]:
+def format_seats_filled(election: ElectionRow, filled: int) -> tuple[Tone, str, str]:
     """Return ``(tone, title, detail)`` for the seats filled, e.g. « 3 élus, 1 siège vacant »."""
     elected = ngettext("{count} is elected", "{count} are elected", filled)
     months = election.term_months
@@ -243,7 +244,7 @@ AUTOSAVE_DELAY_MS = 700
 class _ElectionPrompt:
     """The content of the result strip, with the label (``action``) and the state of its main button."""
 
-    tone: str
+    tone: Tone
     text: str
     detail: str
     action: str
@@ -631,7 +632,8 @@ class ElectionView(QWidget):
             return _ElectionPrompt("ok", format_elected_names(election), detail, action)
         if self._open_round is None and self._has_no_next_round:
             has_elected = any(map(keeps_seat, election.candidates))
-            tone, action = ("ok", _("Declare the winners")) if has_elected else ("neutral", self.end.text())
+            tone: Tone = "ok" if has_elected else "neutral"
+            action = _("Declare the winners") if has_elected else self.end.text()
             return _ElectionPrompt(tone, format_elected_names(election), format_vacant_seats(election), action)
         return None
 
@@ -643,7 +645,7 @@ class ElectionView(QWidget):
     def _build_blocked_prompt(self, live: LiveMeetingState) -> _ElectionPrompt | None:
         """Return the prompt of a meeting that has lost its quorum or is suspended, else ``None``."""
         if self._lacks_quorum(live):
-            tone = "bad"
+            tone: Tone = "bad"
             text = _("The quorum is no longer reached")
             detail = live_meeting_text.format_quorum_progress(live.snapshot.quorum)
         elif self._is_paused:

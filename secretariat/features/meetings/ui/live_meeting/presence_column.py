@@ -8,6 +8,7 @@ from shiboken6 import isValid
 
 from secretariat.core.i18n import _, ngettext
 from secretariat.core.locale_formatting import format_list
+from secretariat.core.tones import Tone
 from secretariat.features.association.rules import ASSEMBLIES
 from secretariat.features.meetings.live_meeting.rules import Elector, ParticipationMode
 from secretariat.features.meetings.text.meeting_phrases import format_no_vote, format_representative
@@ -307,7 +308,7 @@ class MeetingCheckInPanel(Panel):
         if had_focus:
             self.arrival.field.setFocus()
 
-    def show_status(self, tone: str, text: str, detail: str = "", *, undo_entry_id: int = 0) -> None:
+    def show_status(self, tone: Tone, text: str, detail: str = "", *, undo_entry_id: int = 0) -> None:
         """Show a check-in result or error, with an Undo button if a journal entry is given."""
         self._undo_entry_id = undo_entry_id
         self.undo.setVisible(bool(undo_entry_id))

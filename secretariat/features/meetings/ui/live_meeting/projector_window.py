@@ -9,6 +9,7 @@ from PySide6.QtGui import QFont, QKeyEvent
 from PySide6.QtWidgets import QFrame, QGridLayout, QLabel, QWidget
 
 from secretariat.core.i18n import _
+from secretariat.core.tones import OptionalTone
 from secretariat.features.meetings.ui.live_meeting import captions as live_meeting_text
 from secretariat.features.meetings.ui.live_meeting.agenda_column import format_point_status
 from secretariat.features.meetings.ui.live_meeting.election_view import format_elected_names
@@ -30,6 +31,7 @@ from secretariat.features.meetings.voting.text import (
     format_outcome_title,
 )
 from secretariat.ui import theme
+from secretariat.ui.design_tokens import LabelRole
 from secretariat.ui.theme import set_prop
 from secretariat.ui.widgets.basic_controls import clear_layout, column, label, row, show_added_widgets, wrap_layout
 from secretariat.ui.widgets.charts import Gauge, Legend
@@ -172,8 +174,8 @@ class ProjectorWindow(QWidget):
         clear_layout(self._lines)
         column_count = min(3, -(-len(lines) // _ROWS_PER_COLUMN))
         for index, (text, figure, has_won) in enumerate(lines):
-            tone = "ok" if has_won else ""
-            role = "hero" if column_count == 1 else "title"
+            tone: OptionalTone = "ok" if has_won else ""
+            role: LabelRole = "hero" if column_count == 1 else "title"
             text_label = label(text, "title" if len(text) > _LONG_TEXT_LENGTH else role, tone=tone, wrap=True)
             parts = row((text_label, 1), label(figure, role, tone=tone), spacing=20)
             column_index, row_index = divmod(index, -(-len(lines) // column_count))
@@ -220,4 +222,8 @@ def _build_candidate_lines(election: ElectionRow) -> list[ProjectorLine]:
     return list(lines.values())
 
 
-_TONES = {BallotChoice.FOR: "ok", BallotChoice.AGAINST: "bad", BallotChoice.ABSTENTION: ""}
+_TONES: dict[BallotChoice, OptionalTone] = {
+    BallotChoice.FOR: "ok",
+    BallotChoice.AGAINST: "bad",
+    BallotChoice.ABSTENTION: "",
+}

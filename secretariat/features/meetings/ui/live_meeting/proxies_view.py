@@ -19,6 +19,7 @@ from secretariat.core.i18n import N_, Reason, _, ngettext, pgettext
 from secretariat.core.locale_formatting import format_date, format_short_date, format_time
 from secretariat.core.roles import Permission
 from secretariat.core.text_normalization import capitalise_first, search_key
+from secretariat.core.tones import Tone
 from secretariat.features.meetings.live_meeting.rows import LiveMeetingDetail
 from secretariat.features.meetings.proxies.commands import RecordProxy
 from secretariat.features.meetings.proxies.rows import ProxiesDetail, ProxyRow
@@ -57,7 +58,7 @@ from secretariat.ui.widgets.table_model import RowTableModel
 from secretariat.ui.widgets.table_view import RowTableView
 
 COUNTING_STATUSES = frozenset({ProxyStatus.COUNTS, ProxyStatus.EXPECTED})
-_TONES = {
+_TONES: dict[ProxyStatus, tuple[Tone, str]] = {
     ProxyStatus.COUNTS: ("ok", "done"),
     ProxyStatus.EXPECTED: ("ok", "wait"),
     ProxyStatus.IN_POT: ("warn", "act"),
@@ -436,7 +437,7 @@ class ProxiesView(MeetingSubview, ScanHandler):
 
         def on_done(proxy: ProxyRow) -> None:
             status = _(PROXY_STATUS_LABELS[proxy.standing])
-            tone = "ok" if proxy.standing in COUNTING_STATUSES else "warn"
+            tone: Tone = "ok" if proxy.standing in COUNTING_STATUSES else "warn"
             self._clear()
             message = _("Proxy of {name}: {standing}.", name=proxy.giver, standing=status)
             holder_text = _("Holder: {name}.", name=proxy.holder) if proxy.holder else ""
@@ -462,7 +463,7 @@ class ProxiesView(MeetingSubview, ScanHandler):
         self.giver.clear()
         self.holder.clear()
 
-    def _show_status(self, tone: str, text: str, *, can_force: bool = False) -> None:
+    def _show_status(self, tone: Tone, text: str, *, can_force: bool = False) -> None:
         self.anyway.setVisible(can_force)
         self.status_strip.set_result(tone, text)
 

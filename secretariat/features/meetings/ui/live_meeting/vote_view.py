@@ -12,6 +12,7 @@ from PySide6.QtWidgets import QPushButton, QWidget
 from shiboken6 import isValid
 
 from secretariat.core.i18n import _, ngettext, pgettext
+from secretariat.core.tones import Tone
 from secretariat.features.association.rules import Statutes
 from secretariat.features.meetings.live_meeting.rules import PresenceSnapshot, QuorumCount
 from secretariat.features.meetings.rules.states import AssemblyPart
@@ -60,7 +61,7 @@ from secretariat.ui.widgets.notice_bar import ResultStrip
 class VoteStripContent:
     """Hold the texts of the strip; ``verb`` labels its button, which is enabled if ``may_act``."""
 
-    tone: str
+    tone: Tone
     text: str
     detail: str
     verb: str
@@ -128,9 +129,9 @@ def _describe_running(
     return VoteStripContent(tone=tone, text=text, detail=detail, verb=verb)
 
 
-def _describe_result(result: VoteResult, tally: VoteTally, slate: ElectionRow | None) -> tuple[str, str, str]:
+def _describe_result(result: VoteResult, tally: VoteTally, slate: ElectionRow | None) -> tuple[Tone, str, str]:
     """Return ``(tone, title, detail)`` for the result of the counts."""
-    tone = "ok" if result.is_adopted else "bad"
+    tone: Tone = "ok" if result.is_adopted else "bad"
     counts = f"{format_tally(tally)}."
     if slate is not None and result.is_adopted:
         text = ngettext("The candidate is elected", "The {count} candidates are elected", len(slate.active_candidates))
@@ -144,7 +145,7 @@ def _describe_result(result: VoteResult, tally: VoteTally, slate: ElectionRow | 
     return tone, format_outcome_title(result), counts
 
 
-def _describe_finished(resolution: ResolutionRow, slate: ElectionRow | None) -> tuple[str, str, str]:
+def _describe_finished(resolution: ResolutionRow, slate: ElectionRow | None) -> tuple[Tone, str, str]:
     """Return ``(tone, title, detail)`` for a proclaimed, withdrawn or skipped resolution."""
     figures = resolution.figures
     if figures is None:

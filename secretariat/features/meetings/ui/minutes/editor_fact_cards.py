@@ -13,6 +13,7 @@ from secretariat.core.rich_text import (
     parse_markdown,
 )
 from secretariat.core.text_normalization import capitalise_first
+from secretariat.core.tones import OptionalTone, Tone
 from secretariat.features.meetings.minutes.rules.fact_placeholders import MinutesEntry, MinutesEntryKind
 from secretariat.features.meetings.minutes.rules.meeting_facts import (
     AwaitedFact,
@@ -25,7 +26,7 @@ from secretariat.features.meetings.minutes.rules.paragraphs import split_paragra
 from secretariat.features.meetings.voting.rules.enums import BallotChoice, ResolutionState
 from secretariat.ui.widgets.rich_text_blocks import RichLineStyle
 
-_TONES = {ResolutionState.ADOPTED: "ok", ResolutionState.REJECTED: "bad"}
+_TONES: dict[ResolutionState, Tone] = {ResolutionState.ADOPTED: "ok", ResolutionState.REJECTED: "bad"}
 _ICONS = {
     MinutesEntryKind.PAUSE: "pause",
     MinutesEntryKind.ANNEX: "file",
@@ -43,7 +44,7 @@ class FactLayout(NamedTuple):
 
     lines: StyledLines
     icon: tuple[str, str] | None = None
-    tone: str = ""
+    tone: OptionalTone = ""
 
 
 def build_fact_layout(entry: MinutesEntry) -> FactLayout:

@@ -24,6 +24,7 @@ from secretariat.features.meetings.rows import MeetingDetail, MeetingRow
 from secretariat.features.meetings.rules.states import LOCKED_MINUTES, MeetingState
 from secretariat.ui.actions import act, submit_form_command
 from secretariat.ui.context import UiContext
+from secretariat.ui.design_tokens import ButtonKind
 from secretariat.ui.dialogs.base import ModalDialog
 from secretariat.ui.pdf_output import find_parent_window, preview_print, show_pdf
 from secretariat.ui.permissions import needs
@@ -41,9 +42,9 @@ _MAX_VISIBLE_ITEMS = 5
 _ITEM_HEIGHT = 24
 
 
-def build_icon_row(icon: str, tone: str, text: str) -> QHBoxLayout:
+def build_icon_row(icon: str, token: str, text: str) -> QHBoxLayout:
     """Build a list row made of an icon followed by wrapped text."""
-    return row((ThemedIcon(icon, tone, 16), Qt.AlignmentFlag.AlignTop), (label(text, wrap=True), 1))
+    return row((ThemedIcon(icon, token, 16), Qt.AlignmentFlag.AlignTop), (label(text, wrap=True), 1))
 
 
 class _StepDialog(ModalDialog):
@@ -226,7 +227,7 @@ class FinishDialog(_StepDialog):
         reason = _("Complete the items marked in red before finishing.") if self._is_blocked else ""
         self.body.insertWidget(0, ResultStrip("bad" if self._is_blocked else "warn", message, reason))
         self.body.insertWidget(1, ScrollColumn(content), 100)
-        kind = "primary" if self._is_blocked else "secondary"
+        kind: ButtonKind = "primary" if self._is_blocked else "secondary"
         self.complete = self.add_button(_("Complete them"), kind, on=self._complete, is_default=self._is_blocked)
         if self._is_blocked:
             self.form.hide()

@@ -16,6 +16,7 @@ from secretariat.core.i18n import _, ngettext, pgettext
 from secretariat.core.locale_formatting import format_date, format_day_month, format_list, format_short_day_month
 from secretariat.core.roles import Permission
 from secretariat.core.routes import CommitteesRoute, Route, StatutesRoute
+from secretariat.core.tones import Tone
 from secretariat.features.association.rules import ASSEMBLIES
 from secretariat.features.committees.commands import RecordDeclaration
 from secretariat.features.meetings.minute_book.rows import (
@@ -32,6 +33,7 @@ from secretariat.features.meetings.ui.minutes.finishing import MinutesWorkflow
 from secretariat.features.meetings.ui.minutes.generic_fact_dialog import FactDialog
 from secretariat.features.meetings.ui.print_dialogs import MeetingPrintActions, open_prefecture_pack_dialog
 from secretariat.ui.context import UiContext
+from secretariat.ui.design_tokens import ButtonKind
 from secretariat.ui.live_query import LiveQuery
 from secretariat.ui.permissions import needs, restrict
 from secretariat.ui.widgets.basic_controls import (
@@ -134,10 +136,10 @@ class FinishedMinutesPanel(Panel):
         is_recent = meeting.today < add_months(meeting.held_on, 12)  # older meetings are no longer flagged
         is_due = follow_up.deadline is not None and follow_up.declared_on is None and is_recent
         if follow_up.deadline is not None or meeting.kind in ASSEMBLIES:
-            kind = "primary" if is_due else "secondary"
+            kind: ButtonKind = "primary" if is_due else "secondary"
             ask = partial(open_prefecture_pack_dialog, self._context, self, meeting)
             buttons = [self._build_button("pack", _("Prepare the folder"), ask, "folder", kind)]
-            tone = "ok" if follow_up.deadline else "neutral"
+            tone: Tone = "ok" if follow_up.deadline else "neutral"
             if follow_up.deadline is None:
                 title = _("Folder for the bank or a funder")
                 detail = _("nothing to declare to the prefecture")
@@ -221,7 +223,7 @@ class FinishedMinutesPanel(Panel):
             restrict(Permission.SECRETARIAT, note)
             self._add_task("checkcircle", "neutral", _("Approval"), detail, note)
 
-    def _add_task(self, icon: str, tone: str, title: str, detail: str, *buttons: QPushButton) -> None:
+    def _add_task(self, icon: str, tone: Tone, title: str, detail: str, *buttons: QPushButton) -> None:
         texts = _build_text_column(title, detail)
         if buttons:
             above = 0 if buttons[0].property("kind") == "link" else 5
@@ -231,12 +233,12 @@ class FinishedMinutesPanel(Panel):
         self._tasks.add(wrap_layout(row((IconTile(icon, tone, 32), _TOP), (texts, 1), spacing=10)))
 
     def _build_button(
-        self, key: str, text: str, on: Callable[[], Any], icon: str = "", kind: str = "secondary"
+        self, key: str, text: str, on: Callable[[], Any], icon: str = "", kind: ButtonKind = "secondary"
     ) -> QPushButton:
         task_button = self.buttons[key] = button(text, kind, icon=icon, on=on, compact=True)
         return task_button
 
-    def _build_link(self, key: str, text: str, route: Route, icon: str = "", kind: str = "link") -> QPushButton:
+    def _build_link(self, key: str, text: str, route: Route, icon: str = "", kind: ButtonKind = "link") -> QPushButton:
         return self._build_button(key, text, partial(self._context.go_to, route), icon, kind)
 
     @needs(Permission.SECRETARIAT)

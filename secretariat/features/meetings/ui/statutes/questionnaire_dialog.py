@@ -20,6 +20,7 @@ from secretariat.core.locale_formatting import format_date
 from secretariat.core.roles import Permission
 from secretariat.core.routes import StatutesRoute
 from secretariat.core.text_normalization import capitalise_first
+from secretariat.core.tones import Tone
 from secretariat.features.association.rules.statutes_in_force import SINCE_ALWAYS, format_article
 from secretariat.features.meetings.routes import StatuteSettingsRoute
 from secretariat.features.meetings.statutes.rows import StatuteEffectsPreview, StatutesInterview, StatutesText
@@ -175,7 +176,7 @@ class StatutesDialogBase(ModalDialog):
     def is_narrow(self) -> bool:
         return self.width() < theme.current().px(_NARROW_WIDTH)
 
-    def show_message(self, text: str, tone: str = "info") -> None:
+    def show_message(self, text: str, tone: Tone = "info") -> None:
         """Show a message above the questions; an empty text hides it."""
         self.strip.set_result(tone, text)
 
