@@ -149,6 +149,7 @@ def _load_bank_dates(session: Session) -> dict[int, date]:
 
 
 def load_debtor_emails(session: Session) -> dict[int, str]:
+    """Load by receivable id the e-mail addresses that other features know for debtors."""
     return {id_: email for load in DEBTOR_EMAILS.all() for id_, email in load(session).items() if email}
 
 
