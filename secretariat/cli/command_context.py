@@ -186,8 +186,12 @@ def _warn_of_missing_actions(app: Application) -> None:
 
 
 def add_command_group(commands: Subparsers, name: str, help_text: str) -> Subparsers:
-    """Register a command that has subcommands, and return its subparsers."""
-    return commands.add_parser(name, help=help_text).add_subparsers(dest="action", required=True)
+    """Register a command that has subcommands, unless another feature already did, and return its subparsers."""
+    if name not in commands.choices:
+        parser = commands.add_parser(name, help=help_text)
+        parser.set_defaults(subcommands=parser.add_subparsers(dest="action", required=True))
+    subcommands: Subparsers = commands.choices[name].get_default("subcommands")
+    return subcommands
 
 
 def add_command(

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import inspect
 import re
 import subprocess
 import sys
@@ -15,6 +16,8 @@ import secretariat.__main__
 import secretariat.application
 import secretariat.pdf
 import secretariat.ui.theme
+from secretariat.application import facade
+from secretariat.core.registry import get_features
 from secretariat.ui.context import UiChangeFeed, UiContext
 from secretariat.ui.theme import Theme
 from tests.helpers.discovery import (
@@ -103,3 +106,25 @@ def test_what_outlives_a_screen_calls_it_by_a_method_that_goes_with_it() -> None
     ):
         assert find_modules(rf"{signal}\.connect\(")
         assert not find_modules(rf"{signal}\.connect\(\s*lambda")
+
+
+def _find_service_features() -> dict[str, str]:
+    """Return the feature that owns each service of ``Application``, by attribute name."""
+    source = inspect.getsource(facade)
+    imports = re.findall(r"from secretariat\.features\.(\w+)\S* import (.+)", source)
+    features = {name: feature for feature, names in imports for name in names.split(", ")}
+    properties = re.findall(r"property\n    def (\w+)\(self\) -> (\w+):", source)
+    attributes = re.findall(r"self\.(\w+) = self\.service\((\w+)\)", source)
+    return {name: features[service] for name, service in properties + attributes if service in features}
+
+
+def test_features_use_only_the_services_of_features_that_they_declare() -> None:
+    owners = _find_service_features()
+    assert owners["overview"] == "members_tab"
+    wrong = []
+    for name, feature in get_features().items():
+        forbidden = {service for service, owner in owners.items() if owner not in (name, *feature.depends_on)}
+        for path in (ROOT / "secretariat" / "features" / name).rglob("*.py"):
+            used = re.findall(r"(?:\b|_)app(?:lication)?\.(\w+)", _text(path))
+            wrong += [f"{path.relative_to(ROOT)}: app.{service}" for service in forbidden.intersection(used)]
+    assert not wrong, "\n".join(sorted(wrong))

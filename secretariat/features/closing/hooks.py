@@ -25,4 +25,11 @@ def _add_commands(commands: Subparsers) -> None:
     cli.add_commands(commands)
 
 
+def _add_report_command(commands: Subparsers) -> None:
+    from secretariat.features.closing import cli
+
+    cli.add_report_command(commands)
+
+
 CLI_COMMANDS.add(FEATURE, CliCommands(("accounts",), _add_commands))
+CLI_COMMANDS.add(FEATURE, CliCommands(("finance",), _add_report_command), order=110)  # after those of ledger

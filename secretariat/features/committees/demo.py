@@ -240,7 +240,7 @@ def choose_board(
     app: Application, profile: DemoProfile, people: Sequence[CommitteePersonChoice], today: date
 ) -> tuple[list[CommitteePersonChoice], list[CommitteePersonChoice]]:
     """Choose among long-standing members the board, alternating women and men, then its candidates and leavers."""
-    joined = {row.id: row.joined_on for row in app.overview.rows() if row.state is State.ACTIVE}
+    joined = {row.party_id: row.joined_on for row in app.members.current_memberships() if row.state is State.ACTIVE}
     long_ago = date(today.year - 4, 1, 1)
     eligible = sorted(people, key=lambda person: max(long_ago, joined.get(person.organisation_id or 0) or date.max))
     board = _pick_one_per_organisation(eligible, profile.board)

@@ -56,7 +56,7 @@ def create_demo_dues(
     app: Application, random: Random, profile: DemoProfile, scale_id: int, today: date, progress: Progress
 ) -> None:
     """Call each year's dues and record payments: nearly all for past years, about 80 % for this one."""
-    joined = {row.id: row.joined_on or date.min for row in app.overview.rows(today)}
+    joined = {row.party_id: row.joined_on or date.min for row in app.members.current_memberships()}
     for year in range(today.year - YEARS + 1, today.year + 1):
         called_on = min(date(year, 1, 4), today)
         app.dues.call_dues(

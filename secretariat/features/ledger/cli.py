@@ -12,10 +12,8 @@ from secretariat.cli.command_context import (
     CommandContext,
     add_command,
     add_command_group,
-    check_document_path,
-    parse_year_argument,
 )
-from secretariat.cli.console import echo, echo_error, echo_json, echo_json_rows, echo_table
+from secretariat.cli.console import echo, echo_json, echo_json_rows, echo_table
 from secretariat.core.date_parsing import DateTense, parse_date
 from secretariat.core.errors import NotFoundError, UserError
 from secretariat.core.i18n import N_, _
@@ -29,15 +27,8 @@ from secretariat.features.ledger.commands import (
     SaveTransaction,
     SplitDraft,
 )
-from secretariat.features.ledger.report_tables import (
-    build_printed_tables,
-    describe_basis,
-    format_report_dates,
-    format_report_title,
-)
 from secretariat.features.ledger.rows.book import AccountRow, FinanceCategoryRow
-from secretariat.features.ledger.rows.financial_report import FinancialReport
-from secretariat.features.ledger.rules.kinds import AccountingBasis, AccountKind, CategoryKind
+from secretariat.features.ledger.rules.kinds import AccountKind, CategoryKind
 from secretariat.hookspecs.cli import Subparsers
 
 if TYPE_CHECKING:
@@ -86,66 +77,6 @@ def add_commands(commands: Subparsers) -> None:
         parser.add_argument("--again", action="store_true", help=_("the same amount was received a second time"))
     for parser in (account, income, expense, transfer, refund):
         parser.add_argument("--on", metavar=_("DATE"), default="")
-    report = add_command(finance, "report", print_report, _("show the financial report of a year"), has_json=True)
-    report.add_argument(
-        "--year",
-        type=parse_year_argument,
-        metavar="Y",
-        help=_("the calendar year in which the association’s year starts"),
-    )
-    report.add_argument("--basis", choices=[basis.value for basis in AccountingBasis])
-    report.add_argument("--pdf", metavar=_("FILE"))
-    report.add_argument("--xlsx", metavar=_("FILE"))
-
-
-def print_report(context: CommandContext, arguments: Namespace) -> None:
-    ledger = context.app.ledger
-    report = ledger.report(arguments.year, AccountingBasis(arguments.basis) if arguments.basis else None)
-    if arguments.pdf:
-        ledger.write_report_pdf(report, check_document_path(arguments.pdf, ending=".pdf"))
-    if arguments.xlsx:
-        ledger.write_report_workbook(report, check_document_path(arguments.xlsx, ending=".xlsx"))
-    warnings = context.app.closing.balance_warnings(report.period)
-    if arguments.json:
-        echo_json(_build_report_json(report) | {"warnings": warnings})
-        return
-    for line in (format_report_title(report), format_report_dates(report), describe_basis(report)):
-        echo(line)
-    for table in build_printed_tables(report):
-        echo("")
-        echo_table(
-            (table.title, *table.headers),
-            [
-                (line.label, *(format_money(cell.amount, report.currency) for cell in line.cells))
-                for line in table.lines
-            ],
-        )
-    if report.comment:
-        echo("")
-        for text in report.comment.splitlines():
-            echo(text)
-    for warning in warnings:
-        echo_error(warning)
-
-
-def _build_report_json(report: FinancialReport) -> dict[str, object]:
-    totals = ("income", "expenses", "result", "owed", "to_pay", "credits", "vat", "deferred", "advance_dues")
-    return {
-        "year": report.year,
-        "basis": report.basis.value,
-        "currency": report.currency,
-        "comment": report.comment,
-        **{name: f"{getattr(report, name):.2f}" for name in totals},
-        "categories": [
-            {"name": row.name, "kind": row.kind.value, "amount": f"{row.amount:.2f}"}
-            for row in report.categories
-            if row.amount
-        ],
-        "accounts": [
-            {"name": row.name, "opening": f"{row.opening:.2f}", "closing": f"{row.closing:.2f}"}
-            for row in report.accounts
-        ],
-    }
 
 
 def print_accounts(context: CommandContext, arguments: Namespace) -> None:

@@ -49,7 +49,7 @@ def print_cards(context: CommandContext, arguments: Namespace) -> None:
 
 def find_member_id(app: Application, number: str) -> int:
     """Return the party id of the member with this number, or raise a not-found error."""
-    party_id = next((row.id for row in app.overview.rows() if row.number == number), None)
+    party_id = next((row.party_id for row in app.members.current_memberships() if row.number == number), None)
     if party_id is None:
         raise NotFoundError(
             N_("No member has the number “{number}”. Run “members list” to see the numbers."), number=number

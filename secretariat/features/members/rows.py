@@ -113,6 +113,16 @@ class StateRow:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
+class CurrentMembershipRow:
+    """Hold the number, state and joining date of a party's latest membership."""
+
+    party_id: int
+    number: str
+    state: State
+    joined_on: date | None
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
 class MembershipRow:
     """Hold a period of membership. A party's latest period is its current one."""
 

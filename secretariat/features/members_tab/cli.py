@@ -1,4 +1,4 @@
-"""Define the member commands: members list, lists, import, photos, export."""
+"""Define the member commands: members list, lists, import, photos, export; notes journal."""
 
 from __future__ import annotations
 
@@ -22,6 +22,7 @@ from secretariat.core.i18n import N_, _, ngettext, pgettext
 from secretariat.core.locale_formatting import format_money, format_number, format_phone, format_short_date
 from secretariat.core.text_normalization import matches_search_key, normalize
 from secretariat.features.member_import.errors import NoNameColumnError, NotMemberListError, TicketListError
+from secretariat.features.members.cli import find_member_id
 from secretariat.features.members_tab.member_display_status import STATUS_LABELS, MemberStatus, format_payment_status
 from secretariat.hookspecs.cli import Subparsers
 
@@ -425,3 +426,22 @@ def export_members(context: CommandContext, arguments: Namespace) -> None:
     echo(ngettext("{count} member exported: {file}", "{count} members exported: {file}", result.count, file=target))
     for note in result.notes:
         echo_error(note)
+
+
+def add_journal_command(commands: Subparsers) -> None:
+    """Register ``notes journal``, which gathers a member's history from several features."""
+    notes = add_command_group(commands, "notes", _("manage a member’s notes and files"))
+    parser = add_command(
+        notes, "journal", show_member_journal, _("show a member’s history, newest first"), has_json=True
+    )
+    parser.add_argument("member", metavar="NUMBER")
+
+
+def show_member_journal(context: CommandContext, arguments: Namespace) -> None:
+    """Print a member's activity history, newest first."""
+    lines = context.app.overview.load_record(find_member_id(context.app, arguments.member)).journal
+    if arguments.json:
+        echo_json_rows(lines, "on topic title detail text")
+    else:
+        rows = [(line.on and format_short_date(line.on), line.title, line.detail) for line in lines]
+        echo_table((_("Date"), _("Subject"), _("Details")), rows)

@@ -47,7 +47,14 @@ def _add_commands(commands: Subparsers) -> None:
     cli.add_commands(commands)
 
 
+def _add_journal_command(commands: Subparsers) -> None:
+    from secretariat.features.members_tab import cli
+
+    cli.add_journal_command(commands)
+
+
 CLI_COMMANDS.add(FEATURE, CliCommands(("members",), _add_commands), order=10)
+CLI_COMMANDS.add(FEATURE, CliCommands(("notes",), _add_journal_command), order=110)  # after those of tasks
 
 
 def _load_page() -> Callable[[UiContext], Page]:

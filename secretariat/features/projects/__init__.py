@@ -6,7 +6,18 @@ from secretariat.core.roles import Permission
 
 FEATURE = Feature(
     package=__name__,
-    depends_on=("association", "closing", "committees", "ledger", "mail", "meetings", "members", "reports"),
+    depends_on=(
+        "association",
+        "closing",
+        "committees",
+        "dues",
+        "ledger",
+        "mail",
+        "meetings",
+        "members",
+        "members_tab",
+        "reports",
+    ),
     permission=Permission.SECRETARIAT,
     is_optional=True,
     title=N_("Labelled projects"),

@@ -1,4 +1,4 @@
-"""Define the task and note commands: tasks, with add, done, remove; notes add, keep, journal."""
+"""Define the task and note commands: tasks, with add, done, remove; notes add, keep."""
 
 from __future__ import annotations
 
@@ -48,10 +48,7 @@ def add_commands(commands: Subparsers) -> None:
     keep_parser = add_command(
         notes, "keep", attach_member_files, _("attach files or e-mails to a member’s record"), has_json=True
     )
-    journal_parser = add_command(
-        notes, "journal", show_member_journal, _("show a member’s history, newest first"), has_json=True
-    )
-    for parser in (note_parser, keep_parser, journal_parser):
+    for parser in (note_parser, keep_parser):
         parser.add_argument("member", metavar="NUMBER")
     note_parser.add_argument("text", metavar="TEXT")
     note_parser.add_argument("--kind", choices=[*map(str, EDITABLE_NOTE_KINDS)], default="note")
@@ -148,16 +145,6 @@ def attach_member_files(context: CommandContext, arguments: Namespace) -> None:
     """Attach files or e-mails to a member."""
     ids = context.app.notes.attach_files(find_member_id(context.app, arguments.member), arguments.files)
     _echo_result(context, arguments, {"kept": len(ids)})
-
-
-def show_member_journal(context: CommandContext, arguments: Namespace) -> None:
-    """Print a member's activity history, newest first."""
-    lines = context.app.overview.load_record(find_member_id(context.app, arguments.member)).journal
-    if arguments.json:
-        echo_json_rows(lines, "on topic title detail text")
-    else:
-        rows = [(line.on and format_short_date(line.on), line.title, line.detail) for line in lines]
-        echo_table((_("Date"), _("Subject"), _("Details")), rows)
 
 
 def _require_open_task(context: CommandContext, task_id: int) -> int:

@@ -62,7 +62,9 @@ def create_demo_hours(
 
 def _iter_event_hours(app: Application, events: Mapping[int, BulkEvent]) -> Iterator[SaveHours]:
     joined: dict[int | None, date] = {
-        row.id: row.joined_on or date.min for row in app.overview.rows() if row.state is State.ACTIVE
+        row.party_id: row.joined_on or date.min
+        for row in app.members.current_memberships()
+        if row.state is State.ACTIVE
     }
     for event_id, event in events.items():
         day = event.details.starts_on

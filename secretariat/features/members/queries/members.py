@@ -44,6 +44,7 @@ from secretariat.features.members.rows import (
     CollegeRow,
     ConsentRow,
     ContactRow,
+    CurrentMembershipRow,
     DomainRow,
     MemberDetail,
     MemberHeadcountRow,
@@ -157,6 +158,17 @@ def select_joined_members(on: date, *columns: Any) -> Select[Any]:
         .join(Party, Party.id == Membership.party_id)
         .where(Party.is_archived.is_(False), Membership.joined_on.is_(None) | (Membership.joined_on <= on))
     )
+
+
+def load_current_memberships(session: Session) -> tuple[CurrentMembershipRow, ...]:
+    """Load the latest membership of each unarchived member, sorted by name."""
+    query = (
+        select_current_memberships(Membership.party_id, Membership.number, Membership.state, Membership.joined_on)
+        .join(Party, Party.id == Membership.party_id)
+        .where(Party.is_archived.is_(False))
+        .order_by(Party.sort_key, Party.id)
+    )
+    return tuple(CurrentMembershipRow(**row._asdict()) for row in session.execute(query))
 
 
 def count_active_members(session: Session, on: date) -> int:

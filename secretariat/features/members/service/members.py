@@ -49,6 +49,7 @@ from secretariat.features.members.queries.members import (
     find_similar_members,
     load_categories,
     load_colleges,
+    load_current_memberships,
     load_domains,
     load_latest_numbers,
     load_member_detail,
@@ -88,6 +89,7 @@ class MembersService(
 ):
     """Add, edit and end members, their contacts, categories, colleges and domains of competence."""
 
+    current_memberships = query_method(load_current_memberships)
     categories = query_method(load_categories)
     colleges = query_method(load_colleges)
     domains = query_method(load_domains)
