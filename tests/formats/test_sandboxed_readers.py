@@ -10,8 +10,8 @@ from typing import Any
 
 import pytest
 
-import secretariat.features.association.ui.signatory_settings
-import secretariat.features.closing.documents
+import secretariat.features.association.ui.image_field
+import secretariat.features.closing.documents.accountant_archive
 import secretariat.features.grants.documents
 import secretariat.features.mail.message_spool
 import secretariat.features.reports.ui.chapter_editor
@@ -121,7 +121,7 @@ OWN = {
     secretariat.formats.pasted_rich_text: "the clipboard's text, not a file, read by a parser in pure Python",
     secretariat.pdf.docx_layout: "pictures drawn anew when they were chosen",
     secretariat.features.mail.message_spool: "values written here a moment ago, in a file without a name",
-    secretariat.features.closing.documents: "writes an archive, and reads none",
+    secretariat.features.closing.documents.accountant_archive: "writes an archive, and reads none",
     secretariat.pdf.fonts: "the program's own fonts",
     secretariat.pdf.enclosures: ("counts and binds, unread, pages written here or anew by the process apart"),
     secretariat.pdf.writer: "pictures drawn anew when they were chosen",
@@ -130,7 +130,7 @@ OWN = {
     secretariat.features.grants.documents: "writes an archive, and reads none",
     secretariat.ui.theme: "the program's own fonts",
     secretariat.startup.ui.about_dialog: "names libraries",
-    secretariat.features.association.ui.signatory_settings: "pictures drawn anew when they were chosen",
+    secretariat.features.association.ui.image_field: "pictures drawn anew when they were chosen",
 }
 
 
