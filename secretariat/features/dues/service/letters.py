@@ -81,7 +81,7 @@ from secretariat.features.ledger.queries.allocations import (
 from secretariat.features.ledger.rules.kinds import ZERO
 from secretariat.features.mail.models import Mailing
 from secretariat.features.mail.queries import load_previous_messages
-from secretariat.features.mail.rows import Addressee, MessageRow, build_addressee, find_already_sent_reason
+from secretariat.features.mail.rows import Addressee, Enclosure, MessageRow, build_addressee, find_already_sent_reason
 from secretariat.features.mail.rules.message_states import UNDELIVERED_STATES
 from secretariat.features.mail.service.common_letter_data import LetterServiceBase, build_previous_documents_enclosure
 from secretariat.features.mail.text.template_engine import TemplateType
@@ -373,9 +373,8 @@ class DuesLettersService(LetterServiceBase):
             hold = debtor.find_hold(on, is_notice=is_notice)
             return hold.reason if hold else None
 
-        if is_notice:
-            enclosures = ()
-        else:
+        enclosures: tuple[Enclosure, ...] = ()
+        if not is_notice:
             enclosures = build_previous_documents_enclosure(
                 self._store, _("Dues request or invoice"), load_payment_request_ids(session, recipients)
             )
