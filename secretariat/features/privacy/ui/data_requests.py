@@ -197,7 +197,7 @@ class GdprRequestsSection(PrivacySection):
                 title=lambda: _("Requester"),
                 kind="two_lines",
                 width=240,
-                min_width=190,
+                min_width=170,
                 stretch=4,
                 second=lambda row: " · ".join(filter(None, (_(row.kind.label), row.answer))),
             ),

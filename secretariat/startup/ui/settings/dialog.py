@@ -32,7 +32,7 @@ from secretariat.ui.widgets.basic_controls import (
 from secretariat.ui.widgets.form_to_command import is_submit_key
 from secretariat.ui.widgets.layout_containers import Panel, ScrollColumn
 
-_SIZE = QSize(1200, 690)
+_SIZE = QSize(1200, 710)  # tall enough for the unfolded list of sections
 _NAV_WIDTH = 220
 
 
