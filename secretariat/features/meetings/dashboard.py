@@ -19,7 +19,7 @@ from secretariat.features.meetings import FEATURE
 from secretariat.features.meetings.planning.rows import MeetingPlan
 from secretariat.features.meetings.planning.rules import DeadlineStatus, MeetingDeadline, PlanningStep
 from secretariat.features.meetings.planning.text import format_deadline_rule, format_deadline_status
-from secretariat.features.meetings.routes import LiveMeetingRoute, MeetingRoute, MeetingStep
+from secretariat.features.meetings.routes import ConveneMeetingRoute, LiveMeetingRoute, MeetingRoute, MeetingStep
 from secretariat.features.meetings.rows import MeetingDetail, MeetingRow
 from secretariat.features.meetings.rules.states import LOCKED_MINUTES, MeetingState, MinutesState
 from secretariat.features.meetings.statutes.rows import StatutesInterview
@@ -146,7 +146,7 @@ def build_convocation_todo(meeting: MeetingDetail, count: int, today: date) -> T
         when=when,
         is_late=is_late,
         verb=_("Convene"),
-        route=MeetingRoute(meeting.id, MeetingStep.CONVENE),
+        route=ConveneMeetingRoute(meeting.id),
     )
 
 

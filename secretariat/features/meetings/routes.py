@@ -43,6 +43,15 @@ class MeetingRoute(MeetingsRoute):
     quoted: MinutesQuote | None = None
 
 
+@dataclass(frozen=True)
+class ConveneMeetingRoute(MeetingRoute):
+    """Start convening a meeting."""
+
+    permission = Permission.SECRETARIAT
+
+    step: MeetingStep = MeetingStep.CONVENE
+
+
 class NewMeetingRoute(MeetingsRoute):
     """Open the form for a new meeting."""
 

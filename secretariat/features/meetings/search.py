@@ -30,7 +30,7 @@ from secretariat.features.meetings.minute_book.rules import SealKind
 from secretariat.features.meetings.minutes.queries.minutes import load_rendered_minutes
 from secretariat.features.meetings.minutes.rules.fact_placeholders import has_references
 from secretariat.features.meetings.models import Annex, Meeting, MeetingAgendaItem, MeetingDocument, MeetingMinutes
-from secretariat.features.meetings.routes import DecisionsRoute, MeetingRoute, MeetingStep
+from secretariat.features.meetings.routes import ConveneMeetingRoute, DecisionsRoute, MeetingRoute, MeetingStep
 from secretariat.features.meetings.rules.states import HELD_MEETING_STATES, LOCKED_MINUTES, MeetingState, MinutesState
 from secretariat.features.meetings.text.meeting_phrases import format_minutes_state
 from secretariat.features.meetings.voting.models import Resolution
@@ -260,6 +260,6 @@ def iter_convocation_suggestions(app: Application) -> Iterator[PaletteSuggestion
             detail=format_short_day_month(meeting.held_on, today),
             about=meeting.title,
             icon="send",
-            route=MeetingRoute(meeting.id, MeetingStep.CONVENE),
+            route=ConveneMeetingRoute(meeting.id),
             is_timely=True,
         )

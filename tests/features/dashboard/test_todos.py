@@ -31,7 +31,7 @@ from secretariat.features.meetings.dashboard import (
     iter_meeting_dates,
     iter_minutes_todos,
 )
-from secretariat.features.meetings.routes import LiveMeetingRoute, MeetingRoute, MeetingStep
+from secretariat.features.meetings.routes import ConveneMeetingRoute, LiveMeetingRoute, MeetingRoute
 from secretariat.features.meetings.rows import MeetingDetail, MeetingRow
 from secretariat.features.meetings.rules.convocation import ConvocationDeadline
 from secretariat.features.meetings.rules.states import MeetingState, MinutesState
@@ -156,7 +156,7 @@ def test_convocations_become_urgent_as_their_last_day_comes(days: int, urgency: 
     assert line.when.startswith(when)
     assert "178 membres à convoquer" in line.detail
     assert "15 jours francs" in line.detail
-    assert line.route == MeetingRoute(1, MeetingStep.CONVENE)
+    assert line.route == ConveneMeetingRoute(1)
 
 
 def test_the_sitting_of_the_day_is_opened_from_the_first_page() -> None:

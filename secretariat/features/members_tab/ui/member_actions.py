@@ -199,11 +199,13 @@ class MemberActions(QObject):
         today = self.page.context.today()
         contacts = page.member.detail.contacts if page.member is not None and page.member.detail.id == row.id else ()
         if present := [contact for contact in contacts if contact.is_present(today)]:
-            employer_menu = menu.addMenu(_("A contact changes employer"))
-            death_menu = menu.addMenu(_("Death of a contact"))
+            employer_menu = PlainMenu(_("A contact changes employer"), menu)
+            death_menu = PlainMenu(_("Death of a contact"), menu)
+            menu.addMenu(employer_menu)
+            menu.addMenu(death_menu)
             restrict(Permission.SECRETARIAT, employer_menu.menuAction(), death_menu.menuAction())
             for contact in present:
-                name = f"{contact.name.replace('&', '&&')}…"
+                name = f"{contact.name}…"
                 employer_menu.addAction(name, partial(open_employer_change_dialog, page, contact.id))
                 death_menu.addAction(name, partial(open_death_dialog, page, contact.id)).setData(
                     _("death deceased died")

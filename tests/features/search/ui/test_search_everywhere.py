@@ -13,7 +13,11 @@ from pytestqt.qtbot import QtBot
 from secretariat.core.routes import LogCallRoute, MemberRoute, Route, WindowRoute
 from secretariat.features.meetings.commands import SaveMinutes
 from secretariat.features.meetings.minutes.commands import AddAnnex
-from secretariat.features.meetings.routes import DecisionsRoute, LiveMeetingRoute, MeetingRoute, MeetingStep
+from secretariat.features.meetings.routes import (
+    ConveneMeetingRoute,
+    DecisionsRoute,
+    LiveMeetingRoute,
+)
 from secretariat.features.members.commands import AddMember, EditMember
 from secretariat.features.members.rules.members import State
 from secretariat.hookspecs.palette import PALETTE_COMMANDS
@@ -43,8 +47,8 @@ def test_each_word_of_the_trade_leads_to_what_it_names(opened: MainWindow) -> No
     assert not [word for word in ASKED if not titles(ask(opened, word), SearchGroup.ACTIONS)]
     assert titles(ask(opened, "banque"), SearchGroup.ACTIONS)[0] == "Relevé bancaire", "before what it only suggests"
     assert "Sauvegardes" in titles(ask(opened, "sauvegar"))
-    assert ask(opened, "convoquer assemblee").results_view.hits[0].route == MeetingRoute(
-        assembly(get_app(opened)), MeetingStep.CONVENE
+    assert ask(opened, "convoquer assemblee").results_view.hits[0].route == ConveneMeetingRoute(
+        assembly(get_app(opened))
     )
     remind, near = ask(opened, "relance").results_view.sections[0].hits[:2]
     assert re.fullmatch(r"\d+ adhérents, .*€", remind.detail.text)
