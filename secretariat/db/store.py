@@ -74,10 +74,9 @@ class Store:
         self.engine = engine
         self._write_engine = engine.execution_options(secretariat_write=True)
         # On a server, each read sees one snapshot, as it always does with SQLite.
+        self._read_engine = engine
         if is_server(target):
             self._read_engine = engine.execution_options(isolation_level="REPEATABLE READ", postgresql_readonly=True)
-        else:
-            self._read_engine = engine
         self.target = target
         self._private_copy: Path | None = None
         self.key: EncryptionKey | None = None if is_server(target) else read_file_key(Path(target))

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection
+from collections.abc import Collection, Mapping
 from dataclasses import replace
 from datetime import date
 from pathlib import Path
@@ -34,6 +34,7 @@ from secretariat.features.mail.queries import load_previous_messages
 from secretariat.features.mail.rows import (
     Enclosure,
     MailAttachment,
+    MessageRow,
     build_addressee,
     build_guest_recipient,
     find_already_sent_reason,
@@ -65,9 +66,8 @@ class CharterDocumentsService(LetterServiceBase):
             edition = detail.charter.edition
             lines = [line for line in detail.lines if line.id in only] or detail.to_ask
             recipients = _load_recipients(session, on, lines)
-            if only:
-                already_sent = {}
-            else:
+            already_sent: Mapping[int | str, MessageRow] = {}
+            if not only:
                 already_sent = load_previous_messages(
                     session, REQUEST.name, CharterEdition.__tablename__, edition.id, on
                 )
@@ -105,9 +105,8 @@ class CharterDocumentsService(LetterServiceBase):
             detail = queries.load_charter_detail(session, pledge_id, on)
             lines = [line for line in detail.signatories if line.id in only or not only]
             recipients = _load_recipients(session, on, lines)
-            if only:
-                already_sent = {}
-            else:
+            already_sent: Mapping[int | str, MessageRow] = {}
+            if not only:
                 already_sent = load_previous_messages(
                     session, CERTIFICATE.name, CharterEdition.__tablename__, detail.charter.edition.id, on
                 )

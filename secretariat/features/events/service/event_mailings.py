@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection
+from collections.abc import Collection, Mapping
 from datetime import date, datetime
 
 from sqlalchemy import select
@@ -26,7 +26,13 @@ from secretariat.features.events.rules.events import (
     RegistrationState,
 )
 from secretariat.features.mail.queries import PendingMessage, load_previous_messages
-from secretariat.features.mail.rows import Enclosure, MailAttachment, build_addressee, find_already_sent_reason
+from secretariat.features.mail.rows import (
+    Enclosure,
+    MailAttachment,
+    MessageRow,
+    build_addressee,
+    find_already_sent_reason,
+)
 from secretariat.features.mail.service.common_letter_data import LetterServiceBase
 from secretariat.features.mail.text.template_engine import TemplateType
 from secretariat.features.members.queries.addressees import LETTER_RECIPIENT_ROLES, load_addressees
@@ -58,7 +64,7 @@ class EventLettersService(LetterServiceBase):
             kinds = (CHANGE,) if detail.row.state in CALLED_OFF_STATES else TEMPLATES
             kind = kind or _choose_template_type(session, detail, on).name
             chosen = next((template_type for template_type in kinds if template_type.name == kind), CHANGE)
-            already_sent = {}
+            already_sent: Mapping[int | str, MessageRow] = {}
             if chosen != CHANGE:
                 already_sent = load_previous_messages(session, chosen.name, Event.__tablename__, event_id, on)
             if only and chosen != INVITATION:

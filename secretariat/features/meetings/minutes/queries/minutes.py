@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Iterator
 from dataclasses import replace
-from datetime import date, datetime, timedelta
+from datetime import date, datetime, time, timedelta
 
 from sqlalchemy import select
 from sqlalchemy.orm import Session
@@ -169,6 +169,7 @@ def load_meeting_facts(session: Session, meeting: Meeting, *, now: datetime, tod
         seat = format_registered_address(association)
     else:
         seat = prefix_with_to(association.city)
+    closed_at: time | None
     if detail.closed_at:
         closed_at = timeline.to_local_time(detail.closed_at)
     elif attended:
