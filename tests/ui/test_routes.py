@@ -30,7 +30,7 @@ from secretariat.features.invoices.routes import InvoiceRoute, SendInvoicesRoute
 from secretariat.features.invoices.service import InvoicesService
 from secretariat.features.ledger.rules.invoice_tax import Taxation
 from secretariat.features.mail.routes import MailingRoute
-from secretariat.features.meetings.routes import MeetingRoute, MeetingStep
+from secretariat.features.meetings.routes import ConveneMeetingRoute, MeetingRoute, MeetingStep
 from secretariat.features.members.rules.members import Channel
 from secretariat.features.members_tab.routes import MessageListedMembersRoute
 from secretariat.features.press.service import PressService
@@ -102,8 +102,10 @@ def test_a_place_shows_something_of_its_own(opened: MainWindow, hands: Simulated
     elif isinstance(route, WindowRoute):
         assert dialogs
     else:
-        # A message to the members of the list goes on to the desk where it is written.
-        shown = "writing" if isinstance(route, MessageListedMembersRoute) else get_page_key(route)
+        # A message to the listed members and a convocation both continue to the composer.
+        shown = (
+            "writing" if isinstance(route, (MessageListedMembersRoute, ConveneMeetingRoute)) else get_page_key(route)
+        )
         assert opened.current_page() is opened.page(shown)
     for dialog in dialogs:
         dialog.close()
