@@ -103,9 +103,8 @@ def test_a_place_shows_something_of_its_own(opened: MainWindow, hands: Simulated
         assert dialogs
     else:
         # A message to the listed members and a convocation both continue to the composer.
-        shown = (
-            "writing" if isinstance(route, (MessageListedMembersRoute, ConveneMeetingRoute)) else get_page_key(route)
-        )
+        opens_composer = isinstance(route, (MessageListedMembersRoute, ConveneMeetingRoute))
+        shown = "writing" if opens_composer else get_page_key(route)
         assert opened.current_page() is opened.page(shown)
     for dialog in dialogs:
         dialog.close()
