@@ -188,7 +188,8 @@ def apply_attendance_habits(events: Sequence[BulkEvent], guests: Sequence[DemoAt
     def iter_registrations(event: BulkEvent) -> Iterator[BulkRegistration]:
         registered_ids = {registration.person_id for registration in event.registrations}
         for registration in event.registrations:
-            chance = affinity[registration.organisation_id or 0]
+            assert registration.organisation_id is not None  # every demo attendee has an employer
+            chance = affinity[registration.organisation_id]
             if chance < _NEVER or (chance < _SELDOM and random.random() < 0.8):
                 available = [guest for guest in faithful if guest.person_id not in registered_ids]
                 if available := available or [guest for guest in others if guest.person_id not in registered_ids]:

@@ -51,6 +51,24 @@ _ADDRESS_LABEL = re.compile(r"^[^\W\d][^:\d]{2,20}: ")  # « Siège social : »
 _WHOLE_ADDRESS = re.compile(r"(.*?)[,\s]+(\d{5})\b[,\s]*(\D*)", re.DOTALL)
 
 
+def _extract_postcode(draft: MemberImportDraft, prefix: str, postcode: str, city: str) -> tuple[str, str]:
+    """Return the postcode and town found in the town or street cell, else the given ones."""
+    values = draft.values
+    _keep_first_address(draft, prefix)
+    if city and (match := _POSTCODE_AND_CITY.fullmatch(city) or _ABROAD.fullmatch(city)):
+        postcode = match[1]
+        city = match[2]
+        if (named := _IN_COUNTRY.fullmatch(city)) and len(country := parse_country(named[2])) == 2 < len(named[2]):
+            city = named[1]
+            values.setdefault(f"{prefix}country", country)
+    elif (parts := _split_address(values.get(f"{prefix}street", ""))) and (
+        not city or normalize(city) == normalize(parts[2])
+    ):
+        values[f"{prefix}street"], postcode, town = parts
+        city = city or town
+    return postcode, city
+
+
 def normalize_draft_address(
     draft: MemberImportDraft, prefix: str, territory: Territory, *, splits: bool = False
 ) -> None:
@@ -63,18 +81,7 @@ def normalize_draft_address(
     postcode = values.get(f"{prefix}postcode", "")
     city = values.get(f"{prefix}city", "")
     if not postcode and splits:
-        _keep_first_address(draft, prefix)
-        if city and (match := _POSTCODE_AND_CITY.fullmatch(city) or _ABROAD.fullmatch(city)):
-            postcode = match[1]
-            city = match[2]
-            if (named := _IN_COUNTRY.fullmatch(city)) and len(country := parse_country(named[2])) == 2 < len(named[2]):
-                city = named[1]
-                values.setdefault(f"{prefix}country", country)
-        elif (parts := _split_address(values.get(f"{prefix}street", ""))) and (
-            not city or normalize(city) == normalize(parts[2])
-        ):
-            values[f"{prefix}street"], postcode, town = parts
-            city = city or town
+        postcode, city = _extract_postcode(draft, prefix, postcode, city)
         values[f"{prefix}postcode"] = postcode
         values[f"{prefix}city"] = city
     if (marked := _PREFIXED_POSTCODE.fullmatch(postcode)) and marked[1] in _COUNTRY_PREFIXES:

@@ -100,6 +100,16 @@ class MemberColumnMapping:
         )
 
 
+def _build_sample(table: ParsedTable, hidden: Collection[int]) -> tuple[list[str], list[tuple[str, ...]]]:
+    """Return the headers and first rows for the column matcher, with the ``hidden`` columns blank."""
+    headers = [header if table.has_header else "" for header in table.headers]
+    rows = [row.cells for row in table.rows[:SAMPLE_ROW_COUNT]]
+    if hidden:
+        headers = ["" if index in hidden else header for index, header in enumerate(headers)]
+        rows = [tuple("" if index in hidden else cell for index, cell in enumerate(row)) for row in rows]
+    return headers, rows
+
+
 def detect_column_mapping(
     table: ParsedTable,
     custom_titles: Collection[str] = (),
@@ -128,11 +138,7 @@ def detect_column_mapping(
         is_rate = (lambda cell: build_rate_key(cell) in rate_keys) if rate_keys else None
         MemberListRules(columns, member_kind, is_rate).apply()
 
-    headers = [header if table.has_header else "" for header in table.headers]
-    rows = [row.cells for row in table.rows[:SAMPLE_ROW_COUNT]]
-    if exported:  # hide them from the matcher
-        headers = ["" if index in exported else header for index, header in enumerate(headers)]
-        rows = [tuple("" if index in exported else cell for index, cell in enumerate(row)) for row in rows]
+    headers, rows = _build_sample(table, exported)
     matches = match_columns(headers, rows, (*MATCHED_FIELDS, *_GUARDIAN_FIELDS), refine)
     hidden = COMPANY_KEYS if member_kind is MemberKind.PERSONS else ()
     keys = [match.key if match.key in BY_KEY and match.key not in hidden else "" for match in matches]

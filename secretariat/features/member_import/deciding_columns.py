@@ -138,7 +138,9 @@ class DecidingColumns:
         return read_choice(index, "oui" if is_dated else cell, BY_KEY[key].choices, {})
 
     def _parse_date(self, is_month_first: bool, cell: str) -> date | None:
-        for text in (cell, cell.partition(" ")[0], cell.rpartition(" ")[2]) if not cell.isdecimal() else ():
+        if cell.isdecimal():
+            return None
+        for text in (cell, cell.partition(" ")[0], cell.rpartition(" ")[2]):
             try:
                 text_in_order = swap_month_and_day(text) if is_month_first else text
                 day = parse_date(text_in_order, DateTense.ORIGIN, self._today, require_year=True)

@@ -170,9 +170,10 @@ def _flag_similar_names(
         for town in {row.postcode, name_key(row.city) or row.postcode}  # many lists have no postcodes
     ]
     shared = _find_repeated(chain(block_keys, (key for key, _rank in members)))
-    for index, key in zip(lines, block_keys, strict=True) if shared else ():
-        if key in shared:
-            blocks[key].append((drafts[index].folded_name, index))
+    if shared:
+        for index, key in zip(lines, block_keys, strict=True):
+            if key in shared:
+                blocks[key].append((drafts[index].folded_name, index))
     for key, position in members:
         if key in blocks:
             blocks[key].append((normalize(existing[position].name), -1 - position))
@@ -268,12 +269,16 @@ def _flag_approximate_names(
     taken = set(matches.party_ids.values())
     by_word: dict[tuple[str, str], list[tuple[str, MemberIdentity]]] = defaultdict(list)
     for row in existing:
-        match_postcodes = postcodes & {"", row.postcode} if row.id not in taken else ()
-        for member_name in (row.name, *row.former_names) if match_postcodes else ():
+        match_postcodes = postcodes & {"", row.postcode}
+        if row.id in taken or not match_postcodes:
+            continue
+        for member_name in (row.name, *row.former_names):
             name = _build_entry(normalize(member_name), 0)[0]
             for key in product(name.split(), match_postcodes):
                 by_word[key].append((name, row))
-    for index in lines if by_word else ():
+    if not by_word:
+        return
+    for index in lines:
         draft = drafts[index]
         name = _build_entry(draft.folded_name, 0)[0]
         postcode = draft.values.get("postcode") or ""
@@ -295,7 +300,9 @@ def _flag_changed_family_names(
     taken = set(matches.party_ids.values())
     free = (row for row in existing if row.born_on and row.id not in taken)
     born: dict[object, MemberIdentity] = {(row.born_on, normalize(row.name).partition(" ")[0]): row for row in free}
-    for index in matches.list_unmatched(drafts) if born else ():
+    if not born:
+        return
+    for index in matches.list_unmatched(drafts):
         draft = drafts[index]
         if row := born.get((draft.values.get("born_on"), draft.folded_name.partition(" ")[0])):
             reason = _("Same first name and date of birth as “{name}”.", name=row.name)

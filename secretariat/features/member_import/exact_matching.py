@@ -75,7 +75,9 @@ def load_member_identities(session: Session, former: FormerIdentities) -> list[M
 def redirect_merged_numbers(session: Session, drafts: Sequence[MemberImportDraft]) -> None:
     """Replace the member number of a merged record with the surviving record's number in the drafts."""
     numbers = {strip_leading_zeros(old): now for old, now in load_former_numbers(session).items()}
-    for values in (draft.values for draft in drafts if draft.values.get("number")) if numbers else ():
+    if not numbers:
+        return
+    for values in (draft.values for draft in drafts if draft.values.get("number")):
         values["number"] = numbers.get(strip_leading_zeros(values["number"]), values["number"])
 
 
@@ -135,13 +137,14 @@ def match_existing_members(
                 matches.party_ids[index] = matched.id
                 taken.add(matched.id)
                 del match_keys[index]
-    free = {row.id for row in existing} - taken if merged else set()
-    for index in list(match_keys) if merged else ():
-        if (party_id := merged.get(hash_draft(drafts[index]), 0)) in free:
-            matches.party_ids[index] = party_id
-            matches.matched_by_user.add(index)
-            free.remove(party_id)
-            del match_keys[index]
+    if merged:
+        free = {row.id for row in existing} - taken
+        for index in list(match_keys):
+            if (party_id := merged.get(hash_draft(drafts[index]), 0)) in free:
+                matches.party_ids[index] = party_id
+                matches.matched_by_user.add(index)
+                free.remove(party_id)
+                del match_keys[index]
     numbers = {strip_leading_zeros(row.number): row for row in existing if row.number}
     for index in match_keys:
         if (suspicion := _find_possible_duplicate(drafts[index], numbers, lookup)) is not None:
@@ -158,7 +161,9 @@ def _iter_identity_versions(member: MemberIdentity, manual_edits: ManualEditsByP
     replaced = {
         key: edits.replaced for key, edits in manual_edits.get(member.id, {}).items() if key in _PARTY_COLUMNS[3:]
     }
-    for index in (0, -1) if replaced else ():
+    if not replaced:
+        return
+    for index in (0, -1):
         before = {key: values[index] for key, values in replaced.items() if values[index]}
         if "born_on" in before:
             before["born_on"] = date.fromisoformat(before["born_on"])

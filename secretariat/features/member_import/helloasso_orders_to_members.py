@@ -42,8 +42,9 @@ def convert_orders_to_members(source: MemberImportSource, emails: Collection[str
     date_columns = [index for index in order_columns if all(is_date_cell(row.cells[index]) for row in rows)]
     if date_columns and "joined_on" not in keys:
         headers[min(date_columns, key=lambda index: bank_keywords.rank_date_header(word_sets[index]))] = _("Joined on")
-    for word, header in (("nom", _("Family name")), ("prenom", _("First name"))) if "last_name" not in keys else ():
-        headers |= {index: header for index in order_columns if word_sets[index] == {word, "payeur"}}
+    if "last_name" not in keys:
+        for word, header in (("nom", _("Family name")), ("prenom", _("First name"))):
+            headers |= {index: header for index in order_columns if word_sets[index] == {word, "payeur"}}
     member_rows = [Row(row.line, tuple(row.cells[index] for index in headers)) for row in rows]
     table = replace(table, headers=tuple(headers.values()), rows=member_rows)
     source = replace(source, table=table, was_imported=False)

@@ -248,11 +248,9 @@ class MemberImporter:
     @property
     def merged(self) -> dict[str, int]:
         """Return the party id that the user chose for each possible duplicate, by line hash; 0 for skipped lines."""
-        decisions = {
-            position: 0
-            for position in (range(len(self._drafts)) if self._choices else ())
-            if self._is_skipped(position)
-        }
+        decisions: dict[int, int] = {}
+        if self._choices:
+            decisions = {position: 0 for position in range(len(self._drafts)) if self._is_skipped(position)}
         decisions |= {
             position: party_id for position, party_id in self._members.items() if position in self._matches.doubts
         }
@@ -442,17 +440,18 @@ class MemberImporter:
         drafts = {ref: self._drafts[index] for ref, index in indexes.items()}
         links = FamilyLinks(session, drafts, default_rate, self._answers, self._today)
         roles = {position: role for position, role in self._mapping.roles.items() if role in GUARDIAN_ROLES}
-        for index, draft in enumerate(self._drafts) if roles else ():
-            cells = self._get_cells(index)
-            filled = {position: cells[position] for position in roles if cells[position]}
-            by_role: dict[ColumnRole, str] = {roles[position]: cell for position, cell in filled.items()}
-            is_used = (
-                bool(filled) and self._refs.get(index) in drafts and links.read_guardian(self._refs[index], by_role)
-            )
-            for position, cell in filled.items():
-                self._pop_extra(draft, position)
-                if not is_used and any(map(str.isalnum, cell)):
-                    draft.add_note(get_column_title(self._source.table, position), cell)
+        if roles:
+            for index, draft in enumerate(self._drafts):
+                cells = self._get_cells(index)
+                filled = {position: cells[position] for position in roles if cells[position]}
+                by_role: dict[ColumnRole, str] = {roles[position]: cell for position, cell in filled.items()}
+                is_used = (
+                    bool(filled) and self._refs.get(index) in drafts and links.read_guardian(self._refs[index], by_role)
+                )
+                for position, cell in filled.items():
+                    self._pop_extra(draft, position)
+                    if not is_used and any(map(str.isalnum, cell)):
+                        draft.add_note(get_column_title(self._source.table, position), cell)
         if "payer_last_name" in self._orders.positions:
             links.propose_payers({ref: self._get_cells(index) for ref, index in indexes.items()}, self._orders)
         # A couple that was split by an earlier import, and has parted since, is only proposed again.
@@ -489,9 +488,12 @@ class MemberImporter:
         extras = [draft.values.get(KEPT_AS_EXTRA, {}) for draft in drafts]
         names = dict.fromkeys(name for extra in extras for name in extra)
         typed = guess_custom_fields(extras, self._fields, self._today) if self._has_only_persons else []
-        for draft in drafts if typed else ():
-            extra = draft.values.get(KEPT_AS_EXTRA, {})
-            extra |= {field.name: field.parse(extra[field.name], self._today) for field in typed if field.name in extra}
+        if typed:
+            for draft in drafts:
+                extra = draft.values.get(KEPT_AS_EXTRA, {})
+                extra |= {
+                    field.name: field.parse(extra[field.name], self._today) for field in typed if field.name in extra
+                }
         table = self._source.table
         positions = range(len(self._mapping.keys))
         in_column_order = (self._mapping.get_extra_field_name(table, position) for position in positions)
@@ -844,7 +846,7 @@ class MemberImporter:
         )
 
     def _add_evidence(self, draft: MemberImportDraft, candidate: ImportDuplicateCandidate) -> ImportDuplicateCandidate:
-        row = self._candidates.get(candidate.party_id or 0)
+        row = None if candidate.party_id is None else self._candidates.get(candidate.party_id)
         if row is None:
             return candidate
         return replace(candidate, evidence=tuple(iter_match_evidence(draft.values, row._asdict())))

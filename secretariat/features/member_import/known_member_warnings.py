@@ -34,7 +34,9 @@ def flag_deleted_members(
     """
     deleted = _load_deleted_name_keys(session)
     left_out = {mark for mark, party_id in load_previous_matches(session).items() if not party_id}
-    for index in matches.list_unmatched(drafts) if was_imported or deleted or left_out else ():
+    if not (was_imported or deleted or left_out):
+        return
+    for index in matches.list_unmatched(drafts):
         draft = drafts[index]
         if was_imported:
             reason = _("This line was skipped in an earlier import, or its record has been deleted since.")

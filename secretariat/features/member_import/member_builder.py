@@ -118,21 +118,9 @@ def has_contact_detail_columns(keys: Iterable[str]) -> bool:
     return any(key.startswith("contact.") and key.endswith(CONTACT_DETAIL_KEYS) for key in keys)
 
 
-def assemble_member_draft(
-    draft: MemberImportDraft, territory: Territory, today: date, columns: ImportColumnSummary
-) -> None:
-    """Convert a draft's raw values in place into the fields of a new member, and set its name.
-
-    The name keys are computed later by ``assign_name_keys``.
-    """
+def _assign_name(draft: MemberImportDraft, columns: ImportColumnSummary) -> None:
+    """Set a draft's name and kind, and the state implied by a remark beside the name."""
     values = draft.values
-    if columns.has_order and values.pop("order_status", ""):
-        draft.reject(_("The order is cancelled, refunded or not paid yet. If its payment was recorded, cancel it."))
-    if columns.has_order_day and (ordered := values.pop("ordered_on", None)) and "joined_on" not in values:
-        values["joined_on"] = ordered
-        draft.is_ordered = True
-    if columns.has_siren:
-        _combine_siren_and_nic(draft)
     if columns.is_mixed and "siret" not in values and is_person_name(values.get("name", "")):
         values["kind"] = PartyKind.PERSON
         draft.add_warning(_("Imported as a person. If it is an organisation, you can convert its record."))
@@ -160,6 +148,24 @@ def assemble_member_draft(
                     state=state_label,
                 )
             )
+
+
+def assemble_member_draft(
+    draft: MemberImportDraft, territory: Territory, today: date, columns: ImportColumnSummary
+) -> None:
+    """Convert a draft's raw values in place into the fields of a new member, and set its name.
+
+    The name keys are computed later by ``assign_name_keys``.
+    """
+    values = draft.values
+    if columns.has_order and values.pop("order_status", ""):
+        draft.reject(_("The order is cancelled, refunded or not paid yet. If its payment was recorded, cancel it."))
+    if columns.has_order_day and (ordered := values.pop("ordered_on", None)) and "joined_on" not in values:
+        values["joined_on"] = ordered
+        draft.is_ordered = True
+    if columns.has_siren:
+        _combine_siren_and_nic(draft)
+    _assign_name(draft, columns)
     if columns.has_country or not is_normalized_postcode(values.get("postcode", ""), territory):
         normalize_draft_address(draft, "", territory, splits=not columns.has_postcode)
     if "building" in values and is_street(values["building"]) and _is_address_complement(values.get("street", "")):

@@ -82,6 +82,35 @@ def move_details_to_contact(values: dict[str, Any], change: MemberImportUpdate) 
     return values | {"contacts": (replace(contact, **personal), *values["contacts"][1:])}
 
 
+def _add_contact(change: MemberImportUpdate, contact: NewContact, with_roles: bool) -> None:
+    """Add a contact that the record lacks, unless it was erased or the import only fills empty fields."""
+    people = change.current.contacts
+    if change.was_imported(contact.name):
+        warning = _(
+            "{field}: “{after}” is not imported, because it was erased from the record.",
+            field=_("Contact"),
+            after=contact.name,
+        )
+        change.warnings.append(warning)
+        return
+    if change.only_fills and people:
+        return
+    if not with_roles and _find_representative(people):
+        contact = replace(contact, roles=tuple(role for role in contact.roles if role is ContactRoleKind.INVOICING))
+    change.new_contacts.append(contact)
+    names = f"{contact.first_name or '—'} / {contact.last_name}"
+    parts = (
+        names,
+        contact.function,
+        _("receives the invoices") if ContactRoleKind.INVOICING in contact.roles else "",
+        contact.email,
+        locale_formatting.format_phone(contact.phone),
+        locale_formatting.format_phone(contact.mobile),
+    )
+    label = _("Contact (first name / family name)")
+    change.differences.append(Difference(label=label, before="", after=" – ".join(filter(None, parts))))
+
+
 def compare_contact(change: MemberImportUpdate, contact: NewContact, with_roles: bool) -> None:
     """Add a new contact, or the edits to an existing one, to ``change``. Removed contacts are not re-added."""
     people = change.current.contacts
@@ -90,34 +119,14 @@ def compare_contact(change: MemberImportUpdate, contact: NewContact, with_roles:
     if may_be_renamed and contact.email and contact.first_name:  # corrected or married name
         same = (contact.email.lower(), name_key(contact.first_name))
         row = next((person for person in people if (person.email.lower(), name_key(person.first_name)) == same), None)
-    if row is None and change.was_imported(contact.name):
-        warning = _(
-            "{field}: “{after}” is not imported, because it was erased from the record.",
-            field=_("Contact"),
-            after=contact.name,
-        )
-        change.warnings.append(warning)
-        return
-    if row is None and change.only_fills and people:
-        return
     if row is None:
-        if not with_roles and _find_representative(people):
-            contact = replace(contact, roles=tuple(role for role in contact.roles if role is ContactRoleKind.INVOICING))
-        change.new_contacts.append(contact)
-        names = f"{contact.first_name or '—'} / {contact.last_name}"
-        parts = (
-            names,
-            contact.function,
-            _("receives the invoices") if ContactRoleKind.INVOICING in contact.roles else "",
-            contact.email,
-            locale_formatting.format_phone(contact.phone),
-            locale_formatting.format_phone(contact.mobile),
-        )
-        label = _("Contact (first name / family name)")
-        change.differences.append(Difference(label=label, before="", after=" – ".join(filter(None, parts))))
+        _add_contact(change, contact, with_roles)
         return
     edits: dict[str, Any] = {}
-    for key in (*CONTACT_VALUE_KEYS, *(["last_name"] if may_be_renamed else [])):
+    keys = list(CONTACT_VALUE_KEYS)
+    if may_be_renamed:
+        keys.append("last_name")
+    for key in keys:
         if key == "roles" and not with_roles:
             continue
         after = getattr(contact, key)
@@ -310,6 +319,23 @@ _WRITE_ONCE_KEYS = frozenset(("joined_on", "admitted_on"))
 _NAME_KEYS = frozenset(("name", *FullName._fields))
 
 
+def _change_field(change: MemberImportUpdate, key: str, before: Any, after: Any, *, is_ordered: bool) -> None:
+    """Record a field's new value, or warn that a write-once field keeps its value."""
+    if key == "joined_on" and is_ordered and not before:
+        change.warnings.append(_("The order date is used as the joining date."))
+    if not (before and key in _WRITE_ONCE_KEYS):
+        change.set_value(key, before, after)
+    elif not is_ordered or after < before:
+        change.warnings.append(
+            _(
+                "{field}: {before} is kept, although the file has {after}. To correct it, open the member’s record.",
+                field=BY_KEY[key].label,
+                before=format_field_value(key, before),
+                after=format_field_value(key, after),
+            )
+        )
+
+
 def compare_with_member(
     draft: MemberImportDraft,
     current: ExistingMember,
@@ -351,20 +377,7 @@ def compare_with_member(
         before = stored.get(key)
         if after == before or is_equivalent_value(key, before, after) or (is_old_name and key.endswith("name")):
             continue
-        if key == "joined_on" and draft.is_ordered and not before:
-            change.warnings.append(_("The order date is used as the joining date."))
-        if not (before and key in _WRITE_ONCE_KEYS):
-            change.set_value(key, before, after)
-        elif not draft.is_ordered or after < before:
-            change.warnings.append(
-                _(
-                    "{field}: {before} is kept, although the file has {after}. To correct it, open the member’s "
-                    "record.",
-                    field=BY_KEY[key].label,
-                    before=format_field_value(key, before),
-                    after=format_field_value(key, after),
-                )
-            )
+        _change_field(change, key, before, after, is_ordered=draft.is_ordered)
     if not any(values.get(key) and key not in change.values for key in (*_WITH_STREET, "postcode")):
         _clear_old_address_parts(change)
     if is_other_kind and draft.match_key != name_key(stored["name"]):
@@ -442,9 +455,10 @@ def _clear_old_address_parts(change: MemberImportUpdate) -> None:
     stored = change.current.values
     new = change.values
     has_moved = any(key in new and stored.get(key) for key in ("postcode", "city"))
-    for key in _WITH_STREET if has_moved and "street" in new else ():
-        if stored.get(key) and key not in new:
-            change.set_value(key, stored[key], "")
+    if has_moved and "street" in new:
+        for key in _WITH_STREET:
+            if stored.get(key) and key not in new:
+                change.set_value(key, stored[key], "")
     towns = find_communes(stored.get("postcode") or "") if stored.get("country") in FRENCH_COUNTRY_CODES else ()
     if towns and "city" in new and "postcode" not in new and not matches_any_town(new["city"], towns):
         change.set_value("postcode", stored["postcode"], "")

@@ -93,12 +93,7 @@ class ImportLineClassifier:
 
     def classify(self, draft: MemberImportDraft, cells: Sequence[str]) -> None:
         """Classify the next line from those above it: reject a non-member, or assign the current section."""
-        is_usual = not (self._title or self._second_list_line or self._is_below_total or draft.reasons)
-        if (
-            is_usual
-            and draft.values.get("postcode")
-            and draft.folded_name.partition(" ")[0] not in self._vocabulary.words
-        ):
+        if self._is_ordinary_member(draft):
             self._above = draft if draft.kind is PartyKind.ORGANISATION else None
             self._lone = None
             return
@@ -119,9 +114,25 @@ class ImportLineClassifier:
                     line=self._second_list_line,
                 ),
             )
-        elif draft.line in self._members:
-            pass
-        elif not is_sum and _is_remark(draft, [cell for cell in cells if cell]):
+        elif draft.line not in self._members:
+            self._classify_by_content(draft, cells, written, is_sum=is_sum)
+        if self._title and not draft.reasons:
+            self.put_under_title(draft)
+        self._is_below_total = self._has_multi_cell_rows and bool(draft.reasons) and (self._is_below_total or is_sum)
+        if draft.name or draft.done:
+            self._above = draft if draft.kind is PartyKind.ORGANISATION and not draft.reasons else None
+
+    def _is_ordinary_member(self, draft: MemberImportDraft) -> bool:
+        """Return whether a line is plainly a member of the main list, and needs no further check."""
+        if self._title or self._second_list_line or self._is_below_total or draft.reasons:
+            return False
+        return bool(draft.values.get("postcode")) and draft.folded_name.partition(" ")[0] not in self._vocabulary.words
+
+    def _classify_by_content(
+        self, draft: MemberImportDraft, cells: Sequence[str], written: str, *, is_sum: bool
+    ) -> None:
+        """Reject a remark, title or total, or attach a lone contact to the organisation above."""
+        if not is_sum and _is_remark(draft, [cell for cell in cells if cell]):
             draft.reasons = (_("This line is a remark, not a member."),)
             draft.warnings = ()
             draft.done = _("Title or total")
@@ -132,11 +143,6 @@ class ImportLineClassifier:
             self._reject_title_or_total(draft, alone, is_title=not _is_sum(normalize(alone)))
         elif self._above and not draft.name and _is_contact_only(draft):
             draft.inherit_organisation(self._above)
-        if self._title and not draft.reasons:
-            self.put_under_title(draft)
-        self._is_below_total = self._has_multi_cell_rows and bool(draft.reasons) and (self._is_below_total or is_sum)
-        if draft.name or draft.done:
-            self._above = draft if draft.kind is PartyKind.ORGANISATION and not draft.reasons else None
 
     def _is_title(self, draft: MemberImportDraft) -> bool:
         """Return whether a lone name is a title: « INDUSTRIE » among mixed-case names, or « Bureau » among persons."""

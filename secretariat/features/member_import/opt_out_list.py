@@ -40,7 +40,9 @@ def match_opt_out_lines(
     contacts = select(Contact.organisation_id, Contact.person_id, Contact.email, Party.email)
     contacts = contacts.join(Party, Party.id == Contact.person_id).where(Contact.until.is_(None))
     for organisation_id, person_id, *emails in session.execute(contacts):
-        for email in (*emails, *former.emails.get(person_id, ())) if organisation_id in members else ():
+        if organisation_id not in members:
+            continue
+        for email in (*emails, *former.emails.get(person_id, ())):
             ids_by_text[email.lower()] |= dict.fromkeys((organisation_id, person_id))
     ids_by_name: defaultdict[str, list[int]] = defaultdict(list)
     for member in existing:

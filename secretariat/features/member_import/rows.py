@@ -308,7 +308,9 @@ class ImportReport:
     def count_left_out(self) -> int:
         """Count the lines that are rejected or skipped as possible duplicates, and the payments not imported."""
         count = self.season.left_out_count
-        for line in self.lines if self.refused or self.doubtful else ():
+        if not (self.refused or self.doubtful):
+            return count
+        for line in self.lines:
             is_rejected = line.status is LineStatus.REFUSED and not line.done
             count += is_rejected or (line.needs_choice and not line.is_written)
         return count

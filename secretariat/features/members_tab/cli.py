@@ -108,10 +108,13 @@ def parse_member_filter(app: Application, arguments: Namespace) -> MemberPredica
                 N_("“{text}” is not a valid value. Choose from: {choices}."), text=operator, choices=choices
             )
         criteria.append(parse_criterion(fields[key], CriterionOperator(operator), text, today))
-    criteria += [Criterion(GROUP, CriterionOperator.IS, FORMER)] * arguments.former
+    if arguments.former:
+        criteria.append(Criterion(GROUP, CriterionOperator.IS, FORMER))
     if arguments.save is not None:
-        search_criteria = [Criterion(SEARCH, CriterionOperator.CONTAINS, arguments.search)] * bool(arguments.search)
-        app.members.save_list(SaveList(name=arguments.save, criteria=(*criteria, *search_criteria)))
+        saved_criteria = list(criteria)
+        if arguments.search:
+            saved_criteria.append(Criterion(SEARCH, CriterionOperator.CONTAINS, arguments.search))
+        app.members.save_list(SaveList(name=arguments.save, criteria=tuple(saved_criteria)))
     return build_list_predicate(criteria, fields, today)
 
 
@@ -297,7 +300,7 @@ def import_members(context: CommandContext, arguments: Namespace) -> None:
     for question in report.value_questions:
         if question.key not in answers.values:
             echo_error(_format_value_question(question))
-    if not arguments.doubtful and any(line.needs_choice for line in (report.lines if report.doubtful else ())):
+    if not arguments.doubtful and report.doubtful and any(line.needs_choice for line in report.lines):
         echo_error(_("Possible duplicates are skipped. Review them in the window, or add --doubtful to create them."))
     for note in _iter_import_notes(report, arguments, answers.paid_on or get_default_payment_date(context.app.today)):
         (echo_error if arguments.json else echo)(note)

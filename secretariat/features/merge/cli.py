@@ -151,9 +151,10 @@ def _unmerge(context: CommandContext, arguments: Namespace) -> None:
     _fail_on_obstacle(preview.obstacle)
     if not arguments.dry_run:
         merge_service.unmerge(merge_row.id)
-    for title, lines in () if arguments.json else preview.sections:
-        echo(title)
-        _echo_consequences(lines)
+    if not arguments.json:
+        for title, lines in preview.sections:
+            echo(title)
+            _echo_consequences(lines)
     _echo_result(
         context,
         arguments,

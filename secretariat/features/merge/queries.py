@@ -313,9 +313,9 @@ def _build_field_value(key: str, detail: MemberDetail, duplicate: MemberDetail) 
     text = detail.name if key == NAME else format_field_value(key, value)
     if text and value == getattr(PartyFacts(), key):
         return ComparedValue(text=text, note=_("default value"), is_weak=True)
-    for contact in (
-        (*detail.contacts, *duplicate.contacts) if text and key in list_fields_tagged(CONTACT_DETAIL) else ()
-    ):
+    if not text or key not in list_fields_tagged(CONTACT_DETAIL):
+        return ComparedValue(text=text)
+    for contact in (*detail.contacts, *duplicate.contacts):
         if value.lower() in (getattr(contact, attribute).lower() for attribute in list_fields_tagged(CONTACT_DETAIL)):
             return ComparedValue(text=text, note=_("belongs to {name}", name=contact.name), is_weak=True)
     return ComparedValue(text=text)
@@ -544,7 +544,9 @@ def _describe_registrations(
     unique: dict[tuple[int, object], Any] = {}
     for row in sorted(rows, key=lambda row: row[0].state is not RegistrationState.PRESENT):
         person_id = row[0].person_id
-        unique.setdefault((row[1].id, merged_ids.get(person_id or 0, person_id) or row[0].folded_name), row)
+        if person_id is not None:
+            person_id = merged_ids.get(person_id, person_id)
+        unique.setdefault((row[1].id, person_id or row[0].folded_name), row)
     attended = [row for row in unique.values() if row[0].state is RegistrationState.PRESENT]
     coming = [row for row in unique.values() if row[0].state in EXPECTED and row[1].starts_at > now]
     parts = (
@@ -609,7 +611,8 @@ def _describe_lost_membership_facts(kept: MemberDetail, absorbed: MemberDetail) 
     both = (kept.membership, absorbed.membership)
     staying, dropped = sorted(both, key=lambda membership: -rank_membership_state(membership.state))
     both_run = {staying.state, dropped.state} <= {State.ACTIVE, State.SUSPENDED}
-    days = [membership.joined_on for membership in (both if both_run else (staying,)) if membership.joined_on]
+    counted = both if both_run else (staying,)
+    days = [membership.joined_on for membership in counted if membership.joined_on]
     if days and staying.joined_on != dropped.joined_on:
         is_earliest = all(membership.joined_on and membership.joined_on >= min(days) for membership in both)
         yield MergeEffect(

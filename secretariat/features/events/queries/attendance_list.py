@@ -62,7 +62,8 @@ def _add_groups(
     search_keys = load_search_details(session)
 
     def complete(row: AttendanceListRow) -> AttendanceListRow:
-        groups = groups_by_party.get(row.organisation_id or row.person_id or 0)
+        member_id = row.organisation_id or row.person_id
+        groups = None if member_id is None else groups_by_party.get(member_id)
         if groups is None:
             return row
         activities = [name for id_, name in activity_names.items() if id_ in groups.activity_ids]
@@ -71,7 +72,7 @@ def _add_groups(
             is_expected=row.registration_id is not None or activity_id in (None, *groups.activity_ids),
             groups=" · ".join((groups.rate, *activities)),
             # Not an organisation's key, by which a contact's name would find all of her colleagues.
-            member_search_key=search_keys.get(row.person_id or 0, ""),
+            member_search_key="" if row.person_id is None else search_keys.get(row.person_id, ""),
         )
 
     return tuple(map(complete, rows))

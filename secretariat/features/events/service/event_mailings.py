@@ -154,7 +154,9 @@ def _find_last_change_time(
 
 def is_event_message_stale(message: PendingMessage) -> bool:
     """Return whether the event was moved, cancelled or postponed after the mailing was created."""
-    moved = _find_last_change_time(message.session, message.mailing.about_id or 0, CALLED_OFF_STATES)
+    if message.mailing.about_id is None:
+        return False
+    moved = _find_last_change_time(message.session, message.mailing.about_id, CALLED_OFF_STATES)
     return moved is not None and moved > message.mailing.created_at
 
 

@@ -245,7 +245,8 @@ def _write_contacts(unit: WriteUnit, steps: Sequence[ParticipantImportStep], tod
     contacts = []
     for id_, (registration, line) in zip(ids, new, strict=True):
         parts = split_full_name(line.name)
-        firm_id = registration.who.organisation_id or 0
+        firm_id = registration.who.organisation_id
+        assert firm_id is not None  # a new contact is only proposed for a known organisation
         first = parts.first_name
         family = parts.last_name
         if line.number:  # a file's columns identify the last name

@@ -262,10 +262,11 @@ class RegistrationActions(BaseService):
             by_person = {row.person_id or (row.organisation_id, name_key(row.name)): row for row in registrations}
             half_day = start_half_day_check_in(unit, event)
             for line in changes:
-                known = by_id.get(line.registration_id or 0) or by_person.get(
-                    line.person_id or (line.organisation_id, name_key(line.name))
-                )
-                if line.is_present != (known is not None and known.state is RegistrationState.PRESENT):
+                known = None if line.registration_id is None else by_id.get(line.registration_id)
+                if known is None:
+                    known = by_person.get(line.person_id or (line.organisation_id, name_key(line.name)))
+                was_present = known is not None and known.state is RegistrationState.PRESENT
+                if line.is_present != was_present:
                     row = _apply_tick(unit, event, line, known, charges_price=charges_price)
                     if half_day and line.is_present:
                         half_day.mark_present(row)

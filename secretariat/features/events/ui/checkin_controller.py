@@ -149,7 +149,9 @@ class EventCheckInController(QObject):
 
     @needs(Permission.MONEY)
     def _open_payment_form(self, registration_id: int) -> None:
-        for row in self.detail.registrations if self.detail is not None else ():
+        if self.detail is None:
+            return
+        for row in self.detail.registrations:
             if row.id == registration_id:
                 self._result.hide()
                 self._participant_actions.record_payment(row, method=PaymentMethod.CASH)

@@ -49,7 +49,8 @@ class EventsSection(SettingsSection):
         self.run_query(lambda app: app.events.kinds(), self._show)
 
     def _show(self, kinds: Sequence[EventKindRow]) -> None:
-        self.kinds.show_rows(sorted(kinds, key=lambda kind: kind.kind_id or 0))  # a new one stays where it was typed
+        # Built-in kinds come first, then the others in order of creation: a new one stays where it was typed.
+        self.kinds.show_rows(sorted(kinds, key=lambda kind: (kind.kind_id is not None, kind.kind_id)))
 
 
 class EventKindCard(RecordEditCard):

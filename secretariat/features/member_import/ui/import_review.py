@@ -175,11 +175,12 @@ class ImportLinePanel(Panel):
         reasons = " ".join(line.reasons) if line is not None and is_refused else ""
         self.reason.set_result("neutral" if line is not None and line.done else "bad", reasons)
         self._show_options(line)
-        for text in line.warnings if line is not None else ():
-            self._add_detail(_("Detail") if line is not None and line.done else _("To check"), text)
-        for difference in line.differences if line is not None else ():
-            before = _("before: {value}", value=difference.before) if difference.before else ""
-            self._add_detail(difference.label, difference.after or "—", before)
+        if line is not None:
+            for text in line.warnings:
+                self._add_detail(_("Detail") if line.done else _("To check"), text)
+            for difference in line.differences:
+                before = _("before: {value}", value=difference.before) if difference.before else ""
+                self._add_detail(difference.label, difference.after or "—", before)
         self._texts.setVisible(self._list.count() > 0)
 
     def _show_options(self, line: ImportLine | None) -> None:

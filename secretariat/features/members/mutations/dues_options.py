@@ -30,7 +30,8 @@ def set_activities(unit: WriteUnit, party_id: int, activity_ids: Collection[int]
 def set_discount(unit: WriteUnit, party_id: int, discount: Discount | None) -> None:
     """Replace a member's discount, or remove it with None. Raises like :func:`check_discount`."""
     row = unit.session.scalar(select(MemberDiscount).filter_by(party_id=party_id))
-    if discount == (row and copy_fields(Discount, row)):
+    current = None if row is None else copy_fields(Discount, row)
+    if discount == current:
         return
     _touch_record(unit, party_id)
     # The row is replaced rather than updated, so that the journal holds both discounts whole for the history.

@@ -77,9 +77,10 @@ def record_rename(unit: WriteUnit, party: Party, old_name: str) -> None:
 
         is_other = fuzz.ratio(name_key(old_name), name_key(party.name)) < _TYPO_MIN_SIMILARITY
         today = unit.now.astimezone(ZoneInfo(load_time_zone(unit.session))).date()
-        set_former_names(
-            unit, party, [*(row.name for row in _load_former_name_rows(unit, party)), *[old_name] * is_other], today
-        )
+        names = [row.name for row in _load_former_name_rows(unit, party)]
+        if is_other:
+            names.append(old_name)
+        set_former_names(unit, party, names, today)
     update_name_references(unit, old_name, party.name)
 
 

@@ -116,9 +116,8 @@ class MemberEmailResolver:
         """Return a person's e-mail at the given organisation, else ``own_email``, else any other work address."""
         if organisation_id and self.has_left_address(party_id, own_email, organisation_id):
             own_email = ""
-        organisation_emails = [
-            email for id_, _role, email in self._people.get(organisation_id or 0, []) if id_ == party_id
-        ]
+        people = [] if organisation_id is None else self._people.get(organisation_id, [])
+        organisation_emails = [email for id_, _role, email in people if id_ == party_id]
         return _find_first_usable((*organisation_emails, own_email, *self._work_emails.get(party_id, [])))
 
 
@@ -322,7 +321,12 @@ class FamilyDirectory:
         own = self._living.get(person.party_id)
         if own is None:
             lines = addressee.address_lines[1:]
-            alone = FamilyMail(home_key=-person.party_id, members=(person,), adults=(person,), street_lines=lines)
+            alone = FamilyMail(
+                home_key=_build_single_home_key(person.party_id),
+                members=(person,),
+                adults=(person,),
+                street_lines=lines,
+            )
             return replace(addressee, family=alone)
         own = own._replace(email=addressee.email)
         readers, sources = self._find_readers(own)
@@ -332,7 +336,7 @@ class FamilyDirectory:
         home = next((one for one in (*sources, own) if one.street_lines), own)
         head_id = (readers or self._list_guardians_with(own) or [own])[0].person.party_id
         family = FamilyMail(
-            home_key=self._household_ids.get(head_id, -head_id),
+            home_key=self._household_ids.get(head_id, _build_single_home_key(head_id)),
             members=(own.person,),
             adults=sort_persons(reader.person for reader in readers),
             street_lines=home.street_lines,
@@ -392,6 +396,11 @@ class FamilyDirectory:
         if relative.person.party_id in self._guardian_ids:
             return not is_adult(relative.born_on, self._on)
         return is_minor(relative.born_on, self._on)
+
+
+def _build_single_home_key(party_id: int) -> int:
+    """Return the home key of a person without a household: negative, so that it equals no household's id."""
+    return -party_id
 
 
 def _find_mailbox(sources: Sequence[_Relative]) -> _Relative | None:

@@ -54,7 +54,9 @@ def _check_weights(unit: WriteUnit, command: SaveCollege) -> None:
     """
     if not command.weight:
         return
-    others = unit.session.query(College.weight).filter(College.id != (command.id or 0), College.weight != "")
+    others = unit.session.query(College.weight).filter(College.weight != "")
+    if command.id is not None:
+        others = others.filter(College.id != command.id)
     total = sum((Fraction(weight) for (weight,) in others), Fraction(command.weight))
     if total > 1:
         raise CollegeWeightsExceededError(

@@ -155,8 +155,9 @@ class MembersService(
                 group_into_household(unit, (party_id, command.housemate_id))
             if isinstance(command, AddMember) and command.guardian is not None:
                 set_guardian(unit, party_id, command.guardian)
-            for add_tasks in ADD_TASKS.all() if tasks else ():
-                add_tasks(unit, party_id, tasks)
+            if tasks:
+                for add_tasks in ADD_TASKS.all():
+                    add_tasks(unit, party_id, tasks)
             return party_id
 
     def add_members_in_bulk(self, members: Sequence[NewMemberData]) -> list[int]:
@@ -180,8 +181,9 @@ class MembersService(
                 move_household(unit, party, old_address, self._today(unit))
             if headcount is not None:
                 set_headcount(unit, party.id, headcount.count, headcount.counted_on)
-            for add_tasks in ADD_TASKS.all() if tasks else ():
-                add_tasks(unit, party.id, tasks)
+            if tasks:
+                for add_tasks in ADD_TASKS.all():
+                    add_tasks(unit, party.id, tasks)
             unit.label(N_("Member {name} changed"), name=party.name)
 
     def toggle_member_kind(self, party_id: int, version: int | None = None) -> None:

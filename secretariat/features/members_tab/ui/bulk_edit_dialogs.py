@@ -227,8 +227,9 @@ class BulkEditDialog(BulkCommandDialog):
     def show_incomplete(self, validation_error: ValidationError) -> None:
         """Show what is missing: as field errors if a state is chosen, otherwise as a hint."""
         is_wrong = self.form.value("state") is not None
-        for key, error in validation_error.errors.items() if is_wrong else ():
-            self.form.set_error(key, str(error))
+        if is_wrong:
+            for key, error in validation_error.errors.items():
+                self.form.set_error(key, str(error))
         self.summary.set_result("bad" if is_wrong else "neutral", str(validation_error))
 
     def show_preview(self, summary: BulkSummary) -> None:

@@ -290,9 +290,10 @@ class MemberInspector(Inspector):
         self._rule.setMaximumSize(*((1, _UNLIMITED_SIZE) if is_large else (_UNLIMITED_SIZE, 1)))
         self.panel.scroller.setMinimumWidth(theme.current().px(_LEFT_COLUMN_WIDTH) if is_large else 0)
         self.panel.scroller.setMaximumWidth(theme.current().px(_LEFT_COLUMN_WIDTH) if is_large else _UNLIMITED_SIZE)
-        self.panel.body.content.setContentsMargins(0, 12 * is_large, 0, 0)
-        self._right.setContentsMargins(*(12 * is_large,) * 4)
-        self._composer_row.setContentsMargins(6 * is_large, 0, 6 * is_large, 0)
+        margin = 12 if is_large else 0
+        self.panel.body.content.setContentsMargins(0, margin, 0, 0)
+        self._right.setContentsMargins(margin, margin, margin, margin)
+        self._composer_row.setContentsMargins(margin // 2, 0, margin // 2, 0)
         self._phone_website_row.setDirection(
             QBoxLayout.Direction.TopToBottom if is_large else QBoxLayout.Direction.LeftToRight
         )

@@ -149,7 +149,7 @@ class MemberNotesController(QObject):
         ``survivors`` maps absorbed ids to kept ids.
         """
         composer = self._inspector.composer
-        kept_id = survivors.get(composer.party_id or 0)
+        kept_id = None if composer.party_id is None else survivors.get(composer.party_id)
         is_typing = self._page.focusWidget() is composer.text
         composer.move_merged_drafts(survivors)
         yield

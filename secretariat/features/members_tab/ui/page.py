@@ -455,7 +455,9 @@ class MembersPage(BaseMembersPage):
         self.toolbar.set_territory(data.setting.territory)
         self.filtering.refresh_filters(data.rows)
         self.page_layout.update_layout(keeps_panel=not first)
-        wanted = data.survivors.get(self._wanted_id or 0, self._wanted_id)
+        wanted = self._wanted_id
+        if wanted is not None:
+            wanted = data.survivors.get(wanted, wanted)
         self._wanted_id = None
         if wanted is not None and (
             self.filtering.is_archived or any(wanted in (row.id, row.guardian_id) for row in data.rows)

@@ -245,8 +245,9 @@ class MemberFilterBar(QFrame):
         return menu
 
     def _add_choice_actions(self, menu: QMenu, field_filter: FieldFilter | None) -> None:
-        for choice in field_filter.choices if field_filter is not None else ():
-            assert field_filter is not None
+        if field_filter is None:
+            return
+        for choice in field_filter.choices:
             action = QAction(choice.text.replace("&", "&&"), menu)
             action.setCheckable(True)
             action.setChecked(self.values.get(field_filter.key) == choice.value)

@@ -259,19 +259,20 @@ class _ParticipantImportPlanner:
         if candidate is None:
             return step, None
         step = replace(step, participant=candidate, reason=ParticipantMatchReason.CHOSEN if chosen else match.reason)
+        return step, self._find_candidate_registration(candidate, is_chosen=chosen is not None)
+
+    def _find_candidate_registration(
+        self, candidate: ParticipantCandidate, *, is_chosen: bool
+    ) -> PlannedRegistration | None:
+        """Return the candidate's own registration, else that of a namesake who may be the same person."""
         namesakes = [
             existing
             for existing in self._get_registrations(self.by_name[candidate.name])
             if may_be_same_firm(candidate.organisation_name, existing.who.organisation_name)
-            and (existing.who.person_id is None or (candidate.person_id is None and chosen is None))
+            and (existing.who.person_id is None or (candidate.person_id is None and not is_chosen))
         ]
-        return step, next(
-            iter(
-                (self._get_registrations(self.by_person[candidate.person_id]) if candidate.person_id else [])
-                + namesakes
-            ),
-            None,
-        )
+        own = self._get_registrations(self.by_person[candidate.person_id]) if candidate.person_id else []
+        return next(iter(own + namesakes), None)
 
     def _get_registrations(self, keys: Sequence[object]) -> list[PlannedRegistration]:
         return sorted(
@@ -343,19 +344,17 @@ class _ParticipantImportPlanner:
                     replace(line, options=options), self.context.get_pricing_status(registration.who, line)
                 )
                 after = replace(after, price=price, tariff=tariff)
-        # Importing a file again after the event does not prove that the ticket holders attended.
-        has_come = (
-            line.came if line.came is not None else step.reason is not ParticipantMatchReason.TICKET and not line.ticket
+        is_present = (
+            self.context.is_over and _proves_attendance(step) and registration.state is not RegistrationState.PRESENT
         )
-        has_come = has_come and not line.is_waiting
-        is_present = self.context.is_over and has_come and registration.state is not RegistrationState.PRESENT
         # Only a changed answer moves a person, so that the same list does not undo a change made here.
         is_changed = bool(line.status) and registration.listed_state not in (None, line.listed_state)
         if is_changed or _is_later_answer(line, registration):
             after = _record_answer(after, line)
         if is_changed and registration.state in _COMING:
             after = replace(after, state=line.listed_state or registration.state)
-        after = replace(after, state=RegistrationState.PRESENT) if is_present else after
+        if is_present:
+            after = replace(after, state=RegistrationState.PRESENT)
         if registration.state is _WAITING and after.state is RegistrationState.REGISTERED:
             step = replace(step, action=ParticipantImportAction.REGISTER, before=registration)
             return _add_payment(step, after)
@@ -452,6 +451,17 @@ def _is_outdated(line: ParticipantLine, registration: PlannedRegistration) -> bo
     return line.ordered_at < registration.listed_at and not _has_other_email(line, registration)
 
 
+def _proves_attendance(step: ParticipantImportStep) -> bool:
+    """Return whether a line imported after the event shows that a registered person came."""
+    line = step.line
+    if line.is_waiting:
+        return False
+    if line.came is not None:
+        return line.came
+    # Importing a file again after the event does not prove that the ticket holders attended.
+    return step.reason is not ParticipantMatchReason.TICKET and not line.ticket
+
+
 def _is_later_answer(line: ParticipantLine, registration: PlannedRegistration) -> bool:
     return bool(line.ordered_at and registration.listed_at and line.ordered_at > registration.listed_at)
 
@@ -543,13 +553,8 @@ def _plan_partial_refund(
     )
 
 
-def _allocate_places(
-    context: ParticipantImportContext, steps: Sequence[ParticipantImportStep]
-) -> ParticipantImportPlan:
-    """Give freed places to the existing waiting list, then the rest to the imported lines in order.
-
-    Someone whom the list itself puts on the waiting list gets no place, even if one is free.
-    """
+def _count_taken_places(context: ParticipantImportContext, steps: Sequence[ParticipantImportStep]) -> int:
+    """Count the places taken once withdrawals are applied and the waiting list has moved up."""
     states = {registration.key: registration.state for registration in context.registrations}
     has_withdrawals = any(map(_is_withdrawal, steps))
     for step in steps:
@@ -565,6 +570,17 @@ def _allocate_places(
     taken = sum(counts[state] for state in OCCUPYING_STATES)
     if context.capacity is not None and context.promotes_waiting and has_withdrawals:
         taken += max(0, min(context.capacity - taken, counts[_WAITING]))
+    return taken
+
+
+def _allocate_places(
+    context: ParticipantImportContext, steps: Sequence[ParticipantImportStep]
+) -> ParticipantImportPlan:
+    """Give freed places to the existing waiting list, then the rest to the imported lines in order.
+
+    Someone whom the list itself puts on the waiting list gets no place, even if one is free.
+    """
+    taken = _count_taken_places(context, steps)
     count = taken
     waiting = set()
     placed = []

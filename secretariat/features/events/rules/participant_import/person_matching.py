@@ -376,6 +376,31 @@ def _get_group_key(line: ParticipantLine) -> str | None:
     return line.reference or (None if line.number else "")
 
 
+def _filter_by_firm(
+    line: ParticipantLine, firm: IndexedFirm | None, people: Sequence[IndexedPerson]
+) -> list[IndexedPerson]:
+    if firm is not None:
+        return [person for person in people if person.organisation_id == firm.id]
+    employed = (person for person in people if line.organisation and person.organisation_name)
+    return [person for person in employed if may_be_same_firm(line.organisation, person.organisation_name)]
+
+
+def _infer_firm_from_email(
+    line: ParticipantLine, directory: DirectoryIndex, at_address: Sequence[IndexedPerson]
+) -> IndexedFirm | None:
+    """Return the firm of a line's e-mail, unless the line names a firm or the address is a known person's."""
+    if line.organisation or at_address:
+        return None
+    return directory.find_firm_by_email(line.own_email)
+
+
+def _fill_employer(known: ParticipantCandidate, firm: IndexedFirm | None) -> ParticipantCandidate:
+    """Give the line's firm to someone whom the directory knows without an employer."""
+    if firm is None or known.organisation_id:
+        return known
+    return known._replace(organisation_id=firm.id, organisation_name=firm.name)
+
+
 def _match_line(line: ParticipantLine, directory: DirectoryIndex) -> ParticipantMatch:
     at_address = directory.find_by_email(line.email)
     firm = directory.find_firm(line.organisation) or directory.find_firm_by_number(line.member_number)
@@ -384,10 +409,7 @@ def _match_line(line: ParticipantLine, directory: DirectoryIndex) -> Participant
     if line.is_companion:
         return ParticipantMatch(line, ParticipantMatchReason.GUEST, _build_new_candidates(line, firm)[-1:])
     namesakes = directory.find_by_name(line.name)
-    has_own_domain = not (line.organisation or at_address)
-    strangers = _build_new_candidates(
-        line, firm or (directory.find_firm_by_email(line.own_email) if has_own_domain else None)
-    )
+    strangers = _build_new_candidates(line, firm or _infer_firm_from_email(line, directory, at_address))
 
     def build_match(
         reason: ParticipantMatchReason, people: Sequence[IndexedPerson], *, is_sure: bool = True
@@ -395,45 +417,32 @@ def _match_line(line: ParticipantLine, directory: DirectoryIndex) -> Participant
         candidates = list(dict.fromkeys(map(_build_known_candidate, (*people, *namesakes))))[
             : MAX_CANDIDATES - len(strangers)
         ]
-        if firm is not None:  # someone whom the directory knows without an employer
-            candidates = [
-                known if known.organisation_id else known._replace(organisation_id=firm.id, organisation_name=firm.name)
-                for known in candidates
-            ]
+        candidates = [_fill_employer(known, firm) for known in candidates]
         is_sure = is_sure and len({person.id for person in people}) == 1
-        return ParticipantMatch(
-            line,
-            reason if is_sure or reason in _UNCERTAIN_REASONS else ParticipantMatchReason.NAMESAKES,
-            (*candidates, *strangers),
-            is_sure,
-        )
-
-    def filter_by_firm(people: Sequence[IndexedPerson]) -> list[IndexedPerson]:
-        if firm is not None:
-            return [person for person in people if person.organisation_id == firm.id]
-        employed = (person for person in people if line.organisation and person.organisation_name)
-        return [person for person in employed if may_be_same_firm(line.organisation, person.organisation_name)]
+        if not is_sure and reason not in _UNCERTAIN_REASONS:
+            reason = ParticipantMatchReason.NAMESAKES
+        return ParticipantMatch(line, reason, (*candidates, *strangers), is_sure)
 
     if email_owners := [person for person in at_address if person in namesakes]:
         return build_match(
             ParticipantMatchReason.EMAIL,
-            filter_by_firm([person for person in namesakes if person.id == email_owners[0].id]) or email_owners,
+            _filter_by_firm(line, firm, [person for person in namesakes if person.id == email_owners[0].id])
+            or email_owners,
         )
     if numbered := directory.find_by_number(line.member_number):
         if same := [person for person in numbered if person in namesakes or person in at_address]:
             return build_match(ParticipantMatchReason.NUMBER, same)
         if not namesakes and _may_be_same_person(line.name, numbered[0].name):
-            is_sure = split_words(line.name)[0] in split_words(numbered[0].name)
-            return build_match(
-                ParticipantMatchReason.NUMBER if is_sure else ParticipantMatchReason.NEAR, numbered, is_sure=is_sure
-            )
+            if split_words(line.name)[0] in split_words(numbered[0].name):
+                return build_match(ParticipantMatchReason.NUMBER, numbered)
+            return build_match(ParticipantMatchReason.NEAR, numbered, is_sure=False)
     if email_owners := [
         person for person in at_address if line.own_email and _may_be_same_person(line.name, person.name)
     ]:
         if split_words(line.name)[0] in split_words(email_owners[0].name):
             return build_match(ParticipantMatchReason.EMAIL, email_owners)
         return build_match(ParticipantMatchReason.NEAR, email_owners, is_sure=False)
-    if same := filter_by_firm(namesakes):
+    if same := _filter_by_firm(line, firm, namesakes):
         return build_match(ParticipantMatchReason.NAME_AND_FIRM, same)
     buyer_firm_ids = {person.organisation_id for person in at_address} - {None}
     if compatible := [person for person in namesakes if not line.organisation or person.organisation_id is None]:
@@ -456,7 +465,9 @@ def _match_line(line: ParticipantLine, directory: DirectoryIndex) -> Participant
             ),
         )
     near = directory.find_by_similar_name(line.name)
-    if near := filter_by_firm(near) if line.organisation else near:
+    if line.organisation:
+        near = _filter_by_firm(line, firm, near)
+    if near:
         return build_match(ParticipantMatchReason.NEAR, near, is_sure=False)
     return ParticipantMatch(
         line, ParticipantMatchReason.NEW_CONTACT if len(strangers) > 1 else ParticipantMatchReason.GUEST, strangers

@@ -283,7 +283,6 @@ class _ParticipantTableReader:
         name, last_name = self._read_name(row, payer)
         own_email = cell(ParticipantColumn.EMAIL) if name_key(cell(ParticipantColumn.EMAIL)) != _UNNAMED else ""
         email, unusable = parse_email_or_note(own_email or cell(ParticipantColumn.PAYER_EMAIL))
-        status = cell(ParticipantColumn.STATUS)
         amount = self._read_price(row)
         is_refund = self._is_refund(row)
         method, is_online = self._read_payment_method(row)
@@ -297,7 +296,6 @@ class _ParticipantTableReader:
             order = TicketOrderState.REFUNDED
         elif not (meanings or self._is_sold or self._count_places(row)):
             order = TicketOrderState.DECLINED
-        is_part = any(word.startswith(("partiel", "partial")) for word in split_words(status))
         is_disputed = Participation.DISPUTED in meanings
         is_marked_paid = choices.get(ParticipantColumn.PAID) == PAID.key
         if not cell(ParticipantColumn.PAID):
@@ -317,11 +315,8 @@ class _ParticipantTableReader:
                 (ParticipantColumn.QUANTITY, ParticipantColumn.COMPANIONS)
             ),
             is_payers_email=not own_email and bool(payer) and not is_same_name(payer, name),
-            note=" · ".join(
-                filter(None, (cell(ParticipantColumn.NOTE), unusable, status if is_part or is_disputed else ""))
-            ),
-            ticket=cell(ParticipantColumn.TICKET)
-            or (cell(ParticipantColumn.ORDER) and f"{cell(ParticipantColumn.ORDER)}/"),
+            note=self._read_note(row, unusable, is_disputed=is_disputed),
+            ticket=self._read_ticket(row),
             reference=cell(ParticipantColumn.ORDER),
             ordered_at=self._parse_time(cell(ParticipantColumn.DAY)),
             status=" · ".join(filter(None, map(cell, _ANSWER_COLUMNS))),
@@ -345,6 +340,21 @@ class _ParticipantTableReader:
             came=Participation.CAME in meanings if self._has_attendance else None,
         )
 
+    def _read_ticket(self, row: Row) -> str:
+        """Return the ticket number, else the order number followed by a slash."""
+        if ticket := self.get_cell(row, ParticipantColumn.TICKET):
+            return ticket
+        order = self.get_cell(row, ParticipantColumn.ORDER)
+        return f"{order}/" if order else ""
+
+    def _read_note(self, row: Row, unusable_email: str, *, is_disputed: bool) -> str:
+        """Return the row's note, with an unusable e-mail and a partial or disputed status."""
+        parts = [self.get_cell(row, ParticipantColumn.NOTE), unusable_email]
+        status = self.get_cell(row, ParticipantColumn.STATUS)
+        if is_disputed or any(word.startswith(("partiel", "partial")) for word in split_words(status)):
+            parts.append(status)
+        return " · ".join(filter(None, parts))
+
     def _parse_time(self, cell: str) -> datetime | None:
         """Return the time of an answer or an order; a day without a year, such as « 16.12 », is the last such day."""
         try:
@@ -353,7 +363,11 @@ class _ParticipantTableReader:
             return None
         clock = time()
         if match := _TIME.search(cell):
-            hour = int(match[1]) % 12 + 12 * (match[4].lower() == "pm") if match[4] else int(match[1])
+            hour = int(match[1])
+            if match[4]:
+                hour %= 12
+                if match[4].lower() == "pm":
+                    hour += 12
             clock = time(hour, int(match[2]), int(match[3] or 0))
         return datetime.combine(day, clock, self._now.tzinfo) if day.year >= _FIRST_YEAR else None
 

@@ -168,6 +168,17 @@ def assign_content_ids(lines: Sequence[ParticipantLine]) -> list[ParticipantLine
     return identified
 
 
+def _split_organisation_and_remarks(
+    rest: list[str], emails: list[str], directory: DirectoryIndex
+) -> tuple[str, list[str]]:
+    """Return the organisation and the remarks among the parts of a line that follow the names."""
+    rest = [part for part in rest if directory.find_firm(part) or _NON_NAME_WORDS.isdisjoint(split_words(part))]
+    remarks = [part for part in rest if _is_remark(part, emails, directory)]
+    rest = [part for part in rest if part not in remarks]
+    organisation = next((part for part in rest if directory.find_firm(part)), rest[0] if rest else "")
+    return organisation, remarks
+
+
 def _parse_list_entry(typed: str, start: int, directory: DirectoryIndex, is_signature: bool) -> list[ParticipantLine]:
     """Parse the people on a list-style line; empty if the line has another form.
 
@@ -195,10 +206,7 @@ def _parse_list_entry(typed: str, start: int, directory: DirectoryIndex, is_sign
     if any(_is_person(part, directory) for part in rest):
         names += [part for part in rest if _is_person(part, directory)]
         rest = [part for part in rest if part not in names and directory.find_firm(part)]
-    rest = [part for part in rest if directory.find_firm(part) or _NON_NAME_WORDS.isdisjoint(split_words(part))]
-    remarks = [part for part in rest if _is_remark(part, emails, directory)]
-    rest = [part for part in rest if part not in remarks]
-    organisation = next((part for part in rest if directory.find_firm(part)), rest[0] if rest else "")
+    organisation, remarks = _split_organisation_and_remarks(rest, emails, directory)
     people = []
     for name in names:
         offset = typed.find(name)
@@ -206,7 +214,9 @@ def _parse_list_entry(typed: str, start: int, directory: DirectoryIndex, is_sign
         email = emails[0] if emails and len(names) == 1 else ""
         line = _build_line(name, organisation, email, (start + span[0], start + span[1]))
         people.append(replace(line, note=" · ".join(filter(None, (line.note, *remarks)))))
-    for rank in range(1, int(companions[1] or 1) + 1 if companions else 0):
+    if not companions:
+        return people
+    for rank in range(1, int(companions[1] or 1) + 1):
         placeholder_name = format_companion_name(people[0].name, rank)
         people.append(ParticipantLine(id="", name=placeholder_name, is_companion=True))
     return people

@@ -245,13 +245,10 @@ class ParticipantImportFrame(ModalDialog):
         Columns are dropped rather than the pasted text, which often identifies the right namesake.
         """
         px = theme.current().px
-        step = self.current_step()
         context = self.detail.context if self.detail else None
         is_narrow = self.width() < px(_NARROW)
         is_low = self.height() < px(_LOW)
-        has_choices = step is not None and len(step.choices) > 1
-        is_open = has_choices and step is not None and (step.participant is None or self.table.hasFocus())
-        shows_choices = self.is_of_file or is_open
+        shows_choices = self.is_of_file or self._is_choosing_participant()
         shows_text = not self.is_of_file
         for part in (self.pasted, self._edges[0]):
             part.setVisible(shows_text)
@@ -268,20 +265,35 @@ class ParticipantImportFrame(ModalDialog):
         self.capacity_card.setVisible(
             is_limited and not is_low and (self.is_of_file or bool(self.plan.count(ParticipantImportAction.WAIT)))
         )
-        has_money = any(
-            planned.line.amount or (planned.registration and planned.registration.price) for planned in self.plan.steps
+        self._update_optional_columns(
+            is_narrow=is_narrow, shows_both_panes=shows_text and shows_choices, shows_choices=shows_choices
         )
-        is_roomy = not is_narrow and not (shows_text and shows_choices)
+
+    def _is_choosing_participant(self) -> bool:
+        """Return whether the current line has several candidates, and is undecided or has the focus."""
+        step = self.current_step()
+        if step is None or len(step.choices) <= 1:
+            return False
+        return step.participant is None or self.table.hasFocus()
+
+    def _has_amounts(self) -> bool:
+        return any(step.line.amount or (step.registration and step.registration.price) for step in self.plan.steps)
+
+    def _update_optional_columns(self, *, is_narrow: bool, shows_both_panes: bool, shows_choices: bool) -> None:
+        """Show the reason, price and answer columns that fit beside the visible panes."""
+        has_money = self._has_amounts()
+        is_tight = is_narrow and shows_both_panes
+        is_roomy = not is_narrow and not shows_both_panes
         shows_price = has_money and (is_roomy or not shows_choices)
         # The status of a ticket is nearly always the same, and is shown beside the list.
         has_answers = any(planned.line.status and not planned.line.ticket for planned in self.plan.steps)
-        shows_answer = has_answers and not (is_narrow and shows_text and shows_choices)
+        shows_answer = has_answers and not is_tight
         has_room_for_reason = not is_narrow or not (shows_choices or has_money)
         self.table.set_optional_columns(
             shows_reason=has_room_for_reason and not (shows_answer and (shows_price or not is_roomy)),
             shows_price=shows_price and not (shows_answer and is_narrow),
             shows_answer=shows_answer,
-            is_tight=is_narrow and shows_text and shows_choices,
+            is_tight=is_tight,
         )
 
     def resizeEvent(self, event: QResizeEvent) -> None:
