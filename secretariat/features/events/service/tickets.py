@@ -83,7 +83,7 @@ class TicketsService(ParticipantImportActions):
             if (name_key(command.name), command.organisation_name) != (row.folded_name, row.organisation_name):
                 email = _relink_registration(unit, row, command)
             elif command.name != row.name and row.person_id and command.renaming is RenameReason.MISSPELT:
-                _rename_person(unit, row, command.name)
+                _rename_person(unit, row.person_id, command.name)
             row.name = capitalize_name(command.name)
             row.folded_name = name_key(command.name)
             row.email = email
@@ -118,7 +118,8 @@ class TicketsService(ParticipantImportActions):
             if not command.is_another:
                 _check_not_refunded_yet(row, command, code)
             unit.label(N_("Refund of {amount} to {name} recorded"), amount=format_money(amount, code), name=row.name)
-            debt = unit.get(TicketReceivable, row.receivable_id or 0)
+            assert row.receivable_id is not None  # something was paid
+            debt = unit.get(TicketReceivable, row.receivable_id)
             account_id = load_account_id_for(unit.session, command.method)
             if command.method is PaymentMethod.CARD and any(payment.is_online for payment in row.payments):
                 account_id = get_online_account_id(unit, "")
@@ -158,7 +159,8 @@ class TicketsService(ParticipantImportActions):
                 raise NoOverpaymentError(N_("There is nothing to refund to {name}."), name=row.name)
             amount_text = format_money(-row.left, load_zone_and_currency(unit.session)[1])
             unit.label(N_("{amount} of {name} kept by the association"), amount=amount_text, name=row.name)
-            debt = unit.get(TicketReceivable, row.receivable_id or 0)
+            assert row.receivable_id is not None  # something was paid
+            debt = unit.get(TicketReceivable, row.receivable_id)
             TicketLedger(unit).adjust(debt, -row.left, _("Kept by the association"))
 
     def set_ticket_types(self, command: SetTicketTypes) -> None:
@@ -255,7 +257,7 @@ def _relink_registration(unit: WriteUnit, row: Registration, command: EditRegist
     else:
         organisation_name = command.organisation_name
         if is_renamed:
-            _rename_person(unit, row, command.name)
+            _rename_person(unit, person_id, command.name)
     after = Registration(id=row.id, person_id=person_id, name=command.name, organisation_name=organisation_name)
     event = unit.get(Event, row.event_id)
     if find_duplicate_registration(unit, event, after) is not None:
@@ -269,8 +271,8 @@ def _relink_registration(unit: WriteUnit, row: Registration, command: EditRegist
     return email
 
 
-def _rename_person(unit: WriteUnit, row: Registration, name: str) -> None:
-    person = unit.get(Party, row.person_id or 0)
+def _rename_person(unit: WriteUnit, person_id: int, name: str) -> None:
+    person = unit.get(Party, person_id)
     parts = split_full_name(capitalize_name(name))
     before = person.name
     person.first_name = parts.first_name
