@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import mimetypes
 import re
 import unicodedata
 from pathlib import Path
@@ -73,3 +74,8 @@ def ensure_folder(folder: Path) -> Path:
 def build_content_id(name: str) -> str:
     """Build the Content-ID by which an HTML e-mail refers to an attached image (RFC 2392)."""
     return f"{crc32(name.encode()):08x}@picture"
+
+
+def guess_media_type(file_name: str) -> str:
+    """Guess a media type from a file's extension, falling back on that of arbitrary binary data."""
+    return mimetypes.guess_type(file_name)[0] or "application/octet-stream"

@@ -59,6 +59,11 @@ class AssociationDetail:
     def address(self) -> PostalAddress:
         return copy_fields(PostalAddress, self)
 
+    @property
+    def has_address(self) -> bool:
+        """Return whether the postal address is complete enough to print on a document."""
+        return bool(self.city and (self.street or self.locality))
+
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class SignatoryRow:

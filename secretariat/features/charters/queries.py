@@ -9,7 +9,7 @@ from datetime import date, timedelta
 from typing import Any
 from zoneinfo import ZoneInfo
 
-from sqlalchemy import func, select
+from sqlalchemy import select
 from sqlalchemy.orm import Session
 
 from secretariat.core.errors import NotFoundError
@@ -42,10 +42,11 @@ from secretariat.features.charters.rules import (
 from secretariat.features.mail.models import Mailing, Message
 from secretariat.features.mail.queries import PendingMessage
 from secretariat.features.mail.rules.message_states import IN_PROGRESS_STATES, SENT_STATES, UNSENT_STATES
-from secretariat.features.members.models import Consent, Membership, Party
+from secretariat.features.members.models import Membership, Party
 from secretariat.features.members.queries.addressees import find_contact_by_role, load_role_holders
+from secretariat.features.members.queries.consents import load_publication_withdrawals
 from secretariat.features.members.queries.members import select_joined_members
-from secretariat.features.members.rules.members import ENDED, ContactRoleKind, PartyKind, Purpose, State
+from secretariat.features.members.rules.members import ENDED, ContactRoleKind, PartyKind, State
 from secretariat.hookspecs.people import ExternalPerson
 
 _PARTY_COLUMNS = (Party.id, Party.name, Party.sort_key, Party.kind, Party.city, Party.website)
@@ -170,16 +171,6 @@ def _load_signatures(
         if only in (None, key):
             by_signatory[key].append(row)
     return dict(by_signatory)
-
-
-def load_publication_withdrawals(session: Session) -> dict[int, date]:
-    """Map party ids to the date when they withdrew, and did not renew, consent to publication.
-
-    A withdrawal covers everything that the party had signed by then.
-    """
-    query = select(Consent.party_id, func.max(Consent.withdrawn_on)).where(Consent.purpose == Purpose.PUBLICATION.value)
-    rows = session.execute(query.group_by(Consent.party_id).having(func.count() == func.count(Consent.withdrawn_on)))
-    return {party_id: day for party_id, day in rows if day is not None}
 
 
 def _without_key(row: Any, name: str) -> dict[str, Any]:

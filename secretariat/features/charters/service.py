@@ -4,12 +4,12 @@ from __future__ import annotations
 
 from collections.abc import Iterable
 from datetime import date
-from mimetypes import guess_type
 from pathlib import Path
 
 from sqlalchemy import func, select
 
 from secretariat.core.errors import UserError, ValidationError
+from secretariat.core.file_names import guess_media_type
 from secretariat.core.i18n import N_, _
 from secretariat.core.locale_formatting import format_date
 from secretariat.db.attachments import attachment, load_attachment_content, read_attachment_file, store_attachment
@@ -34,6 +34,7 @@ from secretariat.features.charters.rows import (
 )
 from secretariat.features.charters.rules import CharterKind, SignatureStatus, organisation_name_key
 from secretariat.features.mail.models import Mailing
+from secretariat.features.members.queries.consents import load_publication_withdrawals
 from secretariat.features.tasks.mutations import load_writable_party
 from secretariat.hookspecs.members_tab import MemberDateField
 
@@ -290,7 +291,7 @@ class ChartersService(BaseService):
 
     def _attach_file(self, kind: type[CharterSignature | CharterEdition], row_id: int, path: Path) -> None:
         content = read_attachment_file(path)
-        media_type = guess_type(path.name)[0] or "application/octet-stream"
+        media_type = guess_media_type(path.name)
         with self._store.write("") as unit:
             unit.label(N_("“{file}” attached"), file=path.name)
             _load_record(unit, kind, row_id).digest = store_attachment(
@@ -388,7 +389,7 @@ def _check_signature_date(detail: CharterDetail, edition: EditionRow, signed_on:
 def _check_publication_consent(
     unit: WriteUnit, names: dict[int, str], command: SaveSignature | RecordSignatures
 ) -> None:
-    for party_id, day in queries.load_publication_withdrawals(unit.session).items() if command.is_public else ():
+    for party_id, day in load_publication_withdrawals(unit.session).items() if command.is_public else ():
         if party_id in names and command.signed_on <= day:
             message = N_(
                 "{name} withdrew consent to publication on {date}. Record their new consent in their record first."

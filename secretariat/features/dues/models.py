@@ -18,7 +18,7 @@ from secretariat.db.personal_data import (
 )
 from secretariat.features.dues import FEATURE
 from secretariat.features.dues.rules.reductions import ReductionKind
-from secretariat.features.dues.rules.settlement import DuesOrigin, Prorata
+from secretariat.features.dues.rules.settlement import DuesOrigin, Prorata, format_year_label
 from secretariat.features.ledger.models import Receivable
 from secretariat.features.ledger.rules.kinds import ZERO, PaymentMethod, ReceivableKind
 from secretariat.features.mail.models import Message
@@ -98,6 +98,10 @@ class Campaign(Record):
     closed_on: Mapped[date | None] = mapped_column(default=None)
     sent_on: Mapped[date | None] = mapped_column(default=None)
     origin: Mapped[DuesOrigin] = mapped_column(EnumType(DuesOrigin), default=DuesOrigin.CALL)
+
+    @property
+    def year_label(self) -> str:
+        return format_year_label(self.year, self.label)
 
 
 class Due(Receivable):

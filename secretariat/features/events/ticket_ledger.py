@@ -41,6 +41,7 @@ from secretariat.features.ledger.rules.kinds import (
     ReceivableKind,
     TransactionKind,
 )
+from secretariat.features.ledger.rules.numbering import format_serial_number
 
 _SERIES = "BIL"
 
@@ -177,7 +178,7 @@ class TicketLedger:
         series = f"{_SERIES}-{self._today.year}"
         first = self._unit.take_number(series)
         self._unit.reserve_numbers(series, first + count - 1)
-        return [f"{series}-{number:04d}" for number in range(first, first + count)]
+        return [format_serial_number(series, number) for number in range(first, first + count)]
 
     def _insert_receivables(self, rows: Sequence[Any]) -> list[int]:
         values = []

@@ -208,7 +208,7 @@ def load_entitlement(session: Session) -> EntitlementRow | None:
     if association.territory is not Territory.METROPOLE:
         return None
     missing = {} if association.siret or association.rna else {"rna": ""}
-    if not (association.city and (association.street or association.locality)):
+    if not association.has_address:
         missing |= {"street": association.street, "postcode": association.postcode, "city": association.city}
     if (stored := session.scalar(select(TaxEntitlement))) is not None:
         has_signature = find_signature(load_signatories(session), stored.signatory_name) is not None

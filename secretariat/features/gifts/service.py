@@ -59,6 +59,7 @@ from secretariat.features.gifts.templates import TAX_RECEIPT
 from secretariat.features.ledger.models import Transaction
 from secretariat.features.ledger.queries.allocations import is_of_payments
 from secretariat.features.ledger.rules.kinds import ZERO
+from secretariat.features.ledger.rules.numbering import format_serial_number
 from secretariat.features.mail.queries import load_messages_by_document
 from secretariat.features.mail.rows import Addressee, build_addressee, build_guest_recipient, find_already_sent_reason
 from secretariat.features.mail.service.common_letter_data import LetterServiceBase
@@ -258,7 +259,7 @@ def _add_receipt(unit: WriteUnit, issuer: ReceiptIssuer, donor: DonorDetails, gi
     receipt = unit.add(
         TaxReceipt(
             **TaxReceipt.column_values(donor),
-            number=f"{series}-{unit.take_number(series):04d}",
+            number=format_serial_number(series, unit.take_number(series)),
             issued_on=today,
             amount=sum((gift.amount for gift in gifts), ZERO),
             party_id=party_id,

@@ -14,6 +14,7 @@ from sqlalchemy import func, select
 from sqlalchemy.orm import Session
 
 from secretariat.core.errors import UserError, ValidationError
+from secretariat.core.file_names import guess_media_type
 from secretariat.core.i18n import N_, _
 from secretariat.core.locale_formatting import format_money, format_short_date
 from secretariat.core.money import check_amount
@@ -433,7 +434,6 @@ class GrantDossierActions(GrantServiceBase):
         files: Sequence[tuple[str, bytes]],
         expense_id: int | None = None,
     ) -> int:
-        from mimetypes import guess_type
 
         existing = unit.session.scalars(
             select(GrantFile).filter_by(subsidy_id=subsidy_id, step=step, paper=document_kind)
@@ -443,7 +443,7 @@ class GrantDossierActions(GrantServiceBase):
             if new.pop(old.digest, None) is None and document_kind not in MULTI_FILE_KINDS:
                 unit.delete(old)
         for name, content in new.values():
-            media_type = guess_type(name)[0] or "application/octet-stream"
+            media_type = guess_media_type(name)
             unit.add(
                 GrantFile(
                     subsidy_id=subsidy_id,

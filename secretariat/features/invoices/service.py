@@ -104,7 +104,7 @@ def load_invoice_book(session: Session) -> InvoiceBook:
         due_ids=frozenset(due_ids),
         territory=load_territory(session),
         currency=load_currency(session).code,
-        has_seller_address=_has_address(load_association_detail(session)),
+        has_seller_address=load_association_detail(session).has_address,
     )
 
 
@@ -379,14 +379,10 @@ def _end_debt(unit: WriteUnit, receivable: Receivable, reason: str, today: date)
     receivable.reason = reason
 
 
-def _has_address(association: AssociationDetail) -> bool:
-    return bool(association.city and (association.street or association.locality))
-
-
 def _check_seller(association: AssociationDetail, taxation: Taxation) -> None:
     if taxation.territory is not association.territory:
         raise ValidationError({"taxation": UserError(N_("Choose one of the listed values."))})
-    if not _has_address(association):
+    if not association.has_address:
         raise CannotInvoiceError(N_("An invoice must show the association’s address. Enter it in the settings."))
     if taxation.rate and not (association.siret or association.ridet):
         raise CannotInvoiceError(N_("An invoice with tax must show the SIRET or RIDET. Enter it in the settings."))

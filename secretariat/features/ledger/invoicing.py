@@ -18,6 +18,7 @@ from secretariat.features.association.queries import add_switch_hint, load_today
 from secretariat.features.ledger.models import Invoice, InvoiceItem, Receivable
 from secretariat.features.ledger.queries.invoices import load_invoice_rows
 from secretariat.features.ledger.queries.receivable_balances import load_amount_and_paid
+from secretariat.features.ledger.rules.numbering import format_serial_number
 
 INVOICES_COUNTER = "dues.credit_invoices"
 
@@ -111,4 +112,5 @@ def issue_credit_note(unit: WriteUnit, invoice: Invoice, reason: str, today: dat
 
 def take_invoice_number(unit: WriteUnit, series: str, today: date) -> str:
     """Take the year's next number in a series: ``FAC`` for invoices, ``AV`` for credit notes."""
-    return f"{series}-{today.year}-{unit.take_number(f'{series}-{today.year}'):04d}"
+    yearly_series = f"{series}-{today.year}"
+    return format_serial_number(yearly_series, unit.take_number(yearly_series))

@@ -41,6 +41,7 @@ from secretariat.features.ledger.queries.allocations import (
     select_splits,
 )
 from secretariat.features.ledger.rules.kinds import ZERO, AccountKind, PaymentMethod, PaymentReversal
+from secretariat.features.ledger.rules.numbering import format_payment_series, format_serial_number
 
 T = TypeVar("T", bound=Transaction)
 R = TypeVar("R", bound=Receivable)
@@ -67,7 +68,7 @@ def add_receivable(unit: WriteUnit, receivable: R, series: str) -> R:
     Its period and due date default to ``called_on``.
     """
     series = f"{series}-{receivable.called_on.year}"
-    receivable.reference = f"{series}-{unit.take_number(series):04d}"
+    receivable.reference = format_serial_number(series, unit.take_number(series))
     receivable.starts_on = receivable.starts_on or receivable.called_on
     receivable.ends_on = receivable.ends_on or receivable.starts_on
     receivable.due_on = receivable.due_on or receivable.called_on
@@ -83,7 +84,8 @@ def add_transaction(unit: WriteUnit, transaction: T, splits: Iterable[SplitDraft
 
 def take_payment_number(unit: WriteUnit, today: date) -> str:
     """Take the year's next payment number, which blocks other workstations until the action commits."""
-    return f"PAI-{today.year}-{unit.take_number(f'PAI-{today.year}'):04d}"
+    series = format_payment_series(today.year)
+    return format_serial_number(series, unit.take_number(series))
 
 
 def replace_splits(unit: WriteUnit, transaction: Transaction, splits: Iterable[SplitDraft]) -> None:

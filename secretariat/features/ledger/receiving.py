@@ -16,6 +16,7 @@ from secretariat.features.ledger.models import Account, Credit, Payment, Split, 
 from secretariat.features.ledger.mutations import add_account, build_credit_values, replace_splits, take_payment_number
 from secretariat.features.ledger.queries.accounts import load_account_id_for, load_default_account_id
 from secretariat.features.ledger.rules.kinds import AccountKind, PaymentMethod, TransactionKind
+from secretariat.features.ledger.rules.numbering import format_payment_series, format_serial_number
 
 T = TypeVar("T", bound=Transaction)
 
@@ -154,8 +155,8 @@ class _Routing:
 def _number_payments(unit: WriteUnit, rows: Sequence[dict[str, Any]]) -> None:
     if not rows:
         return
-    series = f"PAI-{load_today(unit).year}"
+    series = format_payment_series(load_today(unit).year)
     first = unit.take_number(series)
     unit.reserve_undoable_numbers(series, first, first + len(rows) - 1)
     for number, row in enumerate(rows, first):
-        row["number"] = f"{series}-{number:04d}"
+        row["number"] = format_serial_number(series, number)

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import mimetypes
 from collections.abc import Collection, Iterable, Mapping
 from dataclasses import replace
 from datetime import date
@@ -16,6 +15,7 @@ from sqlalchemy.orm import Session
 
 from secretariat.core.date_parsing import add_months
 from secretariat.core.errors import UserError, ValidationError
+from secretariat.core.file_names import guess_media_type
 from secretariat.core.i18n import N_, _
 from secretariat.core.locale_formatting import format_money, format_short_date
 from secretariat.core.money import check_amount
@@ -597,7 +597,7 @@ def _check_not_overpaid(unit: WriteUnit, command: SaveTransaction) -> None:
 
 def set_receipt(unit: WriteUnit, record: Transaction | Receivable, receipt: ReceiptFile) -> None:
     """Store a file as the receipt of a record; one without content removes the receipt."""
-    media_type = mimetypes.guess_type(receipt.name)[0] or "application/octet-stream"
+    media_type = guess_media_type(receipt.name)
     digest = None
     if receipt.content:
         digest = store_attachment(unit.session, receipt.content, file_name=receipt.name, media_type=media_type)

@@ -8,12 +8,12 @@ from collections.abc import Collection, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from hashlib import sha256
 from itertools import cycle
-from mimetypes import guess_type
 from pathlib import Path
 from typing import TYPE_CHECKING
 
 from secretariat.core.atomic_write import write_atomically
 from secretariat.core.errors import UserError
+from secretariat.core.file_names import guess_media_type
 from secretariat.core.i18n import N_, _
 from secretariat.core.locale_formatting import format_list
 from secretariat.core.lock_preserving_file_reads import read_user_file
@@ -255,9 +255,7 @@ def read_mail_attachment(path: Path) -> MailAttachment:
     except OSError as error:
         raise UserError(N_("“{name}” cannot be read: {reason}"), name=path.name, reason=error.strerror) from error
     check_attachment_size(content, path.name)
-    file = MailAttachment(
-        name=path.name, content=content, media_type=guess_type(path.name)[0] or "application/octet-stream"
-    )
+    file = MailAttachment(name=path.name, content=content, media_type=guess_media_type(path.name))
     if file.is_pdf and not sanitize_pdf(content):
         raise UserError(N_("“{name}” is damaged or is not a PDF. Choose another file."), name=path.name)
     return file

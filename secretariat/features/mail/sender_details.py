@@ -21,7 +21,7 @@ def find_missing_sender_details(
     association: AssociationDetail, signatories: Iterable[SignatoryRow], *, needs_signer: bool = True
 ) -> list[SenderDetail]:
     missing = []
-    if not (association.city and (association.street or association.locality)):
+    if not association.has_address:
         missing.append(SenderDetail.ADDRESS)
     if not association.email:
         missing.append(SenderDetail.EMAIL)

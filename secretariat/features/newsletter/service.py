@@ -5,13 +5,13 @@ from __future__ import annotations
 from collections.abc import Collection, Iterator, Mapping, Sequence
 from contextlib import contextmanager
 from datetime import date, timedelta
-from mimetypes import guess_type
 
 from sqlalchemy import func, select
 from sqlalchemy.orm import Session
 
 from secretariat.core.errors import NotFoundError, StaleRecordError, UserError
 from secretariat.core.field_copying import UNCHANGED
+from secretariat.core.file_names import guess_media_type
 from secretariat.core.i18n import N_, _
 from secretariat.core.locale_formatting import format_list
 from secretariat.core.sandbox import WorkerDiedError
@@ -129,7 +129,7 @@ class NewsletterLettersActions(LetterServiceBase):
 
 
 def _load_attachment(session: Session, block: BlockRow) -> MailAttachment:
-    kind = guess_type(block.file_name)[0] or "application/octet-stream"
+    kind = guess_media_type(block.file_name)
     return MailAttachment(
         name=block.file_name, content=load_attachment_content(session, block.digest or ""), media_type=kind
     )
@@ -269,7 +269,7 @@ class NewsletterService(NewsletterLettersActions):
         with self._edit_issue(command.week) as (unit, issue):
             digest = None
             if command.kind in WITH_FILE:
-                kind = guess_type(command.file_name)[0] or "application/octet-stream"
+                kind = guess_media_type(command.file_name)
                 content = _sanitize_picture(command.content) if command.kind is BlockKind.IMAGE else command.content
                 digest = store_attachment(unit.session, content, file_name=command.file_name, media_type=kind)
             values = IssueBlock.column_values(command) | {"issue_id": issue.id, "digest": digest}

@@ -10,6 +10,7 @@ from typing import TYPE_CHECKING
 from sqlalchemy import select
 
 from secretariat.core.errors import UserError, ValidationError
+from secretariat.core.file_names import guess_media_type
 from secretariat.core.i18n import N_, _
 from secretariat.core.progress import Progress
 from secretariat.core.text_normalization import name_key
@@ -126,11 +127,8 @@ class PartyFileActions(BaseService):
 
 
 def _add_party_file(unit: WriteUnit, party: Party, note_id: int | None, name: str, content: bytes) -> int:
-    from mimetypes import guess_type
 
-    digest = store_attachment(
-        unit.session, content, file_name=name, media_type=guess_type(name)[0] or "application/octet-stream"
-    )
+    digest = store_attachment(unit.session, content, file_name=name, media_type=guess_media_type(name))
     return unit.add(
         PartyFile(party_id=party.id, note_id=note_id, digest=digest, name=name, added_at=unit.now, author=unit.actor)
     ).id

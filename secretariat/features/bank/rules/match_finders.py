@@ -36,6 +36,7 @@ from secretariat.features.bank.rules.matching_types import (
     build_typed_share,
 )
 from secretariat.features.bank.rules.payer_identification import MemberCandidate, PayerIndex
+from secretariat.features.dues.rules.settlement import format_year_label
 from secretariat.features.ledger.rules.kinds import ZERO, CategoryKey
 
 # Usual and maximum number of days between a payment entered by hand and its bank line.
@@ -228,7 +229,7 @@ class DuesMatcher:
             amount,
             due.party_id,
             name=self._members[due.party_id].name,
-            number=due.label or str(due.year),
+            number=format_year_label(due.year, due.label),
             left=max((due.amount or ZERO) - amount, ZERO),
             is_called=True,
             year=due.year,
@@ -243,7 +244,10 @@ class DuesMatcher:
         is_exact = amount == owed
         if owed is None:
             message = N_("{year} dues not requested (no headcount or rate): the amount will be kept as credit")
-            clues = (*candidate.clues, Clue(ClueTopic.AMOUNT, "open", message, {"year": label or str(year)}))
+            clues = (
+                *candidate.clues,
+                Clue(ClueTopic.AMOUNT, "open", message, {"year": format_year_label(year, label)}),
+            )
             return BankMatchProposal(
                 (BankLineShare(MatchKind.PAYMENT, amount, party_id, name=name),),
                 candidate.score - _EXCESS_PENALTY,
@@ -251,7 +255,7 @@ class DuesMatcher:
             )
         share = self._build_enrolment_share(newcomer, amount)
         message = N_("{owed} expected for {year}")
-        values = {"owed": owed, "year": label or str(year)}
+        values = {"owed": owed, "year": format_year_label(year, label)}
         if price is not None:  # the due is corrected once the headcount is known
             message = N_("no headcount known: bracket {bracket} by the amount, {owed} owed for {year}")
             is_exact = False
@@ -413,7 +417,9 @@ def _is_year_compatible(parsed: ParsedBankLine, year: int) -> bool:
 
 
 def _build_exact_amount_clue(due: MatchableDue) -> Clue:
-    return Clue(ClueTopic.AMOUNT, "for", N_("equal to the balance for {year}"), {"year": due.label or str(due.year)})
+    return Clue(
+        ClueTopic.AMOUNT, "for", N_("equal to the balance for {year}"), {"year": format_year_label(due.year, due.label)}
+    )
 
 
 def _build_sum_clue(shares: Sequence[BankLineShare]) -> Clue:

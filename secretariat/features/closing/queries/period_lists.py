@@ -23,6 +23,7 @@ from secretariat.features.closing.rows import (
     PeriodReceiptRow,
 )
 from secretariat.features.dues.models import Campaign, Due
+from secretariat.features.dues.rules.settlement import format_year_label
 from secretariat.features.ledger.bank_models import BankLine, BankMatch, BankStatement
 from secretariat.features.ledger.models import (
     Account,
@@ -84,7 +85,7 @@ def list_period_dues(session: Session, members: MemberNames, span: AccountingPer
                     party_id=party_id,
                     name=members[party_id][1],
                     reference=reference,
-                    year=label or str(year),
+                    year=format_year_label(year, label),
                     due_on=due_on,
                     owed_before=owed_before,
                     called=called,

@@ -23,7 +23,7 @@ from secretariat.features.members.rules.members import State
 
 
 def build_campaign_row(campaign: Campaign) -> CampaignRow:
-    return copy_fields(CampaignRow, campaign, label=campaign.label or str(campaign.year))
+    return copy_fields(CampaignRow, campaign, label=campaign.year_label)
 
 
 def load_campaign_rows(session: Session) -> tuple[CampaignRow, ...]:

@@ -24,7 +24,12 @@ from secretariat.features.dues.rules.expected_payments import (
 )
 from secretariat.features.dues.rules.reminder_schedule import CALL, NOTICE, REMINDER
 from secretariat.features.dues.rules.scale_brackets import format_bracket
-from secretariat.features.dues.rules.settlement import DuesOrigin, DuesStatus, compute_single_due_status
+from secretariat.features.dues.rules.settlement import (
+    DuesOrigin,
+    DuesStatus,
+    compute_single_due_status,
+    format_year_label,
+)
 from secretariat.features.ledger.models import (
     Invoice,
     InvoiceItem,
@@ -221,7 +226,7 @@ def load_due_rows(
                 sort_key=sort_key,
                 reference=reference,
                 year=year,
-                label=label or str(year),
+                label=format_year_label(year, label),
                 category=category,
                 bracket=bracket,
                 headcount=headcount,

@@ -25,6 +25,7 @@ from secretariat.features.dues.rules.settlement import (
     DuesStatus,
     DuesStatusResult,
     compute_dues_status,
+    format_year_label,
 )
 from secretariat.features.members.models import Category, Membership
 from secretariat.features.members.rules.members import ENDED
@@ -147,7 +148,10 @@ def _load_last_called_years(
     )
     if party_ids is not None:
         query = query.where(Due.party_id.in_(party_ids))
-    return {party_id: (label or str(year), bool(early)) for party_id, label, year, early in session.execute(query)}
+    return {
+        party_id: (format_year_label(year, label), bool(early))
+        for party_id, label, year, early in session.execute(query)
+    }
 
 
 def _load_party_exemptions(

@@ -33,7 +33,7 @@ from secretariat.features.dues.rows.dues import OpenDue, PaymentDraft, PaymentPa
 from secretariat.features.dues.rows.enrolment_plans import FullPaymentChoices
 from secretariat.features.dues.rules.expected_payments import compute_expected_amounts
 from secretariat.features.dues.rules.payment_season import PaymentSeason
-from secretariat.features.dues.rules.settlement import Charge, apply_allocations
+from secretariat.features.dues.rules.settlement import Charge, apply_allocations, format_year_label
 from secretariat.features.ledger.models import (
     Account,
     DepositSlip,
@@ -159,7 +159,7 @@ def join_part_names(query: Select[Any]) -> Select[Any]:
 def build_payment_part(amount: Decimal, names: Sequence[Any]) -> PaymentPart:
     kind, reference, description, year_label, year, category, key = names
     if kind is ReceivableKind.DUE:
-        return PaymentPart(amount, year_label or str(year), reference, is_due=True)
+        return PaymentPart(amount, format_year_label(year, year_label), reference, is_due=True)
     if kind is not None:
         return PaymentPart(amount, description or reference, reference)
     if key is CategoryKey.GIFTS:

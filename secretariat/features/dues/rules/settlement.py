@@ -77,7 +77,7 @@ class Charge:
 
     @property
     def year_label(self) -> str:
-        return self.label or str(self.year)
+        return format_year_label(self.year, self.label)
 
     @property
     def balance(self) -> Decimal:
@@ -247,3 +247,8 @@ def _build_late_reason(late: Sequence[Charge]) -> Reason:
     if first.paid > 0:
         return N_("{year} dues partly paid: {balance} left"), {"year": first.year_label, "balance": balance}
     return N_("{year} dues unpaid"), {"year": first.year_label}
+
+
+def format_year_label(year: int, label: str | None) -> str:
+    """Return the name of a dues year: its label if it has one, else its number."""
+    return label or str(year)

@@ -29,7 +29,7 @@ from secretariat.features.dues.rows.dues import CampaignDetail, CampaignDraft, C
 from secretariat.features.dues.rows.enrolment_plans import EnrolmentPlan, SeasonTerms
 from secretariat.features.dues.rules.reminder_schedule import CALL, NOTICE, REMINDER
 from secretariat.features.dues.rules.season_change import is_ending
-from secretariat.features.dues.rules.settlement import MIN_PAYMENT_TERM, DuesOrigin, Prorata
+from secretariat.features.dues.rules.settlement import MIN_PAYMENT_TERM, DuesOrigin, Prorata, format_year_label
 from secretariat.features.dues.service.due_changes import lock_due_creation
 from secretariat.features.dues.service.enrolling import enrol
 from secretariat.features.ledger.rules.kinds import LATEST
@@ -133,7 +133,9 @@ class CampaignActions(BaseService):
         Honorary members and those with a zero amount get no due; :meth:`preview_campaign` lists the members who cannot
         be called. Raises ``YearAlreadyCalledError`` or ``NobodyToCallError``.
         """
-        with self._store.write(N_("Dues {year} requested"), year=command.label or str(command.year)) as unit:
+        with self._store.write(
+            N_("Dues {year} requested"), year=format_year_label(command.year, command.label)
+        ) as unit:
             lock_due_creation(unit)
             campaign = unit.session.scalar(select(Campaign).where(Campaign.year == command.year))
             if campaign is not None and campaign.origin is not DuesOrigin.UNCALLED:
@@ -163,7 +165,7 @@ class CampaignActions(BaseService):
                 message = N_("Dues {year} requested from {count} more members")
             unit.label(
                 message,
-                year=campaign.label or str(campaign.year),
+                year=campaign.year_label,
                 count=len(plan.dues),
             )
             return len(plan.dues)
@@ -172,7 +174,7 @@ class CampaignActions(BaseService):
         """Mark a campaign's calls as sent; it can then only be corrected due by due, not undone."""
         with self._store.write(N_("Dues requests sent")) as unit:
             campaign = unit.load(Campaign, command.id, command.version)
-            unit.label(N_("Dues requests of {year} marked as sent"), year=campaign.label or str(campaign.year))
+            unit.label(N_("Dues requests of {year} marked as sent"), year=campaign.year_label)
             campaign.sent_on = command.sent_on
 
     def close_campaign(self, command: CloseCampaign) -> None:
@@ -180,7 +182,7 @@ class CampaignActions(BaseService):
         with self._store.write(N_("Year closed")) as unit:
             campaign = unit.load(Campaign, command.id, command.version)
             _check_open(campaign)
-            unit.label(N_("Year {year} closed"), year=campaign.label or str(campaign.year))
+            unit.label(N_("Year {year} closed"), year=campaign.year_label)
             campaign.closed_on = self._today(unit)
 
 
@@ -264,5 +266,5 @@ def _check_open(campaign: Campaign) -> None:
     if campaign.closed_on is not None:
         raise YearClosedError(
             N_("The year {year} is closed. Its dues can no longer be requested."),
-            year=campaign.label or str(campaign.year),
+            year=campaign.year_label,
         )

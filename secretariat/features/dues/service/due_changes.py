@@ -29,6 +29,7 @@ from secretariat.features.ledger.queries.accounts import load_category_id
 from secretariat.features.ledger.queries.allocations import load_allocations, load_credits, load_held_amounts
 from secretariat.features.ledger.queries.receivable_balances import load_amount_and_paid
 from secretariat.features.ledger.rules.kinds import ZERO, AdjustmentKind, CategoryKey, ReceivableKind
+from secretariat.features.ledger.rules.numbering import format_serial_number
 
 _CHUNK_SIZE = 5_000
 
@@ -67,7 +68,7 @@ def insert_dues(
             "category_id": due.holder.category_id,
             "called_on": get_called_on(due),
             "due_on": max(due.due_on, open_on),
-            "reference": f"{series}-{number:04d}",
+            "reference": format_serial_number(series, number),
         }
 
     ids: list[int] = []

@@ -54,7 +54,7 @@ from secretariat.features.dues.rows.dues import CampaignRow, DueRow, Payer
 from secretariat.features.dues.rows.enrolment_plans import PlannedDue
 from secretariat.features.dues.rules.headcount_corrections import HeadcountOutcome
 from secretariat.features.dues.rules.reminder_schedule import SEASON_TOPIC
-from secretariat.features.dues.rules.settlement import DuesOrigin, DuesStatus, apply_allocations
+from secretariat.features.dues.rules.settlement import DuesOrigin, DuesStatus, apply_allocations, format_year_label
 from secretariat.features.dues.text.letter_template_types import (
     CERTIFICATE,
     DUES_CALL,
@@ -124,7 +124,7 @@ class DuesLettersService(LetterServiceBase):
             previous = load_previous_messages(session, DUES_CALL.name, Campaign.__tablename__, campaign.id, on)
             return DuesCallLetters(
                 **self._load_letter_fields(unit, DUES_CALL, [debtor.reader for debtor in recipients], with_bank=True),
-                title=_("Request for {year} dues", year=campaign.label or str(year)),
+                title=_("Request for {year} dues", year=format_year_label(year, campaign.label)),
                 about_table=Campaign.__tablename__,
                 about_id=campaign.id,
                 detail_title=_("Owes"),

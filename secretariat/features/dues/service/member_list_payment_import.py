@@ -42,6 +42,7 @@ from secretariat.features.dues.queries.rates import (
 from secretariat.features.dues.queries.scales import load_scale_reductions
 from secretariat.features.dues.queries.season_prices import load_season_terms
 from secretariat.features.dues.rules.rates import PricedActivity, Rate
+from secretariat.features.dues.rules.settlement import format_year_label
 from secretariat.features.dues.service.activities import write_activities
 from secretariat.features.dues.service.collection import waive_due
 from secretariat.features.dues.service.enrolling import check_can_enrol, enrol
@@ -191,7 +192,7 @@ class DuesPaymentImporter:
         self._period = period
         self._years = {
             year: MembershipPeriod(
-                year=year, starts_on=row.starts_on, ends_on=row.ends_on, label=row.label or str(year)
+                year=year, starts_on=row.starts_on, ends_on=row.ends_on, label=format_year_label(year, row.label)
             )
             for year, row in self._campaigns.items()
         }

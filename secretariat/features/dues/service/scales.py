@@ -76,7 +76,7 @@ def _check_unused(unit: WriteUnit, scale: Scale, *conditions: ColumnElement[bool
         raise ScaleInUseError(
             N_("The scale “{name}” was used to request the {year} dues. Duplicate it to change its amounts."),
             name=scale.name,
-            year=campaign.label or str(campaign.year),
+            year=campaign.year_label,
         )
 
 

@@ -5,14 +5,13 @@ from __future__ import annotations
 from collections.abc import Collection
 from dataclasses import replace
 from datetime import date, datetime
-from mimetypes import guess_type
 from typing import TYPE_CHECKING
 
 from sqlalchemy import bindparam, select
 
 from secretariat.core.errors import StaleRecordError, UserError
 from secretariat.core.field_copying import copy_fields
-from secretariat.core.file_names import safe_file_name
+from secretariat.core.file_names import guess_media_type, safe_file_name
 from secretariat.core.i18n import N_, Reason, _
 from secretariat.db.attachments import load_attachment_content
 from secretariat.db.change_journal import load_insertion_times
@@ -137,7 +136,7 @@ class ConvocationActions(MeetingsServiceBase, LetterServiceBase):
                 document.id: MailAttachment(
                     name=safe_file_name(document.file_name or document.title),
                     content=load_attachment_content(unit.session, document.digest),
-                    media_type=guess_type(document.file_name)[0] or "application/octet-stream",
+                    media_type=guess_media_type(document.file_name),
                 )
                 for document in draft.meeting.documents
                 if document.digest

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import mimetypes
 from collections.abc import Callable, Sequence
 from functools import cached_property, partial
 from pathlib import Path
@@ -12,6 +11,7 @@ from PySide6.QtCore import QObject, Signal
 from PySide6.QtWidgets import QMenu, QWidget
 
 from secretariat.core.errors import UserError
+from secretariat.core.file_names import guess_media_type
 from secretariat.core.i18n import _
 from secretariat.core.locale_formatting import format_date, format_time
 from secretariat.core.progress import Progress
@@ -101,7 +101,7 @@ class MeetingAttachmentActions:
             return
 
         def work(progress: Progress) -> Any:
-            media_type = mimetypes.guess_type(path.name)[0] or "application/octet-stream"
+            media_type = guess_media_type(path.name)
             return self._app.meetings.save_document(
                 SaveDocument(
                     meeting_id=detail.id,

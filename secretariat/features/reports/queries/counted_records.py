@@ -25,9 +25,9 @@ from secretariat.features.events.rules.events import (
     local_time_to_utc,
 )
 from secretariat.features.ledger.rules.periods import AccountingPeriod
-from secretariat.features.members.models import Consent, Membership, MembershipState, Party
+from secretariat.features.members.models import Membership, MembershipState, Party
 from secretariat.features.members.queries.members import select_absorbed_ids
-from secretariat.features.members.rules.members import ENDED, Purpose, State
+from secretariat.features.members.rules.members import ENDED, State
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -176,14 +176,6 @@ def load_membership_periods(session: Session) -> tuple[MembershipSpan, ...]:
 def members_on(periods: Iterable[MembershipSpan], day: date) -> dict[int, MembershipSpan]:
     """Return, by party id, the membership periods active and not suspended on a date."""
     return {period.party_id: period for period in periods if period.is_active_on(day)}
-
-
-def load_publication_opt_outs(session: Session) -> set[int]:
-    """Load the ids of parties who refused or withdrew consent to publishing their name."""
-    consents = session.execute(
-        select(Consent.party_id, Consent.withdrawn_on).where(Consent.purpose == Purpose.PUBLICATION.value)
-    ).all()
-    return {party_id for party_id, _on in consents} - {party_id for party_id, on in consents if on is None}
 
 
 def _build_period(row: Any, history: list[tuple[State, date]]) -> MembershipSpan | None:

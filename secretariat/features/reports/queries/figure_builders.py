@@ -17,12 +17,12 @@ from secretariat.core.postcode_lookup import departement_name
 from secretariat.features.association.queries import load_association, load_enabled_features, load_member_kind
 from secretariat.features.ledger.rules.periods import DAY, AccountingPeriod
 from secretariat.features.members.models import Party
+from secretariat.features.members.queries.consents import load_publication_withdrawals
 from secretariat.features.members.queries.membership_history_completeness import load_member_coverage
 from secretariat.features.members.rules.members import PartyKind, is_sole_trader
 from secretariat.features.reports.queries.counted_records import (
     MembershipSpan,
     load_membership_periods,
-    load_publication_opt_outs,
     members_on,
 )
 from secretariat.features.reports.rules import FigureSourceLine, SourceLineKind
@@ -103,7 +103,7 @@ class ReportContext:
     @cached_property
     def unpublished_ids(self) -> set[int]:
         """Return the ids of the parties who object to the publication of their name."""
-        return load_publication_opt_outs(self.session)
+        return set(load_publication_withdrawals(self.session))
 
     def is_person(self, party_id: int) -> bool:
         """Return whether a party is a person or a sole trader."""

@@ -3,13 +3,13 @@
 from __future__ import annotations
 
 import re
-from mimetypes import guess_type
 from pathlib import Path
 from typing import Any
 
 from sqlalchemy import Table, select
 from sqlalchemy.orm import Session
 
+from secretariat.core.file_names import guess_media_type
 from secretariat.core.i18n import _
 from secretariat.core.text_normalization import normalize
 from secretariat.db.attachments import load_attachment_content
@@ -188,7 +188,5 @@ def load_embedded_annexes(session: Session, meeting_id: int) -> tuple[EmbeddedFi
             title = _("Annex {number}: {title}", number=annex.number, title=annex.title)
             suffix = re.sub(r"[^a-z0-9.]", "", Path(annex.file_name).suffix.lower())
             name = re.sub(r"[^a-z0-9]+", "-", normalize(title))[:60].strip("-") + suffix
-            files.append(
-                EmbeddedFile(name, guess_type(name)[0] or "application/octet-stream", title, content, ANNEX_RELATION)
-            )
+            files.append(EmbeddedFile(name, guess_media_type(name), title, content, ANNEX_RELATION))
     return tuple(files)

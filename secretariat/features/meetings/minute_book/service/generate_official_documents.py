@@ -6,12 +6,11 @@ import io
 from collections.abc import Callable, Sequence
 from dataclasses import replace
 from datetime import timedelta
-from mimetypes import guess_type
 from pathlib import Path
 
 from secretariat.core.errors import UserError
 from secretariat.core.field_copying import copy_fields
-from secretariat.core.file_names import ensure_folder, find_unused_path, safe_file_name
+from secretariat.core.file_names import ensure_folder, find_unused_path, guess_media_type, safe_file_name
 from secretariat.core.i18n import N_, _, ngettext
 from secretariat.core.locale_formatting import format_list
 from secretariat.core.progress import Progress
@@ -315,7 +314,7 @@ class MinutesOutputActions(MeetingsServiceBase, LetterServiceBase):
                 MailAttachment(
                     name=safe_file_name(label + suffix),
                     content=content,
-                    media_type=guess_type(f"a{suffix}")[0] or "application/octet-stream",
+                    media_type=guess_media_type(f"a{suffix}"),
                 ),
             )
             for label, suffix, content in files

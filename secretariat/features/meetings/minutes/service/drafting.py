@@ -2,11 +2,11 @@
 
 from __future__ import annotations
 
-import mimetypes
 import re
 from datetime import date
 
 from secretariat.core.errors import UserError, ValidationError
+from secretariat.core.file_names import guess_media_type
 from secretariat.core.i18n import N_
 from secretariat.core.text_normalization import collapse_spaces
 from secretariat.db.attachments import store_attachment
@@ -100,7 +100,7 @@ class MinutesTextActions(MeetingsServiceBase):
         """Attach a file to the minutes as their last annex and return its id."""
         with self._store.write(N_("Annex “{title}” added"), title=collapse_spaces(command.title)) as unit:
             meeting = lock_unsigned_meeting(unit, command.meeting_id)
-            media_type = mimetypes.guess_type(command.file_name)[0] or "application/octet-stream"
+            media_type = guess_media_type(command.file_name)
             digest = store_attachment(unit.session, command.content, file_name=command.file_name, media_type=media_type)
             if duplicates := [
                 existing for existing in load_annexes(unit.session, meeting.id) if existing.digest == digest

@@ -473,7 +473,7 @@ class LiveMeetingActions(LiveVoteActions):
         """Return whether the quorum is missing and none of the planned votes was held."""
         live = self._page.live
         points = self._page.points
-        votes = [point for point in points if point.resolution is not None or point.election is not None]
+        votes = [point for point in points if point.has_vote]
         is_voted = any(
             (point.resolution is not None and point.resolution.figures is not None)
             or (point.election is not None and point.election.round_rows)
@@ -520,7 +520,7 @@ class LiveMeetingActions(LiveVoteActions):
         if self._has_quorum_failed():
             self._confirm_quorum_failure()
             return
-        votes = [point for point in page.points if point.resolution is not None or point.election is not None]
+        votes = [point for point in page.points if point.has_vote]
         running_elections = [point.election for point in votes if point.election is not None and point.is_running]
         unvoted = [point.title for point in votes if not point.is_done and point.election not in running_elections]
         unfinished = [election.title for election in running_elections if election.needs_next]

@@ -243,7 +243,7 @@ class AgendaColumn(Panel):
             self._holder.add(point_row)
             rows.append((point.key, point_row))
         self._holder.add(None)
-        voted = [point for point in points if point.resolution is not None or point.election is not None]
+        voted = [point for point in points if point.has_vote]
         done = sum(point.is_done for point in voted)
         self.count.setText(_("{done} of {count}", done=done, count=len(voted)) if voted else "")
         for key, point_row in rows:

@@ -158,6 +158,10 @@ class AgendaPoint:
             return self.resolution.state is ResolutionState.OPEN
         return self.election is not None and bool(self.election.round_rows) and not self.election.is_closed
 
+    @property
+    def has_vote(self) -> bool:
+        return self.resolution is not None or self.election is not None
+
 
 def build_agenda_points(
     agenda: Sequence[AgendaRow],
@@ -231,7 +235,7 @@ def load_live_meeting_data(app: Application, meeting_id: int, point_key: str) ->
     # Also for "end": a vote may have been reopened or added.
     if all(point.key != point_key for point in points):
         running = [point for point in points if point.is_running]
-        votes = [point for point in points if point.resolution is not None or point.election is not None]
+        votes = [point for point in points if point.has_vote]
         waiting = [point for point in votes if not point.is_done]
         first = next(iter(running or waiting or (() if votes or point_key == "end" else points)), None)
         if first is not None:

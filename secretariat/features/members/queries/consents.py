@@ -1,0 +1,19 @@
+"""Load the state of parties' consents."""
+
+from datetime import date
+
+from sqlalchemy import func, select
+from sqlalchemy.orm import Session
+
+from secretariat.features.members.models import Consent
+from secretariat.features.members.rules.members import Purpose
+
+
+def load_publication_withdrawals(session: Session) -> dict[int, date]:
+    """Map party ids to the date when they refused or withdrew, and did not renew, consent to publication.
+
+    A withdrawal covers everything that the party had signed by then.
+    """
+    query = select(Consent.party_id, func.max(Consent.withdrawn_on)).where(Consent.purpose == Purpose.PUBLICATION.value)
+    rows = session.execute(query.group_by(Consent.party_id).having(func.count() == func.count(Consent.withdrawn_on)))
+    return {party_id: day for party_id, day in rows if day is not None}
