@@ -42,7 +42,8 @@ def main(argv: Sequence[str] | None = None) -> int:
 
     if argv is None:
         hide_command_line_passwords()
-    arguments = [extract_passwords(argument) for argument in (sys.argv[1:] if argv is None else argv)]
+    raw_arguments = sys.argv[1:] if argv is None else argv
+    arguments = [extract_passwords(argument) for argument in raw_arguments]
     if arguments[:1] == ["--self-test"]:
         from secretariat.startup import selftest
 

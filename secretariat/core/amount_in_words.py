@@ -22,14 +22,20 @@ def spell_amount(amount: Decimal, currency: Currency) -> str:
     whole, cents = divmod(int(amount * 100), 100)
     is_euro = currency.code == "EUR"
     if get_language() == "fr":
-        unit = ("euro{s}" if is_euro else "franc{s} CFP").format(s="s" * (whole > 1))
+        unit = _inflect("euro", whole) if is_euro else f"{_inflect('franc', whole)} CFP"
         of = ""
         if whole and not whole % _MILLION:
             of = "d’" if is_euro else "de "
         text = f"{_spell_french(whole)} {of}{unit}"
-        return f"{text} et {_spell_french(cents)} centime{'s' * (cents > 1)}" if cents else text
-    text = f"{_spell_english(whole)} {'euro' if is_euro else 'CFP franc'}{'s' * (whole != 1)}"
-    return f"{text} and {_spell_english(cents)} cent{'s' * (cents > 1)}" if cents else text
+        return f"{text} et {_spell_french(cents)} {_inflect('centime', cents)}" if cents else text
+    text = f"{_spell_english(whole)} {'euro' if is_euro else 'CFP franc'}"
+    if whole != 1:
+        text += "s"
+    return f"{text} and {_spell_english(cents)} {_inflect('cent', cents)}" if cents else text
+
+
+def _inflect(noun: str, count: int) -> str:
+    return f"{noun}s" if count > 1 else noun
 
 
 def _spell_french(number: int, *, is_final: bool = True) -> str:
@@ -40,11 +46,14 @@ def _spell_french(number: int, *, is_final: bool = True) -> str:
             is_noun = size >= _MILLION
             head = f"{_spell_french(count, is_final=is_noun)} " if count > 1 or is_noun else ""
             is_plural = count > 1 and (is_noun or (size == 100 and is_final and not rest))
-            return head + word + "s" * is_plural + (f" {_spell_french(rest, is_final=is_final)}" if rest else "")
+            text = f"{head}{word}s" if is_plural else head + word
+            return f"{text} {_spell_french(rest, is_final=is_final)}" if rest else text
     if number <= 16:
         return _FRENCH.split()[number]
-    if number >= 80:
-        return f"quatre-vingt-{_spell_french(number - 80)}" if number > 80 else "quatre-vingt" + "s" * is_final
+    if number == 80:
+        return "quatre-vingts" if is_final else "quatre-vingt"
+    if number > 80:
+        return f"quatre-vingt-{_spell_french(number - 80)}"
     tens = min(number // 10, 6)
     word = _FRENCH_TENS.split()[tens - 1]
     rest = number - tens * 10

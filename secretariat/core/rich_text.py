@@ -225,7 +225,9 @@ def _format_runs(runs: Runs, *, is_one_line: bool = False) -> str:
         inner = ""
         had_stars = False
         for run in group:
-            stars = "*" * (2 * run.is_bold + run.is_italic)
+            stars = "**" if run.is_bold else ""
+            if run.is_italic:
+                stars += "*"
             escaped = _escape(run.text)
             if stars and inner and (had_stars or _is_ambiguous(escaped[0], inner[-1])):
                 inner = _append_bracket(inner, separator)

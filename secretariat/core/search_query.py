@@ -336,8 +336,10 @@ def _starts_with_run(words: list[str], run: Collection[str]) -> bool:
 def _load_synonyms(code: str) -> dict[str, list[tuple[Phrase, tuple[Phrase, ...]]]]:
     """Load a language's synonyms as {form of first word: [(phrase without stop words, alternatives)]}."""
     file = resource_path("words", f"{code}.txt")
+    if not file.is_file():
+        return {}
     by_first_word: dict[str, list[tuple[Phrase, tuple[Phrase, ...]]]] = {}
-    for line in file.read_text(encoding="utf-8").splitlines() if file.is_file() else ():
+    for line in file.read_text(encoding="utf-8").splitlines():
         if line.startswith("#"):
             continue
         phrases = [entry_tokens for entry in line.split(",") if (entry_tokens := tuple(tokenize(entry)))]

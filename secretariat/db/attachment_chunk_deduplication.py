@@ -182,7 +182,9 @@ def _load_required_pieces(session: Session, digests: Collection[str]) -> dict[st
 def _load_pieces(session: Session, digests: Collection[str], query: Select[Any]) -> dict[str, bytes]:
     by_digest = {digest: piece for digest in digests if (piece := _piece_cache.get(digest)) is not None}
     missing = [digest for digest in digests if digest not in by_digest]
-    for digest, packed in session.connection().execute(query, {"digests": missing}).all() if missing else ():
+    if not missing:
+        return by_digest
+    for digest, packed in session.connection().execute(query, {"digests": missing}).all():
         kind = packed[:1]
         rest = packed[1:]
         if kind == _DELTA:

@@ -204,7 +204,7 @@ class _PastedHtmlReader(HTMLParser):
             heading=_HEADINGS.get(tag, 1 if attributes.get("class") == "MsoTitle" else outer.heading),
             is_hidden=outer.is_hidden or tag in _HIDDEN or css.get("display") == "none",
             is_marker=outer.is_marker or tag == "marker" or css.get("mso-list") == "ignore",
-            is_right=css.get("text-align", attributes.get("align", "right" * outer.is_right)) == "right",
+            is_right=css.get("text-align", attributes.get("align", "right" if outer.is_right else "")) == "right",
             keeps_spaces=tag == "pre" or (outer.keeps_spaces and tag not in _BLOCKS),
         )
         if tag not in _BLOCKS:

@@ -98,10 +98,11 @@ def read_workbook(
 
 def _choose_worksheet(workbook: Any, names: list[str]) -> str:
     sheets = {}
-    for name in names if len(names) > 1 else ():
-        if _is_filled(workbook, name):
-            sheet = workbook.get_sheet_by_name(name)
-            sheets[name] = _build_rows(islice(sheet.iter_rows(), MAX_PREAMBLE_ROWS + 10)), sheet.height
+    if len(names) > 1:
+        for name in names:
+            if _is_filled(workbook, name):
+                sheet = workbook.get_sheet_by_name(name)
+                sheets[name] = _build_rows(islice(sheet.iter_rows(), MAX_PREAMBLE_ROWS + 10)), sheet.height
     return choose_worksheet(sheets) or next(iter(names), "")
 
 

@@ -77,8 +77,10 @@ def _find_highlights(xml: bytes, styles: bytes) -> dict[int, frozenset[bytes]]:
         font_marks = b"".join(fonts[font : font + 1])
         if highlight := (b"" if [font_marks] == fonts[:1] else font_marks) + b"".join(fills[fill : fill + 1]):
             highlight_by_style[b"%d" % index] = highlight
+    if not highlight_by_style:
+        return {}
     highlights: dict[int, frozenset[bytes]] = {}
-    for line, style in _STYLED.findall(xml) if highlight_by_style else ():
+    for line, style in _STYLED.findall(xml):
         if style in highlight_by_style:
             highlights[int(line)] = highlights.get(int(line), frozenset()) | {highlight_by_style[style]}
     return highlights

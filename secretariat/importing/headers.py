@@ -131,7 +131,9 @@ class HeaderVocabulary:
     def _split_compound(self, word: str) -> tuple[str, ...]:
         """Split glued words such as « categorycode » or « borrowernotes »."""
         known = self._known_words
-        for cut in range(3, len(word) - 2) if _to_singular(word) not in known else ():
+        if _to_singular(word) in known:
+            return (word,)
+        for cut in range(3, len(word) - 2):
             start = word[:cut]
             end = word[cut:]
             if _to_singular(end) in known and (start in known or min(len(start), len(end)) > 4):

@@ -276,9 +276,10 @@ class MemberListRules:
     def _ensure_name(self) -> None:
         """Find the members' names in an unknown column, if no header announces them."""
         texts = [column for column in self._list_free_texts() if are_distinct(column.cells)]
-        for column in texts if not self._find("name") else ():  # « Club », before « Ville (club) »
-            if column.qualifier and sum(column.words < part.words for part in self._find(*ADDRESS_KEYS)) > 2:
-                column.assign("full_name" if are_people(column.cells) else "name", Evidence.VAGUE)
+        if not self._find("name"):
+            for column in texts:  # « Club », before « Ville (club) »
+                if column.qualifier and sum(column.words < part.words for part in self._find(*ADDRESS_KEYS)) > 2:
+                    column.assign("full_name" if are_people(column.cells) else "name", Evidence.VAGUE)
         if self._find(*_NAMES, "contact.1.last_name"):
             return
         people = [column for column in texts if are_people(column.cells, are_expected=True)]

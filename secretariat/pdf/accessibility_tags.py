@@ -308,4 +308,10 @@ def _build_tree(pages: Sequence[PageShape]) -> tuple[list[_StructureElement], li
 
 def flatten_marks(marks: Sequence[StructureMark | StructureMarks | None]) -> list[StructureMark | None]:
     """Return a page's marks with those of its shared drawings inlined."""
-    return [item for mark in marks for item in (mark if isinstance(mark, StructureMarks) else (mark,))]
+    flattened: list[StructureMark | None] = []
+    for mark in marks:
+        if isinstance(mark, StructureMarks):
+            flattened.extend(mark)
+        else:
+            flattened.append(mark)
+    return flattened

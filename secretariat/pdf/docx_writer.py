@@ -49,7 +49,8 @@ def write_docx(target: Target, document: WordDocument) -> None:
     layout = DocxLayout(document.letterhead, document.title, document.mark)
 
     def add_content(content: str | tuple[str | WordColumns, ...]) -> None:
-        for part in (content,) if isinstance(content, str) else content:
+        parts = (content,) if isinstance(content, str) else content
+        for part in parts:
             if isinstance(part, str):
                 layout.add_markdown(part, document.images)
             else:

@@ -86,7 +86,8 @@ def _build_blocks(document: PdfWriter, summary: SectionedSummaryContent) -> list
             shape = PdfTableLayout(part.columns)
             header = add_background(shape.build_header(part.columns), left=MARGIN, wide=TEXT_WIDTH, fill=PANEL)
             blocks.append(Block(tuple(strip for cells in part.rows for strip in shape.build_row(cells)), header=header))
-            blocks += [Block((gap(1.5),))] * bool(part.texts)
+            if part.texts:
+                blocks.append(Block((gap(1.5),)))
         for name, wide, high in map(document.add_image, part.photos):
             picture = PlacedPicture(name, MARGIN, 0.0, _PHOTO_HEIGHT * wide / high, _PHOTO_HEIGHT, part.title)
             blocks.append(Block((gap(2.0), Strip(_PHOTO_HEIGHT, pictures=(picture,)))))

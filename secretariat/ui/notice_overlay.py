@@ -201,7 +201,9 @@ class NoticeOverlay(QObject):
 
 def _iter_visible_children(host: QWidget, depth: int = 4) -> Iterator[QWidget]:
     """Yield the visible descendants of a widget, down to ``depth`` levels."""
-    for child in host.children() if depth else ():
+    if not depth:
+        return
+    for child in host.children():
         if isinstance(child, QWidget) and not child.isHidden() and not child.isWindow():
             yield child
             yield from _iter_visible_children(child, depth - 1)

@@ -207,7 +207,9 @@ def release_mailing(context: CommandContext, arguments: Namespace) -> None:
 
 def _ask_passwords(app: Application) -> None:
     """Prompt for the mail passwords missing from the keyring. Does nothing without a terminal."""
-    for account in app.accounts() if sys.stdin.isatty() else ():
+    if not sys.stdin.isatty():
+        return
+    for account in app.accounts():
         if not account.client_id and not account.has_credentials:
             save_password(account.keyring_key, getpass.getpass(_("Password of {address}: ", address=account.address)))
 

@@ -29,12 +29,10 @@ def iter_mailing_todos(all_mailings: Sequence[MailingRow], now: datetime) -> Ite
     def summarize(*states: MessageState, created_before: datetime = now) -> tuple[int, str, int]:
         matching = [row for row in all_mailings if row.is_paused or row.hold or row.created_at <= created_before]
         matching = [mailing for mailing in matching if mailing.count(states)]
-        titles = [mailing.title for mailing in matching]
-        return (
-            sum(mailing.count(states) for mailing in matching),
-            ", ".join(titles[:1]) + "…" * (len(titles) > 1),
-            len(matching),
-        )
+        title = matching[0].title if matching else ""
+        if len(matching) > 1:
+            title += "…"
+        return sum(mailing.count(states) for mailing in matching), title, len(matching)
 
     count, titles, _mailings = summarize(*QUEUED_STATES)
     if count:

@@ -78,7 +78,8 @@ def load_mailings(session: Session, search: str = "", mailing_id: int | None = N
     shared = shared.group_by(*by_state.selected_columns[:3], func.lower(Message.address))
     for row_mailing_id, channel, state, count in session.execute(shared):
         counts[row_mailing_id][channel is Channel.EMAIL][state] -= count - 1
-    reader = case((~Message.is_parent_copy, func.coalesce(Message.party_id, -Message.id)))
+    guest_key = -Message.id  # counts each guest once, and cannot equal a party id
+    reader = case((~Message.is_parent_copy, func.coalesce(Message.party_id, guest_key)))
     name = func.coalesce(func.min(case((~Message.is_parent_copy, Message.name))), func.min(Message.name))
     readers = select(Message.mailing_id, name, func.count(distinct(reader))).where(counted)
     recipients = {row[0]: row[1:] for row in session.execute(readers.group_by(Message.mailing_id))}
@@ -211,7 +212,7 @@ def _build_row(message: Message, title: str, kind: str, sender: str, address: st
     return copy_fields(
         MessageRow,
         message,
-        party_id=message.party_id or 0,
+        party_id=message.recipient_id,
         title=title,
         trouble=trouble,
         is_about_money=kind in BILLING_MAILING_KINDS,
@@ -266,7 +267,7 @@ def load_current_addresses(
             session, on, roles, party_ids, contact_ids=[contact_id] if contact_id else (), with_non_members=True
         )
         for message in group:
-            reader = recipients.get(message.party_id or 0)
+            reader = recipients.get(message.party_id) if message.party_id is not None else None
             if by_post:
                 addresses[message.id] = _format_envelope(message, reader) if reader is not None else ""
             elif reader is None or reader.contact_id != contact_id:
@@ -372,7 +373,7 @@ def load_message_content(
     prepared = copy_fields(
         OutgoingMessage,
         message,
-        party_id=message.party_id or 0,
+        party_id=message.recipient_id,
         text=bodies.get(TEXT_MEDIA_TYPE, ""),
         page=bodies.get(HTML_MEDIA_TYPE, ""),
         files=files,

@@ -85,6 +85,10 @@ def format_delivery_mention(channel: Channel) -> str:
     return _("Registered letter with acknowledgement of receipt") if channel is Channel.REGISTERED else ""
 
 
+def _is_party_id(recipient_id: int) -> bool:
+    return recipient_id > 0
+
+
 def build_guest_recipient(
     key: int, name: str, email: str, *, person: str = "", is_person: bool = False
 ) -> MemberAddressee:
@@ -201,6 +205,11 @@ class OutgoingMessage:
     also_for: tuple[OutgoingMessage, ...] = ()
 
     @property
+    def has_record(self) -> bool:
+        """Return whether the recipient has a party record."""
+        return _is_party_id(self.party_id)
+
+    @property
     def all_files(self) -> tuple[MailAttachment, ...]:
         """Return the attachments of all members who share this e-mail, without duplicates."""
         if not self.also_for:
@@ -307,6 +316,11 @@ class MessageRow:
     is_about_money: bool = False
 
     @property
+    def has_record(self) -> bool:
+        """Return whether the recipient has a party record."""
+        return _is_party_id(self.party_id)
+
+    @property
     def is_resendable_refusal(self) -> bool:
         """Return whether this is a refused e-mail, except one so large that its attachments were never stored."""
         return self.state is MessageState.REFUSED and self.reply != TOO_LARGE_REPLY
@@ -316,7 +330,7 @@ def find_already_sent_reason(
     previous_messages: Mapping[int | str, MessageRow], reader: MemberAddressee
 ) -> Reason | None:
     """Return the reason to exclude a recipient whose message was already sent or queued, or None."""
-    message = previous_messages.get(reader.party_id if reader.party_id > 0 else reader.email)
+    message = previous_messages.get(reader.party_id if _is_party_id(reader.party_id) else reader.email)
     if message is None:
         return None
     if message.sent_on is None:

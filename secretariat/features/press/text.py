@@ -82,9 +82,9 @@ def format_press_figures(name: str, figures: PressFigures, *, is_caledonian: boo
     else:
         areas = ngettext("in {count} département", "in {count} départements", figures.areas)
     jobs = ngettext("{number} job", "{number} jobs", figures.jobs, number=format_number(figures.jobs))
-    gathered = " ".join(
-        filter(None, (format_list([members, *[jobs] * bool(figures.jobs)]), areas * bool(figures.areas)))
-    )
+    gathered = format_list([members, jobs] if figures.jobs else [members])
+    if figures.areas:
+        gathered += f" {areas}"
     if is_past:
         text = _("On {date}, the association {name} represented {what}.")
     else:

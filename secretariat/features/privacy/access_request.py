@@ -208,7 +208,7 @@ class _DossierBuilder:
     def _get_owned_rows(self, spec: PersonalDataSpec) -> list[Values]:
         """Return the person's rows, including those in the journal for a deleted person."""
         rows = list(self._scan.rows[spec.name].values())
-        if self._person.id < 0 or spec.kind in (Party, MemberPhoto):
+        if not self._person.has_record or spec.kind in (Party, MemberPhoto):
             columns = spec.table.c
             empty = dict.fromkeys(spec.table.c.keys())
             for row in self._scan.deleted_rows[spec.name].values():
@@ -336,7 +336,7 @@ def build_subject_recipient(session: Session, person: DataSubjectRow, on: date) 
     )
     own_email = "" if person.has_left_email else person.email
     email = next(filter(None, session.scalars(request_emails.order_by(DataRequest.id.desc()))), own_email)
-    if person.id < 0:
+    if not person.has_record:
         return build_guest_recipient(person.id, person.name, email, is_person=True)
     party = session.get_one(Party, person.id)
     book = AddressBook(session, on, [person.id])

@@ -240,7 +240,7 @@ def record_request(context: CommandContext, arguments: Namespace) -> None:
     new_request = SaveDataRequest(
         person_id=person.id if person else None,
         name=person.name if person else arguments.person,
-        email=person.email if person and person.id < 0 else "",
+        email=person.email if person and not person.has_record else "",
         kind=DataSubjectRight(arguments.kind),
         received_on=_parse_date_or_today(app, arguments.on),
         identity=arguments.identity,

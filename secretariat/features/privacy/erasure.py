@@ -123,10 +123,11 @@ class RowAnonymizer:
 
     def remove(self, spec: PersonalDataSpec, ids: Collection[int]) -> None:
         """Delete rows, first setting the foreign keys that refer to them to NULL."""
-        for other in PERSONAL_DATA_SPECS if ids else ():
-            for column in (key.parent for key in other.table.foreign_keys if key.column.table is spec.table):
-                for row in load_rows_by_column(self.unit.session, other.table, ids, column.name).values():
-                    self.write(other, row, {column.name: None})
+        if ids:
+            for other in PERSONAL_DATA_SPECS:
+                for column in (key.parent for key in other.table.foreign_keys if key.column.table is spec.table):
+                    for row in load_rows_by_column(self.unit.session, other.table, ids, column.name).values():
+                        self.write(other, row, {column.name: None})
         for chunk in chunk_ids(ids):
             self.unit.session.execute(delete(spec.table).where(spec.table.c.id.in_(chunk)))
             self.unit.mark_table_changed(spec.kind)
@@ -407,7 +408,7 @@ def anonymise(
     pseudonyms = {}
     for person in scan.people:
         erasure = unit.add(
-            Erasure(party_id=person.id if person.id > 0 else None, erased_on=today, erased_by=unit.actor)
+            Erasure(party_id=person.id if person.has_record else None, erased_on=today, erased_by=unit.actor)
         )
         pseudonyms[person.id] = format_pseudonym(erasure.id)
     eraser = RowAnonymizer(unit, scan, pseudonyms)

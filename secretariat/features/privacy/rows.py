@@ -49,6 +49,11 @@ class DataSubjectRow:
     is_officer: bool = False  # former officers keep their name
 
     @property
+    def has_record(self) -> bool:
+        """Return whether the person has a party record."""
+        return is_party_id(self.id)
+
+    @property
     def search_key(self) -> str:
         return search_key(self.name, self.email, self.number, self.organisation)
 
@@ -60,6 +65,11 @@ class DataSubjectRow:
         if self.is_still:
             return _(self.is_still)
         return ""
+
+
+def is_party_id(subject_id: int | None) -> bool:
+    """Return whether a data subject's id is that of a party record."""
+    return subject_id is not None and subject_id > 0
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

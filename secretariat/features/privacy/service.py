@@ -29,6 +29,7 @@ from secretariat.features.privacy.rows import (
     ErasureResult,
     PersonalDataDossier,
     PrivacyReminders,
+    is_party_id,
 )
 from secretariat.features.privacy.rules.data_rights import RetentionCategory, years_after
 from secretariat.hookspecs.people import EXTERNAL_PEOPLE
@@ -191,7 +192,11 @@ class PrivacyService(BaseService):
             else:
                 unit.label(N_("{count} people kept until {date}"), count=len(subjects), date=format_date(until))
             for person in subjects:
-                identity = {"party_id": person.id} if person.id > 0 else {"name": person.name, "email": person.email}
+                identity: dict[str, object]
+                if person.has_record:
+                    identity = {"party_id": person.id}
+                else:
+                    identity = {"name": person.name, "email": person.email}
                 unit.add(RetentionExtension(until=until, reason=collapse_spaces(reason), **identity))
 
     def save_retention_years(self, command: SaveRetentionYears) -> None:
@@ -218,7 +223,7 @@ class PrivacyService(BaseService):
             days = {"received_on": command.received_on, "answered_on": command.answered_on}
             if wrong := {field: future_error for field, day in days.items() if day is not None and day > today}:
                 raise ValidationError(wrong)
-            party_id = command.person_id if (command.person_id or 0) > 0 else None
+            party_id = command.person_id if is_party_id(command.person_id) else None
             return unit.save(DataRequest, command.id, command, party_id=party_id).id
 
     def remove_request(self, request_id: int) -> None:

@@ -234,8 +234,9 @@ class SearchIndex:
         self._write(row_ids, new_rows, removed_ids)
         with self._lock:
             # Merge the segments left by many batches, which would each be searched separately.
-            for group in {entry.group for entry in row_ids} if len(row_ids) - before > _BATCH_SIZE else ():
-                self._connection.execute(f"INSERT INTO {group} ({group}) VALUES ('optimize')")
+            if len(row_ids) - before > _BATCH_SIZE:
+                for group in {entry.group for entry in row_ids}:
+                    self._connection.execute(f"INSERT INTO {group} ({group}) VALUES ('optimize')")
             self._connection.commit()
             self._vocabulary.sort()
             self._names.rebuild()
@@ -356,11 +357,12 @@ class SearchIndex:
         if query.asks_for_past and group is SearchGroup.OCCASIONS:
             parts.insert(0, (_PAST << _DISTANCE_SHIFT, (_NO_DAY << _DISTANCE_SHIFT) - 1))
         tiers = ((part, *tier) for part in parts for tier in expressions.iter_tiers(group))
-        for part, quality, expression in tiers if total else ():
-            for (id_,) in self._connection.execute(best, (expression, *part, limit)):
-                qualities.setdefault(id_, quality)
-            if len(qualities) >= min(limit, total):
-                break
+        if total:
+            for part, quality, expression in tiers:
+                for (id_,) in self._connection.execute(best, (expression, *part, limit)):
+                    qualities.setdefault(id_, quality)
+                if len(qualities) >= min(limit, total):
+                    break
         if (
             group is SearchGroup.PEOPLE
             and total < _SUBSTRING_THRESHOLD

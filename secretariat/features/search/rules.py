@@ -96,8 +96,9 @@ class FtsExpressionBuilder:
         query = self._query
         is_name = group is SearchGroup.PEOPLE
         if group is SearchGroup.PHONES:
-            for digits in (query.phone_digits, f"r{query.phone_digits[::-1]}") if query.phone_digits else ():
-                yield MatchQuality.NAMED, f'dial: "{digits}"*'
+            if query.phone_digits:
+                for digits in (query.phone_digits, f"r{query.phone_digits[::-1]}"):
+                    yield MatchQuality.NAMED, f'dial: "{digits}"*'
             return
         # every paragraph of the minutes would match the date
         if query.day and group is not SearchGroup.MINUTES:

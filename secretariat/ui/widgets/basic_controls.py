@@ -84,8 +84,10 @@ def clear_layout(layout: QLayout) -> None:
 def show_added_widgets(layout: QLayout) -> None:
     """Show the widgets just added to a visible layout. Qt would wait until after one clipped paint."""
     parent = layout.parentWidget()
+    if parent is None:
+        return
     # Not itemAt(): PySide would keep a wrapper of each item, even after Qt has freed it.
-    for widget in parent.children() if parent is not None else ():
+    for widget in parent.children():
         if (
             isinstance(widget, QWidget)
             and not widget.testAttribute(Qt.WidgetAttribute.WA_WState_ExplicitShowHide)

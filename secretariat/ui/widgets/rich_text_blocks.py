@@ -136,7 +136,8 @@ def set_list_item(cursor: QTextCursor, number: int, depth: int = 0, *, continues
     while get_list_depth(above) > depth:
         above = above.previous()
     last = get_list_number(above) if get_list_depth(above) == depth else None
-    if last is not None and (number == (last and last + 1) or (continues and bool(number) == bool(last))):
+    next_number = last + 1 if last else BULLET
+    if last is not None and (number == next_number or (continues and bool(number) == bool(last))):
         joined = QTextBlockFormat()
         joined.setObjectIndex(above.blockFormat().objectIndex())
         cursor.mergeBlockFormat(joined)

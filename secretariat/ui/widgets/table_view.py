@@ -126,8 +126,10 @@ class TablePainter:
 
     def set_hovered(self, line: int) -> None:
         """Set the line under the mouse (-1 for none) and repaint the affected lines."""
+        if line == self.hovered:
+            return
         view = self._view
-        for changed in (self.hovered, line) if line != self.hovered else ():
+        for changed in (self.hovered, line):
             if changed >= 0:
                 top = view.rowViewportPosition(changed)
                 height = view.rowHeight(changed)

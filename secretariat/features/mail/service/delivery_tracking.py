@@ -323,7 +323,7 @@ class DeliveryTrackingActions(OutboxBase):
                     address=addresses[message.id] or message.address,
                     replaces_id=message.id,
                     channel=Channel.PAPER if by_post else message.channel,
-                    party_id=message.party_id or 0,
+                    party_id=message.recipient_id,
                 )
                 if copy.channel is not Channel.EMAIL:  # e-mails are checked when they are sent
                     self._check_not_stale(unit, message, mailing)

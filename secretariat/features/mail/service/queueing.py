@@ -173,7 +173,7 @@ class EnqueueActions(OutboxBase):
             if not address or has_combined_attachments(unit.session, message):
                 address = message.address
             now = self._store.clock.now()
-            if has_contact_left(PendingMessage(unit.session, mailing, [message.party_id or 0], address, now)):
+            if has_contact_left(PendingMessage(unit.session, mailing, [message.recipient_id], address, now)):
                 raise UserError(N_("This contact has left the organisation. Write a new message to another contact."))
             copy = replace(load_message_content(unit.session, message), address=address, replaces_id=None)
             title = _("Copy: {title}", title=mailing.title)

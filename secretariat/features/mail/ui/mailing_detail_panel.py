@@ -103,7 +103,7 @@ class FailedDeliveryRow(QWidget):
         reason_label = label(mailing_text.format_corrected_address(message) or reason, "small", wrap=True)
         self.fix_button = button("", "link", on=self._on_fix_clicked, compact=True)
         self.fix_button.setAccessibleDescription(message.name)
-        set_shown(self.fix_button, message.party_id > 0 and message.state not in mailing_text.OUTGOING_STATES)
+        set_shown(self.fix_button, message.has_record and message.state not in mailing_text.OUTGOING_STATES)
         verbs = {MessageState.UNCERTAIN: _("Received or not?"), MessageState.LATER: _("Stop trying")}
         self.fix_button.setText(verbs.get(message.state, _("Correct")))
         sign = ThemedIcon(mailing_text.get_channel_icon(message), "warn" if is_deferred else "bad")
@@ -116,7 +116,7 @@ class FailedDeliveryRow(QWidget):
             needs=Permission.COMMON,
         )
         self.by_post.setAccessibleDescription(message.name)
-        can_post = message.is_resendable_refusal and message.party_id > 0
+        can_post = message.is_resendable_refusal and message.has_record
         set_shown(self.by_post, can_post and not mailing_text.format_corrected_address(message))
         self.resend_button = button(
             _("Send again"), "link", compact=True, on=lambda: actions.resend([message]), needs=Permission.COMMON

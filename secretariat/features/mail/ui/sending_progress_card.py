@@ -152,21 +152,27 @@ class SendingProgressCard(CardPanel):
         now = self._mail_sender.now()
         delay = mailing.held_until - now if mailing.held_until is not None else timedelta()
         is_held = delay > timedelta() and not (mailing.is_paused or mailing.hold)
-        (self._countdown_timer.start if is_held else self._countdown_timer.stop)()
+        if is_held:
+            self._countdown_timer.start()
+        else:
+            self._countdown_timer.stop()
         self.title.setText(mailing.title)
         is_mine = mailing.seat == self._workstation or mailing.sender in self._mail_sender.senders()
         # E-mails that were taken over may need an account that this computer lacks.
         is_mine = is_mine or (mailing.hold is None and self._mail_sender.halt is SendingHaltReason.ACCOUNT)
-        is_sending = bool(mailing.count(IN_PROGRESS_STATES))
         self._update_status(mailing, round(delay.total_seconds()) if is_held else 0, is_mine)
+        self._update_buttons(mailing, is_mine)
+        self._update_progress(mailing, is_mine)
+        self._update_problem_strip(mailing, is_mine)
+
+    def _update_buttons(self, mailing: MailingRow, is_mine: bool) -> None:
+        is_sending = bool(mailing.count(IN_PROGRESS_STATES))
         self.pause_button.setText(_("Resume") if mailing.is_paused else _("Suspend"))
         set_icon(self.pause_button, "play" if mailing.is_paused else "pause")
         self.pause_button.setVisible(is_mine and is_sending and mailing.hold is None)
         self.cancel_button.setVisible(is_mine and is_sending and (mailing.is_paused or mailing.hold is HoldReason.DATE))
         self.release_button.setVisible(mailing.hold is not None)
         self.sent.setVisible(is_mine and not is_sending)
-        self._update_progress(mailing, is_mine)
-        self._update_problem_strip(mailing, is_mine)
 
     def _is_sender_stopped(self) -> bool:
         return self._mail_sender.halt is not None or self._mail_sender.is_read_only

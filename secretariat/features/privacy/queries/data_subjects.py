@@ -40,7 +40,7 @@ from secretariat.features.members.rules.name_parsing import split_full_name
 from secretariat.features.privacy.models import RetentionExtension
 from secretariat.features.privacy.queries.data_requests import load_retention_years
 from secretariat.features.privacy.queries.rows_mentioning_people import PERSONAL_DATA_SPECS
-from secretariat.features.privacy.rows import STILL_A_CONTACT, DataSubjectRow
+from secretariat.features.privacy.rows import STILL_A_CONTACT, DataSubjectRow, is_party_id
 from secretariat.features.privacy.rules.data_rights import DEBT_YEARS, VOUCHER_YEARS, RetentionCategory, years_after
 from secretariat.hookspecs.people import EXTERNAL_PEOPLE
 
@@ -327,7 +327,9 @@ class _DataSubjectLoader:
     def _collect_activity(self) -> None:
         """Restart retention at the latest activity; a debt or newsletter consent suspends it."""
         for spec in PERSONAL_DATA_SPECS:
-            for party_column in spec.whose if spec.active_on is not None else ():
+            if spec.active_on is None:
+                continue
+            for party_column in spec.whose:
                 query = select(party_column, func.max(spec.active_on)).group_by(party_column)
                 for person, row in self._iter_person_rows(query):
                     self._record_activity(person, self._to_local_date(row[1]), RetentionCategory.CONTACT)
@@ -419,11 +421,11 @@ class _DataSubjectLoader:
 
 def _pick_namesake(namesakes: list[_PersonAccumulator], email: str) -> _PersonAccumulator | None:
     """Return the namesake with this address, else the only one unless their addresses differ."""
-    match = next(
-        (person for person in namesakes if email in person.emails or not (email or person.emails or person.id > 0)),
-        None,
-    )
-    return match or (namesakes[0] if len(namesakes) == 1 and not (email and namesakes[0].emails) else None)
+    for person in namesakes:
+        is_known_by_name_only = not person.emails and not is_party_id(person.id)
+        if email in person.emails or (not email and is_known_by_name_only):
+            return person
+    return namesakes[0] if len(namesakes) == 1 and not (email and namesakes[0].emails) else None
 
 
 def _build_row(person: _PersonAccumulator, years: dict[RetentionCategory, int]) -> DataSubjectRow:
@@ -464,7 +466,7 @@ def load_subjects_by_id(session: Session, person_ids: Collection[int], today: da
     all_subjects = {subject.id: subject for subject in load_data_subjects(session, today)}
     subjects = {}
     for requested_id in person_ids:
-        key = resolve_merged_party_id(session, requested_id) if requested_id > 0 else requested_id
+        key = resolve_merged_party_id(session, requested_id) if is_party_id(requested_id) else requested_id
         if (person := all_subjects.get(key) or load_organisation_subject(session, key)) is None:
             raise NotFoundError(N_("This person is no longer in the file."))
         subjects[requested_id] = person

@@ -300,7 +300,9 @@ class PersonalDataScan:
         for id_, row in load_rows_by_column(self.session, get_data_spec(Party).table, firms).items():
             if self.traces.has_candidate(row["name"]):  # « Vasseneix » may be short for « Vasseneix & Fils »
                 del firms[id_]
-        for spec in map(get_data_spec, (Note, Task, PartyFile)) if firms else ():
+        if not firms:
+            return
+        for spec in map(get_data_spec, (Note, Task, PartyFile)):
             rows = self._load_deleted_rows(spec) | load_rows_by_column(self.session, spec.table, firms, "party_id")
             of_firms = {id_: firms.get(row["party_id"]) for id_, row in rows.items()}
             self.related_people[spec.name] = {id_: keys for id_, keys in of_firms.items() if keys}
@@ -336,7 +338,9 @@ class PersonalDataScan:
             (self.mentions if key is None else self.rows)[spec.name][row_id] = row
             if key is not None:
                 owners[row_id] = key
-        for row_id, row in self._load_deleted_rows(spec).items() if identifying_columns else ():
+        if not identifying_columns:
+            return
+        for row_id, row in self._load_deleted_rows(spec).items():
             if row_id not in owners and (key := self._find_owner(row, identifying_columns)) is not None:
                 owners[row_id] = key
                 self.deleted_rows[spec.name][row_id] = row

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
 from datetime import date
 from typing import TYPE_CHECKING, Any
 
@@ -52,6 +52,38 @@ def format_requester(person: DataSubjectRow) -> str:
     return " — ".join(filter(None, (person.name, person.email or person.organisation)))
 
 
+def _add_request_fields(
+    form: FormWidget, requester_field: NamePicker, today: Callable[[], date], *, is_new: bool
+) -> None:
+    def build_deadline_hint(day: Any) -> tuple[str, str] | None:
+        last = compute_answer_deadline(day, is_extended=not is_new and form.value("is_extended")) if day else None
+        return ("ok", _("Answer by {date}", date=locale_formatting.format_date(last))) if last else None
+
+    if is_new:
+        form.add("name", _("Requester"), requester_field, 6, required=True, check=_describe_requester)
+    form.add("kind", _("Request"), EnumField(DataSubjectRight, get_choice_labels(DataSubjectRight)), 6 if is_new else 7)
+    received = DateEdit(DateTense.PAST, today=today)
+    form.add("received_on", _("Received on"), received, 5, required=True, check=build_deadline_hint)
+    form.add_text(
+        "email",
+        _("Reply e-mail"),
+        span=7 if is_new else 5,
+        check=make_field_validator(check_email),
+        help=_("If different from the one on the record"),
+    )
+    form.add_text(
+        "identity",
+        _("Identity check"),
+        span=12 if is_new else 7,
+        help=_("For example: usual e-mail address, identity card"),
+    )
+    if not is_new:
+        form.add_date("answered_on", _("Answered on"), tense=DateTense.PAST, span=5)
+        form.add_text("answer", _("Answer given"), span=7)
+        form.add_checkbox("is_extended", _("Extension"), text=_("The person was told of a two-month extension"))
+        form.changed.connect(lambda key: key == "is_extended" and form.validate("received_on"))
+
+
 def open_data_request_dialog(
     page: Any,
     people: Sequence[DataSubjectRow],
@@ -65,36 +97,7 @@ def open_data_request_dialog(
     privacy = context.opened.privacy
     choices = (NameChoice(known, known.name, format_requester(known), known.number) for known in people)
     requester_field = NamePicker(choices, Outsiders.AS_TYPED)
-
-    def build_deadline_hint(day: Any) -> tuple[str, str] | None:
-        last = compute_answer_deadline(day, is_extended=row is not None and form.value("is_extended")) if day else None
-        return ("ok", _("Answer by {date}", date=locale_formatting.format_date(last))) if last else None
-
-    if row is None:
-        form.add("name", _("Requester"), requester_field, 6, required=True, check=_describe_requester)
-    form.add(
-        "kind", _("Request"), EnumField(DataSubjectRight, get_choice_labels(DataSubjectRight)), 6 if row is None else 7
-    )
-    received = DateEdit(DateTense.PAST, today=context.today)
-    form.add("received_on", _("Received on"), received, 5, required=True, check=build_deadline_hint)
-    form.add_text(
-        "email",
-        _("Reply e-mail"),
-        span=7 if row is None else 5,
-        check=make_field_validator(check_email),
-        help=_("If different from the one on the record"),
-    )
-    form.add_text(
-        "identity",
-        _("Identity check"),
-        span=12 if row is None else 7,
-        help=_("For example: usual e-mail address, identity card"),
-    )
-    if row is not None:
-        form.add_date("answered_on", _("Answered on"), tense=DateTense.PAST, span=5)
-        form.add_text("answer", _("Answer given"), span=7)
-        form.add_checkbox("is_extended", _("Extension"), text=_("The person was told of a two-month extension"))
-        form.changed.connect(lambda key: key == "is_extended" and form.validate("received_on"))
+    _add_request_fields(form, requester_field, context.today, is_new=row is None)
 
     def build_command(values: dict[str, Any]) -> SaveDataRequest:
         if row is not None:
@@ -103,7 +106,7 @@ def open_data_request_dialog(
         if requester is not None:  # a person without a record is later matched by name and e-mail
             values = values | {
                 "name": requester.name,
-                "email": values["email"] or (requester.email if requester.id < 0 else ""),
+                "email": values["email"] or ("" if requester.has_record else requester.email),
             }
         return SaveDataRequest(person_id=requester.id if requester else None, **values)
 

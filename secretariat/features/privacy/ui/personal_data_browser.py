@@ -89,7 +89,7 @@ class PersonalDataSummary(QWidget):
         if self._consent is not None:
             request_button = button(_("Add a request…"), "link", icon="plus", compact=True, on=self._request)
             fill_layout(self._box, wrap_layout(row(request_button, None)))
-        if person.id > 0:
+        if person.has_record:
             fill_layout(
                 self._box,
                 divider_line(),

@@ -12,7 +12,7 @@ from shiboken6 import isValid
 from secretariat.core.i18n import _, ngettext
 from secretariat.core.progress import Progress
 from secretariat.core.routes import NewMemberRoute, NewTaskRoute
-from secretariat.core.search_query import SearchQuery, parse_search_query
+from secretariat.core.search_query import QueryTerm, SearchQuery, parse_search_query
 from secretariat.core.search_words import tokenize
 from secretariat.core.user_guide import GuidePage, list_passage_names, load_all_pages, load_guide, search_guide
 from secretariat.features.search.rows import format_search_changes
@@ -151,11 +151,10 @@ class PaletteController(QObject):
             return self._build_no_match_results(text)
         counts = {part.group: part.count for part in parts if part.group is not None}
         # The first two sections share the top rows: a word that either one answers was not ignored.
-        matched = [
-            term
-            for part in parts[:2]
-            for term in (matches[0].terms if part.group is SearchGroup.ACTIONS else part.hits[0].query.terms)
-        ]
+        matched: list[QueryTerm] = []
+        for part in parts[:2]:
+            terms = matches[0].terms if part.group is SearchGroup.ACTIONS else part.hits[0].query.terms
+            matched.extend(terms)
         ignored = query.list_words_outside([*matched, *(term for term in query.terms if term.is_vague)])
         if group in sections:
             parts = [build_record_section(self._search.expand_section(sections[group], _MAX_GROUP_RESULTS))]

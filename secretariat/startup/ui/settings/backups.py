@@ -212,10 +212,8 @@ class BackupsSection(SettingsSection):
 
     def choose_version(self) -> None:
         """Offer the kept versions that hold actions which the file lacks."""
-        items = [
-            (self._format_version(report), partial(self.show_version, report), True)
-            for report in (self._state.versions if self._state is not None else ())
-        ]
+        versions = self._state.versions if self._state is not None else ()
+        items = [(self._format_version(report), partial(self.show_version, report), True) for report in versions]
         popup_under_button(build_grouped_menu(self, items), self.versions_button)
 
     def _format_version(self, report: MissingActionsReport) -> str:

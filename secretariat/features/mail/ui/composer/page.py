@@ -641,20 +641,21 @@ class MailComposerPage(BaseComposerPage):
         is_read_only = self.context.opened.store.is_read_only
         has_options = not is_writing and (not is_narrow or self.message.options.isChecked())
         has_message = self.editing.update_visibility(is_narrow=is_narrow)
+        has_list = not is_writing and not self._has_single_recipient()
+        can_edit = not is_writing and not is_read_only
         for part, is_shown in (
-            *((widget, not is_writing and not self._has_single_recipient()) for widget in (self.list, self._edge)),
+            (self.list, has_list),
+            (self._edge, has_list),
             (self.foot, not is_writing and not self.is_template_mode),
             (self.foot.send, not is_read_only),
             (self.list.add, not is_read_only),
-            (self.header.add_recipient, self._has_single_recipient() and not is_writing and not is_read_only),
+            (self.header.add_recipient, self._has_single_recipient() and can_edit),
             (self.options, has_options),
             (self.message, has_message),
             (self.message.options, is_narrow and not is_writing),
             (self.message.position_label, not is_writing),
-            *(
-                (widget, not is_writing and not is_read_only)
-                for widget in (self.message.mail.edit, self.message.change)
-            ),
+            (self.message.mail.edit, can_edit),
+            (self.message.change, can_edit),
         ):
             part.setVisible(is_shown)
         self._position_options(is_narrow)
@@ -663,18 +664,23 @@ class MailComposerPage(BaseComposerPage):
         self.list.set_narrow(is_narrow, is_picked=can_add_recipients(self.route))
         self.foot.key.setVisible(not is_narrow and not is_read_only)
         self.options.set_read_only(is_read_only)
+        self._update_header_texts(is_writing=is_writing)
+
+    def _update_header_texts(self, *, is_writing: bool) -> None:
         self.header.back.setText(_("Mailing") if is_writing and not self.is_template_mode else self._previous_page)
-        if self.correspondence is not None and is_writing:
+        if self.correspondence is None:
+            return
+        if is_writing:
             subtitle = self.correspondence.remark or _("The same for the e-mail and the letter")
             if self.lacks_recipients:
                 subtitle = _("You will choose the recipients next.")
             elif can_add_recipients(self.route):
                 subtitle = self._format_audience()
             self.header.show_texts(_(self.correspondence.template.label), subtitle)
-        elif self.correspondence is not None and self._has_single_recipient():
+        elif self._has_single_recipient():
             name = next(iter(self.recipients.all.values())).addressee.name
             self.header.show_texts(_("Write to {name}", name=name), self.correspondence.title)
-        elif self.correspondence is not None:
+        else:
             self.header.show_texts(self.correspondence.title, self.correspondence.subtitle)
 
     def _toggle_options(self, is_shown: bool) -> None:

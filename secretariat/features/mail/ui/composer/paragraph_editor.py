@@ -375,7 +375,8 @@ class ParagraphEditor(QTextEdit):
         plain = self._build_format(
             str(char_format.property(PASSAGE_PATH) or _ROOT), strong=bool(char_format.property(STRONG))
         )
-        for part in parse_template(text) if is_ours else (TemplateTextNode(text),):
+        parts = parse_template(text) if is_ours else (TemplateTextNode(text),)
+        for part in parts:
             if isinstance(part, TemplateFieldNode):
                 cursor.insertText(OBJECT_CHAR, build_tile_format(plain, part.raw, *describe_tile(part, self._values)))
             elif isinstance(part, TemplateTextNode):
