@@ -242,7 +242,13 @@ def choose_board(
     """Choose among long-standing members the board, alternating women and men, then its candidates and leavers."""
     joined = {row.party_id: row.joined_on for row in app.members.current_memberships() if row.state is State.ACTIVE}
     long_ago = date(today.year - 4, 1, 1)
-    eligible = sorted(people, key=lambda person: max(long_ago, joined.get(person.organisation_id or 0) or date.max))
+
+    def get_seniority_date(person: CommitteePersonChoice) -> date:
+        if person.organisation_id is None:
+            return date.max
+        return max(long_ago, joined.get(person.organisation_id) or date.max)
+
+    eligible = sorted(people, key=get_seniority_date)
     board = _pick_one_per_organisation(eligible, profile.board)
     board.sort(key=lambda person: not is_woman(person))
     alternating = [person for pair in zip(board[::2], board[1::2][::-1], strict=True) for person in pair]

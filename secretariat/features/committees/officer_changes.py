@@ -156,7 +156,8 @@ def unseat_officers(unit: WriteUnit, changes: Mapping[str, Any]) -> None:
     for mandate_id, field, before, after in reversed(changes["updated"]):
         if (changed := session.get(Mandate, mandate_id)) and _to_json(getattr(changed, field)) == after:
             setattr(changed, field, _from_json(field, before))
-            reopened += [changed] if field == "ended_on" else []
+            if field == "ended_on":
+                reopened.append(changed)
     # The former officers may have been entered after the election, and so ended by it from the start.
     entered_since = (Mandate.id > changes["last_id"], Mandate.starts_on == SINCE_ALWAYS, Mandate.ended_on == day)
     for mandate in session.scalars(select(Mandate).where(*entered_since, Mandate.end_reason == "")).all():
@@ -167,8 +168,9 @@ def unseat_officers(unit: WriteUnit, changes: Mapping[str, Any]) -> None:
     added = [session.get(AssociationSignatory, signatory_id) for signatory_id in changes["added_signatories"]]
     for signatory in filter(None, added):
         unit.delete(signatory)
-    for values in changes["removed_signatories"] if all(added) else ():
-        unit.add(AssociationSignatory(**values | {"signature_digest": _find_signature(unit, values)}))
+    if all(added):
+        for values in changes["removed_signatories"]:
+            unit.add(AssociationSignatory(**values | {"signature_digest": _find_signature(unit, values)}))
     if added and session.scalar(select(AssociationSignatory.id).limit(1)) is None:
         for mandate in reopened:
             add_president_as_signatory(unit, mandate)

@@ -177,8 +177,11 @@ class EvotingService(ResolutionVotingActions, RoundActions):
             file = _save_import_record(unit, preview, context, channel)
             for box in preview.boxes_to_record:
                 _save_ballot_box(unit, file, box, context)
-            for box in preview.boxes_to_record if context.is_meeting_closed else ():
-                self._decide_after_meeting(unit, meeting, box.poll, preview.meanings.get(build_tie_key(box.poll), ""))
+            if context.is_meeting_closed:
+                for box in preview.boxes_to_record:
+                    self._decide_after_meeting(
+                        unit, meeting, box.poll, preview.meanings.get(build_tie_key(box.poll), "")
+                    )
             return preview
 
     def _decide_after_meeting(self, unit: WriteUnit, meeting: Meeting, poll: Poll, settled: str) -> None:
@@ -293,6 +296,7 @@ def _remove_earlier_import(unit: WriteUnit, preview: VoteImportPreview, box: Bal
         for row in cast:
             if row.counted_as is channel:
                 unit.delete(row)
-    for stored_box in boxes if poll.seats is not None and poll.is_running else ():
-        remove_box_from_round(unit, election_queries.load_rounds(unit.session, poll.id)[-1], stored_box)
+    if poll.seats is not None and poll.is_running:
+        for stored_box in boxes:
+            remove_box_from_round(unit, election_queries.load_rounds(unit.session, poll.id)[-1], stored_box)
     delete_imported_boxes(unit, boxes)

@@ -14,6 +14,7 @@ from secretariat.features.related_members.rows import (
     FindingsChapter,
     FindingText,
     RelatedVotersReport,
+    ReportedProxyHolder,
     VoterGroupWeight,
 )
 from secretariat.features.related_members.rules import MemberRelationKind, SharedMemberFact
@@ -196,19 +197,7 @@ def _build_proxies_chapter(findings: RelatedVotersReport) -> FindingsChapter:
                 len(holder.givers),
                 name=findings.names[holder.party_id],
             ),
-            facts=(
-                _format_names(findings, holder.givers),
-                *(
-                    (
-                        ngettext(
-                            "{count} of these proxies is over the limit and is not counted.",
-                            "{count} of these proxies are over the limit and are not counted.",
-                            holder.beyond,
-                        ),
-                    )
-                    * bool(holder.beyond)
-                ),
-            ),
+            facts=_list_holder_facts(findings, holder),
             is_over_limit=True,
         )
         for holder in findings.holders
@@ -228,3 +217,15 @@ def _build_proxies_chapter(findings: RelatedVotersReport) -> FindingsChapter:
     return FindingsChapter(
         title=_("Proxies held by one person"), points=points or (FindingText(text=fallback),), rule=rule
     )
+
+
+def _list_holder_facts(findings: RelatedVotersReport, holder: ReportedProxyHolder) -> tuple[str, ...]:
+    givers = _format_names(findings, holder.givers)
+    if not holder.beyond:
+        return (givers,)
+    excess = ngettext(
+        "{count} of these proxies is over the limit and is not counted.",
+        "{count} of these proxies are over the limit and are not counted.",
+        holder.beyond,
+    )
+    return givers, excess

@@ -137,8 +137,9 @@ def add_note(context: CommandContext, arguments: Namespace) -> None:
     tasks = tuple(SaveTask(text=task.text, due_on=task.due_on, assignee=app.store.actor) for task in detected_tasks)
     note_id = app.notes.add_note(AddNote(party_id=party_id, text=arguments.text, kind=arguments.kind, tasks=tasks))
     _echo_result(context, arguments, {"id": note_id, "tasks": detected_tasks})
-    for task in () if arguments.json else detected_tasks:
-        echo(format_task_preview(task, app.today))
+    if not arguments.json:
+        for task in detected_tasks:
+            echo(format_task_preview(task, app.today))
 
 
 def attach_member_files(context: CommandContext, arguments: Namespace) -> None:

@@ -65,7 +65,9 @@ def flag_tasks_of_deceased(unit: WriteUnit, person_id: int) -> None:
 
 def flag_tasks_on_death(unit: WriteUnit) -> None:
     """Flag the open tasks of every member whose membership this unit of work marks as deceased."""
-    for id_, (before, after) in unit.find_changed_rows(Membership, "state").items() if unit.kind == "do" else ():
+    if unit.kind != "do":
+        return
+    for id_, (before, after) in unit.find_changed_rows(Membership, "state").items():
         if before and after["state"] == State.DECEASED:
             flag_tasks_of_deceased(unit, unit.get(Membership, id_).party_id)
 

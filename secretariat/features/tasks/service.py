@@ -80,8 +80,9 @@ class PartyFileActions(BaseService):
             for name, content, email in new:
                 note_id = None if email is None else self._add_email_note(unit, party, email)
                 ids.append(_add_party_file(unit, party, note_id, name, content))
-                for attachment in email.files if email else ():
-                    _add_party_file(unit, party, note_id, *attachment)
+                if email:
+                    for attachment in email.files:
+                        _add_party_file(unit, party, note_id, *attachment)
             if len(new) == 1:
                 unit.label(N_("“{file}” attached to the record of {name}"), file=new[0][0], name=party.name)
             else:

@@ -102,11 +102,9 @@ def record_attendance_hours(app: Application, years: range, pending_count: int =
     """
     for year in years:
         occasions = app.service(VolunteeringService).occasions(year)
-        if keys := {
-            occasion.key
-            for occasion in (occasions[:-pending_count] if pending_count and year == years[-1] else occasions)
-            if occasion.minutes
-        }:
+        if pending_count and year == years[-1]:
+            occasions = occasions[:-pending_count]
+        if keys := {occasion.key for occasion in occasions if occasion.minutes}:
             app.service(VolunteeringService).record_hours(year, keys)
 
 

@@ -105,10 +105,12 @@ def load_hours_year(session: Session, year: int) -> AnnualVolunteerHours:
     for row in entries:
         sums[row.organisation_id or row.person_id] += row.minutes
     names = select(Party.id, Party.name, Party.sort_key).where(Party.id.in_(sums))
-    member_totals = [
-        MemberVolunteerTotal(party_id=row.id, name=row.name, sort_key=row.sort_key, minutes=sums[row.id])
-        for row in (session.execute(names) if sums else ())
-    ]
+    member_totals = []
+    if sums:
+        member_totals = [
+            MemberVolunteerTotal(party_id=row.id, name=row.name, sort_key=row.sort_key, minutes=sums[row.id])
+            for row in session.execute(names)
+        ]
     member_totals.sort(key=lambda member_total: (-member_total.minutes, member_total.sort_key))
     return AnnualVolunteerHours(
         period=load_year_starting_in(session, year),

@@ -163,28 +163,47 @@ def parse_ballot_lines(
             title = build_topic_title(
                 file.headers[indexes_by_role[VoteColumnRole.TOPIC][0]], cells_by_role[VoteColumnRole.TOPIC][0]
             )
-            column_targets |= dict.fromkeys(
-                indexes_by_role[VoteColumnRole.ANSWER], topic := topics.resolve_title(title)
-            )
+            topic = topics.resolve_title(title)
+            column_targets |= dict.fromkeys(indexes_by_role[VoteColumnRole.ANSWER], topic)
             line.topic = topic or title
         _parse_answers(line, column_targets, context, parser)
         _identify_voter(line, cells_by_role, context, people.get(line.id))
-        took_part = [parser.parse_yes_no(cell) for cell in cells_by_role[VoteColumnRole.VOTED]]
-        is_empty = not any(line.ballots.values()) and None not in line.ticks.values()
-        if people.get(line.id) == SET_ASIDE:
-            line.exclude(N_("ignored at your request"))
-        elif (took_part and not any(took_part) and None not in took_part) or (has_choices and is_empty):
-            line.status = BallotStatus.ABSENT
-            if "" in column_targets.values():
-                line.exclude(N_("about another question"))
-        elif (needs_time and not cells_by_role[VoteColumnRole.TIME][0] and not took_part) or any(
-            map(parser.parse_yes_no, cells_by_role[VoteColumnRole.DRAFT])
-        ):
-            line.exclude(N_("incomplete answer"), BallotStatus.ASIDE if has_choices else BallotStatus.ABSENT)
-        elif line.status is BallotStatus.COUNTED and (None in took_part or None in line.ticks.values()):
-            line.status = BallotStatus.UNCLEAR
+        is_untimed = needs_time and not cells_by_role[VoteColumnRole.TIME][0]
+        _set_participation_status(
+            line,
+            cells_by_role,
+            parser,
+            is_set_aside=people.get(line.id) == SET_ASIDE,
+            is_untimed=is_untimed,
+            is_off_topic="" in column_targets.values(),
+            has_choices=has_choices,
+        )
         lines.append(line)
     return lines
+
+
+def _set_participation_status(
+    line: BallotLine,
+    cells_by_role: Mapping[VoteColumnRole, list[str]],
+    parser: VoteAnswerParser,
+    *,
+    is_set_aside: bool,
+    is_untimed: bool,
+    is_off_topic: bool,
+    has_choices: bool,
+) -> None:
+    took_part = [parser.parse_yes_no(cell) for cell in cells_by_role[VoteColumnRole.VOTED]]
+    is_empty = not any(line.ballots.values()) and None not in line.ticks.values()
+    if is_set_aside:
+        line.exclude(N_("ignored at your request"))
+    elif (took_part and not any(took_part) and None not in took_part) or (has_choices and is_empty):
+        line.status = BallotStatus.ABSENT
+        if is_off_topic:
+            line.exclude(N_("about another question"))
+    elif (is_untimed and not took_part) or any(map(parser.parse_yes_no, cells_by_role[VoteColumnRole.DRAFT])):
+        line.exclude(N_("incomplete answer"), BallotStatus.ASIDE if has_choices else BallotStatus.ABSENT)
+    elif line.status is BallotStatus.COUNTED and (None in took_part or None in line.ticks.values()):
+        line.status = BallotStatus.UNCLEAR
 
 
 def _parse_answers(

@@ -224,7 +224,9 @@ def parse_result_totals(
                 shown = _("{question}, answer {rank} ({votes})", question=topic, rank=index, votes=votes)
                 totals.append(AnswerTotal(topic, str(index), votes, shown))
         elif result:
-            answers = ["blank"] * question.has_blank + list(question.answers)
+            answers = list(question.answers)
+            if question.has_blank:
+                answers.insert(0, "blank")
             if len(answers) != len(result):
                 return None
             totals += [AnswerTotal(topic, answer, votes) for answer, votes in zip(answers, result, strict=True)]

@@ -68,9 +68,11 @@ def _parse_timestamp(cell: str, is_american: bool, zone: tzinfo) -> datetime | N
         time_match = _TIME_PATTERN.match(cell, match.end())
         if time_match is None:
             return datetime(year, month, day, tzinfo=zone)
-        hour = (
-            int(time_match[1]) if not time_match[4] else int(time_match[1]) % 12 + 12 * (time_match[4].upper() == "PM")
-        )
+        hour = int(time_match[1])
+        if meridiem := time_match[4]:
+            hour %= 12
+            if meridiem.upper() == "PM":
+                hour += 12
         utc_offset = timedelta(hours=int(time_match[7] or 0), minutes=int(time_match[8] or 0)) * (
             -1 if time_match[6] == "-" else 1
         )
@@ -281,15 +283,20 @@ class VoteAnswerParser:
         return None if meaning is None else meaning == FOR
 
     def _parse_uncached(self, poll: Poll, subject: str, cell: str, label: str) -> tuple[str, ...] | None:
-        if subject and (yes_no := poll.get_yes_no_labels(subject) if subject in poll.subjects else {}):
+        if subject and subject in poll.subjects and (yes_no := poll.get_yes_no_labels(subject)):
             return self._parse_approval(poll, yes_no, cell, label)
         if subject:
             ticked = self.parse_yes_no(cell)
-            return None if ticked is None else (subject,) * ticked
+            if ticked is None:
+                return None
+            return (subject,) if ticked else ()
         options = poll.subjects | poll.neutral_choices
         is_several = poll.seats is not None and match_poll_option(poll, cell) is None
         keys = []
-        for piece in filter(None, map(str.strip, re.split(r"[;,|\n]", cell))) if is_several else (cell,):
+        pieces = [cell]
+        if is_several:
+            pieces = [piece.strip() for piece in re.split(r"[;,|\n]", cell) if piece.strip()]
+        for piece in pieces:
             key = match_poll_option(poll, piece)
             scope = "" if poll.is_for_or_against and not label else poll.key
             about = poll.title if label else ""

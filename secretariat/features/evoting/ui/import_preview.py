@@ -186,7 +186,13 @@ def build_line_prompt(
 
 def format_poll_names(polls: Sequence[Poll]) -> str:
     """Join the names of the first three polls, with an ellipsis if there are more."""
-    return format_list([poll.name for poll in polls[:3]] + ["…"] * (len(polls) > 3))
+    return format_list(_truncate([poll.name for poll in polls], 3))
+
+
+def _truncate(texts: list[str], limit: int) -> list[str]:
+    if len(texts) > limit:
+        return [*texts[:limit], "…"]
+    return texts
 
 
 def format_unresolved_impact(preview: VoteImportPreview) -> str:
@@ -353,7 +359,7 @@ class EvotingQuorumCard(CardPanel):
         self.bar.setVisible(has_quorum)
         names = [import_context.electors[party_id].name for party_id in preview.overridden_proxy_givers]
         count = len(names)
-        names = names[:_MAX_NAMES] + ["…"] * (len(names) > _MAX_NAMES)
+        names = _truncate(names, _MAX_NAMES)
         self.cancelled_proxies_label.setText(
             ngettext(
                 "{count} proxy is cancelled because {names} voted.",
@@ -473,7 +479,7 @@ class VoteImportBanner(ResultStrip):
             self._show_message("warn", warnings)
         elif preview.translated:
             mappings = [f"{word} = {meaning}" for word, meaning in preview.translated.items()]
-            pairs = " · ".join(mappings[:_MAX_MAPPINGS_SHOWN] + ["…"] * (len(mappings) > _MAX_MAPPINGS_SHOWN))
+            pairs = " · ".join(_truncate(mappings, _MAX_MAPPINGS_SHOWN))
             columns = {
                 key: column_meaning for key, column_meaning in preview.meanings.items() if key.startswith("column")
             }

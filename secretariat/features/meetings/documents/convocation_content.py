@@ -66,7 +66,9 @@ def format_candidacy_paragraphs(draft: ConvocationDraft) -> tuple[str, ...]:
     """
     paragraphs = [part.strip() for part in draft.meeting.candidacy_text.split("\n") if part.strip()]
     is_written = bool(paragraphs)
-    for election in () if is_written and len(draft.elections) == 1 else draft.elections:
+    if is_written and len(draft.elections) == 1:
+        return tuple(paragraphs)
+    for election in draft.elections:
         seats = ngettext("{count} seat to fill", "{count} seats to fill", election.seats)
         text = _("{title}: {seats}.", title=election.title, seats=seats)
         if election.candidates and not is_written:

@@ -173,7 +173,7 @@ def load_movement_rows(session: Session, meeting_id: int, electors: tuple[Electo
     """Load the arrivals and departures of a meeting in time order."""
     names = {elector.party_id: elector.name for elector in electors}
     holder_names = {
-        (giver_id, received_at): names.get(holder_id or 0, "")
+        (giver_id, received_at): "" if holder_id is None else names.get(holder_id, "")
         for giver_id, received_at, holder_id in session.execute(_select_proxies_given_in_session(meeting_id))
     }
     return tuple(

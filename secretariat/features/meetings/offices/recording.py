@@ -410,7 +410,7 @@ def _save_offices(
         record.title = collapse_spaces(typed.title)
         record.replaces_offices = typed.replaces_offices
         record.is_newcomer = typed.is_newcomer
-        member = sitting.get(record.person_id or 0)
+        member = None if record.person_id is None else sitting.get(record.person_id)
         won = set(typed.offices) - {MandateFunction.MEMBER}
         is_same = member is not None and won <= set(member.offices) and record.title in ("", member.title)
         record.is_reelected = is_same and not typed.is_newcomer

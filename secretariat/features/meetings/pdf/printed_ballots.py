@@ -82,7 +82,8 @@ def write_ballots_pdf(
 
 def _choose_grid(ballot: PrintedBallot) -> tuple[int, int]:
     """Return the densest (columns, rows) page grid in which all choices of the ballot fit."""
-    for columns, rows in _GRIDS if ballot.is_plain else _GRIDS[1:]:
+    grids = _GRIDS if ballot.is_plain else _GRIDS[1:]
+    for columns, rows in grids:
         needed = -(-len(ballot.choices) // _count_choice_columns(columns)) * _CHOICE_HEIGHT
         if not ballot.is_plain:
             needed = _measure_height(ballot, PAGE_WIDTH / columns - 2 * _PADDING, 1.0)

@@ -71,11 +71,14 @@ def _add_proxies(
     names |= {elector.party_id: elector.name for elector in detail.electors}
 
     def add_proxy(row: MeetingAttendanceRow) -> MeetingAttendanceRow:
-        proxy = proxies.get(row.party_id or 0)
+        proxy = None if row.party_id is None else proxies.get(row.party_id)
         if proxy is None or row.presence in (AttendanceStatus.PRESENT, AttendanceStatus.REMOTE):
             return row
         away = None if row.presence is AttendanceStatus.REPRESENTED else row.presence
-        holder = records[proxy.proxy_id].holder_name or names.get(proxy.holder_id or 0, row.represented_by)
+        known_name = row.represented_by
+        if proxy.holder_id is not None:
+            known_name = names.get(proxy.holder_id, known_name)
+        holder = records[proxy.proxy_id].holder_name or known_name
         return replace(
             row, proxy=proxy, represented_by=holder, presence=AttendanceStatus.REPRESENTED if proxy.counts else away
         )

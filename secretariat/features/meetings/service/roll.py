@@ -190,7 +190,7 @@ class RollActions(MeetingsServiceBase):
                     if line.party_id in party_ids and not line.may_vote:
                         note = find_guardian_note(line.reasons)
                         line.may_vote = True
-                        line.votes = votes.get(line.membership_id or 0, 1)
+                        line.votes = 1 if line.membership_id is None else votes.get(line.membership_id, 1)
                         line.reasons = [] if note is None else [list(note)]
                         line.correction = _("Right to vote confirmed")
                         if line.party_id in attendance:

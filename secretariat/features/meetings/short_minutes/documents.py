@@ -55,7 +55,9 @@ def build_short_minutes_document(
         signers = [
             DocumentSignatory(role=person.title, name=person.name)
             for person in content.people
-            if person.is_present and page.offices.get(person.party_id or 0) in _SIGNING_OFFICES
+            if person.is_present
+            and person.party_id is not None
+            and page.offices.get(person.party_id) in _SIGNING_OFFICES
         ]
     return MinutesContent(
         letterhead=build_letterhead(association, logo),

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import replace
 from datetime import date, timedelta
 from typing import Any
@@ -106,10 +106,9 @@ def load_page(session: Session, meeting: Meeting) -> ShortMinutesPage:
     last, last_minutes = earlier[-1] if earlier else (None, None)
     model = last if is_new and last is not None else meeting
     body = MinutesBody(meeting.kind, meeting.body_id or None)
-    topics = (f"## {rank}. {escape_markdown_inline(item.title)}\n" for rank, item in enumerate(agenda, start=1))
-    people = [] if is_new else _load_attendance(session, meeting)
-    if minutes is None or (all(person.is_guest for person in people) and not versions):
-        people = _propose_people(session, people, seats, last)
+    people = _load_or_propose_people(
+        session, meeting, seats, last, is_started=minutes is not None, is_signed=bool(versions)
+    )
     proxies = {} if is_new else _load_proxies(session, meeting)
     names = {person.party_id: person.name for person in people}
     people = [_add_holder(session, person, proxies.get(person.party_id), names) for person in people]
@@ -124,7 +123,7 @@ def load_page(session: Session, meeting: Meeting) -> ShortMinutesPage:
         place=format_place(model),
         people=tuple(people),
         followed=followed,
-        text="\n".join(topics) if minutes is None else minutes.body,
+        text=_format_agenda_headings(item.title for item in agenda) if minutes is None else minutes.body,
     )
     bodies = load_bodies(session)
     statutes = load_meeting_statutes(session, meeting)
@@ -144,12 +143,34 @@ def load_page(session: Session, meeting: Meeting) -> ShortMinutesPage:
         is_finished=meeting.minutes_state is MinutesState.SEALED,
         versions=versions,
         elections=tuple(elections.values()),
-        lists_only_officers=meeting.kind is MeetingKind.BOARD
-        and {seat.body_kind for seat in seats} == {CommitteeKind.BUREAU}
-        and not earlier,
+        lists_only_officers=_is_board_of_officers(meeting, seats) and not earlier,
         election_id=next(iter(elections), None),
         previous_text=last_minutes.body if last_minutes else "",
     )
+
+
+def _load_or_propose_people(
+    session: Session,
+    meeting: Meeting,
+    seats: list[MandateRow],
+    last: Meeting | None,
+    *,
+    is_started: bool,
+    is_signed: bool,
+) -> list[ListedPerson]:
+    people = [] if meeting.id is None else _load_attendance(session, meeting)
+    has_only_guests = all(person.is_guest for person in people)
+    if not is_started or (has_only_guests and not is_signed):
+        return _propose_people(session, people, seats, last)
+    return people
+
+
+def _format_agenda_headings(titles: Iterable[str]) -> str:
+    return "\n".join(f"## {rank}. {escape_markdown_inline(title)}\n" for rank, title in enumerate(titles, start=1))
+
+
+def _is_board_of_officers(meeting: Meeting, seats: Iterable[MandateRow]) -> bool:
+    return meeting.kind is MeetingKind.BOARD and {seat.body_kind for seat in seats} == {CommitteeKind.BUREAU}
 
 
 def load_short_minutes_document(

@@ -293,16 +293,17 @@ class _ElectionForm:
         for person_id in election.leaving_ids or ():
             values[f"result_of_{person_id}"] = _Result.LEAVES
         for candidate in self._candidates:
-            person_id = candidate.person_id or 0
+            person_id = candidate.person_id
             is_elected = keeps_seat(candidate) or candidate.id in vote.rejected_ids or not election.is_closed
             if person_id in sitting_ids and is_elected:
                 line = f"of_{person_id}"
                 values[f"result_{line}"] = _Result.NEWCOMER if candidate.is_newcomer else _Result.ELECTED
             else:
                 line = next(free_lines)
-                values[f"person_{line}"] = people.get((person_id, candidate.organisation_id)) or by_id.get(
-                    person_id, candidate.name
-                )
+                person = None
+                if person_id is not None:
+                    person = people.get((person_id, candidate.organisation_id)) or by_id.get(person_id)
+                values[f"person_{line}"] = person or candidate.name
                 values[f"result_{line}"] = _Result.ELECTED if is_elected else _Result.NOT_ELECTED
             if candidate.offices and not candidate.title:
                 values[f"office_{line}"] = format_offices_title(
@@ -310,8 +311,9 @@ class _ElectionForm:
                 )
             elif candidate.title or candidate.replaces_offices:
                 values[f"office_{line}"] = candidate.title
-            for round_ in () if self.is_counted else election.round_rows:
-                values[f"votes_{line}_{round_.number - 1}"] = round_.votes.get(candidate.id)
+            if not self.is_counted:
+                for round_ in election.round_rows:
+                    values[f"votes_{line}_{round_.number - 1}"] = round_.votes.get(candidate.id)
         for round_ in election.round_rows:
             values |= {f"{key}_{round_.number - 1}": getattr(round_, key) or None for key in _BALLOT_LABELS}
         stated = StatedResult.from_json(election.stated) or StatedResult()

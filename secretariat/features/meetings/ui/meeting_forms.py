@@ -139,9 +139,10 @@ class MeetingForm(FormWidget):
         typed = {key for key in VENUE_FIELDS if self._is_typed(key, before.get(key))}
         if not typed.isdisjoint(("room", *LOCATION_FACTS)):  # Half of another address would be wrong.
             typed |= {"room", *LOCATION_FACTS}
-        for key in VENUE_FIELDS if before or self._proposed else ():
-            if key not in typed:
-                set_control_value(self.fields[key].control, self._proposed.get(key))
+        if before or self._proposed:
+            for key in VENUE_FIELDS:
+                if key not in typed:
+                    set_control_value(self.fields[key].control, self._proposed.get(key))
         self.update_visibility()
 
     def _is_typed(self, key: str, proposed: Any) -> bool:

@@ -171,26 +171,22 @@ def build_meeting_steps(meeting: MeetingDetail, *, is_club: bool = False) -> tup
 
     Skipped steps are not marked as done. A club reaches attendance and votes through the main button.
     """
-    is_convened = meeting.convened_on is not None and not (meeting.to_send_count or meeting.unconvened)
     is_held = meeting.state in (MeetingState.CLOSED, MeetingState.QUORUM_FAILED) or meeting.held_on < meeting.today
     is_begun = is_held or meeting.state is MeetingState.OPEN
     is_skipped = is_begun and meeting.convened_on is None
     is_ready = is_held or (bool(meeting.agenda) and not meeting.gaps)
     voted = sum(item.ballot is not Ballot.NONE for item in meeting.agenda)
     has_proxies = bool(meeting.presences.get(AttendanceStatus.REPRESENTED))
+    skips_proxies = is_skipped or (is_held and not has_proxies)
     is_written = meeting.minutes_state in LOCKED_MINUTES
     items = ngettext("{count} item", "{count} items", len(meeting.agenda)) if is_ready else _("to complete")
     due_on = _("until {date}", date=format_short_day_month(meeting.proxies_due_on)) if meeting.proxies_due_on else ""
     minutes_label = _(MINUTES_LABELS[meeting.minutes_state]) if is_held else _("afterwards")
+    convocation_status, is_convened = _describe_convocation_step(meeting, is_skipped=is_skipped)
     steps = [
         (MeetingStep.PREPARE, _("Prepare"), items, is_ready),
-        (
-            MeetingStep.CONVENE,
-            _("Convene"),
-            pgettext("convocation", "not recorded") if is_skipped else _format_convocation_status(meeting, is_convened),
-            None if is_skipped else is_convened,
-        ),
-        (MeetingStep.PROXIES, _("Proxies"), due_on, None if is_skipped or (is_held and not has_proxies) else is_begun),
+        (MeetingStep.CONVENE, _("Convene"), convocation_status, is_convened),
+        (MeetingStep.PROXIES, _("Proxies"), due_on, None if skips_proxies else is_begun),
         (
             MeetingStep.ATTEND,
             _("Sign in"),
@@ -205,19 +201,32 @@ def build_meeting_steps(meeting: MeetingDetail, *, is_club: bool = False) -> tup
         ),
         (MeetingStep.MINUTES, pgettext("step", "Minutes"), minutes_label, is_written),
     ]
-    left_out = set() if meeting.shows_proxies else {MeetingStep.PROXIES}
-    if meeting.is_informal or (is_club and not meeting.is_typed_up):
-        left_out |= {MeetingStep.ATTEND, MeetingStep.VOTE}
-    if meeting.is_typed_up:
-        left_out |= {MeetingStep.PREPARE, MeetingStep.CONVENE, MeetingStep.PROXIES}
-    if meeting.kind not in ASSEMBLIES and not voted:
-        left_out.add(MeetingStep.VOTE)
+    left_out = _find_steps_left_out(meeting, is_club=is_club, has_votes=voted > 0)
     visible_steps = [entry for entry in steps if entry[0] not in left_out]
     current = next((step for step, _name, _detail, is_done in visible_steps if is_done is False), None)
     return tuple(
         ProgressStep(key=step, name=name, detail=detail, state=_get_step_state(is_done, step is current))
         for step, name, detail, is_done in visible_steps
     )
+
+
+def _describe_convocation_step(meeting: MeetingDetail, *, is_skipped: bool) -> tuple[str, bool | None]:
+    """Return the step's status text and whether it is done, or None if it was skipped."""
+    if is_skipped:
+        return pgettext("convocation", "not recorded"), None
+    is_convened = meeting.convened_on is not None and not (meeting.to_send_count or meeting.unconvened)
+    return _format_convocation_status(meeting, is_convened), is_convened
+
+
+def _find_steps_left_out(meeting: MeetingDetail, *, is_club: bool, has_votes: bool) -> set[MeetingStep]:
+    left_out = set() if meeting.shows_proxies else {MeetingStep.PROXIES}
+    if meeting.is_informal or (is_club and not meeting.is_typed_up):
+        left_out |= {MeetingStep.ATTEND, MeetingStep.VOTE}
+    if meeting.is_typed_up:
+        left_out |= {MeetingStep.PREPARE, MeetingStep.CONVENE, MeetingStep.PROXIES}
+    if meeting.kind not in ASSEMBLIES and not has_votes:
+        left_out.add(MeetingStep.VOTE)
+    return left_out
 
 
 def is_held_today(meeting: MeetingDetail) -> bool:

@@ -356,7 +356,10 @@ class MeetingList(QFrame):
     def _open_others(self) -> None:
         menu = PlainMenu(self)
         has_commissions = any(meeting.kind is MeetingKind.COMMISSION for meeting in self._rows)
-        for kind in (MeetingKind.BUREAU, MeetingKind.COMMISSION) if has_commissions else (MeetingKind.BUREAU,):
+        kinds = [MeetingKind.BUREAU]
+        if has_commissions:
+            kinds.append(MeetingKind.COMMISSION)
+        for kind in kinds:
             menu.addAction(_(MEETING_KIND_LABELS[kind])).triggered.connect(partial(self._choose_kind, kind.value))
         self.others.open_menu(menu)
 

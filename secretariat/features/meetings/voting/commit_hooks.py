@@ -89,7 +89,9 @@ def _is_digest_referenced(session: Session, digest: str) -> bool:
 
 def check_undo_does_not_reopen_vote(unit: WriteUnit) -> None:
     """Raise ``UserError`` if an undo reopens a vote of a meeting that stays closed."""
-    for meeting_id, opened_at in _iter_opened_votes(unit) if unit.kind == "undo" else ():
+    if unit.kind != "undo":
+        return
+    for meeting_id, opened_at in _iter_opened_votes(unit):
         live_meeting = find_record_by(unit.session, LiveMeeting.meeting_id, meeting_id)
         if live_meeting is not None and live_meeting.closed_at and opened_at and opened_at < live_meeting.closed_at:
             raise UserError(N_("The meeting is closed. Correct this vote in the minutes, or undo the closing first."))
@@ -122,14 +124,15 @@ def _sync_with_agenda_items(unit: WriteUnit) -> Iterator[str]:
     for item_id, (before, after) in unit.find_changed_rows(MeetingAgendaItem, *wording).items():
         if not before:
             continue
-        for election in load_records_by(unit.session, Election.agenda_item_id, item_id) if "title" in before else ():
-            if election.title == before["title"]:
-                election.title = after["title"]
-            elif election.title != after["title"] and not election.is_closed:
-                yield _(
-                    "The title of the election “{title}” has not changed. Remember to edit it too.",
-                    title=election.title,
-                )
+        if "title" in before:
+            for election in load_records_by(unit.session, Election.agenda_item_id, item_id):
+                if election.title == before["title"]:
+                    election.title = after["title"]
+                elif election.title != after["title"] and not election.is_closed:
+                    yield _(
+                        "The title of the election “{title}” has not changed. Remember to edit it too.",
+                        title=election.title,
+                    )
         for resolution in load_records_by(unit.session, Resolution.agenda_item_id, item_id):
             if resolution.title == before.get("title"):
                 resolution.title = after["title"]
@@ -140,17 +143,21 @@ def _sync_with_agenda_items(unit: WriteUnit) -> Iterator[str]:
                     number=resolution.number,
                 )
     for item_id, (before, after) in unit.find_changed_rows(MeetingAgendaItem, MeetingAgendaItem.ballot.key).items():
-        for election in _load_unclosed_elections(unit, item_id) if before and after["ballot"] == Ballot.NONE else ():
-            yield _("The election “{title}” is still planned. Remember to remove it too.", title=election.title)
-        for resolution in _load_pending_resolutions(unit, item_id) if before else ():
+        if not before:
+            continue
+        if after["ballot"] == Ballot.NONE:
+            for election in _load_unclosed_elections(unit, item_id):
+                yield _("The election “{title}” is still planned. Remember to remove it too.", title=election.title)
+        for resolution in _load_pending_resolutions(unit, item_id):
             if after["ballot"] == Ballot.NONE:
                 yield _(
                     "Resolution {number} is still to be voted on. Remember to remove it too.", number=resolution.number
                 )
             elif after["ballot"] != Ballot.SECRET and resolution.method is VoteProcedure.SECRET:
                 resolution.method = VoteProcedure.SHOW_OF_HANDS
-        for title in _make_secret(unit, item_id) if before and after["ballot"] == Ballot.SECRET else ():
-            yield _("The vote “{title}” cannot become secret because open votes were already cast.", title=title)
+        if after["ballot"] == Ballot.SECRET:
+            for title in _make_secret(unit, item_id):
+                yield _("The vote “{title}” cannot become secret because open votes were already cast.", title=title)
     unit.session.flush()
 
 
@@ -196,7 +203,9 @@ def _find_former_texts(unit: WriteUnit) -> dict[Resolution, str]:
     """Return the text that resolutions had before this action changed it, on them or on their agenda item."""
     texts = {}
     for item_id, (before, _after) in unit.find_changed_rows(MeetingAgendaItem, MeetingAgendaItem.details.key).items():
-        for resolution in _load_pending_resolutions(unit, item_id) if "details" in before else ():
+        if "details" not in before:
+            continue
+        for resolution in _load_pending_resolutions(unit, item_id):
             if resolution.has_item_text:
                 texts[resolution] = before["details"]
     for id_, (before, _after) in unit.find_changed_rows(Resolution, "text").items():
@@ -233,11 +242,13 @@ def _build_lapsed_proxy_notices(unit: WriteUnit) -> Iterator[str]:
 
 def _erase_newly_secret_choices(unit: WriteUnit) -> None:
     """Erase the choices left in the journal by removed imports, for each vote that became secret."""
+    if unit.kind != "do":
+        return
     changed: list[tuple[type[Resolution | Election], str, object]] = [
         (Resolution, Resolution.method.key, VoteProcedure.SECRET),
         (Election, Election.is_secret.key, True),
     ]
-    for kind, column, secret in changed if unit.kind == "do" else ():
+    for kind, column, secret in changed:
         for id_, (before, after) in unit.find_changed_rows(kind, column).items():
             if before and after[column] == secret:
                 purge_removed_vote_imports(

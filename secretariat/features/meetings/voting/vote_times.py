@@ -144,9 +144,11 @@ def _check_vote_state_change(session: Session, change: RowChange, values: Mappin
     else:
         election_id = values.get("election_id") or (row["election_id"] if row else None)
         meeting_id = session.scalar(select(Election.meeting_id).where(Election.id == election_id))
+    if meeting_id is None:
+        return
     others = [
         vote
-        for vote in _load_opened_votes(session, int(meeting_id or 0))
+        for vote in _load_opened_votes(session, int(meeting_id))
         if (vote.table, vote.id) != (change.table, change.first_id)
     ]
     if any(vote.is_open or vote.opened_at > opened_at for vote in others):

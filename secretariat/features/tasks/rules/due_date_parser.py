@@ -134,7 +134,8 @@ def _compute_next_monday(_match: re.Match[str], today: date) -> date:
 
 def _parse_part_of_month(match: re.Match[str], today: date) -> date:
     first = parse_date(f"1 {match[2]} {today.year}", DateTense.COMING, today)
-    first = add_months(first, 12 * (first.month < today.month))
+    if first.month < today.month:
+        first = add_months(first, 12)
     last = add_months(first, 1) - timedelta(days=1)
     day = {"fin": last, "mi": first.replace(day=15)}.get(match[1], first)
     return max(today, _shift_to_working_day(day, -1 if match[1] == "fin" else 1))

@@ -115,7 +115,9 @@ class HoursSuggestionStrip(ResultStrip):
                 len(occasions),
             )
             names = [f"{occasion.title} ({format_short_date(occasion.on)})" for occasion in occasions[:_MAX_NAMES]]
-            details = ", ".join(names + ["…"] * (len(occasions) > _MAX_NAMES))
+            if len(occasions) > _MAX_NAMES:
+                names.append("…")
+            details = ", ".join(names)
         self.set_result("info", message if occasions else "", details)
         self.choose_button.setText(_("Choose meetings") if minutes else _("Choose the duration"))
         self.record_all_button.setVisible(minutes > 0)

@@ -107,28 +107,7 @@ def load_meeting_facts(session: Session, meeting: Meeting, *, now: datetime, tod
     attended = list(load_attendance_records(session, meeting.id))
     quorum = _build_quorum_fact(opening_detail, opening)
     votes = VoteFactsLoader(session, meeting, detail, names, timeline, quorum)
-    since = detail.opened_at or now
-    until = detail.closed_at or now
-    instants = {note.id: note.at if detail.opened_at and since <= note.at <= until else None for note in detail.notes}
-
-    def build_notes(item_id: int | None) -> tuple[NoteFact, ...]:
-        return tuple(
-            NoteFact(id=note.id, text=note.text, instant=instants[note.id])
-            for note in detail.notes
-            if note.agenda_item_id == item_id and note.text
-        )
-
-    def find_awaited(row: AgendaRow) -> AwaitedFact | None:
-        has_vote = votes.get_item_resolutions(row.id) or votes.get_item_elections(row.id)
-        is_due = row.ballot is not Ballot.NONE and (meeting.held_on <= today or detail.opened_at is not None)
-        if is_due and not has_vote and is_office_election_title(row.title):
-            return AwaitedFact(item_id=row.id, title=row.title, is_election=True)
-        is_typed_up = detail.opened_at is None and meeting.held_on <= today
-        has_record = votes.get_item_resolutions(row.id) or votes.get_item_elections(row.id)
-        if not is_typed_up or has_record or row.ballot is Ballot.NONE:
-            return None
-        return AwaitedFact(item_id=row.id, title=row.title, is_election=row.subject is AgendaSubject.ELECTION)
-
+    is_opened = detail.opened_at is not None
     items = tuple(
         ItemFact(
             id=row.id,
@@ -139,10 +118,10 @@ def load_meeting_facts(session: Session, meeting: Meeting, *, now: datetime, tod
             announced_on=row.announced_on,
             last_sending_on=detail.meeting.sending.adding_until,
             part=part,
-            notes=build_notes(row.id),
+            notes=_build_notes(detail, row.id, now),
             resolutions=votes.get_item_resolutions(row.id),
             elections=votes.get_item_elections(row.id),
-            awaited=find_awaited(row),
+            awaited=_find_awaited_vote(row, votes, is_opened=is_opened, is_day_reached=meeting.held_on <= today),
         )
         for row, part in zip(
             detail.meeting.agenda,
@@ -206,19 +185,11 @@ def load_meeting_facts(session: Session, meeting: Meeting, *, now: datetime, tod
         is_quorum_unknown=detail.figures.threshold is None and not _is_no_quorum_confirmed(session, meeting),
         has_failed=has_failed,
         is_held=meeting.state is MeetingState.CLOSED,
-        went_ahead=meeting.went_ahead or detail.opened_at is not None or detail.meeting.has_results,
-        notes=build_notes(None),
+        went_ahead=meeting.went_ahead or is_opened or detail.meeting.has_results,
+        notes=_build_notes(detail, None, now),
         items=items,
         off_agenda_item=_build_off_agenda_item(votes),
-        pauses=tuple(
-            PauseFact(
-                id=pause.id,
-                instant=pause.from_at,
-                from_at=timeline.to_local_time(pause.from_at),
-                to_at=timeline.to_local_time(pause.to_at) if pause.to_at else None,
-            )
-            for pause in detail.pauses
-        ),
+        pauses=_build_pauses(detail, timeline),
         last_movements=timeline.pop_movements_until(detail.closed_at, is_vote=False),
         decisions=tuple(
             copy_fields(DecisionFact, row)
@@ -228,6 +199,43 @@ def load_meeting_facts(session: Session, meeting: Meeting, *, now: datetime, tod
         last_secretary=names.add_office(names.format_typed_name(last.secretary)) if has_successor else None,
         annexes=load_annexes(session, meeting.id),
     )
+
+
+def _build_notes(detail: LiveMeetingDetail, item_id: int | None, now: datetime) -> tuple[NoteFact, ...]:
+    """Build the notes of an agenda item. Only those taken during the meeting keep their time."""
+    until = detail.closed_at or now
+    facts = []
+    for note in detail.notes:
+        if note.agenda_item_id == item_id and note.text:
+            is_live = detail.opened_at is not None and detail.opened_at <= note.at <= until
+            facts.append(NoteFact(id=note.id, text=note.text, instant=note.at if is_live else None))
+    return tuple(facts)
+
+
+def _build_pauses(detail: LiveMeetingDetail, timeline: AttendanceTimeline) -> tuple[PauseFact, ...]:
+    return tuple(
+        PauseFact(
+            id=pause.id,
+            instant=pause.from_at,
+            from_at=timeline.to_local_time(pause.from_at),
+            to_at=timeline.to_local_time(pause.to_at) if pause.to_at else None,
+        )
+        for pause in detail.pauses
+    )
+
+
+def _find_awaited_vote(
+    row: AgendaRow, votes: VoteFactsLoader, *, is_opened: bool, is_day_reached: bool
+) -> AwaitedFact | None:
+    """Find the vote that an agenda item announces and whose result is still to be entered."""
+    has_record = votes.get_item_resolutions(row.id) or votes.get_item_elections(row.id)
+    if has_record or row.ballot is Ballot.NONE:
+        return None
+    if (is_day_reached or is_opened) and is_office_election_title(row.title):
+        return AwaitedFact(item_id=row.id, title=row.title, is_election=True)
+    if is_day_reached and not is_opened:
+        return AwaitedFact(item_id=row.id, title=row.title, is_election=row.subject is AgendaSubject.ELECTION)
+    return None
 
 
 def load_annexes(session: Session, meeting_id: int) -> tuple[AnnexFact, ...]:
@@ -499,8 +507,10 @@ def load_checks_for_facts(
     )
 
 
-def _find_member_id(session: Session, person_id: int) -> int:
+def _find_member_id(session: Session, person_id: int | None) -> int:
     """Find the member whose record shows a person: the person, else the person's organisation."""
+    if person_id is None:
+        return 0  # A candidate known only by name has no record.
     own_membership = select(Membership.party_id).where(Membership.party_id == person_id)
     organisations = select(Contact.organisation_id).where(Contact.person_id == person_id)
     organisations = organisations.order_by(Contact.until.is_not(None), Contact.id)
@@ -521,7 +531,7 @@ def _load_ineligible_winners(
     )
     return tuple(
         (
-            candidate.organisation_id or _find_member_id(session, candidate.person_id or 0),
+            candidate.organisation_id or _find_member_id(session, candidate.person_id),
             candidate.name,
             format_reasons(reasons),
         )

@@ -398,7 +398,7 @@ class VoteFactsLoader:
         ]
         closed = (round_.closed_at for round_ in self._all_rounds if round_.election_id == record.id)
         end_dates = select(Mandate.planned_end_on).where(
-            Mandate.id.in_([candidate.mandate_id or 0 for candidate in elected])
+            Mandate.id.in_([candidate.mandate_id for candidate in elected if candidate.mandate_id is not None])
         )
         stated = StatedResult.from_json(record.stated)
         body = self._session.get_one(Committee, record.body_id)

@@ -133,7 +133,7 @@ def compute_minutes_checks(
     results += _iter_rewording_checks(apply_rewordings(body, entries))
     if context is not None and facts.notice_warning:
         results.append(_build_notice_check(facts.notice_warning))
-    for item in () if facts.has_failed else facts.all_items:
+    for item in _get_discussed_items(facts):
         if _has_unannounced_vote(item, facts):
             results.append(_build_unannounced_check(item))
         for resolution in item.resolutions:
@@ -254,7 +254,9 @@ def _iter_attendance_checks(facts: MeetingFacts) -> Iterator[MinutesCheck]:
             reason=(N_("the presence of {name}"), {"name": name}),
             hint=_("This person chairs the meeting or takes its minutes, but is counted as absent."),
         )
-    for vote in facts.resolutions if is_typed_up else ():
+    if not is_typed_up:
+        return
+    for vote in facts.resolutions:
         if vote.tally is None or vote.has_excess_votes:  # The vote has its own check.
             continue
         if vote.tally.total > facts.attendance.vote_count + vote.advance_count:
@@ -528,7 +530,7 @@ def _iter_winner_checks(
 def _iter_free_text_checks(facts: MeetingFacts, text: str) -> Iterator[MinutesCheck]:
     """Yield a failed check for each recorded fact that a free text omits."""
     omissions: list[Reason] = []
-    for item in () if facts.has_failed else facts.all_items:
+    for item in _get_discussed_items(facts):
         for resolution in item.resolutions:
             values = {"number": resolution.number}
             lines = [_normalize_for_search(line) for line in resolution.text.splitlines() if line.strip()]
@@ -541,6 +543,11 @@ def _iter_free_text_checks(facts: MeetingFacts, text: str) -> Iterator[MinutesCh
     if facts.kind in ASSEMBLIES and facts.chair is not None and _normalize_for_search(facts.chair.text) not in text:
         omissions.append((N_("in the text: who chaired"), {}))
     return (MinutesCheck(reason=reason, is_met=False, goal=MinutesFixTarget.TEXT) for reason in omissions)
+
+
+def _get_discussed_items(facts: MeetingFacts) -> Sequence[ItemFact]:
+    """Return the agenda items, or none if the meeting was adjourned for lack of a quorum."""
+    return () if facts.has_failed else facts.all_items
 
 
 def _has_typed_resolution_text(fact: ResolutionFact, facts: MeetingFacts, text: str) -> bool:

@@ -368,19 +368,7 @@ def build_resolution_blocks(fact: ResolutionFact, context: VoteContext | None = 
     # The result names a sole winner, but only counts those who are elected together.
     if fact.election is not None and (len(fact.election.candidates) > 1 or not fact.election.elected):
         blocks.append(format_candidates_sentence(fact.election))
-    remarks = []
-    if fact.is_late and context.is_item_late:
-        remarks.append(_append_explanation(fact.late_reason, "").strip())
-    elif fact.is_late:
-        added = _("This resolution was added to the agenda after the convocations had been sent.")
-        remarks.append(_append_explanation(fact.late_reason, added))
-    elif fact.late_reason:
-        remarks.append(_append_explanation(fact.late_reason, _("This resolution was not on the agenda.")))
-    remarks += format_movement_sentences(fact.movements)
-    if fact.state in _VOTED and fact.quorum is not None and not fact.quorum.is_reached:
-        remarks.append(format_vote_without_quorum(fact.quorum))
-    elif fact.has_new_quorum and fact.quorum is not None:
-        remarks.append(format_quorum_update(fact.quorum, has_new_rule=fact.has_new_quorum_rule))
+    remarks = _list_remarks_before_vote(fact, context)
     is_voted = fact.state in _VOTED
     result = format_resolution_result(fact, context.chair)
     blocks.append(join_sentences(*remarks, *(_describe_non_voters(fact) if is_voted else ())))
@@ -398,6 +386,23 @@ def build_resolution_blocks(fact: ResolutionFact, context: VoteContext | None = 
     else:
         blocks.append(result)
     return [block for block in blocks if block]
+
+
+def _list_remarks_before_vote(fact: ResolutionFact, context: VoteContext) -> list[str]:
+    remarks = []
+    if fact.is_late and context.is_item_late:
+        remarks.append(_append_explanation(fact.late_reason, "").strip())
+    elif fact.is_late:
+        added = _("This resolution was added to the agenda after the convocations had been sent.")
+        remarks.append(_append_explanation(fact.late_reason, added))
+    elif fact.late_reason:
+        remarks.append(_append_explanation(fact.late_reason, _("This resolution was not on the agenda.")))
+    remarks += format_movement_sentences(fact.movements)
+    if fact.state in _VOTED and fact.quorum is not None and not fact.quorum.is_reached:
+        remarks.append(format_vote_without_quorum(fact.quorum))
+    elif fact.has_new_quorum and fact.quorum is not None:
+        remarks.append(format_quorum_update(fact.quorum, has_new_rule=fact.has_new_quorum_rule))
+    return remarks
 
 
 def build_resolution_text_blocks(fact: ResolutionFact) -> list[str]:

@@ -165,10 +165,10 @@ def _suggest_unvoted_items(session: Session, meeting: Meeting) -> list[AgendaSug
     last = next(iter(_load_earlier_meetings(session, meeting)), None)
     if last is None:
         return []
-    states: dict[int, list[ResolutionState]] = {}
+    states: dict[int | None, list[ResolutionState]] = {}
     query = select(Resolution.agenda_item_id, Resolution.state).where(Resolution.meeting_id == last.id)
     for item_id, state in session.execute(query):
-        states.setdefault(item_id or 0, []).append(state)
+        states.setdefault(item_id, []).append(state)
     decided = any(state not in _UNDECIDED for item_states in states.values() for state in item_states)
     elections = dict(
         session.execute(select(Election.agenda_item_id, Election.is_closed).where(Election.meeting_id == last.id)).all()

@@ -153,7 +153,8 @@ def find_statutes_passage(question: StatuteQuestion, sentences: Sequence[Statute
         passages = _filter_secret_ballot_values(passages)
     best = max(passages, key=lambda passage: len(passage.blanks) + len(passage.doubtful), default=None)
     if best is not None:
-        for passage in passages if question.is_scattered else _iter_continuations(question, best, sentences):
+        related = passages if question.is_scattered else _iter_continuations(question, best, sentences)
+        for passage in related:
             adds_values = passage.blanks.keys() - best.blanks.keys() or passage.added.keys() - best.added.keys()
             if adds_values and passage.article == best.article:
                 best = _join_passages(best, passage)
@@ -178,8 +179,10 @@ def _iter_continuations(
     question: StatuteQuestion, passage: StatutesPassage, sentences: Sequence[StatutesSentence]
 ) -> Iterator[StatutesPassage]:
     """Yield the sentences that continue a passage (« Ils sont élus pour… ») on the same subject."""
+    if not question.sequel:
+        return
     is_near = False
-    for sentence in sentences if question.sequel else ():
+    for sentence in sentences:
         text = lower_without_accents(sentence.text)
         is_continuation = bool(
             re.search(question.sequel, text) and (is_near or re.match("les? .*(?:admin|conseil)", text))
@@ -253,7 +256,8 @@ def _parse_passage(question: StatuteQuestion, sentence: StatutesSentence) -> Sta
     doubtful = set()
     values_by_line: dict[str, dict[str, BlankValue]] = {}
     marks = []
-    for line in question.lines if question.is_scattered else (question.main,):
+    searched_lines = question.lines if question.is_scattered else (question.main,)
+    for line in searched_lines:
         for key, blank in line.blanks.items():
             if match := _match_option(blank, text):
                 if _is_understood(key, blank, text, match[1]):

@@ -577,7 +577,9 @@ class LiveMeetingActions(LiveVoteActions):
         meeting = live.detail.meeting
         voting = self._app.voting
         point = page.current_point()
-        item_id = (point.item_id or 0) if point is not None and (point.is_done or point.is_discussion) else 0
+        item_id = None
+        if point is not None and (point.is_done or point.is_discussion):
+            item_id = point.item_id
 
         def show(rules: dict[AssemblyPart, MajorityRule]) -> None:
             page.centre.setCurrentWidget(page.centre.resolution_editor)

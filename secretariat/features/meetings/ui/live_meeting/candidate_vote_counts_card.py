@@ -251,7 +251,8 @@ class CandidateVoteCountsCard(CardPanel):
         clear_layout(self._rows)
         is_approved = election.kind is ElectionKind.APPROVAL
         is_list = election.kind is ElectionKind.LIST
-        heads = [_build_heading(text) for text in ((_("Yes"), _("No")) if is_approved else (_("Votes"),))]
+        titles = [_("Yes"), _("No")] if is_approved else [_("Votes")]
+        heads = [_build_heading(text) for text in titles]
         self._bar_boxes = [QWidget()]
         result = _with_width(label(_("Result"), "small"), _RESULT_WIDTH + _WITHDRAW_WIDTH + 8)
         first = label(_("Lists") if is_list else _("Candidates"), "small")

@@ -39,6 +39,8 @@ from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
 from secretariat.ui.widgets.layout_containers import Panel, ScrollColumn
 from secretariat.ui.widgets.validated_form_grid import FormWidget
 
+_NO_ITEM = 0
+
 _PARTS = {AssemblyPart.ORDINARY: N_("Ordinary part"), AssemblyPart.EXTRAORDINARY: N_("Extraordinary part")}
 
 
@@ -79,14 +81,16 @@ class NewResolutionEditor(FormPanel):
             assert isinstance(control, ComboField)
             control.currentIndexChanged.connect(lambda _index: self._update_fields())
 
-    def open_for(self, detail: MeetingDetail, rules: Mapping[AssemblyPart, MajorityRule], item_id: int = 0) -> None:
-        """Start an empty resolution on ``item_id`` (0 for none), with the default rule of each part."""
+    def open_for(
+        self, detail: MeetingDetail, rules: Mapping[AssemblyPart, MajorityRule], item_id: int | None = None
+    ) -> None:
+        """Start an empty resolution on ``item_id``, if any, with the default rule of each part."""
         self._detail = detail
         self._rules = rules
         items = self.form.fields["item"].control
         assert isinstance(items, ComboField)
         items.set_options(
-            [(0, _("None (not in the convocation)"))]
+            [(_NO_ITEM, _("None (not in the convocation)"))]
             + [(item.id, f"{item.position}. {item.title}") for item in detail.agenda]
         )
         self.late_warning.setText(_("This resolution was not in the convocation. The minutes will say so."))
@@ -95,7 +99,7 @@ class NewResolutionEditor(FormPanel):
         self.begin(
             {
                 "title": "",
-                "item": item_id,
+                "item": _NO_ITEM if item_id is None else item_id,
                 "text": "",
                 "explanation": "",
                 "part": part,

@@ -231,19 +231,7 @@ def load_live_meeting_data(app: Application, meeting_id: int, point_key: str) ->
     resolutions = app.voting.resolutions(meeting_id)
     elections = app.voting.elections(meeting_id)
     points = build_agenda_points(detail.meeting.agenda, resolutions, elections)
-    current = point_key
-    # Also for "end": a vote may have been reopened or added.
-    if all(point.key != point_key for point in points):
-        running = [point for point in points if point.is_running]
-        votes = [point for point in points if point.has_vote]
-        waiting = [point for point in votes if not point.is_done]
-        first = next(iter(running or waiting or (() if votes or point_key == "end" else points)), None)
-        if first is not None:
-            current = first.key
-        elif votes or point_key == "end":
-            current = "end"
-        else:
-            current = ""
+    current = _choose_point_key(points, point_key)
     point = next((candidate for candidate in points if candidate.key == current), None)
     vote = app.voting.vote_detail(point.resolution.id) if point is not None and point.resolution is not None else None
     allows_advance = bool(get_allowed_advance_channels(detail.statutes)) and detail.closed_at is None
@@ -262,6 +250,20 @@ def load_live_meeting_data(app: Application, meeting_id: int, point_key: str) ->
         preview=_load_round_preview(app, election) if election is not None else None,
         round_voters=_load_round_voters(app, election) if election is not None else (),
     )
+
+
+def _choose_point_key(points: Sequence[AgendaPoint], requested_key: str) -> str:
+    if any(point.key == requested_key for point in points):
+        return requested_key
+    # Also for "end": a vote may have been reopened or added.
+    if running := [point for point in points if point.is_running]:
+        return running[0].key
+    votes = [point for point in points if point.has_vote]
+    if waiting := [point for point in votes if not point.is_done]:
+        return waiting[0].key
+    if votes or requested_key == "end":
+        return "end"
+    return points[0].key if points else ""
 
 
 def _load_current_mandates(app: Application, detail: LiveMeetingDetail) -> tuple[MandateRow, ...]:

@@ -155,18 +155,27 @@ def handle_key(page: LiveMeetingPage, event: QKeyEvent) -> bool:
     if not is_letter and key not in _SHIFTS and page.name_detector.end():
         # The pending letter may have moved the focus.
         return QCoreApplication.sendEvent(page.focusWidget() or page, event)
+    return _handle_function_key(page, key) or _handle_plain_key(page, event, is_letter=is_letter)
+
+
+def _handle_function_key(page: LiveMeetingPage, key: int) -> bool:
     if key == Qt.Key.Key_F3:
         page.show_check_in().begin_departure()
-        return True
-    if key == Qt.Key.Key_F4:
+    elif key == Qt.Key.Key_F4:
         page.toggle_agenda()
-        return True
-    if key == Qt.Key.Key_F7:
+    elif key == Qt.Key.Key_F7:
         page.meeting_actions.begin_resolution()
-        return True
-    if key in (Qt.Key.Key_F8, Qt.Key.Key_F9):
-        (page.meeting_actions.pause_or_resume if key == Qt.Key.Key_F8 else page.meeting_actions.close)()
-        return True
+    elif key == Qt.Key.Key_F8:
+        page.meeting_actions.pause_or_resume()
+    elif key == Qt.Key.Key_F9:
+        page.meeting_actions.close()
+    else:
+        return False
+    return True
+
+
+def _handle_plain_key(page: LiveMeetingPage, event: QKeyEvent, *, is_letter: bool) -> bool:
+    key = event.key()
     focus = page.focusWidget()
     if page.live is None or event.modifiers() & ~_PLAIN:
         return False

@@ -118,17 +118,21 @@ class ProjectorWindow(QWidget):
             sentence=format_quorum_margin(quorum),
         )
         self.legend.set_parts(build_quorum_segments(quorum))
-        entry = vote.entry if vote is not None else None
         self.heading.setText(live.detail.meeting.title)
         is_between = point is None or not (point.is_done or point.is_running)
         self.progress.setText(_format_last_result(points) if is_between else "")
-        if vote is None or entry is None:
+        if vote is None or vote.entry is None:
             self.title.setText(point.title if point is not None else live.detail.meeting.title)
             self.text.clear()
             self.state.setText(format_quorum_margin(quorum))
             self._counts.hide()
             self._show_election(point.election if point is not None and live.detail.opened_at else None, live)
-            return
+        else:
+            self._show_resolution(live, vote)
+
+    def _show_resolution(self, live: LiveMeetingState, vote: VoteView) -> None:
+        entry = vote.entry
+        assert entry is not None
         resolution = entry.detail.resolution
         figures = resolution.figures
         self.heading.setText(

@@ -299,11 +299,11 @@ class SlateCard(CardPanel):
         column_count = _MAX_COLUMNS - is_compact
         clear_layout(self._grid)
         for index, (name, organisation, warning) in enumerate(people):
-            labels = [
-                label(name, "medium", wrap=True),
-                *([label(organisation, "small", wrap=True)] * bool(organisation)),
-            ]
-            labels += [label(warning, "small", tone="warn", wrap=True)] if warning else []
+            labels = [label(name, "medium", wrap=True)]
+            if organisation:
+                labels.append(label(organisation, "small", wrap=True))
+            if warning:
+                labels.append(label(warning, "small", tone="warn", wrap=True))
             self._grid.addWidget(
                 wrap_layout(row(Avatar(name), (column(*labels, spacing=0), 1))), *divmod(index, column_count)
             )

@@ -513,9 +513,7 @@ class VoteView(QWidget):
         may_cast = resolution.rule.has_casting_vote
         is_tie = self.is_running and decision is not None and decision.is_tie
         self.casting_row.setVisible(is_tie and may_cast)
-        needs_why = resolution.state is ResolutionState.OPEN and preview.needs_explanation and preview.tally.total > 0
-        is_typing_why = self.explanation.hasFocus() or bool(self.explanation.text())
-        self.explanation.setVisible(not is_done and (needs_why or is_typing_why))
+        self._update_explanation(resolution.state, preview, is_done)
         content = describe_vote_state(
             resolution,
             preview,
@@ -532,3 +530,8 @@ class VoteView(QWidget):
         self.strip.set_result(content.tone, content.text, f"{content.detail} {ended}".strip())
         self.proclaim.setText(content.verb)
         self.proclaim.setEnabled(content.may_act)
+
+    def _update_explanation(self, state: ResolutionState, preview: VoteResultPreview, is_done: bool) -> None:
+        needs_why = state is ResolutionState.OPEN and preview.needs_explanation and preview.tally.total > 0
+        is_typing_why = self.explanation.hasFocus() or bool(self.explanation.text())
+        self.explanation.setVisible(not is_done and (needs_why or is_typing_why))

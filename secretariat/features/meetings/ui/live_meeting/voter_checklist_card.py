@@ -85,9 +85,9 @@ class VoterChecklistCard(CardPanel):
             return
         self._rows = tuple(rows)
         self._proxy_votes: Counter[int | None] = Counter()  # by holder id
-        for voter in () if self.is_roll_call else rows:
-            self._proxy_votes[voter.holder_id] += voter.votes
         if not self.is_roll_call:
+            for voter in rows:
+                self._proxy_votes[voter.holder_id] += voter.votes
             # A proxy holder casts all the ballots, so represented members have no row.
             self._rows = tuple(
                 voter for voter in rows if voter.way is not VoteChannel.PROXY and voter.way not in ADVANCE_CHANNELS

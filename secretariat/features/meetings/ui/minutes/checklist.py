@@ -217,7 +217,9 @@ class MissingItemsPanel(Panel):
 
     def _show_met(self) -> None:
         clear_layout(self._met_layout)
-        for text in () if self._met_box.isHidden() else self._met_texts:
+        if self._met_box.isHidden():
+            return
+        for text in self._met_texts:
             self._met_layout.addWidget(
                 wrap_layout(row((ThemedIcon("check", "ok", 14), _TOP), (label(text, "small", wrap=True), 1)))
             )

@@ -57,8 +57,8 @@ def open_topic_dialog(location: MinutesLocation, item_id: int | None = None) -> 
     writing = location.context.opened.minutes
     meeting = location.page.live_meeting.meeting
     items = {row.id: row for row in meeting.agenda}
-    item = items.get(item_id or 0)
-    previous = items.get(location.item_id or 0)
+    item = None if item_id is None else items.get(item_id)
+    previous = None if location.item_id is None else items.get(location.item_id)
     # Outside any item, the cursor is either above the agenda or below it.
     is_at_end = location.spot is not None and location.spot.key.split()[0] not in ("opening", "agenda", "attendance")
     if previous is None and items and is_at_end:

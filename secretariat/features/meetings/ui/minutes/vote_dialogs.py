@@ -170,34 +170,44 @@ def open_vote_count_dialog(location: MinutesLocation, fact: ResolutionFact | Non
         dialog.widen()  # even for the last vote, so that the buttons stay in place
     _show_blank_and_null_if_needed(dialog, tallies)
 
-    def build_command(typed: dict[str, Any]) -> CorrectVote:
-        def tally(rank: int) -> VoteTally:
-            counts: dict[str, Any] = {
-                f"{choice.value}_count": typed[f"{choice.value}_{rank}"] or 0 for choice in BallotChoice
-            }
-            return VoteTally(**counts)
-
-        ranks = range(len(tallies))
-        empty = [choice for choice in BallotChoice if any(typed[f"{choice.value}_{rank}"] is None for rank in ranks)]
-        return CorrectVote(
-            meeting_id=location.meeting_id,
-            resolution_id=fact.id if fact else None,
-            agenda_item_id=location.item_id,
-            title=typed.get("title", ""),
-            text=typed.get("text"),
-            at=_resolve_time(location, typed, near),
-            counts=tuple(GroupTally(college=college, tally=tally(rank)) for rank, college in enumerate(tallies)),
-            casting=BallotChoice(typed["casting"]) if typed.get("casting") else None,
-            stated=None if is_live else read_stated_result(typed, empty),
-            outcome=ResolutionState(typed["outcome"]) if typed.get("outcome") else None,
-            spot=None if fact else location.spot,
-        )
-
+    build_command = partial(_build_vote_correction, location, fact, list(tallies), near, is_live=is_live)
     draft_name = (
         location.build_draft_name("vote", fact.id) if fact else location.build_draft_name("new", location.item_id)
     )
     return dialog.open_with(
         draft_name, values, build_command, writing.correct_vote, "for_0" if fact or item else "title"
+    )
+
+
+def _build_vote_correction(
+    location: MinutesLocation,
+    fact: ResolutionFact | None,
+    colleges: list[str],
+    near: datetime,
+    typed: dict[str, Any],
+    *,
+    is_live: bool,
+) -> CorrectVote:
+    def tally(rank: int) -> VoteTally:
+        counts: dict[str, Any] = {
+            f"{choice.value}_count": typed[f"{choice.value}_{rank}"] or 0 for choice in BallotChoice
+        }
+        return VoteTally(**counts)
+
+    ranks = range(len(colleges))
+    empty = [choice for choice in BallotChoice if any(typed[f"{choice.value}_{rank}"] is None for rank in ranks)]
+    return CorrectVote(
+        meeting_id=location.meeting_id,
+        resolution_id=fact.id if fact else None,
+        agenda_item_id=location.item_id,
+        title=typed.get("title", ""),
+        text=typed.get("text"),
+        at=_resolve_time(location, typed, near),
+        counts=tuple(GroupTally(college=college, tally=tally(rank)) for rank, college in enumerate(colleges)),
+        casting=BallotChoice(typed["casting"]) if typed.get("casting") else None,
+        stated=None if is_live else read_stated_result(typed, empty),
+        outcome=ResolutionState(typed["outcome"]) if typed.get("outcome") else None,
+        spot=None if fact else location.spot,
     )
 
 

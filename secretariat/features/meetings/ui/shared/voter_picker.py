@@ -148,11 +148,15 @@ class VoterSearchIndex:
         for index in self._find_by_number_prefix(normalize(text)):
             ranks.setdefault(index, _RANK_NAME)
         self._rank_words(typed, ranks)
-        ranked = [
-            (rank if rank == _RANK_NUMBER else rank + 10 * (self._entries[index].elector.party_id in last), index)
-            for index, rank in ranks.items()
-            if (by_initials or rank != _RANK_INITIALS) and (keep is None or keep(self._entries[index].elector.party_id))
-        ]
+        ranked = []
+        for index, rank in ranks.items():
+            if rank == _RANK_INITIALS and not by_initials:
+                continue
+            party_id = self._entries[index].elector.party_id
+            if keep is None or keep(party_id):
+                comes_last = rank != _RANK_NUMBER and party_id in last
+                penalty = 10 if comes_last else 0
+                ranked.append((rank + penalty, index))
         ranked.sort()
         return tuple(self._entries[index].elector for _rank, index in ranked[:limit])
 

@@ -174,9 +174,10 @@ class FollowedTaskTicks(QWidget):
         if [task.text for task in tasks] != [task.text for task in self._tasks]:
             clear_layout(self._flow)
             self.boxes = [_make_box(task.text) for task in tasks]
-            for widget in (_make_heading(format_followed_heading(content)), *self.boxes) if tasks else ():
-                self._flow.addWidget(widget)
-                widget.show()
+            if tasks:
+                for widget in (_make_heading(format_followed_heading(content)), *self.boxes):
+                    self._flow.addWidget(widget)
+                    widget.show()
             for index, box in enumerate(self.boxes):
                 box.clicked.connect(partial(self._on_tick, index))
         self._tasks = tasks

@@ -116,7 +116,8 @@ def load_candidate_rows(
     """Load candidates for display, with current eligibility warnings unless the election is closed."""
     records = tuple(candidates)
     warnings = {} if election.is_closed else compute_candidate_warnings(session, meeting, election, records, today)
-    people = select(Party.id, Party.civility).where(Party.id.in_([candidate.person_id or 0 for candidate in records]))
+    person_ids = [candidate.person_id for candidate in records if candidate.person_id is not None]
+    people = select(Party.id, Party.civility).where(Party.id.in_(person_ids))
     genders = {row.id: infer_gender(row.civility) for row in session.execute(people)}
     return tuple(
         copy_fields(

@@ -80,10 +80,12 @@ def describe_imported_round_ballots(
 
 def load_voters_imported_after(session: Session, meeting_id: int, at: datetime | None) -> frozenset[int]:
     """Load the ids of the parties whose first vote was imported after an instant; empty for None."""
+    if at is None:
+        return frozenset()
     later = set[int]()
     sooner = set[int]()
-    for file in load_vote_imports(session, meeting_id) if at is not None else ():
-        target = later if at is not None and file.taken_at > at else sooner
+    for file in load_vote_imports(session, meeting_id):
+        target = later if file.taken_at > at else sooner
         target.update(voter[0] for box in load_imported_boxes(session, file.id) for voter in box.voters)
     return frozenset(later - sooner)
 
@@ -118,7 +120,10 @@ def map_givers_to_holders(boxes: Iterable[OnlineBox]) -> dict[int, int]:
 
 def get_box_poll_key(box: OnlineBox) -> str:
     """Return the key of the resolution or election that an imported ballot box belongs to."""
-    return build_poll_key(box.election_id or box.resolution_id or 0, is_election=box.election_id is not None)
+    if box.election_id is not None:
+        return build_poll_key(box.election_id, is_election=True)
+    assert box.resolution_id is not None
+    return build_poll_key(box.resolution_id, is_election=False)
 
 
 def load_imported_boxes(session: Session, online_vote_id: int) -> list[OnlineBox]:

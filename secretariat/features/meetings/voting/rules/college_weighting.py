@@ -54,13 +54,7 @@ def decide_by_college(
     """
     _check_weights(tallies, weights)
     shares = tuple(
-        CollegeShare(
-            college=college,
-            weight=weight,
-            tally=(tally := tallies.get(college, VoteTally())),
-            share=Fraction(tally.for_count, tally.expressed) if tally.expressed else None,
-        )
-        for college, weight in weights.items()
+        _compute_share(college, weight, tallies.get(college, VoteTally())) for college, weight in weights.items()
     )
     cast = [(result.weight, result.share) for result in shares if result.share is not None]
     score = sum((weight * share for weight, share in cast), Fraction(0))
@@ -86,6 +80,11 @@ def decide_by_college(
         is_tie=is_tie,
         awaits_casting=may_cast and casting is None,
     )
+
+
+def _compute_share(college: str, weight: Fraction, tally: VoteTally) -> CollegeShare:
+    share = Fraction(tally.for_count, tally.expressed) if tally.expressed else None
+    return CollegeShare(college=college, weight=weight, tally=tally, share=share)
 
 
 def _check_weights(tallies: Mapping[str, VoteTally], weights: Mapping[str, Fraction]) -> None:

@@ -49,7 +49,13 @@ class AdvanceVoteRulingActions(VotingServiceBase):
                 )
             boxes = advance_vote_queries.load_pending_ballot_boxes(unit.session, meeting_id)[issue.poll]
             id_ = boxes[0].resolution_id
-            subject = unit.get(Election, boxes[0].election_id or 0) if id_ is None else unit.get(Resolution, id_)
+            subject: Election | Resolution
+            if id_ is None:
+                election_id = boxes[0].election_id
+                assert election_id is not None
+                subject = unit.get(Election, election_id)
+            else:
+                subject = unit.get(Resolution, id_)
             text = subject.text if isinstance(subject, Resolution) else ""
             if are_counted:
                 key = advance_vote_queries.build_ruling_key(issue.poll, issue.giver_id)

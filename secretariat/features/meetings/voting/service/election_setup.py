@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from dataclasses import replace
+from datetime import date
 
 from sqlalchemy import select
 
@@ -127,19 +128,12 @@ class ElectionSetupActions(VotingServiceBase):
             name = collapse_spaces(command.name) or (party.name if party else "")
             unit.label(N_("Candidacy of {name} recorded"), name=name)
             _check_not_duplicate(unit, command, name)
-            previous_person_id = (
-                None if command.candidate_id is None else unit.get(Candidate, command.candidate_id).person_id
-            )
-            if previous_person_id not in (None, command.person_id) and has_imported_ballots(
-                unit.session, OnlineBox.election_id, election.id
-            ):
-                raise VotesAlreadyCountedError(ALREADY_COUNTED_MESSAGE)
+            _check_person_may_change(unit, command)
             if election.kind is ElectionKind.LIST and not command.list_name.strip():
                 raise CandidateListRequiredError(
                     N_("This election is between lists. Enter the name of the candidate’s list.")
                 )
-            member_id = command.organisation_id or command.person_id
-            joined = election_queries.load_join_dates(unit.session, () if member_id is None else (member_id,))
+            joined_on = _load_join_date(unit, command)
             candidate = unit.save(
                 Candidate,
                 command.candidate_id,
@@ -147,7 +141,7 @@ class ElectionSetupActions(VotingServiceBase):
                 name=name,
                 organisation=organisation.name if organisation and person else "",
                 born_on=command.born_on or (person.born_on if person else None),
-                joined_on=command.joined_on or joined.get(member_id or 0),
+                joined_on=command.joined_on or joined_on,
             )
             self._check_eligibility(unit, meeting, election, candidate)
             if adds_seat:
@@ -228,3 +222,19 @@ def _check_not_duplicate(unit: WriteUnit, command: SaveCandidate, name: str) -> 
             is_same = other.organisation_id == command.organisation_id and is_same_name(name, other.name)
         if is_same:
             raise DuplicateCandidateError(N_("{name} is already a candidate in this election."), name=name)
+
+
+def _check_person_may_change(unit: WriteUnit, command: SaveCandidate) -> None:
+    """Refuse to give a candidacy to another person once ballots were imported."""
+    if command.candidate_id is None:
+        return
+    is_replaced = unit.get(Candidate, command.candidate_id).person_id not in (None, command.person_id)
+    if is_replaced and has_imported_ballots(unit.session, OnlineBox.election_id, command.election_id):
+        raise VotesAlreadyCountedError(ALREADY_COUNTED_MESSAGE)
+
+
+def _load_join_date(unit: WriteUnit, command: SaveCandidate) -> date | None:
+    member_id = command.organisation_id or command.person_id
+    if member_id is None:
+        return None
+    return election_queries.load_join_dates(unit.session, (member_id,)).get(member_id)

@@ -117,12 +117,14 @@ class ResolutionSetupActions(VotingServiceBase):
                 resolution = _build_resolution(unit, meeting, part, item, item.title)
                 resolution.has_item_text = True
                 created.append(resolution)
-            order = {item.id: rank for rank, item in enumerate(load_agenda_records(unit.session, meeting_id))}
+            order: dict[int | None, int] = {
+                item.id: rank for rank, item in enumerate(load_agenda_records(unit.session, meeting_id))
+            }
             if any(record.state not in _RENUMBERABLE_STATES for record in existing):
                 _renumber([*existing, *created])
             else:
                 _renumber(
-                    sorted([*existing, *created], key=lambda record: order.get(record.agenda_item_id or 0, len(order)))
+                    sorted([*existing, *created], key=lambda record: order.get(record.agenda_item_id, len(order)))
                 )
             return tuple(unit.add(record).id for record in created)
 
