@@ -204,7 +204,8 @@ def _build_share(
     else:
         counterpart = find_named_counterpart(offered, name, amount)
     if counterpart is None:
-        names = format_list([item.name for item in (accounts if name == "transfer" else offered)])
+        choices = accounts if name == "transfer" else offered
+        names = format_list([item.name for item in choices])
         raise NotFoundError(N_("Instead of “{name}”, give one of these names: {names}."), name=name, names=names)
     return attribute_to_payer(build_category_share(amount, counterpart, label), row.proposals)
 

@@ -237,7 +237,9 @@ class DuplicateLineDetector:
 
     def iter_possible_duplicates(self) -> Iterator[tuple[BankMovement, str]]:
         """Yield each undecided line with the text of an unpaired stored line. Call after pairing."""
-        for line in () if self._is_online else self._deferred:
+        if self._is_online:
+            return
+        for line in self._deferred:
             if (stored := next(iter(self._get_unpaired(line).values()), None)) is not None:
                 yield (
                     BankMovement(0, line.booked_on, Decimal(line.amount).scaleb(-2), self._build_comparison_text(line)),
@@ -621,7 +623,8 @@ class StatementImporter:
         names = set(self._unit.session.scalars(select(Account.name)))
         numbers = self._unit.session.scalars(select(Account.number)).all()
         if name in names or (end and any(number.endswith(end) for number in numbers)):
-            others = (_("Account {number}", number=suffix) for suffix in chain([section.number] * bool(end), count(2)))
+            first_suffixes = [section.number] if end else []
+            others = (_("Account {number}", number=suffix) for suffix in chain(first_suffixes, count(2)))
             name = next(candidate for candidate in others if candidate not in names)
         return add_account(self._unit, AccountKind.ONLINE if self._file.is_online else AccountKind.BANK, name)
 

@@ -294,18 +294,18 @@ class BankMatchRecorder:
         tick_transaction(unit, transaction, line.account_id, is_cleared=True)
         if not is_here and (transfer := move_to_account(unit, transaction, line.account_id, day)):
             yield _Link(transfer.id)
+        takes_bank_date = self._takes_bank_date(line, transaction, day)
+        is_moved = takes_bank_date and not account_ids
+        yield _Link(transaction.id, False, redate_transaction(unit, transaction, day) if is_moved else None)
+
+    def _takes_bank_date(self, line: BankMovement, transaction: Transaction, day: date) -> bool:
         typed_on = transaction.booked_on or day
-        opened_on = unit.get(Account, line.account_id).opened_on
+        opened_on = self._unit.get(Account, line.account_id).opened_on
         is_transfer = isinstance(transaction, Payment) and transaction.method is PaymentMethod.TRANSFER
         is_dated_by_bank = is_transfer or isinstance(transaction, Reversal)
         # The opening balance includes all earlier transactions, and the bank's did not include this one.
         was_in_transit = opened_on is not None and typed_on < opened_on <= line.booked_on
-        is_moved = (
-            not account_ids
-            and line.booked_on >= self._open_on
-            and (day < typed_on or is_dated_by_bank or was_in_transit)
-        )
-        yield _Link(transaction.id, False, redate_transaction(unit, transaction, day) if is_moved else None)
+        return line.booked_on >= self._open_on and (day < typed_on or is_dated_by_bank or was_in_transit)
 
     def _check_amount(self, name: str, expected: Decimal, amount: Decimal) -> None:
         if amount != expected:

@@ -154,7 +154,9 @@ def check_period_unlocked(unit: WriteUnit) -> None:
         rows = dict[_Fact, Any]()
         for before, after in _iter_changed_rows(unit, kind):
             for row, sign in ((before, -1), (after, 1)):
-                for fact in LOCKED_TABLES[kind](extractor, row) if row else ():
+                if not row:
+                    continue
+                for fact in LOCKED_TABLES[kind](extractor, row):
                     if fact.on and fact.on <= until:
                         added[fact] += sign
                         rows[fact] = row

@@ -174,9 +174,10 @@ class ClosingService(PeriodLockActions):
                 )
             with_statements = AccountingDocumentKind.LINES in pieces and "bank" in accounts.features
             originals = load_original_statements(unit.session, span) if with_statements else ()
+            chosen_receipts = accounts.receipts if AccountingDocumentKind.RECEIPTS in pieces else ()
             receipts = [
                 (f"{receipt.piece} {receipt.file_name}", load_attachment_content(unit.session, receipt.digest))
-                for receipt in (accounts.receipts if AccountingDocumentKind.RECEIPTS in pieces else ())
+                for receipt in chosen_receipts
             ]
             head = build_letterhead(accounts.association, load_logo(unit.session))
             archive = AccountantArchive(accounts, pieces, head, originals, receipts)

@@ -173,7 +173,7 @@ class GiftsService(LetterServiceBase):
             members = load_addressees(
                 session, today, DUES_RECIPIENT_ROLES, party_ids, is_private=True, with_non_members=True
             )
-            readers = [_build_reader(row, members.get(row.party_id or 0)) for row in rows]
+            readers = [_build_reader(row, None if row.party_id is None else members.get(row.party_id)) for row in rows]
             receipts = {reader.party_id: row for reader, row in zip(readers, rows, strict=True)}
             people = sorted({reader.party_id: reader for reader in readers}.values(), key=lambda one: one.sort_key)
             sent = load_messages_by_document(session, [row.number for row in rows], today)

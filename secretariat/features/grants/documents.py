@@ -129,10 +129,11 @@ class DossierPdfWriter:
             number = ("RIDET", locale_formatting.format_ridet(association.ridet))
         else:
             number = ("SIRET", locale_formatting.format_siret(association.siret))
+        rna_rows = [("RNA", association.rna)] if association.rna else []
         return [
             (_("Name"), association.name),
             number,
-            *[("RNA", association.rna)] * bool(association.rna),
+            *rna_rows,
             (_("Registered seat"), format_registered_address(association)),
         ]
 
@@ -165,7 +166,8 @@ class DossierPdfWriter:
         )
         rows = [(f"{70 if payer.aid is AidType.SERVICE else 74} · {payer.funder}", part) for payer, part in payers]
         rows.append((_("Own resources"), max(ZERO, cost - sum_optional_amounts(part for _name, part in rows))))
-        rows += [(_("Volunteering, in kind"), volunteering)] * bool(volunteering)
+        if volunteering:
+            rows.append((_("Volunteering, in kind"), volunteering))
         total_income = sum_optional_amounts(part for _name, part in rows)
         share = shares_and_funding_limits.ratio(row.funding, total_income)
         note = _(
@@ -349,7 +351,7 @@ class DossierPdfWriter:
             "“{title}” to {funder}.",
             giver=giver,
             association=self._association.name,
-            signer=signer + "," * ("," in signer),
+            signer=f"{signer}," if "," in signer else signer,
             title=row.title,
             funder=row.funder,
         )

@@ -123,9 +123,7 @@ def parse_expense_table(
             continue
         if is_total_label(label) and not has_account:
             continue
-        if account[:1] in _NON_EXPENSE_CLASSES or (
-            not account and previous_account[:1] in _NON_EXPENSE_CLASSES and is_likely_total(label)
-        ):
+        if _is_non_expense(label, account, previous_account):
             previous_account = account or previous_account
             continue
         paid, planned = (_parse_expense_amount(label, line.get(key, ""), grant.currency) for key in ("paid", "planned"))
@@ -147,6 +145,13 @@ def parse_expense_table(
     if not expenses:
         raise UserError(N_("This table contains no expenses. Choose another file."))
     return list(expenses.values())
+
+
+def _is_non_expense(label: str, account: str, previous_account: str) -> bool:
+    """Return whether a line is in a non-expense account, or is the total of such lines."""
+    if account[:1] in _NON_EXPENSE_CLASSES:
+        return True
+    return not account and previous_account[:1] in _NON_EXPENSE_CLASSES and is_likely_total(label)
 
 
 def _iter_years(text: str, grant: GrantRow) -> Iterator[int]:

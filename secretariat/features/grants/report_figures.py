@@ -75,8 +75,10 @@ def _load_received(session: Session, span: AccountingPeriod) -> list[GrantIncome
     has_memo = any(payment.account_id is None and payment.payment_id is None for payment in income)
     received = []
     for payment in income:
-        if (row := rows.get(payment.subsidy_id or 0)) is None:
-            received += [replace(payment, name=payment.name or _("Other funders"))] * (not has_memo)
+        row = None if payment.subsidy_id is None else rows.get(payment.subsidy_id)
+        if row is None:
+            if not has_memo:
+                received.append(replace(payment, name=payment.name or _("Other funders")))
         elif row.aid.is_counted:
             received.append(replace(payment, name=row.funder, description=row.title))
     return received

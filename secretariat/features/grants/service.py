@@ -295,8 +295,9 @@ def _set_shares(unit: WriteUnit, expense_id: int, year: int, percents: Mapping[i
         share = existing.pop(action_id, None) or ExpenseShare(expense_id=expense_id, action_id=action_id, year=year)
         share.percent = percent
         unit.add(share)
-    for share in existing.values() if replaces else ():
-        unit.delete(share)
+    if replaces:
+        for share in existing.values():
+            unit.delete(share)
 
 
 def _iter_replaced_budgets(unit: WriteUnit, row: GrantRow, budgets: Mapping[tuple[int, int], Decimal]) -> Iterator[str]:
@@ -307,15 +308,19 @@ def _iter_replaced_budgets(unit: WriteUnit, row: GrantRow, budgets: Mapping[tupl
                 yield _("{label} (planned: {old} → {new})", label=line.label, old=old, new=new)
 
 
+def _format_short_list(names: list[str]) -> str:
+    listed = ", ".join(names[:_MAX_LISTED])
+    return f"{listed}…" if len(names) > _MAX_LISTED else listed
+
+
 def _label_import(unit: WriteUnit, file: Path, fully_allocated: list[str], replaced: list[str]) -> None:
     """Label an import with the amounts replaced and the expenses skipped.
 
     Raises ``UserError`` if the import changed nothing.
     """
     unit.session.flush()
-    labels, amounts = (
-        ", ".join(names[:_MAX_LISTED]) + "…" * (len(names) > _MAX_LISTED) for names in (fully_allocated, replaced)
-    )
+    labels = _format_short_list(fully_allocated)
+    amounts = _format_short_list(replaced)
     if replaced and fully_allocated:
         message = N_("Amounts replaced ({count}): {amounts}. Skipped, as fully charged to other actions: {labels}")
         unit.label(message, count=len(replaced), amounts=amounts, labels=labels)

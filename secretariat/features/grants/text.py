@@ -148,7 +148,7 @@ def format_funder_share(detail: GrantDetail) -> str:
 def format_budget_variance(planned: Decimal, actual: Decimal, currency: Currency) -> str:
     """Format the difference between actual and planned cost: « −1 800 € · −20 % »."""
     gap = actual - planned
-    plus = "+" * (gap > 0)
+    plus = "+" if gap > 0 else ""
     part = shares_and_funding_limits.ratio(gap, planned)
     return (
         plus
@@ -295,12 +295,13 @@ def iter_grant_warnings(detail: GrantDetail) -> Iterator[GrantWarning]:
                 funder=row.funder,
             ),
         )
-    for other in detail.unreported if row.current is GrantStepKind.REQUEST else ():
-        yield GrantWarning(
-            "warn",
-            _("First send the report on “{title}”", title=other.title),
-            _("This report is due before any new application to the same funder."),
-        )
+    if row.current is GrantStepKind.REQUEST:
+        for other in detail.unreported:
+            yield GrantWarning(
+                "warn",
+                _("First send the report on “{title}”", title=other.title),
+                _("This report is due before any new application to the same funder."),
+            )
     currency_note = "" if row.currency == EUR else _(_CONVERTED_THRESHOLD_NOTE)
     if row.granted and row.needs_convention and not row.step(GrantStepKind.CONVENTION).done_on:
         threshold_text = format_sum(

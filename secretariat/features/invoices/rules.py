@@ -78,8 +78,11 @@ def format_undeliverable_invoice_warning(debts: Iterable[InvoicedDebt], book: In
     names = list(dict.fromkeys(debt.name for debt in debts if debt.party_id in book.unaddressed))
     if not (taxation.is_vat and names):
         return ""
+    listed = ", ".join(names[:_MAX_NAMES])
+    if len(names) > _MAX_NAMES:
+        listed += "…"
     return _(
         "The SIRET is missing (for a person, the e-mail): {names}. Without it the invoice can be printed or e-mailed, "
         "but no platform can deliver it.",
-        names=", ".join(names[:_MAX_NAMES]) + "…" * (len(names) > _MAX_NAMES),
+        names=listed,
     )

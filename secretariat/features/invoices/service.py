@@ -427,12 +427,13 @@ def _issue_invoice(
         "received": [str(debt.paid), debt.last_paid_on.isoformat() if debt.last_paid_on else None],
         "held": str(debt.held),
     }
+    instalments = due.instalments if due else ()
     invoice = unit.add(
         Invoice(
             number=take_invoice_number(unit, "FAC", today),
             party_id=party.id,
             issued_on=today,
-            due_on=max(today, debt.due_on, *(part.due_on for part in (due.instalments if due else ()))),
+            due_on=max(today, debt.due_on, *(part.due_on for part in instalments)),
             taxation=command.taxation,
             net=sum(nets, ZERO),
             tax=debt.amount - sum(nets),

@@ -87,7 +87,9 @@ def check_not_duplicate_payment(
 
 def _select_received(excluded_id: int | None) -> Select[Transaction]:
     query = select(Transaction).where(Transaction.kind.in_(_RECEIVED_KINDS), Transaction.amount > ZERO)
-    query = query.where(Transaction.cancelled_on.is_(None), Transaction.id != (excluded_id or 0))
+    query = query.where(Transaction.cancelled_on.is_(None))
+    if excluded_id is not None:
+        query = query.where(Transaction.id != excluded_id)
     return query.order_by(Transaction.id)
 
 

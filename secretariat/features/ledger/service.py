@@ -148,9 +148,9 @@ class LedgerService(BaseService):
         """Add or update a category and return its id. Raises ``ValidationError``."""
         with self._store.write(N_("Category saved: {name}"), name=command.name) as unit:
             others = select(FinanceCategory).where(FinanceCategory.kind == command.kind)
-            _check_name_is_free(
-                command.name, unit.session.scalars(others.where(FinanceCategory.id != (command.id or 0)))
-            )
+            if command.id is not None:
+                others = others.where(FinanceCategory.id != command.id)
+            _check_name_is_free(command.name, unit.session.scalars(others))
             category = (
                 FinanceCategory() if command.id is None else unit.edit(FinanceCategory, command.id, command.version)
             )
@@ -410,16 +410,7 @@ def record_transaction(unit: WriteUnit, command: SaveTransaction) -> Transaction
     else:
         transaction = Transaction()
     is_cheque_received = command.method is PaymentMethod.CHEQUE and command.amount > 0
-    if (
-        command.id is not None
-        and not transaction.number
-        and is_cheque_received
-        and transaction.method != command.method
-    ):
-        message = N_("To put this cheque on a deposit slip, delete the transaction and enter it again.")
-        raise ValidationError({"method": UserError(message)})
-    if transaction.number and command.amount < 0:
-        raise ValidationError({"amount": UserError(N_("Enter the amount received."))})
+    _check_fits_numbering(transaction, command, is_cheque_received=is_cheque_received)
     account_id = command.account_id or load_account_id_for(unit.session, command.method)
     booked_on = command.paid_on
     is_same_cheque = is_cheque_received and command.id is not None and transaction.method is PaymentMethod.CHEQUE
@@ -427,7 +418,8 @@ def record_transaction(unit: WriteUnit, command: SaveTransaction) -> Transaction
         account_id = transaction.account_id or account_id
         is_redated = transaction.paid_on != command.paid_on
         is_same_cheque = transaction.deposit_from is None or not is_redated
-        booked_on = booked_on if is_redated else transaction.booked_on or booked_on
+        if not is_redated:
+            booked_on = transaction.booked_on or booked_on
     if (transaction.amount, transaction.account_id) != (command.amount, account_id):
         # The tick confirmed the former amount on the former account.
         transaction.is_cleared = False
@@ -450,6 +442,16 @@ def record_transaction(unit: WriteUnit, command: SaveTransaction) -> Transaction
     if command.receipt is not None:
         set_receipt(unit, transaction, command.receipt)
     return transaction
+
+
+def _check_fits_numbering(transaction: Transaction, command: SaveTransaction, *, is_cheque_received: bool) -> None:
+    """Refuse to turn an unnumbered transaction into a cheque received, or a numbered one into an expense."""
+    becomes_cheque = command.id is not None and is_cheque_received and transaction.method != command.method
+    if becomes_cheque and not transaction.number:
+        message = N_("To put this cheque on a deposit slip, delete the transaction and enter it again.")
+        raise ValidationError({"method": UserError(message)})
+    if transaction.number and command.amount < 0:
+        raise ValidationError({"amount": UserError(N_("Enter the amount received."))})
 
 
 def _record_refund(unit: WriteUnit, command: RecordRefund) -> Transaction:
@@ -585,8 +587,9 @@ def _check_not_overpaid(unit: WriteUnit, command: SaveTransaction) -> None:
         if receivable.kind in (ReceivableKind.CREDIT, ReceivableKind.VAT):
             continue
         amount, paid = load_amount_and_paid(session, receivable.id)
-        replaced = select(Split.amount).filter_by(transaction_id=command.id or 0, receivable_id=receivable.id)
-        paid -= sum(session.scalars(replaced), ZERO)
+        if command.id is not None:
+            replaced = select(Split.amount).filter_by(transaction_id=command.id, receivable_id=receivable.id)
+            paid -= sum(session.scalars(replaced), ZERO)
         # The bounds are unordered because a bill is negative. With ``paid``, an existing excess can still be lowered.
         limits = (ZERO, paid, ZERO if receivable.cancelled_on else amount)
         if not min(limits) <= paid + split.amount <= max(limits):

@@ -299,7 +299,7 @@ class TransactionForm(BookForm):
         self.add_text("note", _("Note"), edited.note if edited else "")
         self.add_receipt(edited.receipt_name if edited else "")
         self._optional_keys = list(self.fields)[first_optional:]
-        event = dict(self.setting.choices.events).get(self._event_id or 0)
+        event = None if self._event_id is None else dict(self.setting.choices.events).get(self._event_id)
         self.event_text = label(_("Event: {title}", title=event) if event else "", "small", wrap=True)
         self.add_widget(self.event_text)
         self.more = button(_("More options"), "link", on=self._expand)

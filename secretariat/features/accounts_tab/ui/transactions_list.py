@@ -221,7 +221,7 @@ class TransactionsList(BookList[BookLine]):
         amount = self.format_amount(abs(row.amount))
         kinds = {account.id: account.kind for account in self.host.book.accounts}
         ends = (row.account_id, row.splits[0].account_id)[:: -1 if row.amount > 0 else 1]
-        source, target = (kinds.get(account_id or 0) for account_id in ends)
+        source, target = (None if account_id is None else kinds.get(account_id) for account_id in ends)
         if source is AccountKind.CHEQUES:
             return _("Cheque deposit"), pgettext("cheques", "Deposit of {amount}", amount=amount)
         if source is AccountKind.CASH and target is not AccountKind.CASH:

@@ -205,7 +205,8 @@ def _iter_members(session: Session, since: date) -> Iterator[MatchableMember]:
         emails[party_id] += (*contact_emails, *former.emails.get(contact_person_id, ()))
     registered = select(Registration.person_id, Registration.email).where(Registration.receivable_id.is_not(None))
     for person_id, email in session.execute(registered.distinct()):
-        emails[person_id or 0].append(email)
+        if person_id is not None:
+            emails[person_id].append(email)
     is_member = exists().where(Membership.party_id == Party.id)
     has_money = (
         exists().where(Receivable.party_id == Party.id)
@@ -393,7 +394,8 @@ def _iter_typed_transactions(
         other = own._replace(
             account_id=split.account_id, amount=-split.amount, counterpart=accounts.get(own.account_id)
         )
-        for side in (own, other) if split.account_id else (own,):
+        sides = (own, other) if split.account_id else (own,)
+        for side in sides:
             if (side.id, side.account_id) not in seen:
                 seen.add((side.id, side.account_id))
                 yield side

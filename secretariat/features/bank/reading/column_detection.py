@@ -354,7 +354,9 @@ class StatementColumnDetector:
         fees = self._find_fee_columns(free)
         for fee, column in product(fees, free):
             other = (column.as_amount_column(),)
-            for gross, net in ((moves, other), (other, moves)) if column.position != fee.position else ():
+            if column.position == fee.position:
+                continue
+            for gross, net in ((moves, other), (other, moves)):
                 if all(
                     sum_amount_columns((*gross, fee), line) == sum_amount_columns(net, line) for line in self._lines
                 ):

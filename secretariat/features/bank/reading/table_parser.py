@@ -102,9 +102,9 @@ def _parse_row(row: Row, columns: StatementColumns) -> StatementEvent | None:
     amounts = [column.read(cells) for column in parts]
     text = join_distinct_texts(get_cell(cells, index) for index in columns.texts)
     payer = " ".join(" ".join(get_cell(cells, index) for index in columns.payer).split())
-    if not any(get_cell(cells, column.position) for column in columns.moves) or (
-        not payer and bank_keywords.is_balance_label(text)
-    ):
+    if not any(get_cell(cells, column.position) for column in columns.moves):
+        return None
+    if not payer and bank_keywords.is_balance_label(text):
         return None
     is_dated = any(map(str.isdecimal, date_cell))
     if not is_dated and (
@@ -112,7 +112,9 @@ def _parse_row(row: Row, columns: StatementColumns) -> StatementEvent | None:
     ):
         return None
     is_refunded = columns.is_online and bank_keywords.is_refunded(get_cell(cells, columns.row_filter.status))
-    if not (is_refunded or columns.row_filter.is_booked(row)) or (not is_dated and any(map(is_date_cell, cells))):
+    if not (is_refunded or columns.row_filter.is_booked(row)):
+        return SkippedStatementLine(row.line)
+    if not is_dated and any(map(is_date_cell, cells)):
         return SkippedStatementLine(row.line)
     if columns.row_filter.is_foreign(row):
         return SkippedStatementLine(row.line, is_foreign=True)
@@ -121,12 +123,20 @@ def _parse_row(row: Row, columns: StatementColumns) -> StatementEvent | None:
             get_cell(cells, column.position) for column, value in zip(parts, amounts, strict=True) if value is None
         )
         return SkippedStatementLine(row.line, (date_cell or text) if day is None else next(wrong))
+    line = _build_transaction(cells, columns, day, amounts, text=text, payer=payer)
+    return SkippedStatementLine(row.line, refunded=line) if is_refunded else line
+
+
+def _build_transaction(
+    cells: Sequence[str], columns: StatementColumns, day: date, amounts: Sequence[int | None], *, text: str, payer: str
+) -> ParsedTransaction:
+    sale = columns.sale
     amount = sale.compute_paid(amounts[0] or 0, cells) if sale else sum(value or 0 for value in amounts)
     if columns.sign is not None:
         amount = bank_keywords.parse_debit_credit_sign(get_cell(cells, columns.sign)) * abs(amount)
     if ticket := get_cell(cells, columns.ticket):
         text = join_distinct_texts([text, f"{bank_keywords.TICKET} {ticket}"])
-    line = ParsedTransaction(
+    return ParsedTransaction(
         day,
         amount,
         text or payer,
@@ -140,7 +150,6 @@ def _parse_row(row: Row, columns: StatementColumns) -> StatementEvent | None:
         tariff=amounts[0] if sale else None,
         campaign_type="" if ticket else _read_campaign_type(cells, columns),
     )
-    return SkippedStatementLine(row.line, refunded=line) if is_refunded else line
 
 
 def _read_campaign_type(cells: Sequence[str], columns: StatementColumns) -> str:
@@ -182,7 +191,8 @@ def _parse_summary(
         days = sorted(day for match in _DAYS.findall(text) if (day := parse_date_cell(match)))
         number = _IBAN.search(text) or _NUMBER.search(text)
         is_named = any(word in normalized for word in ("compte", "account", "iban", "konto"))
-        if number and (score := (len(number[0]) > 6) + 2 * is_named) > best_score:
+        name_score = 2 if is_named else 0
+        if number and (score := (len(number[0]) > 6) + name_score) > best_score:
             summary.number = number[0].replace(" ", "")
             best_score = score
         if not summary.currency and (match := re.search(r"\b(EUR|XPF)\b|(€|euros?\b)", text)):

@@ -77,12 +77,15 @@ class DuesMatcher:
                     self._open[party_id][due.id] = due
                 self._by_amount[due.left].append(due)
         for payment in context.payments:
-            for party_id in payment.party_ids if payment.is_awaited else ():
-                self._recorded[party_id, payment.amount].append(payment)
+            if payment.is_awaited:
+                for party_id in payment.party_ids:
+                    self._recorded[party_id, payment.amount].append(payment)
 
     def settle(self, share: BankLineShare) -> None:
         """Remove a due from the candidates because a bank line certainly pays it in full."""
-        if (due := self._open[share.party_id or 0].pop(share.receivable_id or 0, None)) is not None:
+        if share.party_id is None or share.receivable_id is None:
+            return
+        if (due := self._open[share.party_id].pop(share.receivable_id, None)) is not None:
             for party_id in due.covered_ids:
                 self._open[party_id].pop(due.id, None)
         if share.is_called:
@@ -295,6 +298,13 @@ class DuesMatcher:
         dues = [due for due in dues if due.id in quoted or _is_called_in_time(due, parsed.line)]
         if exact or not (candidate.is_payer or candidate.quoted or (candidate.name_match and dues)):
             return
+        yield self._spread_over_dues(parsed, candidate, dues)
+
+    def _spread_over_dues(
+        self, parsed: ParsedBankLine, candidate: MemberCandidate, dues: Sequence[MatchableDue]
+    ) -> BankMatchProposal:
+        """Propose paying dues in order with an amount that equals none of them."""
+        amount = parsed.line.amount
         shares = []
         rest = amount
         for due in dues:
@@ -327,7 +337,7 @@ class DuesMatcher:
             penalty = _PARTIAL_PENALTY
             clue = Clue(ClueTopic.AMOUNT, "open", N_("part of the {owed} owed"), {"owed": owed})
         reference = _build_reference_clue(parsed, candidate, next(iter(candidate.quoted), None))
-        yield BankMatchProposal(tuple(shares), candidate.score - penalty, (*candidate.clues, clue, reference))
+        return BankMatchProposal(tuple(shares), candidate.score - penalty, (*candidate.clues, clue, reference))
 
     def _propose_several_members(
         self, parsed: ParsedBankLine, candidates: Sequence[MemberCandidate]
@@ -555,8 +565,9 @@ class ReceivableMatcher:
             return
         same = [owed for owed in self._by_amount.get(amount, ()) if not parsed.hint or owed.category is parsed.hint[0]]
         word = (build_name_clue(parsed.hint[1].upper())._replace(about=ClueTopic.TEXT),) if parsed.hint else ()
-        for owed in same if len(same) <= _MAX_SAME_AMOUNT else ():
-            yield self._build([owed], _PURPOSE_SCORE if word else _AMOUNT_ONLY_SCORE, word)
+        if len(same) <= _MAX_SAME_AMOUNT:
+            for owed in same:
+                yield self._build([owed], _PURPOSE_SCORE if word else _AMOUNT_ONLY_SCORE, word)
         if not same and parsed.hint and parsed.hint[0] is CategoryKey.GRANTS:
             for owed in (grant for grant in self._grants if grant.left > amount):
                 yield self._build_part(owed, amount, _UNNAMED_SCORE, word)
@@ -564,7 +575,6 @@ class ReceivableMatcher:
     def _propose_for(self, parsed: ParsedBankLine, candidate: MemberCandidate) -> Iterator[BankMatchProposal]:
         amount = parsed.line.amount
         stated = parsed.stated_purpose
-        purpose = stated or (parsed.hint[0] if parsed.hint else None)
         pool = [  # a ticket bears the address of its buyer, who may order for others
             owed
             for owed in self._open.get(candidate.party_id, ())
@@ -579,6 +589,23 @@ class ReceivableMatcher:
                 whole_invoice = self._build(places, candidate.score + _PURPOSE_BONUS, reasons)
                 yield whole_invoice._replace(proof=_find_proof(parsed, candidate, quoted))
                 return
+        yield from self._propose_each(parsed, candidate, pool)
+        if len(pool) > _MAX_COMBINED_DUES and sum(owed.left for owed in pool) == amount:
+            yield self._build(pool, candidate.score, candidate.clues)
+        yield from self._propose_with_recorded(parsed.line, candidate, pool)
+        dues = self._dues.get(candidate.party_id, []) if pool and stated is None and amount > 0 else []
+        pool = [owed for owed in (*dues, *pool) if abs(owed.left) < abs(amount)][:_MAX_COMBINED_DUES]
+        for chosen in (chosen for size in range(2, len(pool) + 1) for chosen in combinations(pool, size)):
+            if sum(owed.left for owed in chosen) == amount and chosen[-1] not in dues:
+                yield self._build(chosen, candidate.score, candidate.clues)
+
+    def _propose_each(
+        self, parsed: ParsedBankLine, candidate: MemberCandidate, pool: Sequence[MatchableDue]
+    ) -> Iterator[BankMatchProposal]:
+        """Propose each receivable that the line pays in full or in part."""
+        amount = parsed.line.amount
+        stated = parsed.stated_purpose
+        purpose = stated or (parsed.hint[0] if parsed.hint else None)
         for owed in pool:
             is_quoted = owed in candidate.quoted
             clues = candidate.clues
@@ -602,23 +629,21 @@ class ReceivableMatcher:
             elif abs(amount) < abs(owed.left):
                 penalty = _EXCESS_PENALTY if is_meant else _PARTIAL_PENALTY
                 yield self._build_part(owed, amount, candidate.score + change - penalty, clues)
-        if len(pool) > _MAX_COMBINED_DUES and sum(owed.left for owed in pool) == amount:
-            yield self._build(pool, candidate.score, candidate.clues)
-        yield from self._propose_with_recorded(parsed.line, candidate, pool)
-        dues = self._dues.get(candidate.party_id, []) if pool and stated is None and amount > 0 else []
-        pool = [owed for owed in (*dues, *pool) if abs(owed.left) < abs(amount)][:_MAX_COMBINED_DUES]
-        for chosen in (chosen for size in range(2, len(pool) + 1) for chosen in combinations(pool, size)):
-            if sum(owed.left for owed in chosen) == amount and chosen[-1] not in dues:
-                yield self._build(chosen, candidate.score, candidate.clues)
 
     def _propose_with_recorded(
         self, line: BankMovement, candidate: MemberCandidate, pool: Sequence[MatchableDue]
     ) -> Iterator[BankMatchProposal]:
         """Propose a payment entered by hand together with one, or all, of its payer's open receivables."""
-        groups = [[owed] for owed in pool] + [list(pool)] * (len(pool) > 1)
-        for payment in self._awaited.get(candidate.party_id, ()) if line.amount > 0 else ():
+        if line.amount <= 0:
+            return
+        groups = [[owed] for owed in pool]
+        if len(pool) > 1:
+            groups.append(list(pool))
+        for payment in self._awaited.get(candidate.party_id, ()):
             is_near = abs((line.booked_on - payment.paid_on).days) <= USUAL_GAP_DAYS
-            for chosen in groups if is_near and payment.account_id in (None, line.account_id) else ():
+            if not is_near or payment.account_id not in (None, line.account_id):
+                continue
+            for chosen in groups:
                 if payment.amount + sum(owed.left for owed in chosen) == line.amount:
                     shares = (build_payment_share(payment), *self._build(chosen, 0, ()).shares)
                     dated = build_payment_date_clue(payment, line, self._open_on)

@@ -448,7 +448,9 @@ class _Matcher:
                     values = {"parts": tuple(share.amount for share in shares), "total": line.amount}
                     clue = Clue(ClueTopic.AMOUNT, "for", N_("{parts} = {total}"), values)
                     yield BankMatchProposal(shares, PROBABLE_SCORE + 2, (clue,))
-        for slip in () if is_found else slips:
+        if is_found:
+            return
+        for slip in slips:
             rest = line.amount - slip.amount
             clue = Clue(ClueTopic.AMOUNT, "open", N_("{rest} more than the deposit (press R to split)"), {"rest": rest})
             other = build_category_share(rest, self._categories[CategoryKey.OTHER_INCOME])
@@ -508,11 +510,12 @@ class _Matcher:
         line = parsed.line
         is_bounce = bool(BOUNCE_PATTERN.search(parsed.folded))
         scored_payments: list[tuple[MatchablePayment, int, tuple[Clue, ...]]] = []
-        for word in _strip_leading_zeros(parsed) if is_bounce else ():
-            clue = Clue(ClueTopic.REFERENCE, "for", N_("{number} is in the description"), {"number": word})
-            scored_payments += (
-                (payment, CERTAIN_SCORE, (clue,)) for payment in self._paid.get((word, -line.amount), ())
-            )
+        if is_bounce:
+            for word in _strip_leading_zeros(parsed):
+                clue = Clue(ClueTopic.REFERENCE, "for", N_("{number} is in the description"), {"number": word})
+                scored_payments += (
+                    (payment, CERTAIN_SCORE, (clue,)) for payment in self._paid.get((word, -line.amount), ())
+                )
         if parsed.ticket:
             clue = Clue(ClueTopic.REFERENCE, "for", N_("{number} is in the description"), {"number": parsed.ticket})
             scored_payments += (

@@ -137,9 +137,10 @@ class PayerIndex:
             self._by_identifier[identifier] for identifier in parsed.identifiers if identifier in self._by_identifier
         ]
         for paid in identified or [self._by_payer_key.get(parsed.payer_key, {})]:
-            for party_id, paid_on in paid.items() if len(paid) <= _MAX_MEMBERS else ():
-                get_candidate(party_id).paid_on = paid_on
-                get_candidate(party_id).is_identified = bool(identified)
+            if len(paid) <= _MAX_MEMBERS:
+                for party_id, paid_on in paid.items():
+                    get_candidate(party_id).paid_on = paid_on
+                    get_candidate(party_id).is_identified = bool(identified)
         candidates = {party_id: candidate for party_id, candidate in candidates.items() if party_id in self.members}
         payers = [candidate for candidate in candidates.values() if candidate.is_payer]
         for payer in payers:
@@ -148,9 +149,10 @@ class PayerIndex:
                 if child_id in self.members:
                     get_candidate(child_id).guardian = member.name
             group = self._groups[member.parent_id or member.id]
-            for party_id in group if len(group) <= _MAX_MEMBERS else ():
-                if party_id != member.id:
-                    get_candidate(party_id).relative = member.name
+            if len(group) <= _MAX_MEMBERS:
+                for party_id in group:
+                    if party_id != member.id:
+                        get_candidate(party_id).relative = member.name
         named = [candidate.name_match.word_indexes for candidate in payers if candidate.name_match is not None]
         for candidate in candidates.values():
             candidate.score = _score_candidate(candidate, named, has_payer=bool(payers))

@@ -198,12 +198,13 @@ class AccountPane(Panel):
             self.chips.chosen.connect(lambda key: self.account_selected.emit(int(key)))
             self._accounts.addWidget(self.chips)
             self.chips.setVisible(bool(names))
-        for other in all_accounts if names else ():
-            chip = self.chips.chip(str(other.account.id))
-            name = other.account.name.replace("&", "&&")
-            # a name may end in digits
-            chip.setText(f"{name} · {other.waiting_count}" if other.waiting_count else name)
-            chip.setChecked(other is detail)
+        if names:
+            for other in all_accounts:
+                chip = self.chips.chip(str(other.account.id))
+                name = other.account.name.replace("&", "&&")
+                # a name may end in digits
+                chip.setText(f"{name} · {other.waiting_count}" if other.waiting_count else name)
+                chip.setChecked(other is detail)
 
     def _on_balance_entered(self) -> None:
         try:

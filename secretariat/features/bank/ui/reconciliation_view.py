@@ -431,10 +431,9 @@ class BankView(Page):
             for entry in pending
             if entry.id not in previous_ids and not (previous and previous.id == CERTAIN_ID == pending[0].id)
         ]
-        if previous is not None and any(
-            entry.id == previous.id
-            for entry in (pending if previous.id in previous_ids else self.account_pane.model.rows)
-        ):
+        was_pending = previous is not None and previous.id in previous_ids
+        listed = pending if was_pending else self.account_pane.model.rows
+        if previous is not None and any(entry.id == previous.id for entry in listed):
             chosen = [*(reopened if len(reopened) == 1 and self.line.split_card is None else ()), previous]
         else:
             later = [

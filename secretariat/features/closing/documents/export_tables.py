@@ -6,6 +6,7 @@ from collections.abc import Callable, Iterator, Sequence
 from dataclasses import dataclass
 from datetime import date
 from decimal import Decimal
+from typing import TypeVar
 
 from secretariat.core import locale_formatting
 from secretariat.core.i18n import _, ngettext, pgettext
@@ -15,6 +16,8 @@ from secretariat.features.closing.rules.chart_of_accounts import JournalCode
 from secretariat.features.dues.text.dues_phrases import format_means
 from secretariat.features.ledger.rules.kinds import ZERO
 from secretariat.formats.fec_writer import FecLine
+
+_T = TypeVar("_T")
 
 Cell = str | int | Decimal | date | None
 
@@ -241,7 +244,7 @@ def _build_owed_table(accounts: PeriodAccounts) -> AccountingTable:
             (_("Due date"), 2),
             (_("Days late"), 1.6),
             (_("Owed to the association"), 2.2),
-            *[(_("Owed by the association"), 2.2)] * has_bills,
+            *_list_optional_cell((_("Owed by the association"), 2.2), is_shown=has_bills),
         ),
         rows=[
             (
@@ -252,7 +255,7 @@ def _build_owed_table(accounts: PeriodAccounts) -> AccountingTable:
                 row.due_on,
                 max(0, (on - row.due_on).days) or None,
                 max(row.balance, ZERO) or None,
-                *[max(-row.balance, ZERO) or None] * has_bills,
+                *_list_optional_cell(max(-row.balance, ZERO) or None, is_shown=has_bills),
             )
             for row in accounts.owed
         ],
@@ -304,7 +307,7 @@ def _build_deposit_slips_table(accounts: PeriodAccounts) -> AccountingTable:
             (_("Bank"), 3),
             (_("Cheque n°"), 2),
             (pgettext("payment", "Amount"), 2.2),
-            *[(_("Unpaid on"), 2)] * has_unpaid,
+            *_list_optional_cell((_("Unpaid on"), 2), is_shown=has_unpaid),
         ),
         rows=[
             (
@@ -314,7 +317,7 @@ def _build_deposit_slips_table(accounts: PeriodAccounts) -> AccountingTable:
                 cheque.bank,
                 cheque.cheque_number,
                 cheque.amount,
-                *[cheque.unpaid_on] * has_unpaid,
+                *_list_optional_cell(cheque.unpaid_on, is_shown=has_unpaid),
             )
             for cheque in accounts.cheques
         ],
@@ -340,7 +343,7 @@ def _build_bank_lines_table(accounts: PeriodAccounts) -> AccountingTable:
             (pgettext("books", "Statement"), 3),
             (pgettext("books", "Wording"), 7),
             (pgettext("payment", "Amount"), 2.2),
-            *[(_("Paid online"), 2.2)] * has_online,
+            *_list_optional_cell((_("Paid online"), 2.2), is_shown=has_online),
             (_("Matched with"), 4),
         ),
         rows=[
@@ -350,7 +353,7 @@ def _build_bank_lines_table(accounts: PeriodAccounts) -> AccountingTable:
                 line.file_name,
                 line.text,
                 None if line.is_online else line.amount,
-                *[line.amount if line.is_online else None] * has_online,
+                *_list_optional_cell(line.amount if line.is_online else None, is_shown=has_online),
                 ", ".join(line.pieces),
             )
             for line in accounts.lines
@@ -404,8 +407,14 @@ def _build_hours_table(accounts: PeriodAccounts) -> AccountingTable:
     )
 
 
+def _list_optional_cell(cell: _T, *, is_shown: bool) -> list[_T]:
+    return [cell] if is_shown else []
+
+
 def _get_member_number(accounts: PeriodAccounts, party_id: int | None) -> str:
-    return accounts.members.get(party_id or 0, ("", ""))[0]
+    if party_id is None:
+        return ""
+    return accounts.members.get(party_id, ("", ""))[0]
 
 
 _BUILDERS: dict[AccountingDocumentKind, Callable[[PeriodAccounts], AccountingTable]] = {

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import re
 from argparse import Namespace
+from collections.abc import Iterable
 from dataclasses import replace
 from datetime import date
 from typing import TYPE_CHECKING, Any
@@ -21,7 +22,7 @@ from secretariat.core.errors import NotFoundError, UserError
 from secretariat.core.field_copying import copy_fields
 from secretariat.core.i18n import N_, _, ngettext
 from secretariat.core.locale_formatting import format_money, format_short_date
-from secretariat.core.money import EUR, get_currency, parse_amount
+from secretariat.core.money import EUR, Currency, get_currency, parse_amount
 from secretariat.core.text_normalization import normalize
 from secretariat.features.dues.cli.enrolments import add_enrolment_commands
 from secretariat.features.dues.commands import AddDueLines, AgreeInstalments, CallDues, RecordPayment, StartSeason
@@ -305,8 +306,13 @@ def record_payment(context: CommandContext, arguments: Namespace) -> None:
         raise OverpaidError(
             N_("{refusal} Add --credit to keep it as credit, or --gift for a gift."), refusal=error
         ) from error
-    for debtor_id in debtors or filter(None, [party_id]):
-        draft = app.dues.payment_draft(debtor_id)
+    _print_balances(context, debtors or filter(None, [party_id]), currency_unit)
+    _print_allocation(context, payment_id, currency_unit, is_payer_unknown=arguments.unknown)
+
+
+def _print_balances(context: CommandContext, debtor_ids: Iterable[int], currency_unit: Currency) -> None:
+    for debtor_id in debtor_ids:
+        draft = context.app.dues.payment_draft(debtor_id)
         owed = sum((due.charge.balance for due in (*draft.dues, *draft.others) if due.reference), ZERO)
         echo(
             _(
@@ -315,13 +321,18 @@ def record_payment(context: CommandContext, arguments: Namespace) -> None:
                 balance=format_money(owed, currency_unit),
             )
         )
-    (payment,) = app.dues.payments(ids=[payment_id])
+
+
+def _print_allocation(
+    context: CommandContext, payment_id: int, currency_unit: Currency, *, is_payer_unknown: bool
+) -> None:
+    (payment,) = context.app.dues.payments(ids=[payment_id])
     for season in dict.fromkeys(part.label for part in payment.parts if part.is_due):
         paid = sum((part.amount for part in payment.parts if part.is_due and part.label == season), ZERO)
         echo(_("Paid for {year}: {amount}.", year=season, amount=format_money(paid, currency_unit)))
     if any(not part.is_due for part in payment.parts):
         echo(_("Allocated to {references}", references=", ".join(describe_payment_parts(payment, currency_unit.code))))
-    elif arguments.unknown:
+    elif is_payer_unknown:
         echo(_("Payment recorded. Use “payments share” to allocate it to dues."))
 
 

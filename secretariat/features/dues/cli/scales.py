@@ -92,9 +92,8 @@ def add_scale(context: CommandContext, arguments: Namespace) -> None:
     latest = next(iter(detail.scales), None)
     new_lines = _parse_scale_lines(detail, arguments.lines)
     changed_category_ids = {line.category_id for line in new_lines}
-    unchanged_lines = [
-        line for line in (latest.lines if latest else ()) if line.category_id not in changed_category_ids
-    ]
+    latest_lines = latest.lines if latest else ()
+    unchanged_lines = [line for line in latest_lines if line.category_id not in changed_category_ids]
     scale = SaveScale(
         name=arguments.name,
         effective_on=parse_date(arguments.day, DateTense.COMING, app.today),

@@ -69,7 +69,8 @@ def infer_column_years(headers: Sequence[str]) -> list[str]:
     years = []
     year = "" if year_follows else next(filter(None, header_years), "")
     last_title = None
-    for index in reversed(range(len(header_years))) if year_follows else range(len(header_years)):
+    indexes = reversed(range(len(header_years))) if year_follows else range(len(header_years))
+    for index in indexes:
         if header_years[index]:
             year = header_years[index]
             last_title = plain[index]
@@ -765,7 +766,13 @@ def _select_proof_columns(columns: Sequence[DuesColumn]) -> list[DuesColumn]:
 
 def _flatten_values(parsed: _ColumnValues) -> list[tuple[DuesColumn, object]]:
     """Return one entry per value: a cell such as « chq 12/02 » holds both a method and a date."""
-    return [(column, part) for column, value in parsed for part in (value if type(value) is tuple else (value,))]
+    entries: list[tuple[DuesColumn, object]] = []
+    for column, value in parsed:
+        if type(value) is tuple:
+            entries.extend((column, part) for part in value)
+        else:
+            entries.append((column, value))
+    return entries
 
 
 def _select_evidence(parsed: _ColumnValues, proofs: Sequence[DuesColumn]) -> _ColumnValues:

@@ -147,7 +147,7 @@ def load_batch_lines(session: Session, on: date, *conditions: ColumnElement[bool
     for allocation in load_allocations(session, of_payments):
         if not allocation.is_credit:
             party_id, name, *names = targets[allocation.receivable_id, allocation.category_id]
-            balance = balances.get(allocation.receivable_id or 0, ZERO)
+            balance = ZERO if allocation.receivable_id is None else balances.get(allocation.receivable_id, ZERO)
             shares.setdefault(allocation.payment_id, []).append(
                 copy_fields(
                     PaymentShare,

@@ -213,9 +213,7 @@ def load_due_rows(
             standing = DuesStatus.EXEMPT
         else:
             standing = compute_single_due_status(amount, received, term if parts else last_day, on, held)
-        is_reminded = reminded_on is not None and (
-            reminded_on > due_on or (reminded_on == due_on and origin is DuesOrigin.AUTOMATIC)
-        )
+        last_sent_on = mailed.get(id_) or sent_on
         rows.append(
             DueRow(
                 id=id_,
@@ -244,9 +242,9 @@ def load_due_rows(
                 instalments=parts,
                 standing=standing,
                 last_paid_on=last_paid_on,
-                last_sent_on=mailed.get(id_) or sent_on,
-                awaits_call=origin is DuesOrigin.UNCALLED and not (mailed.get(id_) or sent_on),
-                reminded_on=reminded_on if is_reminded else None,
+                last_sent_on=last_sent_on,
+                awaits_call=origin is DuesOrigin.UNCALLED and not last_sent_on,
+                reminded_on=_get_reminder_date(reminded_on, due_on, origin),
                 promised_on=promised_on,
                 debited_on=debited_on,
                 awaited_online_until=awaited_online_until,
@@ -310,6 +308,15 @@ def _select_call_sent_on() -> ColumnElement[Any]:
         (Due.origin == DuesOrigin.UNCALLED, own_letter),
         (Due.called_on == Campaign.sent_on, Campaign.sent_on),
     )
+
+
+def _get_reminder_date(reminded_on: date | None, due_on: date, origin: DuesOrigin) -> date | None:
+    """Return the date of the last reminder, unless it came too early to concern this due."""
+    if reminded_on is None or reminded_on < due_on:
+        return None
+    if reminded_on == due_on and origin is not DuesOrigin.AUTOMATIC:
+        return None
+    return reminded_on
 
 
 @cache_statement

@@ -223,7 +223,7 @@ def load_payers(
     stand_in_ids: dict[PayerKey, int] = {}
     for allocation in allocations:
         payment = payments[allocation.payment_id]
-        due = dues.get(allocation.receivable_id or 0)
+        due = None if allocation.receivable_id is None else dues.get(allocation.receivable_id)
         party_ids = [payment.party_id]
         if payment.party_id is None and payment.name and payment.parts:
             party_ids = [stand_in_ids.setdefault(get_payer_key(None, payment.name), -payment.id)]
@@ -232,7 +232,8 @@ def load_payers(
         for party_id in filter(None, party_ids):
             of_payments, of_dues = ids_by_party.setdefault(party_id, (set(), set()))
             of_payments.add(payment.id)
-            of_dues.update([due.id] if due is not None else [])
+            if due is not None:
+                of_dues.add(due.id)
     people = {
         key: (payments[min(of_payments)].name, [dues[id_] for id_ in of_dues])
         for key, (of_payments, of_dues) in ids_by_party.items()

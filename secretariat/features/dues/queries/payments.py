@@ -248,7 +248,7 @@ def load_payment_rows(
         born_on,
         guardian_name,
     ) in session.execute(query):
-        member_number = number_of.get(party_id or 0, "")
+        member_number = "" if party_id is None else number_of.get(party_id, "")
         name = name or payer
         if guardian_name is None or is_adult(born_on, paid_on):
             guardian_name = ""
@@ -387,8 +387,8 @@ def _load_housemate_debts(session: Session, party_id: int, on: date, own: Contai
 
 def _propose_dues(charges: Sequence[Charge], season: PaymentSeason, choices: FullPaymentChoices) -> list[Charge]:
     if choices.for_debts:
-        return [charge for charge in charges if charge.id > 0 and charge.called_on <= season.today]
-    debts = [charge for charge in charges if charge.id > 0 and charge.year in choices.debt_years]
+        return [charge for charge in charges if charge.is_stored and charge.called_on <= season.today]
+    debts = [charge for charge in charges if charge.is_stored and charge.year in choices.debt_years]
     if debts and not choices.with_season:
         return debts
     return [*debts, *season.select_dues(charges)]
@@ -460,8 +460,9 @@ def load_payer_accounts(
     party_ids = None if keys is None else [key for key in keys if isinstance(key, int)]
     conditions = () if party_ids is None else (is_due_of(party_ids),)
     reversals: defaultdict[int, Decimal] = defaultdict(Decimal)
-    for allocation in load_allocations(session, is_of_payments([without]), is_booked()) if without else ():
-        reversals[allocation.receivable_id or 0] -= allocation.amount
+    if without:
+        for allocation in load_allocations(session, is_of_payments([without]), is_booked()):
+            reversals[allocation.receivable_id or 0] -= allocation.amount
     charges: defaultdict[PayerKey, tuple[Charge, ...]] = defaultdict(tuple)
     charges.update(load_open_charges(session, party_ids, settled=reversals, with_covered=True).items())
     season = load_payment_season(session, on)
@@ -484,12 +485,13 @@ def load_payer_accounts(
     households: Mapping[Any, list[int]] = _load_households(session)
     adults = PayingAdults(session, party_ids)
     accounts = {}
-    for key in {*charges, *renewals, *banks, *paid_by, *names, *households} if keys is None else keys:
+    payer_keys = {*charges, *renewals, *banks, *paid_by, *names, *households} if keys is None else keys
+    for key in payer_keys:
         owed = apply_allocations(charges[key], reversals)
         dues = tuple(due for due in apply_allocations(owed, held_amounts) if due.balance > 0)
         # Only one season is offered, so that an excess enrols nobody for the one after.
         of_season = season.select_dues([*dues, *renewals.get(key, ())])
-        dues += tuple(due for due in of_season if due.id < 0)
+        dues += tuple(due for due in of_season if due.is_expected)
         bank, bank_year = banks.get(key, ("", 0))
         invoice_numbers = {due.id: invoices[due.id] for due in dues if due.id in invoices}
         guardian = adults.find(key, on) if isinstance(key, int) else None

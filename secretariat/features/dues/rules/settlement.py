@@ -76,6 +76,15 @@ class Charge:
     is_due: bool = True
 
     @property
+    def is_expected(self) -> bool:
+        """Return whether this due will exist only once the member is enrolled."""
+        return self.id < 0
+
+    @property
+    def is_stored(self) -> bool:
+        return self.id > 0
+
+    @property
     def year_label(self) -> str:
         return format_year_label(self.year, self.label)
 

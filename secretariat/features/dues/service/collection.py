@@ -243,8 +243,10 @@ class DueActions(BaseService):
                 raise DuePaidError(N_("This member owes nothing any more."))
             unit.label(N_("Exchange with {name} noted"), name=owed[0].name)
             unit.save(Note, None, command, at=unit.now, author=unit.actor)
-            for due in ([unpaid for unpaid in owed if unpaid.overdue] or owed) if promised_on else ():
-                unit.load(Receivable, due.id).promised_on = promised_on
+            if promised_on:
+                overdue = [unpaid for unpaid in owed if unpaid.overdue]
+                for due in overdue or owed:
+                    unit.load(Receivable, due.id).promised_on = promised_on
 
 
 def write_off_dues(unit: WriteUnit, party_id: int, on: date, reason: str) -> None:

@@ -87,7 +87,7 @@ def merge_enrolments(unit: WriteUnit, kept_id: int, absorbed_id: int, on: date) 
     kept_by_year = {row.year: row for row in load_records_by(session, Enrolment.party_id, kept_id)}
 
     def rank(enrolment: Enrolment) -> tuple[bool, bool]:
-        due = session.get(Due, enrolment.due_id or 0)
+        due = None if enrolment.due_id is None else session.get(Due, enrolment.due_id)
         if due is None or due.cancelled_on is not None:
             return False, False
         return True, due.party_id not in (kept_id, absorbed_id)
@@ -96,7 +96,7 @@ def merge_enrolments(unit: WriteUnit, kept_id: int, absorbed_id: int, on: date) 
         staying = absorbed
         if absorbed.year in kept_by_year:
             staying, dropped = sorted((kept_by_year[absorbed.year], absorbed), key=rank, reverse=True)
-            due = session.get(Due, dropped.due_id or 0)
+            due = None if dropped.due_id is None else session.get(Due, dropped.due_id)
             delete_enrolment(unit, dropped)
             is_own = due is not None and due.party_id in (kept_id, absorbed_id)
             if due is not None and is_own and staying.due_id is not None and staying.due_id != due.id:

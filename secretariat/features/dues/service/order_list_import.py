@@ -297,7 +297,8 @@ class OrderListImporter(DuesPaymentImporter):
             return {}
         for order in self._listed.values():
             for item in order.items:
-                item.party_id = new_ids.get(item.party_id or 0, item.party_id)
+                if item.party_id is not None:
+                    item.party_id = new_ids.get(item.party_id, item.party_id)
         recorder = OrderRecorder(unit)
         orders = sorted(self._listed.values(), key=lambda order: order.ordered_on)
         recorder.record_members_list(orders, self._refunded_item_ids)

@@ -90,7 +90,7 @@ class PayerEnrolment:
         query = select_splits(Split.receivable_id, original_payment_id()).where(original_payment_id().in_(payment_ids))
         by_due: dict[int, int] = dict(self._unit.session.execute(query.order_by(Split.id.desc())).all())
         for enrolment in self._enrolments:
-            enrolment.payment_id = by_due.get(enrolment.due_id or 0)
+            enrolment.payment_id = None if enrolment.due_id is None else by_due.get(enrolment.due_id)
             enrolment.is_from_payment = enrolment.payment_id is not None
         return [enrolment.id for enrolment in self._enrolments if not enrolment.is_from_payment]
 

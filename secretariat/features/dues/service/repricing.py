@@ -141,7 +141,8 @@ class Repricing:
 
     def find_state(self, party_id: int) -> DueState | None:
         """Return the due of an enrollee, or None if she has none."""
-        return self._states.get(self._enrolments[party_id].due_id or 0)
+        due_id = self._enrolments[party_id].due_id
+        return None if due_id is None else self._states.get(due_id)
 
     def list_running_ids(self) -> set[int]:
         """List the party ids of the enrollees for whom the season is not over."""
@@ -219,7 +220,8 @@ class Repricing:
             by_key[key].members.append(member)
         # Those who have left are on a due only because it was paid. They must not keep it from those who stay.
         for member in moving:
-            former = by_due.get(self._enrolments[member.party_id].due_id or 0)
+            due_id = self._enrolments[member.party_id].due_id
+            former = None if due_id is None else by_due.get(due_id)
             if former is not None and former in groups and all(other.has_left for other in former.members):
                 groups.remove(former)
                 leavers = [replace(other, category_id=member.category_id) for other in former.members]

@@ -56,7 +56,7 @@ class _AllocationLine(QWidget):
         """Show the amount allocated to the due and the remaining balance."""
         rest = balance - part
         self.part.setText(format_money(part, currency) if part else "—")
-        is_owed = part > 0 or self.due.charge.id > 0  # a season to renew is no debt until it is paid for
+        is_owed = part > 0 or self.due.charge.is_stored  # a season to renew is no debt until it is paid for
         self.rest.setText(format_money(rest, currency) if is_owed else "")
         set_prop(self.rest, tone="" if rest else "ok")
 
@@ -125,7 +125,7 @@ class DebtChecklist(Panel):
         used = ZERO
         for due in (line.due for line in self._lines if line.box.isChecked()):
             taken = ZERO
-            if due.charge.id < 0 and not due.housemate:
+            if due.charge.is_expected and not due.housemate:
                 taken = min(used, due.charge.paid)
                 used += due.charge.paid - taken
             charge = replace(due.charge, paid=due.charge.paid - taken)

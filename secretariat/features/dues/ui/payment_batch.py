@@ -150,11 +150,9 @@ class PaymentBatchView(QWidget):
 
     def lines(self) -> list[PaymentBatchLine]:
         """Return the batch's payments of the selected method, in order of entry."""
-        return [
-            payment
-            for payment in (self._detail.lines if self._detail else ())
-            if payment.method is self.row.method.value()
-        ]
+        if not self._detail:
+            return []
+        return [payment for payment in self._detail.lines if payment.method is self.row.method.value()]
 
     def _update_list(self) -> None:
         lines = self.lines()

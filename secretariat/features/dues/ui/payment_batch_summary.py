@@ -402,13 +402,14 @@ class PaymentBatchSummary(QObject):
         warnings = [
             _("Several cheques have the number {number}", number=number) for number in numbers if numbers[number] > 1
         ]
-        warnings += [
-            ngettext(
-                "{count} cheque has no number (F2 to edit)",
-                "{count} cheques have no number (F2 to edit)",
-                unnumbered,
+        if unnumbered:
+            warnings.append(
+                ngettext(
+                    "{count} cheque has no number (F2 to edit)",
+                    "{count} cheques have no number (F2 to edit)",
+                    unnumbered,
+                )
             )
-        ] * bool(unnumbered)
         self.checks_label.setText("\n".join(warnings) or _("No duplicate cheque"))
         theme.set_prop(self.checks_label, tone="warn" if warnings else "ok")
         self.checks_label.setVisible(bool(warnings) or len(lines) > 1)

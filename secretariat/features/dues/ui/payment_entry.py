@@ -238,7 +238,7 @@ class PaymentEntry:
         accounts = [cache.get_account(self.payer)] if self.payer else list((cache.accounts or {}).values())
         for account in accounts:
             for debt in account.dues:
-                if debt.id > 0 and (self.payer or (debt.balance == self.amount and not debt.is_due)):
+                if debt.is_stored and (self.payer or (debt.balance == self.amount and not debt.is_due)):
                     amount = format_money(debt.balance, cache.currency)
                     name = join_details(format_account_debts(account, {debt.id}), account.name)
                     return "warning", _("A payment of {amount} is expected: {name}", amount=amount, name=name)

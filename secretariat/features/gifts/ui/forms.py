@@ -138,7 +138,8 @@ def build_tax_receipt_form(context: UiContext, donor: DonorRow, gift: Gift, *, i
 
     def build_command(values: Mapping[str, Any]) -> IssueTaxReceipt:
         fields = dict(values)
-        keys = tuple(one.key for one in (of_year if fields.pop("scope") == "year" else [gift]))
+        chosen = of_year if fields.pop("scope") == "year" else [gift]
+        keys = tuple(one.key for one in chosen)
         return IssueTaxReceipt(gift_keys=keys, is_company=fields.pop("kind") == "company", **fields)
 
     return FormPanel(

@@ -191,7 +191,9 @@ class DonorList(_BookList[DonorRow]):
         return join_details(count, self.format_amount(sum((row.total for row in rows), ZERO)))
 
     def _list_gifts(self, donor: DonorRow) -> list[GiftRow]:
-        return [row for row in (self.book.gifts if self.book else ()) if row.donor and row.donor.id == donor.id]
+        if not self.book:
+            return []
+        return [row for row in self.book.gifts if row.donor and row.donor.id == donor.id]
 
     def summarize(self, row: DonorRow) -> RecordSummary:
         lines = (

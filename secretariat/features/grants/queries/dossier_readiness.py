@@ -186,13 +186,15 @@ class _DossierDocumentFinder:
             _("Legal representative, in “Officers and board”"): self._representative_name,
             _("Expenses of the action"): "yes" if cost else "",
         }
-        for line in grant_detail.lines if self._is_request and grant_detail.planned else ():
-            if not line.planned:
-                answers[_("Planned amount for “{label}”, in the budget", label=line.label)] = ""
-        for line in () if self._is_request else grant_detail.lines_to_explain:
-            answers[_("Variance of “{label}”", label=line.label)] = grant_detail.answers.get(
-                f"{GAP_KEY_PREFIX}{line.id}"
-            )
+        if self._is_request and grant_detail.planned:
+            for line in grant_detail.lines:
+                if not line.planned:
+                    answers[_("Planned amount for “{label}”, in the budget", label=line.label)] = ""
+        if not self._is_request:
+            for line in grant_detail.lines_to_explain:
+                answers[_("Variance of “{label}”", label=line.label)] = grant_detail.answers.get(
+                    f"{GAP_KEY_PREFIX}{line.id}"
+                )
         missing = tuple(label for label, answer in answers.items() if not answer)
         detail = _(
             "cerfa {number}, {count} answers of {all}",

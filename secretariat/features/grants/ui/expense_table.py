@@ -247,7 +247,8 @@ class GrantExpensesCard(_AmountsCard):
                 for share in others
             ),
         ]
-        parts += [_build_bar_part(100 - total_percent, "neutral_fill")] * (total_percent < 100)
+        if total_percent < 100:
+            parts.append(_build_bar_part(100 - total_percent, "neutral_fill"))
         label_width = look.px(48)
         bar = QRectF(box.left(), box.center().y() - 4, box.width() - label_width, 10)
         indicator_painting.draw_stack_bar(painter, bar, parts, mark=100 if total_percent > 100 else None)
@@ -271,7 +272,8 @@ class GrantExpensesCard(_AmountsCard):
         self._tokens = dict(zip(names, _OTHER_ACTION_COLORS[:_MAX_NAMED_ACTIONS], strict=False))
         parts = [_build_bar_part(1, "accent", _("this action"))]
         parts += (_build_bar_part(1, token, _elide(names[id_])) for id_, token in self._tokens.items())
-        parts += [_build_bar_part(1, _OTHER_ACTION_COLORS[-1], _("other actions"))] * (len(names) > _MAX_NAMED_ACTIONS)
+        if len(names) > _MAX_NAMED_ACTIONS:
+            parts.append(_build_bar_part(1, _OTHER_ACTION_COLORS[-1], _("other actions")))
         if any(sum(share.percent for share in cost.shares) < 100 for cost in detail.costs):
             parts.append(_build_bar_part(1, "neutral_fill", _("unallocated")))
         self.legend.set_parts(parts)

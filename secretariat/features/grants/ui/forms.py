@@ -409,7 +409,9 @@ def _add_expense_picker(page: Page, dialog: FormDialog, detail: GrantDetail, tic
     search.connect_table(table)
 
     def tick(costs: Sequence[GrantExpenseRow], is_ticked: bool) -> None:
-        ticked[:] = [cost for cost in ticked if cost not in costs] + [*costs] * is_ticked
+        ticked[:] = [cost for cost in ticked if cost not in costs]
+        if is_ticked:
+            ticked.extend(costs)
         dialog.form.changed.emit("percent")
 
     def type_new_expense() -> None:
@@ -472,7 +474,8 @@ def open_expense_shares_form(
             if bool(name) != bool(percent):
                 error = UserError(N_("Enter a name and a share from 1 to 100 for each action."))
                 raise ValidationError({f"percent{index}" if name else f"action{index}": error})
-            percents += [(name, percent)] * bool(name)
+            if name:
+                percents.append((name, percent))
         return ShareExpenses(
             subsidy_id=row.id,
             expense_ids=tuple(expense.id for expense in ticked),

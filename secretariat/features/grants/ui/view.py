@@ -568,9 +568,11 @@ class GrantsView(Page):
             return
         party_id = self.dossier.detail.party_id
         actions = []
-        actions += [(_("Edit the grant"), self.edit_record)] * self._is_editable
+        if self._is_editable:
+            actions.append((_("Edit the grant"), self.edit_record))
         actions += [(self.renew_button.text(), self.repeat_record)]
-        actions += [(_("Funder’s record"), partial(self.context.go_to, MemberRoute(party_id or 0)))] * bool(party_id)
+        if party_id:
+            actions.append((_("Funder’s record"), partial(self.context.go_to, MemberRoute(party_id))))
         actions += [(_("Delete"), partial(self._run_on_grant, lambda service, id_: service.remove_grant(id_)))]
         self._show_menu(get_position_below(self.more), actions)
 

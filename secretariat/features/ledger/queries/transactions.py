@@ -104,9 +104,9 @@ def _load_entry_rows(session: Session, chosen: TransactionFilter) -> list[Transa
         if entry.transaction_id is not None:
             shares[entry.transaction_id] = share
             continue
-        name = names.get(entry.party_id or 0, entry.name)
+        name = entry.name if entry.party_id is None else names.get(entry.party_id, entry.name)
         category_id = postings[0].target.id if postings[0].target.kind is TargetKind.CATEGORY else None
-        debt = owed.get(entry.receivable_id or 0)
+        debt = None if entry.receivable_id is None else owed.get(entry.receivable_id)
         state = _(_CAUSE_LABELS[entry.cause])
         if debt is not None and entry.cause in (EntryCause.CALLED, EntryCause.BEGUN):
             state = _describe_settlement(debt, currency)
