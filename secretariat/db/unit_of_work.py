@@ -45,9 +45,9 @@ class ReadUnit:
     def __init__(self, session: Session) -> None:
         self.session = session
 
-    def get(self, kind: type[R], row_id: int) -> R:
-        """Return the record with this id. Raises an error if it no longer exists."""
-        row = self.session.get(kind, row_id)
+    def get(self, kind: type[R], row_id: int | None) -> R:
+        """Return the record with this id. Raises ``NotFoundError`` if it no longer exists or the id is None."""
+        row = None if row_id is None else self.session.get(kind, row_id)
         if row is None:
             raise NotFoundError(N_("This record no longer exists: it was deleted elsewhere."))
         return row

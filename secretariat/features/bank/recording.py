@@ -255,7 +255,7 @@ class BankMatchRecorder:
 
     def _reverse(self, line: BankMovement, share: BankLineShare) -> Iterator[_Link]:
         """Confirm that a payment went back if that was entered already, or else record it."""
-        payment = self._unit.get(Payment, share.payment_id or 0)
+        payment = self._unit.get(Payment, share.payment_id)
         day = self._get_booking_date(line)
         _check_counts(payment)
         if day < payment.paid_on:

@@ -144,7 +144,7 @@ def _return_cheque_to_hand(unit: WriteUnit, payment: Transaction) -> None:
     if is_cheque and payment.booked_on and payment.cancelled_on is None and payment.slip_id is None:
         if payment.booked_on >= load_first_unlocked_date(unit.session):
             payment.account_id = load_default_account_id(unit.session, AccountKind.CHEQUES)
-        if unit.get(Account, payment.account_id or 0).kind is AccountKind.CHEQUES:
+        if unit.get(Account, payment.account_id).kind is AccountKind.CHEQUES:
             payment.deposit_from = payment.paid_on
 
 
@@ -154,7 +154,7 @@ def _withdraw(unit: WriteUnit, transaction: Transaction) -> None:
         on = transaction.paid_on
         is_reversal = isinstance(transaction, Reversal)
         payment_id = transaction.payment_id
-        if isinstance(transaction, Refund) and (payment := unit.get(Transaction, payment_id or 0)).cancelled_on:
+        if isinstance(transaction, Refund) and (payment := unit.get(Transaction, payment_id)).cancelled_on:
             message = N_("The rest of payment {number} was reversed after this refund. Undo that first.")
             raise PaymentReversedError(message, number=payment.number)
         delete_transaction(unit, transaction)
@@ -198,7 +198,7 @@ def release_lines(unit: WriteUnit, transaction_ids: Collection[int]) -> None:
             matches = unit.session.scalars(select(BankMatch).filter_by(line_id=line.id)).all()
             others = [match for match in matches if match.transaction_id not in transaction_ids]
             for match in (match for match in matches if match not in others):
-                unit.get(Transaction, match.transaction_id or 0).is_cleared = False
+                unit.get(Transaction, match.transaction_id).is_cleared = False
                 unit.delete(match)
             revert_matches(unit, others)
             unit.session.info.setdefault(_RELEASED, []).append(line.booked_on)

@@ -304,7 +304,7 @@ def _is_reimbursed_voucher(unit: WriteUnit, payment: Payment, amount: Decimal) -
 
 def _load_holding_account_id(unit: WriteUnit, transaction: Transaction) -> int | None:
     """Load the account that holds a transaction's money; a locked cheque reaches the bank by a separate transfer."""
-    is_in_hand = unit.get(Account, transaction.account_id or 0).kind is AccountKind.CHEQUES
+    is_in_hand = unit.get(Account, transaction.account_id).kind is AccountKind.CHEQUES
     is_transferred = is_in_hand and transaction.method is PaymentMethod.CHEQUE and transaction.deposit_from is None
     return load_default_account_id(unit.session) if is_transferred else transaction.account_id
 

@@ -504,7 +504,7 @@ def withdraw_transaction(unit: WriteUnit, values: Mapping[str, Any]) -> None:
     """Delete the transaction ``values["id"]``, or cancel it if it is numbered. Raises ``NotEditableError``."""
     transaction = unit.get(Transaction, values["id"])
     if isinstance(transaction, Refund):
-        payment = unit.get(Transaction, transaction.payment_id or 0)
+        payment = unit.get(Transaction, transaction.payment_id)
         if payment.cancelled_on is not None:
             message = N_("The rest of payment {number} has since been reversed. Undo that first.")
             raise NotEditableError(message, number=payment.number)

@@ -205,7 +205,8 @@ def _iter_shares(
     classed = whole._replace(kind=MatchKind.CLASSED, label=label)
     if transaction.account_id != line.account_id:
         for split in (split for split, _receivable in splits if split.account_id == line.account_id):
-            yield classed._replace(amount=-split.amount, counterpart=accounts.get(transaction.account_id or 0))
+            account = None if transaction.account_id is None else accounts.get(transaction.account_id)
+            yield classed._replace(amount=-split.amount, counterpart=account)
     elif transaction.kind in kinds:
         yield whole
     else:

@@ -249,7 +249,8 @@ class _Matcher:
 
     def _fits_purpose(self, parsed: ParsedBankLine, proposal: BankMatchProposal) -> bool:
         """Return whether the recorded payment of a proposal is for what a website's file says, if it says anything."""
-        purposes = self._purposes.get(proposal.shares[0].transaction_id or 0, ())
+        transaction_id = proposal.shares[0].transaction_id
+        purposes = () if transaction_id is None else self._purposes.get(transaction_id, ())
         return parsed.stated_purpose is None or parsed.stated_purpose in purposes
 
     def _propose_new(
@@ -285,7 +286,7 @@ class _Matcher:
     ) -> BankLineShare:
         """Build a classed share; an income is put under its payer, if the line identifies exactly one."""
         share = build_category_share(amount, counterpart, label)
-        payers = [candidate for candidate in candidates if candidate.is_payer and candidate.party_id > 0]
+        payers = [candidate for candidate in candidates if candidate.is_payer and candidate.is_in_directory]
         payers = [payer for payer in payers if not payer.guardian]
         payers = [payer for payer in payers if payer.name_match] or payers
         if amount < 0 or counterpart.account_kind or len(payers) != 1:

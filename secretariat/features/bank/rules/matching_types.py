@@ -106,6 +106,10 @@ class MatchableDue(NamedTuple):
     ticket: str = ""  # the number of a place at a ticket site
     participant: str = ""  # who has a place, which their organisation may owe
 
+    @property
+    def is_in_directory(self) -> bool:
+        return self.party_id > 0
+
 
 class UncalledDue(NamedTuple):
     """Describe the due for ``year`` that enrolling a member would create, net of her credit.
@@ -375,7 +379,7 @@ def build_receivable_share(receivable: MatchableDue, amount: Decimal, name: str)
     return BankLineShare(
         MatchKind.PAYMENT,
         amount,
-        receivable.party_id if receivable.party_id > 0 else None,
+        receivable.party_id if receivable.is_in_directory else None,
         receivable.id,
         label="" if receivable.category is CategoryKey.DUES else receivable.label,
         name=receivable.participant or name,

@@ -53,6 +53,10 @@ class MemberCandidate:
     score: int = 0
 
     @property
+    def is_in_directory(self) -> bool:
+        return self.party_id > 0
+
+    @property
     def is_payer(self) -> bool:
         """Return whether there is evidence for this member beyond a reference, which may be mistyped."""
         is_named = self.name_match is not None and self.name_match.score > PARTIAL_NAME_SCORE

@@ -59,6 +59,11 @@ class OverAllocationError(UserError):
     """Raised when an allocation exceeds the balance of a due or the amount received."""
 
 
+def is_expected_id(charge_id: int) -> bool:
+    """Return whether an id stands for a due that will exist only once the member is enrolled."""
+    return charge_id < 0
+
+
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Charge:
     """Hold an uncancelled due, or another debt such as a place or a sale, with the amount paid so far."""
@@ -77,8 +82,7 @@ class Charge:
 
     @property
     def is_expected(self) -> bool:
-        """Return whether this due will exist only once the member is enrolled."""
-        return self.id < 0
+        return is_expected_id(self.id)
 
     @property
     def is_stored(self) -> bool:

@@ -272,7 +272,8 @@ class DepositSlipActions(PaymentActions):
         due_ids = set(unit.session.scalars(debts.with_for_update()))
         balances = deposits.load_open_balances(unit.session, due_ids)
         for allocation in held:
-            if (due_id := allocation.receivable_id or 0) in due_ids:
+            due_id = allocation.receivable_id
+            if due_id is not None and due_id in due_ids:
                 balance = balances.get(due_id, ZERO)
                 balances[due_id] = max(balance - allocation.amount, ZERO)
                 if balance < allocation.amount:

@@ -19,7 +19,7 @@ from secretariat.features.dues.queries.expected_dues import (
 from secretariat.features.dues.queries.rates import load_season
 from secretariat.features.dues.queries.season_prices import load_season_terms
 from secretariat.features.dues.rules.payment_season import EARLY_PAYMENT
-from secretariat.features.dues.rules.settlement import Charge, split_payment
+from secretariat.features.dues.rules.settlement import Charge, is_expected_id, split_payment
 from secretariat.features.dues.service.enrolling import check_can_enrol, enrol
 from secretariat.features.ledger.models import Split
 from secretariat.features.ledger.queries.allocations import original_payment_id, select_splits
@@ -58,8 +58,7 @@ class PayerEnrolment:
         real_parts: dict[int, Decimal] = {}
         for charge_id, part in parts.items():
             if part > 0:
-                # A negative id stands for an expected due, which does not exist until the member is enrolled.
-                due_id = self._create_due(charge_id) if charge_id < 0 else charge_id
+                due_id = self._create_due(charge_id) if is_expected_id(charge_id) else charge_id
                 real_parts[due_id] = real_parts.get(due_id, ZERO) + part
         return real_parts
 

@@ -53,6 +53,7 @@ from secretariat.features.dues.rules.settlement import (
     OverAllocationError,
     PaymentSplit,
     apply_allocations,
+    is_expected_id,
     split_payment,
 )
 from secretariat.features.dues.service.due_changes import lock_due_creation
@@ -232,7 +233,7 @@ def _may_enrol(unit: WriteUnit, command: RecordPayment, today: date) -> bool:
     if command.renewals:
         return True
     if command.allocation is not None or command.party_id is None:
-        return any(charge_id < 0 for charge_id in command.allocation or ())
+        return any(is_expected_id(charge_id) for charge_id in command.allocation or ())
     season = load_payment_season(unit.session, today, command.year)
     return bool(load_expected_charges(unit.session, season, [command.party_id], with_next=False).get(command.party_id))
 

@@ -53,7 +53,7 @@ class RefundActions(DepositSlipActions):
             if refund.is_cleared:
                 error = PaymentNotEditableError(N_("This refund is matched with a bank line. Unmatch it in “Bank”."))
                 raise add_switch_hint(unit.session, "bank", error)
-            if (payment := unit.get(Payment, refund.payment_id or 0)).cancelled_on is not None:
+            if (payment := unit.get(Payment, refund.payment_id)).cancelled_on is not None:
                 raise PaymentNotEditableError(
                     N_("The rest of payment {number} has since been reversed. Undo that first."), number=payment.number
                 )
