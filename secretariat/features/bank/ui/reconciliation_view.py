@@ -435,13 +435,11 @@ class BankView(Page):
         listed = pending if was_pending else self.account_pane.model.rows
         if previous is not None and any(entry.id == previous.id for entry in listed):
             chosen = [*(reopened if len(reopened) == 1 and self.line.split_card is None else ()), previous]
-        else:
-            later = [
-                entry
-                for entry in pending
-                if previous and previous.day and entry.day and (entry.day, entry.id) > (previous.day, previous.id)
-            ]
+        elif previous and previous.day:
+            later = [entry for entry in pending if entry.day and (entry.day, entry.id) > (previous.day, previous.id)]
             chosen = later or pending
+        else:
+            chosen = pending
         if not (chosen and table.select_id(chosen[0].id)):
             table.selectionModel().clear()
         table.blockSignals(False)

@@ -270,10 +270,7 @@ def record_payment(context: CommandContext, arguments: Namespace) -> None:
     charges = [
         due.charge for draft in drafts for due in (*draft.dues, *draft.others) if due.is_proposed or due.reference
     ]
-    category = (
-        find_by_name(app.dues.payment_destinations().categories, arguments.category).id if arguments.category else None
-    )
-    rest_category = category or (CategoryKey.GIFTS if arguments.gift else None)
+    rest_category = _find_rest_category(app, arguments)
     if arguments.whole and (rest_category is None or debtors):
         raise UserError(N_("--whole goes with --gift or --category, and without --for."))
     account = find_by_name(app.ledger.accounts(), arguments.account) if arguments.account else None
@@ -308,6 +305,12 @@ def record_payment(context: CommandContext, arguments: Namespace) -> None:
         ) from error
     _print_balances(context, debtors or filter(None, [party_id]), currency_unit)
     _print_allocation(context, payment_id, currency_unit, is_payer_unknown=arguments.unknown)
+
+
+def _find_rest_category(app: Application, arguments: Namespace) -> int | CategoryKey | None:
+    if arguments.category:
+        return find_by_name(app.dues.payment_destinations().categories, arguments.category).id
+    return CategoryKey.GIFTS if arguments.gift else None
 
 
 def _print_balances(context: CommandContext, debtor_ids: Iterable[int], currency_unit: Currency) -> None:
