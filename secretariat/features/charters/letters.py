@@ -184,7 +184,7 @@ def _build_mailing_fields(detail: CharterDetail, title: str) -> dict[str, Any]:
 
 
 def _load_recipients(session: Session, on: date, lines: Collection[SignatoryLine]) -> dict[int, MemberAddressee]:
-    party_readers = load_addressees(session, on, party_ids=[line.id for line in lines if line.id > 0])
+    party_readers = load_addressees(session, on, party_ids=[line.id for line in lines if not line.is_outsider])
     return {
         line.id: party_readers.get(line.id)
         or build_guest_recipient(

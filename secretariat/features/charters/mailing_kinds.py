@@ -15,6 +15,7 @@ from secretariat.features.charters.queries import (
     is_edition_outdated,
 )
 from secretariat.features.charters.routes import ChartersRoute
+from secretariat.features.charters.rules import is_outsider_line_id
 from secretariat.features.charters.service import ChartersService
 from secretariat.features.charters.text import CERTIFICATE, REQUEST
 from secretariat.features.mail.composer_hookspecs import MAX_SAMPLE_RECORDS, LetterTemplate
@@ -37,7 +38,7 @@ def _iter_samples(app: Application, template: TemplateType) -> Iterator[Correspo
 
 
 def _find_field_route(field: MergeField, text: Correspondence, party_id: int) -> Route | None:
-    if field.origin is not MergeFieldOrigin.PLEDGE and party_id >= 0:
+    if field.origin is not MergeFieldOrigin.PLEDGE and not is_outsider_line_id(party_id):
         return None
     return ChartersRoute(text.detail.charter.id, party_id) if isinstance(text, CharterLetters) else ChartersRoute()
 

@@ -32,6 +32,7 @@ from secretariat.features.charters.rows import (
 from secretariat.features.charters.rules import (
     SIGNATURE_REQUEST_KIND,
     SignatureStatus,
+    build_outsider_line_id,
     compute_declaration_deadline,
     compute_signature_status,
     find_most_active_lobbyist,
@@ -155,7 +156,7 @@ def _load_signatures(
     ]
     withdrawal_dates = load_publication_withdrawals(session)
     for index, signature in enumerate(rows):
-        if signature.signed_on <= withdrawal_dates.get(signature.party_id or 0, date.min):
+        if signature.party_id in withdrawal_dates and signature.signed_on <= withdrawal_dates[signature.party_id]:
             rows[index] = replace(signature, is_public=False, is_signer_public=False)
     keys: dict[tuple[str, str | None], int] = {}
     if any(row.party_id is None for row in rows):
@@ -167,7 +168,7 @@ def _load_signatures(
     by_signatory = defaultdict(list)
     for row in rows:
         identity = organisation_name_key(row.name), row.email.casefold() if row.is_person else None
-        key = row.party_id or keys.setdefault(identity, -row.id)
+        key = row.party_id or keys.setdefault(identity, build_outsider_line_id(row.id))
         if only in (None, key):
             by_signatory[key].append(row)
     return dict(by_signatory)
@@ -236,7 +237,7 @@ def _iter_signatory_organisations(session: Session, on: date) -> Iterator[Signat
                     title=charter.title,
                     kind=charter.kind,
                     name=line.name,
-                    party_id=line.id if line.id > 0 else None,
+                    party_id=line.party_id,
                     signed_on=line.signatures[0].signed_on,
                 )
 
@@ -256,7 +257,7 @@ def load_lobbying_summary(session: Session, on: date) -> LobbyingSummary:
 
 def is_edition_outdated(message: PendingMessage) -> bool:
     """Return whether the edition in a queued message was since corrected, superseded or deleted."""
-    edition = message.session.get(CharterEdition, message.mailing.about_id or 0)
+    edition = _find_mailed_edition(message)
     if edition is None or load_charter(message.session, edition.pledge_id).edition.id != edition.id:
         return True
     return message.has_changed(CharterEdition, CharterEdition.id == edition.id)
@@ -274,15 +275,20 @@ def has_signature_lapsed(message: PendingMessage) -> bool:
     return not any(line.is_signatory for line in _load_recipient_lines(message))
 
 
+def _find_mailed_edition(message: PendingMessage) -> CharterEdition | None:
+    edition_id = message.mailing.about_id
+    return None if edition_id is None else message.session.get(CharterEdition, edition_id)
+
+
 def _load_recipient_lines(message: PendingMessage) -> list[SignatoryLine]:
-    if (edition := message.session.get(CharterEdition, message.mailing.about_id or 0)) is None:
+    if (edition := _find_mailed_edition(message)) is None:
         return []
     on = message.at.astimezone(ZoneInfo(load_time_zone(message.session))).date()
     return [
         line
         for party_id in message.party_ids
         for line in load_charter_detail(message.session, edition.pledge_id, on, party_id or None).lines
-        if party_id or (line.id < 0 and (not message.address or line.signatures[0].email == message.address))
+        if party_id or (line.is_outsider and (not message.address or line.signatures[0].email == message.address))
     ]
 
 

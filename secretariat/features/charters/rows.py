@@ -12,6 +12,7 @@ from secretariat.features.charters.rules import (
     CharterKind,
     SignatureStatus,
     SigningMethod,
+    is_outsider_line_id,
 )
 
 
@@ -91,6 +92,15 @@ class SignatoryLine:
     function: str = ""
     asked_on: date | None = None
     pending_mailing_id: int | None = None  # mailing of a request to sign that is not yet confirmed as sent
+
+    @property
+    def is_outsider(self) -> bool:
+        """Return whether the signatory has no record and is known only by their signatures."""
+        return is_outsider_line_id(self.id)
+
+    @property
+    def party_id(self) -> int | None:
+        return None if self.is_outsider else self.id
 
     @property
     def has_pending_request(self) -> bool:

@@ -3,8 +3,10 @@
 from __future__ import annotations
 
 from collections.abc import Iterable
+from dataclasses import dataclass
 from datetime import date
 from pathlib import Path
+from typing import Any
 
 from sqlalchemy import func, select
 
@@ -39,6 +41,17 @@ from secretariat.features.tasks.mutations import load_writable_party
 from secretariat.hookspecs.members_tab import MemberDateField
 
 _FUTURE_DATE_MESSAGE = N_("This date is in the future. Enter today or an earlier date.")
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class _Signatory:
+    """Describe who a signature is for, whether or not the charter already lists them."""
+
+    party_id: int | None
+    name: str
+    is_person: bool
+    is_member: bool = False
+    signatures: tuple[SignatureRow, ...] = ()
 
 
 def _build_field_error(field: str, message: str, **values: object) -> ValidationError:
@@ -83,35 +96,16 @@ class ChartersService(BaseService):
             _check_kind_change(unit, command)
             is_correction = command.is_correction and bool(editions)
             earlier_editions = editions[:-1] if is_correction else editions
-            if earlier_editions and command.dated_on < earlier_editions[-1].dated_on:
-                raise _build_field_error(
-                    "dated_on",
-                    N_("Version {number} is dated {date}. The new version cannot be earlier."),
-                    number=earlier_editions[-1].number,
-                    date=format_date(earlier_editions[-1].dated_on),
-                )
-            if earlier_editions and not is_correction and command.text.split() == earlier_editions[-1].text.split():
-                raise _build_field_error(
-                    "text",
-                    N_("The text is the same as version {number}. Edit it, or tick “Keep the existing signatures”."),
-                    number=earlier_editions[-1].number,
-                )
+            if earlier_editions:
+                _check_follows_edition(earlier_editions[-1], command)
             charter = unit.save(
                 Charter, command.id, command, is_open=command.is_open or command.kind is CharterKind.MANIFESTO
             )
-            edition = (
-                unit.get(CharterEdition, editions[-1].id) if is_correction else CharterEdition(pledge_id=charter.id)
-            )
             if is_correction:
-                first_signed_on = unit.session.scalar(
-                    select(func.min(CharterSignature.signed_on)).where(CharterSignature.edition_id == edition.id)
-                )
-                if first_signed_on is not None and first_signed_on < command.dated_on:
-                    raise _build_field_error(
-                        "dated_on",
-                        N_("This version was already signed on {date}. It cannot have been adopted later."),
-                        date=format_date(first_signed_on),
-                    )
+                edition = unit.get(CharterEdition, editions[-1].id)
+                _check_adopted_before_signed(unit, edition, command)
+            else:
+                edition = CharterEdition(pledge_id=charter.id)
             edition.number = len(earlier_editions) + 1
             edition.text = command.text.strip()
             edition.dated_on = command.dated_on
@@ -157,54 +151,20 @@ class ChartersService(BaseService):
         with self._store.write("") as unit:
             detail = queries.load_charter_detail(unit.session, command.pledge_id, self._today(unit))
             charter = detail.charter
-            number = command.number or detail.charter.edition.number
-            edition = next((candidate for candidate in charter.editions if candidate.number == number), None)
-            if edition is None:
-                raise _build_field_error("number", N_("This text has no version {number}."), number=number)
-            existing = None if command.id is None else unit.get(CharterSignature, command.id)
-            party_id = command.party_id if existing is None else existing.party_id
-            party = load_writable_party(unit, party_id) if party_id and existing is None else None
-            party_id = party.id if party else party_id
-            line = next(
-                (
-                    candidate
-                    for candidate in detail.lines
-                    if candidate.id == party_id or _matches_typed_name(candidate, command, party_id)
-                ),
-                None,
-            )
-            if line:
-                name = line.name
-            elif party:
-                name = party.name
-            else:
-                name = command.name
-            if existing is None and not charter.is_open and not (line and line.is_member):
-                raise _build_field_error(
-                    "name",
-                    N_("“{name}” is not a member. Use “Correct the text” to allow non-members to sign."),
-                    name=name,
-                )
-            _check_no_overlap(
-                name,
-                [signature for signature in (line.signatures if line else ()) if signature.number == number],
-                command,
-            )
-            is_person = line.is_person if line and line.id > 0 else command.is_person
+            edition = _get_edition(charter, command.number or charter.edition.number)
+            signatory = _identify_signatory(unit, detail, command)
+            if command.id is None:
+                _check_may_sign(charter, signatory)
+            _check_no_overlap(signatory, edition, command)
             _check_signature_date(detail, edition, command.signed_on)
-            _check_opinion_consent(charter, [name] * is_person, command.has_consented)
-            party_id = party_id or (line.id if line and line.id > 0 else None)
-            _check_publication_consent(unit, {party_id or 0: name}, command)
-            unit.label(N_("Signature of {name} recorded"), name=name)
-            return unit.save(
-                CharterSignature,
-                command.id,
-                command,
-                edition_id=edition.id,
-                party_id=party_id,
-                is_person=is_person,
-                **({"name": "", "email": ""} if party_id else {}),
-            ).id
+            if signatory.is_person:
+                _check_opinion_consent(charter, [signatory.name], command.has_consented)
+            values: dict[str, Any] = {"party_id": signatory.party_id, "is_person": signatory.is_person}
+            if signatory.party_id is not None:
+                _check_publication_consent(unit, {signatory.party_id: signatory.name}, command)
+                values |= {"name": "", "email": ""}  # the party's record holds them
+            unit.label(N_("Signature of {name} recorded"), name=signatory.name)
+            return unit.save(CharterSignature, command.id, command, edition_id=edition.id, **values).id
 
     def record_signatures(self, command: RecordSignatures) -> int:
         """Record several signatures as one action and return their number, skipping existing ones.
@@ -229,32 +189,9 @@ class ChartersService(BaseService):
             )
             _check_publication_consent(unit, {line.id: line.name for line in lines}, command)
             for line in lines:
-                if (last := line.signature) and last.withdrawn_on and last.withdrawn_on > command.signed_on:
-                    raise _build_field_error(
-                        "signed_on",
-                        N_("{name} withdrew their signature on {date}. The new signature cannot be earlier."),
-                        name=line.name,
-                        date=format_date(last.withdrawn_on),
-                    )
-            unit.insert_rows(
-                CharterSignature,
-                [
-                    {
-                        "edition_id": detail.charter.edition.id,
-                        "party_id": line.id if line.id > 0 else None,
-                        "name": "" if line.id > 0 else line.name,
-                        "email": "" if line.id > 0 else line.signatures[0].email,
-                        "is_person": line.is_person,
-                        "signer": line.representative,
-                        "capacity": line.function,
-                        "signed_on": command.signed_on,
-                        "means": command.means,
-                        "is_public": command.is_public,
-                        "has_consented": command.has_consented and line.is_person,
-                    }
-                    for line in lines
-                ],
-            )
+                _check_not_before_withdrawal(line, command.signed_on)
+            rows = [_build_signature_values(line, detail.charter.edition, command) for line in lines]
+            unit.insert_rows(CharterSignature, rows)
             message = N_("Signature of {name} recorded") if len(lines) == 1 else N_("{count} signatures recorded")
             unit.label(message, name=lines[0].name if len(lines) == 1 else "", count=len(lines))
             return len(lines)
@@ -329,6 +266,51 @@ def _load_record(
     return unit.get(CharterSignature, row_id) if kind is CharterSignature else unit.get(CharterEdition, row_id)
 
 
+def _get_edition(charter: CharterRow, number: int) -> EditionRow:
+    for edition in charter.editions:
+        if edition.number == number:
+            return edition
+    raise _build_field_error("number", N_("This text has no version {number}."), number=number)
+
+
+def _identify_signatory(unit: WriteUnit, detail: CharterDetail, command: SaveSignature) -> _Signatory:
+    """Identify the signatory by party, or else by typed name. A corrected signature keeps its party."""
+    party_id = command.party_id
+    name = command.name
+    if command.id is not None:
+        party_id = unit.get(CharterSignature, command.id).party_id
+    elif party_id:
+        party = load_writable_party(unit, party_id)
+        party_id = party.id
+        name = party.name
+    for line in detail.lines:
+        if line.id == party_id or _matches_typed_name(line, command, party_id):
+            return _Signatory(
+                party_id=line.party_id,
+                name=line.name,
+                is_person=line.is_person,
+                is_member=line.is_member,
+                signatures=line.signatures,
+            )
+    return _Signatory(party_id=party_id or None, name=name, is_person=command.is_person)
+
+
+def _build_signature_values(line: SignatoryLine, edition: EditionRow, command: RecordSignatures) -> dict[str, Any]:
+    return {
+        "edition_id": edition.id,
+        "party_id": line.party_id,
+        "name": line.name if line.is_outsider else "",
+        "email": line.signatures[0].email if line.is_outsider else "",
+        "is_person": line.is_person,
+        "signer": line.representative,
+        "capacity": line.function,
+        "signed_on": command.signed_on,
+        "means": command.means,
+        "is_public": command.is_public,
+        "has_consented": command.has_consented and line.is_person,
+    }
+
+
 def _is_valid_on(withdrawn_on: date | None, day: date) -> bool:
     return withdrawn_on is None or withdrawn_on > day
 
@@ -341,7 +323,7 @@ def _matches_typed_name(line: SignatoryLine, command: SaveSignature, party_id: i
         or organisation_name_key(line.name) != organisation_name_key(command.name)
     ):
         return False
-    return not line.is_person or (line.id < 0 and line.signatures[0].email.casefold() == command.email.casefold())
+    return not line.is_person or (line.is_outsider and line.signatures[0].email.casefold() == command.email.casefold())
 
 
 def _check_kind_change(unit: WriteUnit, command: SaveCharter) -> None:
@@ -353,8 +335,51 @@ def _check_kind_change(unit: WriteUnit, command: SaveCharter) -> None:
             )
 
 
-def _check_no_overlap(name: str, signatures: list[SignatureRow], command: SaveSignature) -> None:
+def _check_follows_edition(previous: EditionRow, command: SaveCharter) -> None:
+    if command.dated_on < previous.dated_on:
+        raise _build_field_error(
+            "dated_on",
+            N_("Version {number} is dated {date}. The new version cannot be earlier."),
+            number=previous.number,
+            date=format_date(previous.dated_on),
+        )
+    if not command.is_correction and command.text.split() == previous.text.split():
+        raise _build_field_error(
+            "text",
+            N_("The text is the same as version {number}. Edit it, or tick “Keep the existing signatures”."),
+            number=previous.number,
+        )
+
+
+def _check_adopted_before_signed(unit: WriteUnit, edition: CharterEdition, command: SaveCharter) -> None:
+    first_signed_on = unit.session.scalar(
+        select(func.min(CharterSignature.signed_on)).where(CharterSignature.edition_id == edition.id)
+    )
+    if first_signed_on is not None and first_signed_on < command.dated_on:
+        raise _build_field_error(
+            "dated_on",
+            N_("This version was already signed on {date}. It cannot have been adopted later."),
+            date=format_date(first_signed_on),
+        )
+
+
+def _check_may_sign(charter: CharterRow, signatory: _Signatory) -> None:
+    if not charter.is_open and not signatory.is_member:
+        message = N_("“{name}” is not a member. Use “Correct the text” to allow non-members to sign.")
+        raise _build_field_error("name", message, name=signatory.name)
+
+
+def _check_not_before_withdrawal(line: SignatoryLine, signed_on: date) -> None:
+    """Check that a new signature does not predate the withdrawal of the latest one, whatever its edition."""
+    withdrawn_on = line.signature.withdrawn_on if line.signature else None
+    if withdrawn_on is not None and _is_valid_on(withdrawn_on, signed_on):
+        message = N_("{name} withdrew their signature on {date}. The new signature cannot be earlier.")
+        raise _build_field_error("signed_on", message, name=line.name, date=format_date(withdrawn_on))
+
+
+def _check_no_overlap(signatory: _Signatory, edition: EditionRow, command: SaveSignature) -> None:
     """Check that no two signatures of one edition are valid on the same date."""
+    signatures = [signature for signature in signatory.signatures if signature.number == edition.number]
     until = next((signature.withdrawn_on for signature in signatures if signature.id == command.id), None)
     if until is not None and until < command.signed_on:
         message = N_("This signature was withdrawn on {date}. Enter an earlier signature date.")
@@ -368,7 +393,7 @@ def _check_no_overlap(name: str, signatures: list[SignatureRow], command: SaveSi
             raise _build_field_error(
                 "name",
                 N_("{name} already signed version {number} on {date}."),
-                name=name,
+                name=signatory.name,
                 number=signature.number,
                 date=format_date(signature.signed_on),
             )
@@ -389,7 +414,9 @@ def _check_signature_date(detail: CharterDetail, edition: EditionRow, signed_on:
 def _check_publication_consent(
     unit: WriteUnit, names: dict[int, str], command: SaveSignature | RecordSignatures
 ) -> None:
-    for party_id, day in load_publication_withdrawals(unit.session).items() if command.is_public else ():
+    if not command.is_public:
+        return
+    for party_id, day in load_publication_withdrawals(unit.session).items():
         if party_id in names and command.signed_on <= day:
             message = N_(
                 "{name} withdrew consent to publication on {date}. Record their new consent in their record first."

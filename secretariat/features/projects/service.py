@@ -171,7 +171,8 @@ class ProjectsService(LetterServiceBase):
                     N_("First decide whether the application for “{title}” is admissible."), title=row.title
                 )
             check_value_unchanged(command.over, frozenset(review.person_id for review in row.reviews))
-            reviewer_ids = {"first_id": command.first_id or 0, "second_id": command.second_id or 0}
+            chosen = {"first_id": command.first_id, "second_id": command.second_id}
+            reviewer_ids = {key: person_id for key, person_id in chosen.items() if person_id is not None}
             conflicts = load_conflicted_people(unit.session, project, self._today(unit))
             errors = {
                 key: UserError(
@@ -589,7 +590,9 @@ def _seat_members(unit: WriteUnit, meeting: Meeting, members: Sequence[Committee
 
 def _check_reviewer_conflicts(before: ProjectRow, conflicts: dict[int, tuple[str, bool]]) -> None:
     """Check that no reviewer's organisation joins a project that is still to be judged."""
-    for review in before.reviews if before.stage in _UNJUDGED else ():
+    if before.stage not in _UNJUDGED:
+        return
+    for review in before.reviews:
         firm, carries = conflicts.get(review.person_id, (before.carrier, True))
         if firm not in (before.carrier, *before.partners):
             message = N_("{name} is a rapporteur and is linked to {firm}. Appoint another rapporteur first.")
@@ -624,9 +627,10 @@ def _sync_partners(unit: WriteUnit, project: Project, names: tuple[str, ...], *,
             partner.name = spelt
             is_changed = True
     ids_by_name = defaultdict(list)
-    query = select(Party.id, Party.name).where(Party.id.in_(select_current_memberships(Membership.party_id)))
-    for party_id, name in unit.session.execute(query.where(Party.is_archived.is_(False))) if typed else ():
-        ids_by_name[name_key(name)].append(party_id)
+    if typed:
+        query = select(Party.id, Party.name).where(Party.id.in_(select_current_memberships(Membership.party_id)))
+        for party_id, name in unit.session.execute(query.where(Party.is_archived.is_(False))):
+            ids_by_name[name_key(name)].append(party_id)
     for key, name in typed.items():
         matched_id = ids_by_name[key][0] if len(ids_by_name[key]) == 1 else None
         if matched_id != project.carrier_id:

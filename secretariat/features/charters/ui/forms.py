@@ -49,9 +49,7 @@ def open_charter_dialog(
     saved_ids = list[int]()
     day = DateEdit(DateTense.PAST, today=lambda: today)
     is_open = QCheckBox(_("Allow non-members"))
-    form.add_text("title", _("Title"), charter.title if charter else "", span=8, required=True)
-    form.add_enum("kind", _("Kind"), charter.kind if charter else CharterKind.CHARTER, span=4)
-    form.add_paragraphs("text", _("Text"), charter.edition.text if charter else "", required=True, height=_TEXT_HEIGHT)
+    _add_text_fields(form, charter)
     form.add(
         "dated_on",
         _("Adopted on"),
@@ -88,16 +86,25 @@ def open_charter_dialog(
             edition = charter.edition
             if key == "is_correction" and day.value() in (today, edition.dated_on):
                 day.set_value(edition.dated_on if correction_box.isChecked() else today)
-            subtitle = _("Everyone will have to sign version {number}. Earlier signatures stay in the history.")
-            if correction_box.isChecked():
-                subtitle = _("You are correcting version {number}. Existing signatures remain valid.")
-            dialog.set_subtitle(subtitle.format(number=edition.number + (not correction_box.isChecked())))
+            dialog.set_subtitle(_format_edit_effect(edition.number, is_correction=correction_box.isChecked()))
 
     dialog.begin()
     form.changed.connect(update_fields)
     update_fields()
     form.focus("text" if charter else "title")
     return dialog
+
+
+def _add_text_fields(form: FormWidget, charter: CharterRow | None) -> None:
+    form.add_text("title", _("Title"), charter.title if charter else "", span=8, required=True)
+    form.add_enum("kind", _("Kind"), charter.kind if charter else CharterKind.CHARTER, span=4)
+    form.add_paragraphs("text", _("Text"), charter.edition.text if charter else "", required=True, height=_TEXT_HEIGHT)
+
+
+def _format_edit_effect(number: int, *, is_correction: bool) -> str:
+    if is_correction:
+        return _("You are correcting version {number}. Existing signatures remain valid.", number=number)
+    return _("Everyone will have to sign version {number}. Earlier signatures stay in the history.", number=number + 1)
 
 
 def _add_signing_fields(form: FormWidget, context: UiContext) -> None:
@@ -108,6 +115,19 @@ def _add_signing_fields(form: FormWidget, context: UiContext) -> None:
 
 def _add_consent(form: FormWidget) -> None:
     form.add_checkbox("has_consented", _("Consent to record this opinion"), text=_("The person gave express consent"))
+
+
+def _add_signatory_fields(form: FormWidget, charter: CharterRow, signatory: SignatoryLine | None) -> None:
+    is_person = signatory is not None and signatory.is_person
+    if not is_person or "name" in form.fields:
+        form.add_text("signer", _("Signed by"))
+    form.add_text("capacity", _("In the capacity of"))
+    if "signer" in form.fields:
+        form.add_checkbox("is_signer_public", _("Name of the signer"), text=_("May also be published"))
+    if signatory is None or signatory.is_outsider:
+        form.add_text("email", _("E-mail"), help=_("Used to request a signature for each new version."))
+    if charter.kind is CharterKind.MANIFESTO and (is_person or "name" in form.fields):
+        _add_consent(form)
 
 
 def build_signature_form(
@@ -127,32 +147,21 @@ def build_signature_form(
         defaults: The date and signing method entered last.
     """
     form = FormWidget()
-    is_outsider = signatory is None or signatory.id < 0
-    is_person = signatory is not None and signatory.is_person
     person = QCheckBox(_("An individual, in their own name"))
     if signatory is None or (existing is not None and existing.party_id is None):
         form.add_text("name", _("Organisation or person"), required=True)
         form.add("is_person", _("Type of signatory"), person)
     _add_signing_fields(form, context)
-    if not is_person or "name" in form.fields:
-        form.add_text("signer", _("Signed by"))
-    form.add_text("capacity", _("In the capacity of"))
-    if "signer" in form.fields:
-        form.add_checkbox("is_signer_public", _("Name of the signer"), text=_("May also be published"))
-    if is_outsider:
-        form.add_text("email", _("E-mail"), help=_("Used to request a signature for each new version."))
-    if charter.kind is CharterKind.MANIFESTO and (is_person or "name" in form.fields):
-        _add_consent(form)
+    _add_signatory_fields(form, charter, signatory)
     if len(charter.editions) > 1:
         editions = [(edition.number, format_edition(edition)) for edition in reversed(charter.editions)]
         form.add("number", _("Signed version"), ComboField(editions))
-    last = signatory.signature if signatory else None
     values = {"signed_on": context.today(), "means": SigningMethod.PAPER, "number": charter.edition.number, **defaults}
     if signatory is not None:
         values |= {
             "signer": signatory.representative,
             "capacity": signatory.function,
-            "email": last.email if last else "",
+            "email": signatory.signature.email if signatory.signature else "",
         }
     form.set_values({key: getattr(existing, key) for key in form.fields} if existing else values)
 
@@ -165,14 +174,16 @@ def build_signature_form(
                 form.fields["has_consented"].setVisible(person.isChecked())
 
     def build_command(typed: Mapping[str, Any]) -> SaveSignature:
-        arguments: dict[str, Any] = {"name": signatory.name, "is_person": is_person} if signatory else {}
-        arguments |= {**typed, **({"signer": "", "is_signer_public": False} if person.isChecked() else {})}
+        arguments: dict[str, Any] = {"name": signatory.name, "is_person": signatory.is_person} if signatory else {}
+        arguments.update(typed)
+        if person.isChecked():
+            arguments |= {"signer": "", "is_signer_public": False}
         if existing:
             party_id = existing.party_id
-        elif signatory is None or is_outsider:
-            party_id = None
+        elif signatory:
+            party_id = signatory.party_id
         else:
-            party_id = signatory.id
+            party_id = None
         return SaveSignature(
             id=existing.id if existing else None,
             version=existing.version if existing else None,

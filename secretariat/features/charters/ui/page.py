@@ -89,8 +89,8 @@ def build_ask_button_action(detail: CharterDetail) -> tuple[str, Route]:
         return _("Nobody to ask"), route
     if count := sum(not (line.asked_on or line.has_pending_request) for line in lines):
         return _("Request signatures ({count})", count=count), route
-    if mailing_id := max(line.pending_mailing_id or 0 for line in lines):
-        return _("See the mailing"), MailingRoute(mailing_id)
+    if mailing_ids := [line.pending_mailing_id for line in lines if line.pending_mailing_id is not None]:
+        return _("See the mailing"), MailingRoute(max(mailing_ids))
     ids = tuple(line.id for line in lines)
     return _("Send reminders ({count})", count=len(ids)), RequestSignaturesRoute(detail.charter.id, ids)
 
@@ -312,7 +312,7 @@ class ChartersPage(Page):
         )
         return charters, self._charters.detail(chosen.id) if chosen else None, self._charters.lobbying()
 
-    def _select_charter(self, pledge_id: int) -> None:
+    def _select_charter(self, pledge_id: int | None) -> None:
         self._requested_charter_id = pledge_id
         self.live.reload()
 
@@ -559,7 +559,10 @@ class ChartersPage(Page):
                 ),
             ]
         return build_grouped_menu(
-            self, signing, changing, [(_("Open the member"), partial(go, MemberRoute(signatory.id)), signatory.id > 0)]
+            self,
+            signing,
+            changing,
+            [(_("Open the member"), partial(go, MemberRoute(signatory.id)), not signatory.is_outsider)],
         )
 
     @needs(Permission.SECRETARIAT)
@@ -638,7 +641,7 @@ class ChartersPage(Page):
     def go_to(self, route: Route) -> None:
         """Select the route's charter, then apply the rest of the route once it has loaded."""
         if isinstance(route, ChartersRoute):
-            self._select_charter(route.pledge_id or self._requested_charter_id or 0)
+            self._select_charter(route.pledge_id or self._requested_charter_id)
             self.live.call_when_loaded(partial(self._apply_route, route))
 
     def _apply_route(self, route: ChartersRoute) -> None:

@@ -141,13 +141,16 @@ def choose_next_project_action(project: ProjectRow, today: date) -> ProjectPageA
     }.get(stage, ProjectPageAction.AGAIN)
 
 
+_StepSpec = tuple[ProjectPageAction, str, bool, str]
+"""The action, name, completion and detail of a workflow step."""
+
+
 def build_project_steps(project: ProjectRow, today: date) -> list[ProgressStep]:
     """Build the workflow steps of a project (NET-32), each keyed by the name of its action."""
-    current = project.current_opinion
     days = project.days
     score = project.note
-    voted = current if current is not None and current.is_voted and project.stage is not ProjectStage.READY else None
-    submitted = current if current is not None and project.stage is not ProjectStage.READY else None
+    submitted = None if project.stage is ProjectStage.READY else project.current_opinion
+    voted = submitted if submitted is not None and submitted.is_voted else None
 
     def format_date(day: date) -> str:
         return _("on {date}", date=format_short_day_month(day, today))
@@ -177,7 +180,7 @@ def build_project_steps(project: ProjectRow, today: date) -> list[ProgressStep]:
         opinion_detail = _("queued for sending")
     else:
         opinion_detail = format_deadline(project.closes_on)
-    step_specs: tuple[tuple[ProjectPageAction, str, bool, str], ...] = (
+    step_specs: tuple[_StepSpec, ...] = (
         (
             ProjectPageAction.EDIT,
             _("Project file"),
@@ -219,10 +222,15 @@ def build_project_steps(project: ProjectRow, today: date) -> list[ProgressStep]:
     if project.granted_on is not None:
         granted = (ProjectPageAction.EDIT, _(Opinion.LABELLED.label), True, format_date(project.granted_on))
         step_specs = (granted, step_specs[-1])
+    return _build_progress_steps(step_specs, first, project.stage)
+
+
+def _build_progress_steps(step_specs: tuple[_StepSpec, ...], first: int, stage: ProjectStage) -> list[ProgressStep]:
+    """Give each step its state; the current one is the earliest unfinished step from index ``first`` on."""
     unfinished = (
         rank for rank, (_ask, _name, is_done, _detail) in enumerate(step_specs) if rank >= first and not is_done
     )
-    current_index = None if project.stage is ProjectStage.CLOSED else next(unfinished, None)
+    current_index = None if stage is ProjectStage.CLOSED else next(unfinished, None)
     steps = []
     for rank, (action, name, is_done, detail) in enumerate(step_specs):
         state: StepState

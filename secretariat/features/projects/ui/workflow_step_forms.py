@@ -86,6 +86,28 @@ class ProjectForms:
     def _build_money_edit(self) -> MoneyEdit:
         return MoneyEdit(currency=get_currency(self._loaded.currency))
 
+    def _suggest_open_calls(self, call: QLineEdit, closing: DateEdit, project: ProjectRow | None) -> None:
+        """Complete the titles of the calls that are still open, and fill in their closing dates."""
+        loaded = self._loaded
+        closings = {
+            other.call_title: other.closes_on
+            for other in loaded.projects
+            if other.call_title and other.closes_on and other.closes_on >= loaded.today
+        }
+        call.setCompleter(make_completer(list(closings), call))
+        autofilled = [(project.call_title, project.closes_on)] if project else []
+
+        def fill_closing_date() -> None:
+            """Fill in the closing date of a known call, unless the user typed a date."""
+            is_from_previous_call = (
+                autofilled and autofilled[-1][0] != call.text() and autofilled[-1][1] == closing.value()
+            )
+            if call.text() in closings and (is_from_previous_call or not closing.text()):
+                closing.set_value(closings[call.text()])
+                autofilled.append((call.text(), closings[call.text()]))
+
+        call.editingFinished.connect(fill_closing_date)
+
     def open_application_form(
         self,
         project: ProjectRow | None,
@@ -105,30 +127,13 @@ class ProjectForms:
         carrier = build_payer_picker(members)
         if project is not None:
             carrier.add_choice(NameChoice(project.carrier_id, project.carrier))
-        closings = {
-            other.call_title: other.closes_on
-            for other in loaded.projects
-            if other.call_title and other.closes_on and other.closes_on >= loaded.today
-        }
-        call.setCompleter(make_completer(list(closings), call))
         closing = self._build_date_edit(DateTense.COMING)
 
         def build_deadline_hint(day: Any) -> tuple[str, str]:
             committee_on = compute_project_deadlines(day, loaded.rules.delays, territory).committee_on
             return "ok", _("Committee by {date}", date=format_long_date(committee_on))
 
-        autofilled = [(project.call_title, project.closes_on)] if project else []
-
-        def fill_closing_date() -> None:
-            """Fill in the closing date of a known call, unless the user typed a date."""
-            is_from_previous_call = (
-                autofilled and autofilled[-1][0] != call.text() and autofilled[-1][1] == closing.value()
-            )
-            if call.text() in closings and (is_from_previous_call or not closing.text()):
-                closing.set_value(closings[call.text()])
-                autofilled.append((call.text(), closings[call.text()]))
-
-        call.editingFinished.connect(fill_closing_date)
+        self._suggest_open_calls(call, closing, project)
         form.add_text("title", _("Title of the project"), span=7, required=True)
         form.add("carrier_id", _("Project leader"), carrier, 5, required=True)
         form.add("call_title", _("Call for projects"), call, 7, help=_("Optional"))

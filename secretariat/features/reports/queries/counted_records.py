@@ -107,17 +107,14 @@ def load_held_events(session: Session, span: AccountingPeriod, now: datetime) ->
     rows = session.execute(
         query.where(*_build_held_conditions(span, str(zone), now)).order_by(Event.starts_at, Event.id)
     )
-    return tuple(
-        HeldEvent(
-            id=id_,
-            title=title,
-            held_on=starts_at.astimezone(zone).date(),
-            kind=(key := build_kind_key(kind, kind_id)),
-            kind_name=names[key],
-            expected=expected,
+    events = []
+    for id_, title, starts_at, kind, kind_id, expected in rows:
+        key = build_kind_key(kind, kind_id)
+        held_on = starts_at.astimezone(zone).date()
+        events.append(
+            HeldEvent(id=id_, title=title, held_on=held_on, kind=key, kind_name=names[key], expected=expected)
         )
-        for id_, title, starts_at, kind, kind_id, expected in rows
-    )
+    return tuple(events)
 
 
 def load_participations(session: Session, span: AccountingPeriod, now: datetime) -> tuple[EventParticipation, ...]:

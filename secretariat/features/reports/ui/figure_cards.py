@@ -495,9 +495,9 @@ class ReportCardGrid(QWidget):
 
     def _write_to_absent_members(self) -> None:
         if self._detail is not None:
-            self._context.go_to(
-                WriteToMembersRoute(tuple(line.lead_id or 0 for line in self._detail.lines[_NEVER_CAME_KEY]))
-            )
+            lines = self._detail.lines[_NEVER_CAME_KEY]
+            party_ids = tuple(line.lead_id for line in lines if line.lead_id is not None)
+            self._context.go_to(WriteToMembersRoute(party_ids))
 
     def resizeEvent(self, event: QResizeEvent) -> None:
         """Arrange the cards in one or two columns to suit the width."""

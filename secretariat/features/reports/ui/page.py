@@ -327,15 +327,16 @@ class ReportPage(Page):
         for year, name in detail.years:
             _add_checkable_action(menu, name, year == report.year, partial(self.show_year, year))
         menu.addSeparator()
-        for number, frozen_on in detail.versions if len(detail.versions) > 1 else ():
-            text = _("Version {number}, draft", number=number)
-            if frozen_on is not None:
-                text = _(
-                    "Version {number}, frozen on {day}", number=number, day=locale_formatting.format_date(frozen_on)
+        if len(detail.versions) > 1:
+            for number, frozen_on in detail.versions:
+                text = _("Version {number}, draft", number=number)
+                if frozen_on is not None:
+                    text = _(
+                        "Version {number}, frozen on {day}", number=number, day=locale_formatting.format_date(frozen_on)
+                    )
+                _add_checkable_action(
+                    menu, text, number == report.number, partial(self.show_year, report.year, number=number)
                 )
-            _add_checkable_action(
-                menu, text, number == report.number, partial(self.show_year, report.year, number=number)
-            )
         return menu
 
     def build_export_menu(self, _detail: ReportDetail) -> QMenu:
@@ -355,10 +356,11 @@ class ReportPage(Page):
             ("names_firms", _("Name the most active companies in the PDF")),
             ("counts_managers", _("Count one job for a member without employees")),
         )
-        for name, text in options if report.member_kind.has_organisations else ():
-            is_on: bool = getattr(report, name)
-            change = partial(service.set_options, year, **{name: not is_on})
-            _add_checkable_action(menu, text, is_on, partial(self._run, change)).setVisible(is_draft)
+        if report.member_kind.has_organisations:
+            for name, text in options:
+                is_on: bool = getattr(report, name)
+                change = partial(service.set_options, year, **{name: not is_on})
+                _add_checkable_action(menu, text, is_on, partial(self._run, change)).setVisible(is_draft)
         menu.addSeparator()
         if (meeting_id := report.meeting_id) is not None:
             menu.addAction(_("See the assembly"), lambda: self.context.go_to(MeetingRoute(meeting_id)))
