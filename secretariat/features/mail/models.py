@@ -20,8 +20,6 @@ from secretariat.features.members.models import FOLLOWS_MERGE
 from secretariat.features.members.rules.members import Channel
 from secretariat.hookspecs.people import PERSONAL_DATA
 
-GUEST_RECIPIENT_ID = 0  # matches no party
-
 
 class Mailing(Record):
     """Store one text sent to one or more recipients at once.
@@ -87,11 +85,6 @@ class Message(Record):
     relative_ids: Mapped[list[int] | None] = mapped_column(Json, default=None)
     # A second parent's copy has no party, so that it proves nothing; ``relative_ids`` lists the children.
     is_parent_copy: Mapped[bool] = mapped_column(default=False, server_default=false())
-
-    @property
-    def recipient_id(self) -> int:
-        """Return the party's id, or ``GUEST_RECIPIENT_ID`` for a recipient without a record."""
-        return GUEST_RECIPIENT_ID if self.party_id is None else self.party_id
 
 
 class MessageFile(Record):

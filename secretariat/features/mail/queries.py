@@ -23,7 +23,7 @@ from secretariat.db.model_base import Record
 from secretariat.db.statement_cache import alias, cache_statement
 from secretariat.features.association.queries import load_time_zone
 from secretariat.features.mail.models import Mailing, Message, MessageFile
-from secretariat.features.mail.rows import MailAttachment, MailingRow, MessageRow, OutgoingMessage
+from secretariat.features.mail.rows import MailAttachment, MailingRow, MessageRow, OutgoingMessage, to_recipient_id
 from secretariat.features.mail.rules.message_states import (
     BILLING_MAILING_KINDS,
     NEEDS_REVIEW_STATES,
@@ -212,7 +212,7 @@ def _build_row(message: Message, title: str, kind: str, sender: str, address: st
     return copy_fields(
         MessageRow,
         message,
-        party_id=message.recipient_id,
+        party_id=to_recipient_id(message.party_id),
         title=title,
         trouble=trouble,
         is_about_money=kind in BILLING_MAILING_KINDS,
@@ -373,7 +373,7 @@ def load_message_content(
     prepared = copy_fields(
         OutgoingMessage,
         message,
-        party_id=message.recipient_id,
+        party_id=to_recipient_id(message.party_id),
         text=bodies.get(TEXT_MEDIA_TYPE, ""),
         page=bodies.get(HTML_MEDIA_TYPE, ""),
         files=files,

@@ -85,6 +85,11 @@ def format_delivery_mention(channel: Channel) -> str:
     return _("Registered letter with acknowledgement of receipt") if channel is Channel.REGISTERED else ""
 
 
+def to_recipient_id(party_id: int | None) -> int:
+    """Return a stored message's party id or, for a guest, an id that matches no party."""
+    return 0 if party_id is None else party_id
+
+
 def _is_party_id(recipient_id: int) -> bool:
     return recipient_id > 0
 

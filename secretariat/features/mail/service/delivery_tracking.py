@@ -21,7 +21,7 @@ from secretariat.features.mail import queries
 from secretariat.features.mail.holds import load_holds
 from secretariat.features.mail.hookspecs import UNSUBSCRIBE_HANDLERS
 from secretariat.features.mail.models import Mailing, Message, MessageFile
-from secretariat.features.mail.rows import MailingRow, MessageRow, OutgoingMessage
+from secretariat.features.mail.rows import MailingRow, MessageRow, OutgoingMessage, to_recipient_id
 from secretariat.features.mail.rules.message_states import (
     MANUAL_SEND_STATES,
     NEEDS_REVIEW_STATES,
@@ -323,7 +323,7 @@ class DeliveryTrackingActions(OutboxBase):
                     address=addresses[message.id] or message.address,
                     replaces_id=message.id,
                     channel=Channel.PAPER if by_post else message.channel,
-                    party_id=message.recipient_id,
+                    party_id=to_recipient_id(message.party_id),
                 )
                 if copy.channel is not Channel.EMAIL:  # e-mails are checked when they are sent
                     self._check_not_stale(unit, message, mailing)

@@ -12,9 +12,9 @@ from secretariat.db.journal_actions import FULLY_SENT_MESSAGE
 from secretariat.db.unit_of_work import ReadUnit, WriteUnit
 from secretariat.features.association.base_service import BaseService
 from secretariat.features.mail.hookspecs import find_mailing_kinds
-from secretariat.features.mail.models import GUEST_RECIPIENT_ID, Mailing, Message
+from secretariat.features.mail.models import Mailing, Message
 from secretariat.features.mail.queries import PendingMessage
-from secretariat.features.mail.rows import OutgoingMessage
+from secretariat.features.mail.rows import OutgoingMessage, to_recipient_id
 from secretariat.features.mail.rules.message_states import (
     IN_PROGRESS_STATES,
     MANUAL_SEND_STATES,
@@ -57,7 +57,7 @@ class OutboxBase(BaseService):
         self, unit: ReadUnit, mailing: Mailing, messages: Sequence[Any], at: datetime | None = None
     ) -> StaleReason | None:
         """Return why the messages of one letter or e-mail must no longer be sent, now or ``at`` a time, or None."""
-        party_ids = [GUEST_RECIPIENT_ID if message.party_id is None else message.party_id for message in messages]
+        party_ids = [to_recipient_id(message.party_id) for message in messages]
         first = messages[0]
         now = at or self._store.clock.now()
         return find_stale_reason(PendingMessage(unit.session, mailing, party_ids, first.address, now, first.id))

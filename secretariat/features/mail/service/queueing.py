@@ -35,7 +35,7 @@ from secretariat.features.mail.queries import (
     load_current_addresses,
     load_message_content,
 )
-from secretariat.features.mail.rows import MailAttachment, OutgoingMessage
+from secretariat.features.mail.rows import MailAttachment, OutgoingMessage, to_recipient_id
 from secretariat.features.mail.rules.message_states import (
     COPY_MAILING_KIND,
     MANUAL_SEND_STATES,
@@ -173,7 +173,9 @@ class EnqueueActions(OutboxBase):
             if not address or has_combined_attachments(unit.session, message):
                 address = message.address
             now = self._store.clock.now()
-            if has_contact_left(PendingMessage(unit.session, mailing, [message.recipient_id], address, now)):
+            if has_contact_left(
+                PendingMessage(unit.session, mailing, [to_recipient_id(message.party_id)], address, now)
+            ):
                 raise UserError(N_("This contact has left the organisation. Write a new message to another contact."))
             copy = replace(load_message_content(unit.session, message), address=address, replaces_id=None)
             title = _("Copy: {title}", title=mailing.title)
