@@ -204,7 +204,7 @@ class _PastedHtmlReader(HTMLParser):
             heading=_HEADINGS.get(tag, 1 if attributes.get("class") == "MsoTitle" else outer.heading),
             is_hidden=outer.is_hidden or tag in _HIDDEN or css.get("display") == "none",
             is_marker=outer.is_marker or tag == "marker" or css.get("mso-list") == "ignore",
-            is_right=_is_right_aligned(css, attributes, by_default=outer.is_right),
+            is_right=_asks_right_alignment(css, attributes, by_default=outer.is_right),
             keeps_spaces=tag == "pre" or (outer.keeps_spaces and tag not in _BLOCKS),
         )
         if tag not in _BLOCKS:
@@ -310,6 +310,6 @@ def _build_word_item(marker: str, runs: Runs, depth: int) -> MarkdownLine:
     return MarkdownLine(normalize_runs((MarkdownRun(f"{marker} "), *runs)), 0, BULLET if depth else None, depth)
 
 
-def _is_right_aligned(css: dict[str, str], attributes: dict[str, str], *, by_default: bool) -> bool:
+def _asks_right_alignment(css: dict[str, str], attributes: dict[str, str], *, by_default: bool) -> bool:
     alignment = css.get("text-align", attributes.get("align"))
     return by_default if alignment is None else alignment == "right"

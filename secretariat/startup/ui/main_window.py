@@ -534,7 +534,7 @@ class MainWindow(QMainWindow, WindowPagesMixin, ScanHandler):
 
     def _applies_to_page(self, entry: MenuAction) -> bool:
         """Return False for an action on records that the page shown does not implement."""
-        if not self.page_key or entry.name not in ("new_record", "edit_record", "repeat_record"):
+        if not self.page_key or entry.run not in (self.new_record, self.edit_record, self.repeat_record):
             return True
         return getattr(type(self.current_page()), entry.name) is not getattr(Page, entry.name)
 

@@ -290,8 +290,8 @@ class _ElectionForm:
         for rank, college in enumerate(self._choices.colleges):
             if tally := vote.by_college.get(college):
                 values |= {f"college_{rank}_{key}": getattr(tally, key) for key in _COUNT_KEYS}
-        for person_id in election.leaving_ids or ():
-            values[f"result_of_{person_id}"] = _Result.LEAVES
+        for leaving_id in election.leaving_ids or ():
+            values[f"result_of_{leaving_id}"] = _Result.LEAVES
         for candidate in self._candidates:
             person_id = candidate.person_id
             is_elected = keeps_seat(candidate) or candidate.id in vote.rejected_ids or not election.is_closed
