@@ -19,7 +19,7 @@ def _helps(parser: Any) -> list[Any]:
 
 def test_each_command_asked_alone_is_the_one_of_the_whole_tree() -> None:
     whole = _below(build_parser())
-    assert {"cards", "pledges"} <= whole.keys() == _below(build_parser("mistyped")).keys()
+    assert {"cards", "gifts"} <= whole.keys() == _below(build_parser("mistyped")).keys()
     for name, command in whole.items():
         assert _helps(_below(build_parser(name))[name]) == _helps(command), name
 

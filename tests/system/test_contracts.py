@@ -125,6 +125,6 @@ def test_features_use_only_the_services_of_features_that_they_declare() -> None:
     for name, feature in get_features().items():
         forbidden = {service for service, owner in owners.items() if owner not in (name, *feature.depends_on)}
         for path in (ROOT / "secretariat" / "features" / name).rglob("*.py"):
-            used = re.findall(r"(?:\b|_)app(?:lication)?\.(\w+)", _text(path))
+            used = re.findall(r"(?:\b|_)(?:app|application|opened|services)\.(\w+)", _text(path))
             wrong += [f"{path.relative_to(ROOT)}: app.{service}" for service in forbidden.intersection(used)]
     assert not wrong, "\n".join(sorted(wrong))

@@ -53,7 +53,7 @@ _PLAN = (
 
 def create_demo_notes(services: Application, people: Sequence[Any], today: date) -> None:
     """Create a pinned note, a phone call note with its task, and a task without a member."""
-    active = {row.id for row in services.overview.rows(today) if row.state is State.ACTIVE}
+    active = {row.party_id for row in services.members.current_memberships() if row.state is State.ACTIVE}
     callers = (person for person in people if person.organisation_id in active)
     caller = min(callers, key=lambda person: sort_name(person.organisation))
     notes = services.notes

@@ -7,6 +7,7 @@ from pathlib import Path
 
 import pytest
 from PySide6.QtCore import Qt
+from PySide6.QtGui import QGuiApplication
 from PySide6.QtTest import QTest
 from pytestqt.qtbot import QtBot
 
@@ -50,6 +51,14 @@ class Typist:
     def press(self, *keys: Qt.Key, modifiers: Qt.KeyboardModifier = NONE) -> None:
         for key in keys:
             QTest.keyClick(self.main.focusWidget() or self.main, key, modifiers)
+            settle(self.main)
+            self._restore_focus()
+
+    def _restore_focus(self) -> None:
+        # The offscreen platform has no window manager to give the focus back when a list of names closes.
+        focused = QGuiApplication.focusWindow()
+        if focused is None or not focused.isVisible():
+            self.main.activateWindow()
             settle(self.main)
 
     def type(self, text: str) -> None:
