@@ -26,6 +26,8 @@ import secretariat.features.members.mutations.bulk_insert
 import secretariat.features.members.mutations.edit_member
 import secretariat.features.members.service.bulk_changes
 import secretariat.features.members.service.categories
+import secretariat.features.members.service.custom_fields
+import secretariat.features.members.service.saved_lists
 import secretariat.features.members_tab.cli
 import secretariat.features.newsletter.service
 import secretariat.formats.workbook_reader
@@ -74,7 +76,9 @@ ALLOWED = {
     secretariat.features.members.mutations.edit_member: 1,
     secretariat.features.members.mutations.bulk_insert: 2,
     secretariat.features.members.service.bulk_changes: 3,
-    secretariat.features.members.service.categories: 4,
+    secretariat.features.members.service.categories: 1,
+    secretariat.features.members.service.custom_fields: 2,
+    secretariat.features.members.service.saved_lists: 1,
     secretariat.features.newsletter.service: 1,
     secretariat.features.member_import.ui.import_columns_step: 1,
     secretariat.features.member_import.member_builder: 1,  # words that stand in the place of a name

@@ -27,7 +27,7 @@ def collect(*arguments: str) -> list[str]:
 @pytest.mark.parametrize("argument", ["dues", "tests/features/dues", "./tests/features/dues/"])
 def test_a_feature_is_given_by_name_or_by_folder(argument: str) -> None:
     selection = Selection.parse([argument], ROOT)
-    expected = {FEATURES / "dues", SWEEPS, TESTS / "whole" / "test_dues_upgrade.py"}
+    expected = {FEATURES / "dues", SWEEPS, TESTS / "system" / "test_dues_upgrade.py"}
     assert selection.features == {"dues"}
     assert set(selection.list_arguments()) >= set(map(str, expected))
 

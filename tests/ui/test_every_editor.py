@@ -18,6 +18,7 @@ from pytestqt.qtbot import QtBot
 
 import secretariat.features.accounts_tab.ui.accountant_page
 import secretariat.features.accounts_tab.ui.accounts_list
+import secretariat.features.accounts_tab.ui.categories_list
 import secretariat.features.accounts_tab.ui.transaction_forms
 import secretariat.features.association.ui.identity_settings
 import secretariat.features.association.ui.signatory_settings
@@ -71,6 +72,7 @@ import secretariat.features.privacy.ui.retention
 import secretariat.features.projects.ui.workflow_step_forms
 import secretariat.features.related_members.ui
 import secretariat.features.tasks.ui.shared.note_composer
+import secretariat.features.tasks.ui.shared.note_dialog
 import secretariat.features.tasks.ui.shared.task_dialogs
 import secretariat.features.volunteering.ui.hours
 import secretariat.features.volunteering.ui.page
@@ -957,9 +959,9 @@ ELSEWHERE = {
     secretariat.features.members_tab.ui.notes_controller: (
         "one number, refused when the contact is no longer the same"
     ),
-    secretariat.features.tasks.ui.shared.task_dialogs: (
-        "a note or a task, refused when it is no longer the same: test_notes.py"
-    ),
+    secretariat.features.tasks.ui.shared.task_dialogs: "a task, refused when it is no longer the same: test_notes.py",
+    secretariat.features.tasks.ui.shared.note_dialog: "a note, in the same way: test_notes.py",
+    secretariat.features.accounts_tab.ui.categories_list: "built like the accounts, which are walked",
     secretariat.features.members_tab.ui.contact_transfer_death_dialogs: (
         "read again while it is open: refused when the contact is no longer the same"
     ),

@@ -141,7 +141,8 @@ def guards(app_theme: Theme, request: pytest.FixtureRequest, caplog: pytest.LogC
     for dialog in dialogs:
         dialog.close()
     for widget in QApplication.topLevelWidgets():  # every later test would walk it
-        if widget.parentWidget() is None:
+        # A completer deletes its own list, which has no parent; deleting it first would free it twice.
+        if widget.parentWidget() is None and not widget.property("popup"):
             widget.deleteLater()
     QCoreApplication.sendPostedEvents(None, QEvent.Type.DeferredDelete)
     gc.collect(1)
