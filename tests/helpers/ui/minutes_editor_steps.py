@@ -11,6 +11,7 @@ from shiboken6 import isValid
 from secretariat.features.meetings.ui.minutes.background_painting import find_fact_bounds, get_block_rect
 from secretariat.features.meetings.ui.minutes.editor_screen import MinutesView
 from secretariat.features.meetings.ui.minutes.generic_fact_dialog import FactDialog
+from secretariat.ui.widgets.name_picker import NamePicker
 from secretariat.ui.widgets.validated_form_grid import set_control_value
 from tests.helpers.ui.signing_steps import dialog
 from tests.helpers.ui.simulated_user import SimulatedUser
@@ -52,7 +53,11 @@ def submit_fact_dialog(settle: Callable[[], object], **values: object) -> FactDi
     settle()
     fact_dialog = dialog(FactDialog)
     for key, value in values.items():
-        set_control_value(fact_dialog.form.fields[key].control, value)
+        control = fact_dialog.form.fields[key].control
+        if isinstance(control, NamePicker) and isinstance(value, str):
+            control.setText(value)  # as typed: a text given as a value is an outsider's name
+        else:
+            set_control_value(control, value)
     parent = fact_dialog.parentWidget()
     fact_dialog.submit_button.click()
     settle()

@@ -307,8 +307,9 @@ def test_minutes_offer_what_markdown_keeps(
     page.go_to_step("minutes")
     settle()
     text = page.minutes.text
+    body_start = text.toPlainText().index("Titre")
     for word in ("Titre", "et un", "deux", "B"):
-        text.document().find(word, 90).insertText(f"{word}s")
+        text.document().find(word, body_start).insertText(f"{word}s")
     assert text.body() == (
         "# Titres\n\nUn **mot** et uns *autre*.\n\n- un\n\n- deuxs\n\n| A | Bs |\n|---|---|\n| 1 | 2 |\n"
     )

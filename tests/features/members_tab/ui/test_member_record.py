@@ -257,7 +257,7 @@ def test_my_tasks_are_typed_and_ticked_on_the_first_page(opened: MainWindow, han
     assert (late.task.text, late.box.isChecked()) == ("En retard", True), "nothing slides under the hand"
     hands.press("Ctrl+Z")
     assert not late.box.isChecked()
-    card.scope.choose("all")
+    card.scope.set_value("all")
     hands.wait()
     assert "Pour Léa, pour Léa Roy" in [line.text_button.accessibleName() for line in card.list.lines()]
 

@@ -10,7 +10,7 @@ from typing import Any
 
 import pytest
 from PySide6.QtGui import QAction
-from PySide6.QtWidgets import QAbstractButton, QLabel
+from PySide6.QtWidgets import QAbstractButton, QLabel, QMenu
 from pytestqt.qtbot import QtBot
 
 from secretariat import bootstrap
@@ -292,6 +292,7 @@ def test_an_activity_given_to_ticked_members_is_a_group_to_search_filter_and_pri
     piano, _theory = add_activities(club)
     club.filtering.search("duval")
     club.view.selectAll()
+    club.bulk.findChild(QMenu).aboutToShow.emit()
     next(action for action in club.bulk.findChildren(QAction) if "activité" in action.text()).trigger()
     dialog = find_dialog(club, BulkEditDialog)
     dialog.form.set_values({"add_activity_ids": piano})
