@@ -46,7 +46,7 @@ import secretariat.features.accounts_tab.ui.transactions_list
 import secretariat.features.association.default_letter_texts
 import secretariat.features.charters.signatory_export
 import secretariat.features.charters.ui.page
-import secretariat.features.closing.documents
+import secretariat.features.closing.documents.accountant_archive
 import secretariat.features.closing.service
 import secretariat.features.dashboard.handover
 import secretariat.features.evoting.service
@@ -57,7 +57,7 @@ import secretariat.features.invoices.service
 import secretariat.features.mail.sender
 import secretariat.features.mail.ui.shared.composer_page
 import secretariat.features.mail.ui.shared.message_dialogs
-import secretariat.features.meetings.minute_book.queries
+import secretariat.features.meetings.minute_book.queries.seals
 import secretariat.features.meetings.minute_book.service.generate_official_documents
 import secretariat.features.meetings.ui.meeting_actions
 import secretariat.features.members_tab.ui.notes_controller
@@ -116,7 +116,7 @@ OPENERS = {
     secretariat.core.logging_setup: "the logs of the seat",
     secretariat.core.unsafe_locations: "the list of file systems",
     secretariat.core.workstation_settings: "the settings of the seat",
-    secretariat.features.closing.documents: "workbooks that were just written",
+    secretariat.features.closing.documents.accountant_archive: "workbooks that were just written",
     secretariat.features.closing.service: "a new file, made by replacing",
     secretariat.pdf.enclosures: "letters that were just printed",
     secretariat.pdf.archive_metadata: "the colours of the program",
@@ -127,7 +127,7 @@ OPENERS = {
     secretariat.formats.workbook_writer: "a new file, made by replacing",
     secretariat.formats.vcards: "a new file, made by replacing",
     secretariat.formats.table_writer: "a new file, made by replacing",
-    secretariat.features.meetings.minute_book.queries: "the fingerprint log",
+    secretariat.features.meetings.minute_book.queries.seals: "the fingerprint log",
     secretariat.features.meetings.minute_book.service.generate_official_documents: "new files, made by replacing",
     secretariat.features.charters.signatory_export: "a new file, made by replacing",
     secretariat.features.privacy.access_request: "a new file, made by replacing",
