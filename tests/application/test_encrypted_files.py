@@ -267,7 +267,7 @@ def test_an_open_encrypted_file_keeps_its_locks_and_is_neither_read_nor_overwrit
     make_backup(file, now=NOW, member_count=0)
     copy_database(file, file.with_stem("plain"), key=None)
     assert wipe_file(file)
-    script = "import sys, pathlib, secretariat.db.engines as m; m.check_file_not_open(pathlib.Path(sys.argv[1]))"
+    script = "import sys, pathlib, secretariat.db.file_checks as m; m.check_file_not_open(pathlib.Path(sys.argv[1]))"
     other = subprocess.run(
         [sys.executable, "-c", script, file], env=os.environ | {KEY_VARIABLE: key.text}, capture_output=True
     )

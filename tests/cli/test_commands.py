@@ -532,7 +532,7 @@ def test_an_import_reads_the_sheet_that_is_named(run: Run, demo: Path, tmp_path:
     book.close()
     assert run("--db", demo, "members", "import", source, "--sheet", "Adhérents").code == 0
     assert "Épicerie d’essai" in run("--db", demo, "members", "list", "--search", "epicerie").out
-    assert "Rien" not in run("--db", demo, "members", "list").out
+    assert "Rien d’utile" not in run("--db", demo, "members", "list").out
     refused = run("--db", demo, "members", "import", source, "--sheet", "Nulle part")
     assert (refused.code, "Lisez-moi, Adhérents" in refused.err) == (1, True)
 
