@@ -5,8 +5,8 @@ from __future__ import annotations
 from dataclasses import replace
 
 import pytest
-from guide import checks
 
+from guide_builder import checks
 from secretariat.core.i18n import set_language
 from secretariat.core.search_query import parse_search_query
 from secretariat.core.user_guide import load_all_pages, search_guide

@@ -10,9 +10,9 @@ from dataclasses import replace
 from pathlib import Path
 
 import pytest
-from guide import checks
 from pypdf import PdfReader
 
+from guide_builder import checks
 from secretariat.core.i18n import set_language
 from secretariat.core.resources import resource_path
 from secretariat.core.search_query import parse_search_query
