@@ -9,11 +9,13 @@ import sys
 import tempfile
 import traceback
 from collections.abc import Sequence
-from dataclasses import asdict
 from pathlib import Path
 
+from benchmarks.data import ensure_compiled_catalogue
 from benchmarks.rows import ROWS, build_demos
-from benchmarks.runner import Figure, Runner
+from benchmarks.runner import ROOT, Figure, Runner
+
+_JSON_FIELDS = ("case", "seconds", "baseline_seconds", "ratio", "ratios", "target", "kept")
 
 
 def main(argv: Sequence[str] | None = None) -> int:
@@ -27,6 +29,7 @@ def main(argv: Sequence[str] | None = None) -> int:
         parser.error(f"unknown: {', '.join(sorted(unknown))} (choose from {', '.join(ROWS)})")
     if sys.platform.startswith("linux") and not (os.environ.get("DISPLAY") or os.environ.get("WAYLAND_DISPLAY")):
         os.environ.setdefault("QT_QPA_PLATFORM", "offscreen")
+    ensure_compiled_catalogue(ROOT / "resources" / "locale" / "fr.po")
     results = []
     exit_code = 0
     with tempfile.TemporaryDirectory(prefix="benchmarks-", ignore_cleanup_errors=True) as folder:
@@ -37,7 +40,7 @@ def main(argv: Sequence[str] | None = None) -> int:
         for name in arguments.names or ROWS:
             try:
                 for figure in ROWS[name](runner):
-                    results.append({"name": name, **asdict(figure), "ratio": figure.ratio, "kept": figure.kept})
+                    results.append({"name": name} | {field: getattr(figure, field) for field in _JSON_FIELDS})
                     if not arguments.json:
                         print(_format_line(name, figure), flush=True)
             except Exception:
@@ -49,11 +52,18 @@ def main(argv: Sequence[str] | None = None) -> int:
 
 
 def _format_line(name: str, figure: Figure) -> str:
+    spread = f"({min(figure.ratios):.2f} to {max(figure.ratios):.2f})"
     return (
-        f"{name:<15}{figure.case:<13}{figure.ratio:>7.2f}  target {figure.target:<5g}"
-        f"{'kept' if figure.kept else 'MISSED':<7}{figure.seconds * 1000:>10.2f} ms"
-        f" against {figure.baseline_seconds * 1000:.2f} ms"
+        f"{name:<15}{figure.case:<13}{figure.ratio:>7.2f} {spread:<17}{_format_target(figure):<19}"
+        f"{figure.seconds * 1000:>10.2f} ms against {figure.baseline_seconds * 1000:.2f} ms"
     )
+
+
+def _format_target(figure: Figure) -> str:
+    if figure.target is None:
+        return "no target"
+    verdict = "kept" if figure.kept else "MISSED"
+    return f"target {figure.target:<5g}{verdict}"
 
 
 if __name__ == "__main__":

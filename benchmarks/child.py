@@ -6,7 +6,12 @@ import importlib
 import json
 import sys
 
+
+def print_result(result: object) -> None:
+    print(f"\n{json.dumps(result)}", flush=True)
+
+
 if __name__ == "__main__":
     module, function = sys.argv[1].split(":")
     result = getattr(importlib.import_module(f"benchmarks.{module}"), function)(*json.loads(sys.argv[2]))
-    print(f"\n{json.dumps(result)}")
+    print_result(result)

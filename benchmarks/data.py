@@ -9,10 +9,17 @@ from random import Random
 from stdnum import iban, luhn
 
 from benchmarks.runner import Runner
+from secretariat.core.catalogues import compile_beside, compiled_name
 from secretariat.core.text_normalization import normalize
 from secretariat.demo.sample_names import COMMUNES, COMPANY_PREFIXES, COMPANY_SUFFIXES, FIRST_NAMES, LAST_NAMES, STREETS
 
 DEFAULT_MEMBERS = 184
+
+
+def ensure_compiled_catalogue(po: Path) -> None:
+    """Compile a catalogue edited since installation, or else each timed process would, in its new home."""
+    if not po.with_name(compiled_name(po.stem, po.read_bytes())).exists():
+        compile_beside(po)
 
 
 def make_demo(runner: Runner, members: int = DEFAULT_MEMBERS) -> Path:
@@ -22,6 +29,13 @@ def make_demo(runner: Runner, members: int = DEFAULT_MEMBERS) -> Path:
         # With --members, even 184, the demonstration leaves out part of its history.
         size = () if members == DEFAULT_MEMBERS else ("--members", members)
         runner.run_module("secretariat", "demo", file, "--no-window", *size)
+    return runner.copy(file)
+
+
+def make_club(runner: Runner) -> Path:
+    """Return a new demonstration club."""
+    file = runner.new_path()
+    runner.run_module("secretariat", "demo", file, "--no-window", "--club")
     return runner.copy(file)
 
 

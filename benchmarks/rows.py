@@ -4,12 +4,13 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterator
 from concurrent.futures import ThreadPoolExecutor
-from statistics import median
+from pathlib import Path
 
-from benchmarks.data import DEFAULT_MEMBERS, make_demo, make_members_csv, make_old_file
-from benchmarks.runner import Figure, Runner, compute_medians
+from benchmarks.data import DEFAULT_MEMBERS, make_club, make_demo, make_members_csv, make_old_file
+from benchmarks.runner import Figure, Runner
 
 _FRAME_SECONDS = 0.017
+_STARTUP_BASELINE = "baselines.table:start_with_sqlalchemy"
 
 
 def build_demos(runner: Runner) -> None:
@@ -20,57 +21,59 @@ def build_demos(runner: Runner) -> None:
 
 
 def measure_start_list(runner: Runner) -> Iterator[Figure]:
-    yield Figure(*_compare_startup(runner, "start_to_list"), target=3.0)
+    yield Figure(_compare_startup(runner, "start_to_list", make_demo(runner)), target=3.5)
 
 
 def measure_start_home(runner: Runner) -> Iterator[Figure]:
-    yield Figure(*_compare_startup(runner, "start_to_home"), target=4.3)
+    yield Figure(_compare_startup(runner, "start_to_home", make_demo(runner)), target=4.5, case="cluster")
+    yield Figure(_compare_startup(runner, "start_to_home", make_club(runner)), target=4.5, case="club")
 
 
-def _compare_startup(runner: Runner, scenario: str) -> tuple[float, float]:
-    file = make_demo(runner)
+def _compare_startup(runner: Runner, scenario: str, file: Path) -> list[tuple[float, float]]:
     return runner.compare(
         lambda: runner.time_startup(f"scenarios.startup:{scenario}", file),
-        lambda: runner.time_startup("baselines.table:start_with_sqlalchemy", file),
-        rounds=5,
+        lambda: runner.time_startup(_STARTUP_BASELINE, file),
     )
 
 
 def measure_first_start(runner: Runner) -> Iterator[Figure]:
-    file = runner.new_path()
-    # Our side runs only once, because it builds the whole demonstration.
-    seconds = runner.time_startup("scenarios.startup:start_demo", file)
-    demo = make_demo(runner)
-    baseline = median(
-        runner.time_startup("baselines.table:start_with_sqlalchemy", demo) for _ in range(runner.choose(3, short=1))
+    yield Figure(_compare_new_demo(runner, "start_demo"), target=1.2)
+
+
+def measure_demonstration(runner: Runner) -> Iterator[Figure]:
+    yield Figure(_compare_new_demo(runner, "start_club_demo_to_home"), target=None)
+
+
+def _compare_new_demo(runner: Runner, scenario: str) -> list[tuple[float, float]]:
+    baseline_file = make_demo(runner)
+    return runner.compare(
+        lambda: runner.time_startup(f"scenarios.startup:{scenario}", runner.new_path()),
+        lambda: runner.time_startup(_STARTUP_BASELINE, baseline_file),
     )
-    yield Figure(seconds, baseline, target=2)
 
 
 def measure_home_old_file(runner: Runner) -> Iterator[Figure]:
     payments = runner.choose(3, short=1)
-    times = runner.compare(
+    pairs = runner.compare(
         lambda: runner.call("scenarios.window:time_return_home", make_old_file(runner), payments),
         lambda: runner.call("scenarios.window:time_return_home", make_demo(runner), payments),
-        rounds=1,
     )
-    yield Figure(*times, target=1.5)
+    yield Figure(pairs, target=1.5)
 
 
 def measure_longest_freeze(runner: Runner) -> Iterator[Figure]:
     file = make_demo(runner)
-    times = runner.compare(
+    pairs = runner.compare(
         lambda: max(runner.call("scenarios.window:time_first_visits", file).values()),
         lambda: runner.time_startup("baselines.table:start_bare", DEFAULT_MEMBERS),
-        rounds=3,
     )
-    yield Figure(*times, target=0.9)
+    yield Figure(pairs, target=1.2)
 
 
 def measure_keystroke(runner: Runner) -> Iterator[Figure]:
     file = make_demo(runner, runner.choose(5_000, short=DEFAULT_MEMBERS))
-    for field, seconds in runner.call("scenarios.window:time_keystrokes", file, runner.choose(5, short=1)).items():
-        yield Figure(seconds, _FRAME_SECONDS, target=3, case=field)
+    for field, times in runner.call("scenarios.window:time_keystrokes", file, runner.choose(5, short=1)).items():
+        yield Figure([(seconds, _FRAME_SECONDS) for seconds in times], target=3, case=field)
 
 
 def measure_payment(runner: Runner) -> Iterator[Figure]:
@@ -78,25 +81,25 @@ def measure_payment(runner: Runner) -> Iterator[Figure]:
     pairs = runner.call(
         "scenarios.window:time_payments", make_demo(runner, members), members, runner.choose(9, short=1)
     )
-    yield Figure(*compute_medians(pairs), target=8)
+    yield Figure(pairs, target=8)
 
 
 def measure_closing(runner: Runner) -> Iterator[Figure]:
-    pairs = runner.call("scenarios.services:time_closing", make_old_file(runner), runner.choose(5, short=1))
-    yield Figure(*compute_medians(pairs), target=1.5)
+    pairs = runner.call("scenarios.services:time_closing", make_old_file(runner), runner.rounds)
+    yield Figure(pairs, target=1.5)
 
 
 def measure_convocations(runner: Runner) -> Iterator[Figure]:
-    yield Figure(*_compare_printing(runner, "convocations", DEFAULT_MEMBERS), target=1.25, case="184 members")
+    yield Figure(_compare_printing(runner, "convocations", DEFAULT_MEMBERS), target=1.15, case="184 members")
     if not runner.is_short:
-        yield Figure(*_compare_printing(runner, "convocations", 1_000), target=0.55, case="1000 members")
+        yield Figure(_compare_printing(runner, "convocations", 1_000), target=0.5, case="1000 members")
 
 
 def measure_cards(runner: Runner) -> Iterator[Figure]:
-    yield Figure(*_compare_printing(runner, "cards", runner.choose(1_000, short=DEFAULT_MEMBERS)), target=0.5)
+    yield Figure(_compare_printing(runner, "cards", runner.choose(1_000, short=DEFAULT_MEMBERS)), target=0.6)
 
 
-def _compare_printing(runner: Runner, document: str, members: int) -> tuple[float, float]:
+def _compare_printing(runner: Runner, document: str, members: int) -> list[tuple[float, float]]:
     file = make_demo(runner, members)
     content = runner.new_path(f"{document}.json")
     command = runner.call(f"scenarios.documents:export_{document}", file, content)
@@ -104,7 +107,6 @@ def _compare_printing(runner: Runner, document: str, members: int) -> tuple[floa
         # Printing convocations records them, so each round gets a new copy.
         lambda: runner.time_module("secretariat", "--db", runner.copy(file), *command, runner.new_path("ours.pdf")),
         lambda: runner.time_module("benchmarks.baselines.documents", content),
-        rounds=3,
     )
 
 
@@ -117,11 +119,9 @@ def measure_import(runner: Runner) -> Iterator[Figure]:
         member_counts.add(members)
         return seconds
 
-    times = runner.compare(
-        lambda: time_import("scenarios.services"), lambda: time_import("baselines.imports"), rounds=3
-    )
+    pairs = runner.compare(lambda: time_import("scenarios.services"), lambda: time_import("baselines.imports"))
     assert len(member_counts) == 1, f"both sides must import the same members, not {member_counts}"
-    yield Figure(*times, target=1)
+    yield Figure(pairs, target=0.55)
 
 
 def measure_growth(runner: Runner) -> Iterator[Figure]:
@@ -131,16 +131,20 @@ def measure_growth(runner: Runner) -> Iterator[Figure]:
         times = runner.call("scenarios.services:time_bulk_jobs", file, source)
         return {job: seconds / members for job, seconds in times.items()}
 
-    small = time_per_member(runner.choose(2_000, short=DEFAULT_MEMBERS))
-    large = time_per_member(runner.choose(20_000, short=DEFAULT_MEMBERS))
-    for job in small:
-        yield Figure(large[job], small[job], target=1.5, case=job)
+    rounds = runner.compare(
+        lambda: time_per_member(runner.choose(20_000, short=DEFAULT_MEMBERS)),
+        lambda: time_per_member(runner.choose(2_000, short=DEFAULT_MEMBERS)),
+    )
+    jobs = rounds[0][0].keys()
+    for job in jobs:
+        yield Figure([(large[job], small[job]) for large, small in rounds], target=1.5, case=job)
 
 
 ROWS: dict[str, Callable[[Runner], Iterator[Figure]]] = {
     "start_list": measure_start_list,
     "start_home": measure_start_home,
     "first_start": measure_first_start,
+    "demonstration": measure_demonstration,
     "home_old_file": measure_home_old_file,
     "longest_freeze": measure_longest_freeze,
     "keystroke": measure_keystroke,

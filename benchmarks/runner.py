@@ -13,27 +13,45 @@ from collections.abc import Callable
 from dataclasses import dataclass
 from pathlib import Path
 from statistics import median
-from typing import Any
+from typing import Any, TypeVar
 
+T = TypeVar("T")
 ROOT = Path(__file__).resolve().parents[1]
 _TIMEOUT_SECONDS = 900
 
 
 @dataclass(frozen=True)
 class Figure:
-    """Hold one comparison. ``case`` tells apart the figures of a row that has several."""
+    """Hold one comparison, as pairs of (our seconds, baseline seconds) measured one just after the other.
 
-    seconds: float
-    baseline_seconds: float
-    target: float
+    ``case`` tells apart the figures of a row that has several. A figure without a ``target`` is only reported.
+    """
+
+    pairs: list[tuple[float, float]]
+    target: float | None
     case: str = ""
 
     @property
-    def ratio(self) -> float:
-        return self.seconds / self.baseline_seconds
+    def seconds(self) -> float:
+        return median(ours for ours, _baseline in self.pairs)
 
     @property
-    def kept(self) -> bool:
+    def baseline_seconds(self) -> float:
+        return median(baseline for _ours, baseline in self.pairs)
+
+    @property
+    def ratios(self) -> list[float]:
+        return [ours / baseline for ours, baseline in self.pairs]
+
+    @property
+    def ratio(self) -> float:
+        # A busy computer slows both sides of a pair, whereas the two median times may come from different moments.
+        return median(self.ratios)
+
+    @property
+    def kept(self) -> bool | None:
+        if self.target is None:
+            return None
         return self.ratio <= self.target
 
 
@@ -43,6 +61,10 @@ class Runner:
 
     folder: Path
     is_short: bool
+
+    @property
+    def rounds(self) -> int:
+        return self.choose(5, short=1)
 
     def choose(self, full: int, *, short: int) -> int:
         return short if self.is_short else full
@@ -89,11 +111,6 @@ class Runner:
         start = time.perf_counter()  # this clock is shared by all processes
         return self.call(function, *arguments) - start
 
-    def compare(self, ours: Callable[[], float], baseline: Callable[[], float], *, rounds: int) -> tuple[float, float]:
-        """Return the median of each side, which discards a first round slowed by cold caches."""
-        return compute_medians([(ours(), baseline()) for _ in range(self.choose(rounds, short=1))])
-
-
-def compute_medians(pairs: list[tuple[float, float]]) -> tuple[float, float]:
-    ours, baseline = zip(*pairs, strict=True)
-    return median(ours), median(baseline)
+    def compare(self, ours: Callable[[], T], baseline: Callable[[], T]) -> list[tuple[T, T]]:
+        """Call both sides in turns, and return (ours, baseline) for each round."""
+        return [(ours(), baseline()) for _ in range(self.rounds)]

@@ -1,9 +1,11 @@
-"""Start the program. Each function returns the ``perf_counter`` instant at which the user stops waiting."""
+"""Start the program. Each function reports the ``perf_counter`` instant at which the user stops waiting."""
 
 from __future__ import annotations
 
+import os
 import time
 
+from benchmarks.child import print_result
 from benchmarks.scenarios.driver import flush_painting, run_program, type_letter, wait_until, wait_until_open
 from secretariat.startup.ui.main_window import MainWindow
 
@@ -24,14 +26,23 @@ def start_to_list(file: str) -> float:
 
 
 def start_to_home(file: str) -> float:
-    def scenario(window: MainWindow) -> float:
-        wait_until_open(window)
-        wait_until(window.page("home").today.visible_items)  # this card is filled last
-        flush_painting()
-        return time.perf_counter()
-
-    return run_program(["open", file], scenario)
+    return run_program(["open", file], _wait_for_home)
 
 
-def start_demo(file: str) -> float:
-    return run_program(["demo", file], lambda _window: time.perf_counter())
+def start_club_demo_to_home(file: str) -> float:
+    return run_program(["demo", file, "--club"], _wait_for_home)
+
+
+def _wait_for_home(window: MainWindow) -> float:
+    wait_until_open(window)
+    wait_until(window.page("home").today.visible_items)  # this card is filled last
+    flush_painting()
+    return time.perf_counter()
+
+
+def start_demo(file: str) -> None:
+    def scenario(_window: MainWindow) -> None:
+        print_result(time.perf_counter())
+        os._exit(0)  # returning would wait for the whole demonstration to be built, in every round
+
+    run_program(["demo", file], scenario)

@@ -48,10 +48,10 @@ def _find_sitting(window: MainWindow) -> LiveMeetingRoute:
     return LiveMeetingRoute(app.meetings.find(app.meetings.next_assembly_reference()))
 
 
-def time_keystrokes(file: str, query_count: int) -> dict[str, float]:
-    """Return the median time from a key to its painted result, for each of three search fields."""
+def time_keystrokes(file: str, query_count: int) -> dict[str, list[float]]:
+    """Return the time from each key to its painted result, for each of three search fields."""
 
-    def scenario(window: MainWindow) -> dict[str, float]:
+    def scenario(window: MainWindow) -> dict[str, list[float]]:
         time_typing = partial(_time_typing, window, _QUERIES[:query_count])
         wait_until_idle(window)
         window.show_tab("members")
@@ -76,7 +76,7 @@ def time_keystrokes(file: str, query_count: int) -> dict[str, float]:
 
 def _time_typing(
     window: MainWindow, queries: tuple[str, ...], field: QLineEdit, read_results: Callable[[], object]
-) -> float:
+) -> list[float]:
     wait_until_idle(window)
     times = []
     has_responded = False
@@ -90,7 +90,7 @@ def _time_typing(
             has_responded |= read_results() != previous_results
         field.clear()
     assert has_responded, "the results must change within the measured time"
-    return median(times)
+    return times
 
 
 def _pause(seconds: float) -> None:

@@ -15,6 +15,7 @@ from benchmarks.__main__ import main
 from benchmarks.data import make_members_csv
 from benchmarks.rows import ROWS
 from benchmarks.runner import ROOT, Figure, Runner
+from secretariat.core.catalogues import compiled_name
 from secretariat.core.identifier_validation import check_iban, check_siret
 
 
@@ -37,7 +38,7 @@ def test_a_crashed_row_fails_the_run_and_later_rows_still_run(
     monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
 ) -> None:
     monkeypatch.setitem(ROWS, "cards", lambda runner: runner.run_module("missing_baseline"))
-    monkeypatch.setitem(ROWS, "closing", lambda _runner: [Figure(1, 1, target=1)])
+    monkeypatch.setitem(ROWS, "closing", lambda _runner: [Figure([(1, 1)], target=1)])
     assert main(["cards", "closing"]) == 1
     output = capsys.readouterr()
     assert "No module named missing_baseline" in output.err
@@ -47,11 +48,35 @@ def test_a_crashed_row_fails_the_run_and_later_rows_still_run(
 def test_a_missed_target_is_marked_and_does_not_fail_the_run(
     monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
 ) -> None:
-    monkeypatch.setitem(ROWS, "cards", lambda _runner: [Figure(1, 2, target=0.5), Figure(1.01, 2, target=0.5)])
+    figures = [Figure([(1, 2)], target=0.5), Figure([(1.01, 2)], target=0.5)]
+    monkeypatch.setitem(ROWS, "cards", lambda _runner: figures)
     assert main(["cards"]) == 0
     at_target, above_target = capsys.readouterr().out.splitlines()
     assert "kept" in at_target
     assert "MISSED" in above_target
+
+
+def test_a_figure_is_the_median_of_five_paired_ratios_with_their_spread(
+    monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
+) -> None:
+    # Ours and the baseline alternate. Dividing the two medians would give 3.
+    next_time = iter([2, 1, 3, 2, 6, 3, 8, 2, 9, 5]).__next__
+    monkeypatch.setitem(ROWS, "cards", lambda runner: [Figure(runner.compare(next_time, next_time), target=None)])
+    assert main(["cards"]) == 0
+    line = " ".join(capsys.readouterr().out.split())
+    assert line == "cards 2.00 (1.50 to 4.00) no target 6000.00 ms against 2000.00 ms"
+
+
+def test_a_run_compiles_an_edited_catalogue(monkeypatch: pytest.MonkeyPatch, tmp_path: Path) -> None:
+    source = b'msgid "Yes"\nmsgstr "Oui"\n'
+    locale = tmp_path / "resources" / "locale"
+    locale.mkdir(parents=True)
+    (locale / "fr.po").write_bytes(source)
+    (locale / compiled_name("fr", b"before the edit")).touch()
+    monkeypatch.setattr("benchmarks.__main__.ROOT", tmp_path)
+    monkeypatch.setitem(ROWS, "cards", lambda _runner: [])
+    assert main(["cards"]) == 0
+    assert (locale / compiled_name("fr", source)).exists()
 
 
 def test_the_documentation_lists_exactly_the_rows_that_run() -> None:
