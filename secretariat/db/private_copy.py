@@ -16,6 +16,7 @@ from secretariat.core.errors import InfrastructureError
 from secretariat.core.file_names import ensure_folder
 from secretariat.core.i18n import N_
 from secretariat.core.tempfiles import ensure_private_temp_folder, register_temp_path
+from secretariat.core.write_access import is_writable
 from secretariat.db.file_lineage_check import get_file_signature
 from secretariat.db.raw_sqlite import raw_connection
 from secretariat.db.writer_note import find_other_writer
@@ -55,7 +56,7 @@ def _read_signatures(file: Path) -> list[tuple[int, ...]]:
 
 
 def is_write_protected(file: Path) -> bool:
-    return not (os.access(file, os.W_OK) and os.access(file.resolve().parent, os.W_OK))
+    return not (is_writable(file) and is_writable(file.resolve().parent))
 
 
 def needs_private_copy(file: Path) -> bool:
@@ -65,7 +66,7 @@ def needs_private_copy(file: Path) -> bool:
     if is_write_protected(file) or find_other_writer(file) is not None:
         return True
     try:
-        with raw_connection(file) as connection:  # on Windows, only a trial shows the rights of a folder
+        with raw_connection(file) as connection:  # the rights may allow a WAL that SQLite still cannot open
             connection.execute("PRAGMA user_version")
     except sqlite3.Error as error:
         return getattr(error, "sqlite_errorname", "").startswith(("SQLITE_CANTOPEN", "SQLITE_READONLY"))

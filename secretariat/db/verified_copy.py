@@ -17,6 +17,7 @@ from secretariat.core.encryption import EncryptionKey, register_key
 from secretariat.core.errors import InfrastructureError
 from secretariat.core.i18n import N_
 from secretariat.core.tempfiles import register_temp_path
+from secretariat.core.write_access import is_writable
 from secretariat.db.checksum import (
     ChecksumStatus,
     compute_database_checksum,
@@ -59,7 +60,7 @@ def copy_database(
     key = read_file_key(source) if key is ... else key
     if key is not None:
         register_key(key)
-    writes_checksum = is_checked and os.access(source, os.W_OK) and needs_checksum(source)
+    writes_checksum = is_checked and is_writable(source) and needs_checksum(source)
     try:
         _copy_and_verify(source, target, key, is_checked=is_checked, writes_checksum=writes_checksum)
     except DamagedSourceError:
