@@ -7,24 +7,18 @@ import json
 import os
 import re
 import shutil
-import sqlite3
-import ssl
 import sys
 import sysconfig
 import uuid
 from pathlib import Path
 from typing import Any
 
+from secretariat.core.licences import ASSETS, format_licences, get_licence_name, list_runtime_components
+
 NAME = "Secrétariat"
 LICENCE_FILE = re.compile(r"(.*licen[cs]e.*|copying.*|notice.*|authors.*)", re.IGNORECASE)
 # These LGPL packages ship no licence text; their notice is in packaging/licences.
 QT = {"pyside6-essentials", "shiboken6"}
-# Bundled data under separate licences: (name, licence, licence file).
-DATA = (
-    ("Inter", "OFL-1.1", "fonts/inter/OFL.txt"),
-    ("DejaVu", "Bitstream-Vera", "fonts/dejavu/LICENSE.txt"),
-    ("Communes", "etalab-2.0", "geography/LICENCE.md"),
-)
 # Countries whose VAT numbers are validated, by python-stdnum package name.
 VAT_COUNTRIES = (
     "at", "be", "bg", "cy", "cz", "de", "dk", "ee", "es", "fi", "fr", "gb", "gr", "hr", "hu", "ie", "it", "lt", "lu",
@@ -64,8 +58,8 @@ class Report:
             has_notice = dist.name.lower().replace("_", "-") in QT
             if not has_notice and not _copy(licence_files, target / f"{dist.name}-{dist.version}"):
                 missing.append(dist.name)
-        for name, _licence, file in DATA:
-            _copy([self._root / "resources" / file], target / name)
+        for asset in ASSETS:
+            _copy([self._root / "resources" / asset.licence_file], target / asset.name)
         python_licences = [
             Path(folder, name)
             for folder in (sys.base_prefix, sysconfig.get_path("stdlib"))
@@ -79,6 +73,7 @@ class Report:
         _copy([texts / "python-libraries.txt"], target / "Python")
         if missing:
             raise SystemExit(f"No licence was found for {', '.join(missing)}: what is shipped needs one.")
+        (target / "index.txt").write_text(format_licences(self._dists) + "\n", "utf-8")
         (folder / "sbom.json").write_text(json.dumps(self._build_sbom(), indent=1, ensure_ascii=False) + "\n", "utf-8")
 
     def _build_sbom(self) -> dict[str, Any]:
@@ -86,12 +81,9 @@ class Report:
         from PySide6.QtCore import qVersion
 
         components = [_build_component(dist) for dist in self._dists]
-        python = sys.version.split()[0]
         for name, version, licence in (
-            ("CPython", python, "PSF-2.0"),
+            *list_runtime_components(),
             ("Qt", qVersion(), "LGPL-3.0-only"),
-            ("OpenSSL", ssl.OPENSSL_VERSION.split()[1], "Apache-2.0"),
-            ("SQLite", sqlite3.sqlite_version, "blessing"),
             ("PyInstaller bootloader", metadata.version("pyinstaller"), "GPL-2.0-or-later WITH Bootloader-exception"),
         ):
             components.append(
@@ -103,8 +95,9 @@ class Report:
                     "licenses": [{"expression": licence}],
                 }
             )
-        for name, licence, _file in DATA:
-            components.append({"type": "data", "bom-ref": name, "name": name, "licenses": [{"expression": licence}]})
+        for asset in ASSETS:
+            licences = [{"expression": asset.spdx_id}]
+            components.append({"type": "data", "bom-ref": asset.name, "name": asset.name, "licenses": licences})
         product = {
             "type": "application",
             "bom-ref": "secretariat",
@@ -191,12 +184,7 @@ def _build_component(dist: metadata.Distribution) -> dict[str, Any]:
         "purl": f"pkg:pypi/{dist.name.lower()}@{dist.version}",
     }
     fields = dist.metadata
-    stated = fields.get("License-Expression") or (fields.get("License") or "").strip()
-    if not stated or "\n" in stated or len(stated) > 80:
-        classifiers = [
-            classifier for classifier in fields.get_all("Classifier") or () if classifier.startswith("License ::")
-        ]
-        stated = ", ".join(classifier.rsplit("::", 1)[-1].strip() for classifier in classifiers)
+    stated = get_licence_name(fields)
     if stated:
         key = "expression" if fields.get("License-Expression") else "license"
         component["licenses"] = [{key: stated if key == "expression" else {"name": stated}}]

@@ -36,7 +36,6 @@ import secretariat.pdf.image_sanitizing
 import secretariat.pdf.page_rasterizer
 import secretariat.pdf.writer
 import secretariat.startup.selftest
-import secretariat.startup.ui.about_dialog
 import secretariat.ui.theme
 from secretariat.formats.csv_reader import read_delimited
 from secretariat.formats.sandboxed_readers import open_list_file
@@ -129,7 +128,6 @@ OWN = {
     secretariat.startup.selftest: "PDFs written here",
     secretariat.features.grants.documents: "writes an archive, and reads none",
     secretariat.ui.theme: "the program's own fonts",
-    secretariat.startup.ui.about_dialog: "names libraries",
     secretariat.features.association.ui.image_field: "pictures drawn anew when they were chosen",
 }
 

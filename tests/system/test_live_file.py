@@ -74,7 +74,6 @@ import secretariat.pdf.archive_metadata
 import secretariat.pdf.atomic_file_output
 import secretariat.pdf.enclosures
 import secretariat.startup.selftest
-import secretariat.startup.ui.about_dialog
 import secretariat.startup.ui.protection
 import secretariat.ui.design_tokens
 import secretariat.ui.dialogs.file_chooser
@@ -148,7 +147,6 @@ OPENERS = {
     secretariat.features.grants.service: "a new file, made by replacing",
     secretariat.features.evoting.service: "a new file of voters, put in its place when it is whole",
     secretariat.core.draft_storage: "the drafts of the seat",
-    secretariat.startup.ui.about_dialog: "the licences",
     secretariat.core.error_trace: "the logs of this computer",
     secretariat.core.atomic_write: "a temporary file that it has just created",
     secretariat.ui.dialogs.problem_report_dialog: "a new file, made by replacing",

@@ -4,8 +4,11 @@ from __future__ import annotations
 
 import json
 import re
+import shutil
 import tomllib
+from importlib import metadata
 from pathlib import Path
+from types import SimpleNamespace
 
 import pytest
 from packaging.markers import default_environment
@@ -13,6 +16,7 @@ from packaging.requirements import Requirement
 from packaging.utils import canonicalize_name
 from packaging.version import Version
 
+from secretariat.core.licences import format_licences
 from secretariat.startup.selftest import OLDEST_PYTHON, OLDEST_SQLITE
 
 ROOT = Path(__file__).resolve().parents[2]
@@ -120,3 +124,23 @@ def test_the_windows_version_has_three_numbers() -> None:
     from secretariat import __version__
 
     assert re.fullmatch(r"\d+\.\d+\.\d+", __version__), "the installer and the version resource need them"
+
+
+def test_the_installer_and_the_built_program_list_the_licences_of_what_was_collected(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.syspath_prepend(str(ROOT / "packaging"))
+    from bundled import Report
+
+    modules = [(name, f"{name}.pyc", "PYMODULE") for name in ("idna", "msal")]
+    report = Report(SimpleNamespace(pure=modules, binaries=[], datas=[]), ROOT, "1.2.3")
+    report.write(tmp_path)
+    listed = (tmp_path / "licences" / "index.txt").read_text("utf-8")
+    assert f"msal {metadata.version('msal')} — MIT" in listed
+    assert "SQLAlchemy" not in listed
+
+    internal = tmp_path / "_internal"
+    for name, source, _kind in report.metadata():
+        (internal / name).parent.mkdir(parents=True, exist_ok=True)
+        shutil.copyfile(source, internal / name)
+    assert listed == format_licences(metadata.distributions(path=[str(internal)])) + "\n"

@@ -164,6 +164,7 @@ def test_about_names_what_is_shipped(window: MainWindow) -> None:
     assert dialog is not None
     for name in ("Inter", "Open Font License", "Licence Ouverte", "PySide6", "LGPL", "SQLAlchemy", "reportlab"):
         assert name in dialog.text.toPlainText()
+    assert "urllib3" in dialog.text.toPlainText(), "indirect dependencies are shipped too"
     assert_accessible(dialog)
     assert_no_cut_text(dialog)
     dialog.close()
