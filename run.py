@@ -1,4 +1,4 @@
-"""Open the demo (``python run.py``) or run the tests (``python run.py test``), installing dependencies first.
+"""Open the demo club (``python run.py``) or run the tests (``python run.py test``), installing dependencies first.
 
 ``python run.py test --all`` adds the slow tests, with PostgreSQL and Chromium. ``python run.py test dues`` runs every
 test about the features that it names. Other arguments go to pytest.
@@ -59,7 +59,7 @@ def main(words: list[str]) -> None:
     prepare("")
     if os.environ.get("DISPLAY") or os.environ.get("WAYLAND_DISPLAY"):
         need_qt("xcb")
-    hand_over("-m", "secretariat", "demo", "--keep")
+    hand_over("-m", "secretariat", "demo", "--club", "--keep")
 
 
 def prepare(extra: str) -> None:

@@ -11,6 +11,7 @@ from secretariat.application import Application
 from secretariat.core.clock import FixedClock
 from secretariat.db.store import Store
 from secretariat.features.association.rules import ASSEMBLIES
+from secretariat.features.meetings.convocation_printing import print_convocations
 from secretariat.startup.demo.build import build_demo
 
 
@@ -25,5 +26,9 @@ def test_the_club_has_sixty_members_a_few_debts_and_a_coming_assembly(tmp_path: 
         assert 0 < len(app.dues.debts()) < 15
         assemblies = [meeting for meeting in app.meetings.meetings() if meeting.kind in ASSEMBLIES]
         assert sorted(meeting.held_on > app.today for meeting in assemblies) == [False, True]
+        # Without a screen, ``python run.py`` prints both.
+        app.print_cards(tmp_path / "cartes.pdf")
+        assert print_convocations(app, app.meetings.next_assembly_reference(), tmp_path / "convocations.pdf").count
+        assert {file.name for file in tmp_path.glob("*.pdf")} == {"cartes.pdf", "convocations.pdf"}
     finally:
         app.store.close()

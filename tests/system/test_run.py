@@ -209,3 +209,12 @@ def test_a_python_without_environments_tells_its_package(
 def test_the_exit_code_is_that_of_the_program() -> None:
     script = "import run, sys; run.PYTHON = sys.executable; run.hand_over('-c', 'raise SystemExit(3)')"
     assert subprocess.run([sys.executable, "-c", script], cwd=ROOT).returncode == 3
+
+
+def test_without_arguments_the_club_is_opened(steps: Steps, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.chdir(ROOT)
+    monkeypatch.setattr(os, "environ", {})
+    monkeypatch.setattr("signal.signal", lambda *_: None)
+    monkeypatch.setattr(run, "hand_over", lambda *command: steps.append(command))
+    run.main([])
+    assert steps[-1] == ("-m", "secretariat", "demo", "--club", "--keep")
