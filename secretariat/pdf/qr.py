@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from functools import lru_cache
 from typing import NamedTuple
 
 from secretariat.pdf.styles import MM
@@ -24,6 +25,7 @@ class QrCode(NamedTuple):
         )
 
 
+@lru_cache(maxsize=2048)  # a letter is laid out twice: for the printer and for its filed copy
 def qr_code(text: str) -> QrCode:
     """Encode a text as a UTF-8 QR code; a dark module is 1."""
     import segno  # slow to load, and most documents have no code

@@ -2,10 +2,16 @@
 
 from __future__ import annotations
 
+import json
+import shutil
 import subprocess
 import sys
+from pathlib import Path
 from typing import Any
 
+import pytest
+
+from secretariat.features.mail.hookspecs import MAILING_KINDS, find_mailing_kinds
 from secretariat.startup.cli.main import build_parser
 
 
@@ -30,3 +36,50 @@ def test_the_cards_load_no_command_of_the_treasurer() -> None:
         "sys.exit('secretariat.features.dues.cli' in sys.modules)"
     )
     subprocess.run([sys.executable, "-c", script], check=True, capture_output=True)
+
+
+def test_the_demo_command_asks_for_its_window_before_loading_the_database(tmp_path: Path) -> None:
+    script = """
+import sys
+from unittest.mock import Mock
+from secretariat import __main__ as program
+from secretariat.startup.ui import app
+
+program.has_screen = lambda: True
+app.run_window = Mock()
+program.main(["demo", sys.argv[1], "--club", "--keep"])
+app.run_window.assert_called_once()
+assert "sqlalchemy" not in sys.modules
+"""
+    subprocess.run([sys.executable, "-c", script, tmp_path / "club.secretariat"], check=True)
+
+
+@pytest.mark.slow
+def test_convocations_encode_each_code_once_and_load_no_other_letters(club_demonstration: Path, tmp_path: Path) -> None:
+    script = """
+import json, sys
+from pathlib import Path
+from unittest.mock import Mock
+import segno
+from secretariat import bootstrap
+from secretariat.core.workstation_settings import Settings
+from secretariat.features.meetings.convocation_printing import print_convocations
+
+segno.make_qr = Mock(wraps=segno.make_qr)
+app = bootstrap.open_association(sys.argv[1], Settings())
+print_convocations(app, app.meetings.next_assembly_reference(), Path(sys.argv[2]), record=True)
+app.close_without_backup()
+texts = [call.args[0].decode() for call in segno.make_qr.call_args_list]
+print(json.dumps([texts, [name.split(".")[2] for name in sys.modules if name.endswith(".mailing_kinds")]]))
+"""
+    file = shutil.copy(club_demonstration, tmp_path)
+    output = subprocess.check_output([sys.executable, "-c", script, file, tmp_path / "convocations.pdf"])
+    texts, features = json.loads(output)
+    assert texts
+    assert (len(texts), features) == (len(set(texts)), ["meetings"])
+
+
+def test_each_kind_of_mailing_is_declared_once_and_found_whatever_it_is_about() -> None:
+    for declared in MAILING_KINDS.all():
+        for kind in declared:
+            assert find_mailing_kinds(kind.name) == find_mailing_kinds(kind.name, "meeting") == (kind,)

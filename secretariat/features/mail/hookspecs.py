@@ -8,7 +8,7 @@ from functools import cache
 from typing import TYPE_CHECKING
 
 from secretariat.core.i18n import ngettext
-from secretariat.core.registry import Hook
+from secretariat.core.registry import Hook, get_features
 
 if TYPE_CHECKING:
     from secretariat.core.routes import Route
@@ -45,9 +45,20 @@ MAILING_KINDS: Hook[Sequence[MailingKind]] = Hook("mailing_kinds")
 
 
 @cache
-def find_mailing_kinds(name: str) -> tuple[MailingKind, ...]:
-    """Return the declarations with this name. Features that are off count, since their mail may still be queued."""
-    return tuple(kind for declared in MAILING_KINDS.all() for kind in declared if kind.name == name)
+def find_mailing_kinds(name: str, about_table: str = "") -> tuple[MailingKind, ...]:
+    """Return the declarations with this name. Features that are off count, since their mail may still be queued.
+
+    A name belongs to one feature. The one whose topic is ``about_table`` is tried first, to avoid importing the others.
+    """
+    for feature in sorted(get_features(), key=lambda feature: not _has_topic(feature, about_table)):
+        kinds = tuple(kind for declared in MAILING_KINDS.enabled([feature]) for kind in declared if kind.name == name)
+        if kinds:
+            return kinds
+    return ()
+
+
+def _has_topic(feature: str, table: str) -> bool:
+    return any(topic.table == table for topic in MAILING_TOPICS.enabled([feature]))
 
 
 def _format_member_count(mailing: MailingRow) -> str:

@@ -210,5 +210,6 @@ def find_stale_reason(message: PendingMessage) -> StaleReason | None:
         return StaleReason.CONTACT
     if has_family_changed(message):
         return StaleReason.FAMILY
-    checks = (check for kind in find_mailing_kinds(message.mailing.kind) for check in kind.stale_checks.items())
+    kinds = find_mailing_kinds(message.mailing.kind, message.mailing.about_table)
+    checks = (check for kind in kinds for check in kind.stale_checks.items())
     return next((reason for applies, reason in checks if applies(message)), None)

@@ -1,4 +1,7 @@
-"""Build the demonstration association through the real services. The result is deterministic for a date."""
+"""Build the demonstration association through the real services. The result is deterministic for a date.
+
+The database modules are imported inside functions, so that the window shows before SQLAlchemy is loaded.
+"""
 
 from __future__ import annotations
 
@@ -10,9 +13,6 @@ from typing import TYPE_CHECKING
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_, _
 from secretariat.core.progress import Progress
-from secretariat.db.backup import delete_backups
-from secretariat.db.file_checks import check_database_file, check_file_not_open
-from secretariat.db.raw_sqlite import raw_connection
 from secretariat.demo.association_profiles import BOARD_RESERVE_COUNT, PROFILES, DemoProfile
 from secretariat.demo.context import DemoContext
 from secretariat.hookspecs.demo import DEMO_STEPS
@@ -32,7 +32,9 @@ def remove_old_demo(file: Path) -> None:
     """Delete an existing demonstration file. Raises ``UserError``, deleting nothing, for a real association."""
     if not file.exists():
         return
-    check_database_file(file)
+    from secretariat.db.backup import delete_backups
+    from secretariat.db.file_checks import check_file_not_open
+
     is_demonstration, _last_meeting = _inspect_file(file)
     if not is_demonstration:
         raise NotADemonstrationError(
@@ -57,7 +59,6 @@ def is_demo_reusable(file: Path, today: date) -> bool:
     """Return whether the file holds a finished demonstration with a meeting still to come."""
     if not file.exists():
         return False
-    check_database_file(file)
     is_demonstration, last_meeting = _inspect_file(file)
     return is_demonstration and last_meeting >= today.isoformat()
 
@@ -67,6 +68,10 @@ def _inspect_file(file: Path) -> tuple[bool, str]:
 
     A file without an association is the remnant of an interrupted build, and may be replaced.
     """
+    from secretariat.db.file_checks import check_database_file
+    from secretariat.db.raw_sqlite import raw_connection
+
+    check_database_file(file)
     with raw_connection(file) as connection:
         if connection.execute("SELECT 1 FROM sqlite_schema WHERE name = 'association'").fetchone() is None:
             return True, ""

@@ -68,7 +68,7 @@ class OutboxBase(BaseService):
             return
         mailing = unit.get(Mailing, mailing_id)
         change_count = len(unit.row_changes)
-        for kind in find_mailing_kinds(mailing.kind):
+        for kind in find_mailing_kinds(mailing.kind, mailing.about_table):
             kind.on_sent(unit, mailing)
         unit.session.flush()
         if len(unit.row_changes) > change_count and not unit.message:

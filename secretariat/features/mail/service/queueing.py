@@ -89,7 +89,7 @@ class EnqueueActions(OutboxBase):
             # Tells this file from a copy of it, whose queued e-mails may have been sent since.
             mailing.written_in = self._get_file_identity()
             unit.add(mailing)
-            for kind in find_mailing_kinds(mailing.kind):
+            for kind in find_mailing_kinds(mailing.kind, mailing.about_table):
                 kind.on_queued(unit, mailing, command.stamp)
             messages = iter(spool)
             while block := list(islice(messages, _INSERT_BATCH_SIZE)):
