@@ -40,7 +40,7 @@ mkdir -p "$data"
 # What fails is run once more by itself: Wine is not Windows, and loses its footing at times. Both runs are shown.
 chosen="tests/core tests/pdf tests/formats tests/application tests/features tests/ui/test_window.py tests/system/test_selftest.py"
 [ "${1:-}" != --short ] ||
-  chosen="tests/core/test_atomic_write.py tests/formats tests/application/test_files.py tests/ui/test_window.py tests/system/test_selftest.py"
+  chosen="tests/core/test_atomic_write.py tests/formats tests/application/test_files.py tests/application/test_write_access.py tests/ui/test_window.py tests/system/test_selftest.py"
 tests() {
   cd "$project"
   local temp=$user/Temp
