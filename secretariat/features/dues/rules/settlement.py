@@ -19,7 +19,7 @@ Reason = tuple[str, Mapping[str, object]]
 
 
 class Prorata(enum.StrEnum):
-    """How dues of a member who joins during the year are reduced."""
+    """List the ways to reduce the dues of a member who joins during the year."""
 
     NONE = "none"
     MONTH = "month"
