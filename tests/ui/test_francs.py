@@ -13,6 +13,7 @@ from PySide6.QtWidgets import QAbstractButton, QLabel, QLineEdit, QTableView, QW
 from secretariat import bootstrap
 from secretariat.application import Application
 from secretariat.core.workstation_settings import Settings
+from secretariat.features.accounts_tab.ui.accountant_page import AccountingExportView
 from secretariat.features.bank.service import BankService
 from secretariat.features.dues.commands import (
     AdjustDuesToHeadcounts,
@@ -98,6 +99,8 @@ def test_no_screen_shows_a_decimal_or_a_euro(opened: MainWindow) -> None:
     assert sorted(line.amount for line in get_app(opened).service(BankService).lines()) == [-1237, 15001]
     for name in ("home", "debts", "dues", "payments", "pile", "bank", "scales", "headcounts", "accountant"):
         page = show(opened, name)
+        if isinstance(page, AccountingExportView):
+            page.pieces.choose.click()  # in January it shows last year, whose only amounts are in this list
         texts = [*_shown(page)]
         for table in (widget for widget in page.findChildren(QTableView) if widget.isVisible()):
             table.selectRow(0)
