@@ -69,6 +69,7 @@ segno.make_qr = Mock(wraps=segno.make_qr)
 app = bootstrap.open_association(sys.argv[1], Settings())
 print_convocations(app, app.meetings.next_assembly_reference(), Path(sys.argv[2]), record=True)
 app.close_without_backup()
+assert "icalendar" not in sys.modules, "only e-mails carry the calendar file"
 texts = [call.args[0].decode() for call in segno.make_qr.call_args_list]
 print(json.dumps([texts, [name.split(".")[2] for name in sys.modules if name.endswith(".mailing_kinds")]]))
 """

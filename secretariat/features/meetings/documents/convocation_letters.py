@@ -7,7 +7,7 @@ import io
 from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from datetime import date, datetime, timedelta
-from functools import cached_property
+from functools import cache, cached_property
 from typing import Any, ClassVar, Self
 
 from secretariat.core.date_parsing import compute_end_datetime
@@ -286,15 +286,7 @@ def build_convocation_letters(
     ``documents`` maps the ids of the meeting documents to their files.
     """
     meeting = draft.meeting
-    association = draft.association
     to_meeting = _(TO_MEETING[meeting.kind])
-    entry = build_meeting_calendar_event(meeting, [item.title for item in meeting.agenda], association.card_key, now)
-    date_name = safe_file_name(f"{meeting.title}, {format_date(meeting.held_on)}")
-    date_file = MailAttachment(
-        name=f"{date_name}.ics",
-        content=build_calendar_bytes([entry], name=association.name),
-        media_type="text/calendar",
-    )
     titles = {document.id: document.title for document in meeting.documents}
     files = {f"document-{id_}": file for id_, file in documents.items()}
     allows_proxies = meeting.kind in ASSEMBLIES and meeting.statutes.proxies_allowed
@@ -343,12 +335,33 @@ def build_convocation_letters(
         enclosures=(
             *(() if meeting.is_informal else (Enclosure(key=_CONVOCATION_KEY, label=letter_label),)),
             *(Enclosure(key=f"document-{id_}", label=titles[id_], is_personal=False) for id_ in documents),
-            Enclosure(key=_CALENDAR_KEY, label=_("Date for the calendar"), is_personal=False, is_email_only=True),
+            _build_calendar_enclosure(draft, now),
         ),
         obstacle=obstacle,
         remedy=_find_remedy(draft),
         draft=draft,
-        documents={**files, _CALENDAR_KEY: date_file},
+        documents=files,
+    )
+
+
+def _build_calendar_enclosure(draft: ConvocationDraft, now: datetime) -> Enclosure:
+    meeting = draft.meeting
+    association = draft.association
+
+    @cache
+    def build_file() -> MailAttachment:
+        agenda = [item.title for item in meeting.agenda]
+        entry = build_meeting_calendar_event(meeting, agenda, association.card_key, now)
+        name = safe_file_name(f"{meeting.title}, {format_date(meeting.held_on)}")
+        content = build_calendar_bytes([entry], name=association.name)
+        return MailAttachment(name=f"{name}.ics", content=content, media_type="text/calendar")
+
+    return Enclosure(
+        key=_CALENDAR_KEY,
+        label=_("Date for the calendar"),
+        is_personal=False,
+        is_email_only=True,
+        make=lambda _party_id: (build_file(),),
     )
 
 
