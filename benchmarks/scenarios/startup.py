@@ -8,6 +8,7 @@ import time
 from benchmarks.child import print_result
 from benchmarks.scenarios.driver import flush_painting, run_program, type_letter, wait_until, wait_until_open
 from secretariat.startup.ui.main_window import MainWindow
+from secretariat.ui.live_query import LiveQuery
 
 
 def start_to_list(file: str) -> float:
@@ -35,7 +36,11 @@ def start_club_demo_to_home(file: str) -> float:
 
 def _wait_for_home(window: MainWindow) -> float:
     wait_until_open(window)
-    wait_until(window.page("home").today.visible_items)  # this card is filled last
+    page = window.page("home")
+    # The result of one query may add others.
+    while loading := [query for query in page.findChildren(LiveQuery) if query.is_loading]:
+        wait_until(lambda: not any(query.is_loading for query in loading))
+    assert page.today.visible_items(), "the demonstrations always have something to do"
     flush_painting()
     return time.perf_counter()
 
