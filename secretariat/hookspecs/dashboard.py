@@ -127,16 +127,18 @@ class KeyFigureSource:
     needs_organisations: bool = False
 
 
-# The GUI thread imports the ``dashboard`` modules before it shows the home page. They therefore import their services
-# inside their functions, which run in a worker.
-TODO_ITEMS: Hook[Callable[[Application, datetime], Iterable[TodoItem]]] = Hook("dashboard")
+TodoSource = Callable[["Application", datetime], Iterable[TodoItem]]
+DateSource = Callable[["Application", datetime], Iterable[UpcomingDate]]
+
+# A worker thread imports the ``dashboard`` modules, so they must not use Qt.
+TODO_ITEMS: Hook[TodoSource] = Hook("dashboard")
 """List what the user has to do. Items are sorted by urgency, late ones first, then by the ``order`` of their source."""
 
 FIRST_STEPS: Hook[Callable[[Application, Settings], FirstStep]] = Hook()
 """Add a line to the checklist. The function receives this computer's settings in place of the time."""
 
-UPCOMING_DATES: Hook[Callable[[Application, datetime], Iterable[UpcomingDate]]] = Hook("dashboard")
+UPCOMING_DATES: Hook[DateSource] = Hook("dashboard")
 """List dates after today, in any order; the page shows the nearest."""
 
-KEY_FIGURES: Hook[KeyFigureSource] = Hook("dashboard")
-"""Add a card to the key figures."""
+KEY_FIGURES: Hook[KeyFigureSource] = Hook()
+"""Add a card to the key figures. The page lays out the cards before any ``dashboard`` module is imported."""

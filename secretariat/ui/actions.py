@@ -157,7 +157,7 @@ def act(
     Args:
         on_refused: Receives a ``UserError``, which is otherwise shown in the notice bar. Without it, a missing key
             is asked for and the work runs again.
-        lane: Thread pool to use.
+        lane: Queue to use; see ``JobRunner``.
         title: Shown with the progress of a long action.
         owner: The callbacks are skipped once this object is destroyed.
         is_quiet: Show no success notice, because the result is visible or the action is automatic.

@@ -13,7 +13,7 @@ from secretariat.core.errors import OperationCancelledError
 from secretariat.core.progress import Progress
 from secretariat.core.questions import ActionQuestion, UnansweredQuestionError
 
-Lane = Literal["database", "files"]
+Lane = Literal["database", "background", "files"]
 Work = Callable[[Progress], Any]
 
 SLOW_MS = 600
@@ -121,7 +121,10 @@ class Job(QObject):
 
 
 class JobRunner(QObject):
-    """Run jobs in two thread pools (lanes): one thread for ``database``, two for ``files``."""
+    """Run jobs in two thread pools: one thread for the ``database`` lane, two for ``files``.
+
+    Jobs of the ``background`` lane join the database queue one at a time, so that other jobs wait for one at most.
+    """
 
     submitted = Signal(object)
     idle = Signal()
@@ -129,6 +132,7 @@ class JobRunner(QObject):
     def __init__(self, parent: QObject | None = None) -> None:
         super().__init__(parent)
         self._jobs: list[Job] = []
+        self._background_job: Job | None = None
         self._pools: dict[str, QThreadPool] = {}
         for lane, threads in (("database", 1), ("files", 2)):
             pool = QThreadPool(self)
@@ -145,7 +149,7 @@ class JobRunner(QObject):
         on_failed: Callable[[Any], Any] | None = None,
         on_cancelled: Callable[[], Any] | None = None,
     ) -> Job:
-        """Run ``work(progress)`` in the thread pool ``lane`` and return its job.
+        """Run ``work(progress)`` in ``lane`` and return its job.
 
         The callbacks run in the GUI thread; pass bound methods of QObjects.
         """
@@ -160,7 +164,10 @@ class JobRunner(QObject):
         job.ended.connect(self._on_job_ended)
         self._jobs.append(job)
         self.submitted.emit(job)
-        job.start(self._pools[lane])
+        if lane != "background":
+            job.start(self._pools[lane])
+        elif self._background_job is None:
+            self._start_next_background_job()
         return job
 
     def pending(self) -> int:
@@ -169,7 +176,7 @@ class JobRunner(QObject):
 
     def call_when_database_idle(self, callback: Callable[[], Any]) -> None:
         """Call ``callback`` once all database jobs have ended, including those that they trigger."""
-        waiting = [job for job in self._jobs if job.lane == "database"]
+        waiting = [job for job in self._jobs if job.lane != "files"]
         if waiting:
             waiting[-1].ended.connect(lambda: self.call_when_database_idle(callback))
         else:
@@ -206,10 +213,17 @@ class JobRunner(QObject):
         QCoreApplication.sendPostedEvents()
         return done
 
+    def _start_next_background_job(self) -> None:
+        self._background_job = next((job for job in self._jobs if job.lane == "background"), None)
+        if self._background_job is not None:
+            self._background_job.start(self._pools["database"])
+
     def _on_job_ended(self) -> None:
         job = self.sender()
         if isinstance(job, Job) and job in self._jobs:
             self._jobs.remove(job)
             job.deleteLater()
+            if job is self._background_job:
+                self._start_next_background_job()
         if not self._jobs:
             self.idle.emit()

@@ -17,7 +17,7 @@ from secretariat.ui.debounce import make_debounce_timer
 
 if TYPE_CHECKING:
     from secretariat.application import Application
-    from secretariat.ui.background_jobs import Job
+    from secretariat.ui.background_jobs import Job, Lane
 
 T = TypeVar("T")
 
@@ -38,11 +38,14 @@ class LiveQuery(QObject):
         context: UiContext,
         read: Callable[[Application], T] | None = None,
         show: Callable[[T], object] | None = None,
+        *,
+        lane: Lane = "database",
     ) -> None:
         """Run ``read(app)`` when the view is first shown. Use ``set_query`` if it depends on a selection."""
         super().__init__(view)
         self._view = view
         self._context = context
+        self._lane = lane
         self._read: Callable[[Application], Any] | None = read
         self._show: Callable[[Any], object] | None = show
         self._on_refused: Callable[[UserError], object] | None = None
@@ -144,6 +147,7 @@ class LiveQuery(QObject):
         self._job = act(
             self._context,
             work,
+            lane=self._lane,
             owner=self,
             on_done=lambda result: deliver(self._show, result),
             on_refused=lambda error: deliver(self._on_refused or self._show_error, error),

@@ -9,13 +9,12 @@ from secretariat.application import Application
 from secretariat.core.i18n import _
 from secretariat.features.accounts_tab import FEATURE
 from secretariat.features.accounts_tab.transaction_routes import ConversionNotesRoute
+from secretariat.features.accounts_tab.transaction_rows import format_conversion_notice
 from secretariat.hookspecs.dashboard import TODO_ITEMS, TodoItem, Urgency
 
 
 @TODO_ITEMS.implement(FEATURE, order=24)
 def _iter_conversion_todos(app: Application, _now: datetime) -> Iterator[TodoItem]:
-    from secretariat.features.accounts_tab.transaction_rows import format_conversion_notice
-
     if notes := app.ledger.conversion_notes():
         yield TodoItem(
             key="conversion_notes",

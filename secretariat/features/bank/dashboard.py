@@ -12,6 +12,7 @@ from secretariat.core.routes import (
     BankLinesRoute,
 )
 from secretariat.features.bank import FEATURE
+from secretariat.features.bank.queries.reconciliation_lines import load_unmatched_dates
 from secretariat.hookspecs.dashboard import (
     TODO_ITEMS,
     TodoItem,
@@ -37,6 +38,5 @@ def iter_bank_todos(days: Sequence[date], today: date) -> Iterator[TodoItem]:
 
 @TODO_ITEMS.implement(FEATURE, order=22)
 def _load_bank_todos(app: Application, now: datetime) -> Iterable[TodoItem]:
-    from secretariat.features.bank.service import BankService
-
-    return iter_bank_todos(app.service(BankService).unmatched_dates(), now.date())
+    with app.store.read() as unit:  # the service would also import the readers of statements
+        return iter_bank_todos(load_unmatched_dates(unit.session), now.date())

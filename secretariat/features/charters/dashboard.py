@@ -11,13 +11,13 @@ from secretariat.core.i18n import _
 from secretariat.features.charters import FEATURE
 from secretariat.features.charters.routes import ChartersRoute
 from secretariat.features.charters.rows import LobbyingSummary
+from secretariat.features.charters.service import ChartersService
+from secretariat.features.charters.text import format_lobbying_status
 from secretariat.hookspecs.dashboard import TODO_ITEMS, TodoItem, Urgency
 
 
 def iter_lobbying_todos(lobbying: LobbyingSummary | None, today: date) -> Iterator[TodoItem]:
     """Yield a to-do item once a person nears or exceeds the HATVP lobbying threshold."""
-    from secretariat.features.charters.text import format_lobbying_status  # loads ReportLab: keep it in the worker
-
     if lobbying is not None and lobbying.is_near_limit:
         if lobbying.is_over_limit:
             title = _("Check the registration with the HATVP lobbying register")
@@ -40,6 +40,4 @@ def iter_lobbying_todos(lobbying: LobbyingSummary | None, today: date) -> Iterat
 
 @TODO_ITEMS.implement(FEATURE, order=71)
 def _load_lobbying_todos(app: Application, now: datetime) -> Iterable[TodoItem]:
-    from secretariat.features.charters.service import ChartersService
-
     return iter_lobbying_todos(app.service(ChartersService).lobbying(), now.date())

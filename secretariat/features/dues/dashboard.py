@@ -42,11 +42,9 @@ from secretariat.features.dues.text.dues_phrases import format_held_cheque, form
 from secretariat.features.ledger.rules.kinds import ZERO
 from secretariat.features.mail.rows import MailingRow
 from secretariat.hookspecs.dashboard import (
-    KEY_FIGURES,
     TODO_ITEMS,
     ChartShare,
     KeyFigure,
-    KeyFigureSource,
     ShareChart,
     TodoItem,
     Urgency,
@@ -440,8 +438,6 @@ def _load_cheque_todos(app: Application, now: datetime) -> Iterable[TodoItem]:
     return iter_cheque_todos(app.dues.undeposited_cheques(), now.date())
 
 
-def _load_dues_figure(app: Application, _now: datetime) -> KeyFigure:
+def load_dues_figure(app: Application) -> KeyFigure:
+    """Load the card of the current season's dues."""
     return build_dues_figure(app.dues.season_totals(), has_calls=app.member_kind.has_organisations)
-
-
-KEY_FIGURES.add(FEATURE, KeyFigureSource("dues", _load_dues_figure), order=20)

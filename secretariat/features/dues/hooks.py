@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping, Sequence
-from datetime import date
+from datetime import date, datetime
 from typing import TYPE_CHECKING
 
 from secretariat.core.i18n import N_
@@ -33,6 +33,7 @@ from secretariat.features.mail.routes import ComposerRoute
 from secretariat.features.member_import.hookspecs import LISTED_PAYMENTS, ListedPayments
 from secretariat.features.members.hookspecs import BEFORE_DELETION, LATER_JOINERS, SEASON_ENROLMENTS, WRITE_OFF_DEBTS
 from secretariat.hookspecs.cli import CLI_COMMANDS, CliCommands, Subparsers
+from secretariat.hookspecs.dashboard import KEY_FIGURES, KeyFigure, KeyFigureSource
 from secretariat.hookspecs.database import BEFORE_COMMIT, COMMIT_VALIDATORS, NOTICES, UNDO_HANDLERS
 from secretariat.hookspecs.palette import PALETTE_COMMANDS, PALETTE_DETAILS, PaletteCommand
 from secretariat.hookspecs.window import PAGES, PageSpec, Tab
@@ -286,3 +287,12 @@ def _load_overdue_details(app: Application) -> dict[Route, str]:
     from secretariat.features.dues.search import load_overdue_details
 
     return load_overdue_details(app)
+
+
+def _load_dues_figure(app: Application, _now: datetime) -> KeyFigure:
+    from secretariat.features.dues.dashboard import load_dues_figure
+
+    return load_dues_figure(app)
+
+
+KEY_FIGURES.add(FEATURE, KeyFigureSource("dues", _load_dues_figure), order=20)

@@ -21,11 +21,9 @@ from secretariat.features.events.rows.events import EventRow, RegistrationBalanc
 from secretariat.features.events.rules.events import EventMode, EventStatus
 from secretariat.features.events.rules.tickets import ZERO
 from secretariat.hookspecs.dashboard import (
-    KEY_FIGURES,
     TODO_ITEMS,
     UPCOMING_DATES,
     KeyFigure,
-    KeyFigureSource,
     MonthChart,
     TodoItem,
     UpcomingDate,
@@ -164,7 +162,7 @@ def build_events_figure(events: Iterable[EventRow], today: date, year: Membershi
 
 @TODO_ITEMS.implement(FEATURE, order=24)
 def _load_refund_todos(app: Application, now: datetime) -> Iterable[TodoItem]:
-    return iter_refund_todos(app.tickets.refunds_due(), now.date())
+    return iter_refund_todos(app.events.refunds_due(), now.date())
 
 
 @TODO_ITEMS.implement(FEATURE, order=40)
@@ -180,9 +178,7 @@ def _load_event_dates(app: Application, now: datetime) -> Iterable[UpcomingDate]
     return iter_event_dates(app.events.rows(today, last_on), today)
 
 
-def _load_events_figure(app: Application, now: datetime) -> KeyFigure:
-    year = app.association.period(now.date())
-    return build_events_figure(app.events.year_rows(year.year), now.date(), year)
-
-
-KEY_FIGURES.add(FEATURE, KeyFigureSource("events", _load_events_figure, needs_organisations=True), order=30)
+def load_events_figure(app: Application, today: date) -> KeyFigure:
+    """Load the card of this year's events."""
+    year = app.association.period(today)
+    return build_events_figure(app.events.year_rows(year.year), today, year)

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Mapping, Sequence
+from datetime import datetime
 from typing import TYPE_CHECKING
 
 from secretariat.core.i18n import N_, ngettext
@@ -20,6 +21,7 @@ from secretariat.features.mail.hookspecs import MAILING_TOPICS, MailingTopic
 from secretariat.features.mail.routes import ComposerRoute
 from secretariat.features.member_import.hookspecs import TICKET_LIST_CHECKS
 from secretariat.hookspecs.cli import CLI_COMMANDS, CliCommands, Subparsers
+from secretariat.hookspecs.dashboard import KEY_FIGURES, KeyFigure, KeyFigureSource
 from secretariat.hookspecs.database import BEFORE_COMMIT, NOTICES
 from secretariat.hookspecs.palette import PALETTE_COMMANDS, PALETTE_SUGGESTIONS, PaletteCommand, PaletteSuggestion
 from secretariat.hookspecs.window import PAGES, SETTINGS_SECTIONS, TICKET_FILE_DIALOGS, PageSpec, SectionSpec, Tab
@@ -224,3 +226,12 @@ def _open_ticket_file(window: QWidget, context: UiContext, file: Path) -> None:
     from secretariat.features.events.ui.shared.event_picker import ask_which_event
 
     ask_which_event(window, context, file)
+
+
+def _load_events_figure(app: Application, now: datetime) -> KeyFigure:
+    from secretariat.features.events.dashboard import load_events_figure
+
+    return load_events_figure(app, now.date())
+
+
+KEY_FIGURES.add(FEATURE, KeyFigureSource("events", _load_events_figure, needs_organisations=True), order=30)

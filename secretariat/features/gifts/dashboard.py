@@ -7,11 +7,10 @@ from datetime import datetime
 
 from secretariat.application import Application
 from secretariat.features.gifts import FEATURE
+from secretariat.features.gifts.service import GiftsService
 from secretariat.hookspecs.dashboard import TODO_ITEMS, TodoItem
 
 
 @TODO_ITEMS.implement(FEATURE)
 def _list_todo_items(app: Application, _now: datetime) -> Iterable[TodoItem]:
-    from secretariat.features.gifts.service import GiftsService
-
     return app.service(GiftsService).todo_items()

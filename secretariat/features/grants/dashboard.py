@@ -12,6 +12,7 @@ from secretariat.application import Application
 from secretariat.core.i18n import _
 from secretariat.features.grants import FEATURE
 from secretariat.features.grants import text as grants_text
+from secretariat.features.grants.queries.grants import load_grant_deadlines
 from secretariat.features.grants.routes import GrantsRoute
 from secretariat.features.grants.rows import GrantDeadline
 from secretariat.features.grants.rules import DOSSIER_STEPS, NEAR_DAYS, GrantStepKind
@@ -50,6 +51,5 @@ def iter_grant_todos(deadlines: Iterable[GrantDeadline], today: date) -> Iterato
 
 @TODO_ITEMS.implement(FEATURE, order=25)
 def _load_grant_todos(app: Application, now: datetime) -> Iterable[TodoItem]:
-    from secretariat.features.grants.service import GrantsService
-
-    return iter_grant_todos(app.service(GrantsService).deadlines(), now.date())
+    with app.store.read() as unit:  # the service would also import the annual report
+        return iter_grant_todos(load_grant_deadlines(unit.session, now.date()), now.date())

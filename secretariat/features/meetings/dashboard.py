@@ -26,12 +26,10 @@ from secretariat.features.meetings.statutes.rows import StatutesInterview
 from secretariat.features.meetings.statutes.text import format_unanswered_count
 from secretariat.features.meetings.text.meeting_phrases import format_notice_period
 from secretariat.hookspecs.dashboard import (
-    KEY_FIGURES,
     TODO_ITEMS,
     UPCOMING_DATES,
     ChartShare,
     KeyFigure,
-    KeyFigureSource,
     ShareChart,
     TodoItem,
     UpcomingDate,
@@ -406,10 +404,3 @@ def _load_statutes_todos(app: Application, _now: datetime) -> Iterable[TodoItem]
 @UPCOMING_DATES.implement(FEATURE, order=10)
 def _load_meeting_dates(app: Application, now: datetime) -> Iterable[UpcomingDate]:
     return iter_meeting_dates(app.meetings.meetings(), now.date())
-
-
-def _load_assembly_figure(app: Application, now: datetime) -> KeyFigure:
-    return load_assembly_figure(app, now.date())
-
-
-KEY_FIGURES.add(FEATURE, KeyFigureSource("assembly", _load_assembly_figure), order=40)

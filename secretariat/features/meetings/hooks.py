@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from contextlib import AbstractContextManager
-from datetime import date
+from datetime import date, datetime
 from typing import TYPE_CHECKING
 
 from secretariat.core.i18n import N_
@@ -33,6 +33,7 @@ from secretariat.features.meetings.routes import (
     StatuteSettingsRoute,
 )
 from secretariat.hookspecs.cli import CLI_COMMANDS, CliCommands, Subparsers
+from secretariat.hookspecs.dashboard import KEY_FIGURES, KeyFigure, KeyFigureSource
 from secretariat.hookspecs.database import BEFORE_COMMIT, COMMIT_VALIDATORS, NOTICES, UNDO_GUARDS
 from secretariat.hookspecs.palette import PALETTE_COMMANDS, PALETTE_SUGGESTIONS, PaletteCommand, PaletteSuggestion
 from secretariat.hookspecs.window import (
@@ -371,3 +372,12 @@ def _iter_convocation_suggestions(app: Application) -> Iterable[PaletteSuggestio
     from secretariat.features.meetings.search import iter_convocation_suggestions
 
     return iter_convocation_suggestions(app)
+
+
+def _load_assembly_figure(app: Application, now: datetime) -> KeyFigure:
+    from secretariat.features.meetings.dashboard import load_assembly_figure
+
+    return load_assembly_figure(app, now.date())
+
+
+KEY_FIGURES.add(FEATURE, KeyFigureSource("assembly", _load_assembly_figure), order=40)

@@ -19,10 +19,8 @@ from secretariat.features.members_tab import FEATURE
 from secretariat.features.members_tab.routes import ApplicantsRoute, DuplicatesRoute, UnreachableMembersRoute
 from secretariat.features.members_tab.rows import MemberRow
 from secretariat.hookspecs.dashboard import (
-    KEY_FIGURES,
     TODO_ITEMS,
     KeyFigure,
-    KeyFigureSource,
     TodoItem,
     TrendChart,
     Urgency,
@@ -176,10 +174,3 @@ def _load_member_todos(app: Application, now: datetime) -> Iterable[TodoItem]:
 @TODO_ITEMS.implement(FEATURE, order=61)
 def _load_duplicate_todos(app: Application, _now: datetime) -> Iterable[TodoItem]:
     return iter_duplicate_todos(app.members.duplicates())
-
-
-def _load_members_figure(app: Application, now: datetime) -> KeyFigure:
-    return build_members_figure(load_member_figures(app, now.date()))
-
-
-KEY_FIGURES.add(FEATURE, KeyFigureSource("members", _load_members_figure), order=10)

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
+from datetime import datetime
 from typing import TYPE_CHECKING
 
 from secretariat.core.i18n import N_, _
@@ -24,7 +25,10 @@ from secretariat.features.members_tab.routes import (
 from secretariat.hookspecs.cli import CLI_COMMANDS, CliCommands, Subparsers
 from secretariat.hookspecs.dashboard import (
     FIRST_STEPS,
+    KEY_FIGURES,
     FirstStep,
+    KeyFigure,
+    KeyFigureSource,
 )
 from secretariat.hookspecs.members_tab import MEMBER_RECORD_SECTIONS, MemberRecordSection
 from secretariat.hookspecs.palette import PALETTE_COMMANDS, PaletteCommand
@@ -232,3 +236,12 @@ def _load_other_debts(app: Application, party_id: int) -> Sequence[tuple[ListEnt
 
 
 MEMBER_RECORD_SECTIONS.add(FEATURE, MemberRecordSection(N_("Other amounts owed"), _load_other_debts), order=10)
+
+
+def _load_members_figure(app: Application, now: datetime) -> KeyFigure:
+    from secretariat.features.members_tab.dashboard import build_members_figure, load_member_figures
+
+    return build_members_figure(load_member_figures(app, now.date()))
+
+
+KEY_FIGURES.add(FEATURE, KeyFigureSource("members", _load_members_figure), order=10)

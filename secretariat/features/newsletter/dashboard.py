@@ -10,6 +10,7 @@ from secretariat.core.i18n import _, ngettext
 from secretariat.features.newsletter import FEATURE
 from secretariat.features.newsletter.routes import NewsletterRoute
 from secretariat.features.newsletter.rows import IssueDetail
+from secretariat.features.newsletter.service import NewsletterService
 from secretariat.hookspecs.dashboard import (
     TODO_ITEMS,
     TodoItem,
@@ -35,6 +36,4 @@ def iter_newsletter_todos(letter: IssueDetail | None) -> Iterator[TodoItem]:
 
 @TODO_ITEMS.implement(FEATURE, order=30)
 def _load_newsletter_todos(app: Application, _now: datetime) -> Iterable[TodoItem]:
-    from secretariat.features.newsletter.service import NewsletterService
-
     return iter_newsletter_todos(app.service(NewsletterService).find_unsent_issue())

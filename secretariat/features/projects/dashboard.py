@@ -13,6 +13,7 @@ from secretariat.features.projects import FEATURE
 from secretariat.features.projects.routes import ProjectRoute, RequestProjectNewsRoute
 from secretariat.features.projects.rows import ProjectRow
 from secretariat.features.projects.rules import ProjectStage
+from secretariat.features.projects.service import ProjectsService
 from secretariat.hookspecs.dashboard import (
     TODO_ITEMS,
     TodoItem,
@@ -94,6 +95,4 @@ def _build_project_todo(project: ProjectRow, title: str, detail: str, due_on: da
 
 @TODO_ITEMS.implement(FEATURE, order=51)
 def _load_project_todos(app: Application, now: datetime) -> Iterable[TodoItem]:
-    from secretariat.features.projects.service import ProjectsService
-
     return iter_project_todos(app.service(ProjectsService).projects(), now.date())

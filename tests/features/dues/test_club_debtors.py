@@ -12,7 +12,7 @@ from secretariat.features.bank.queries.matching_context import load_matching_con
 from secretariat.features.bank.rules.matching_engine import propose_matches
 from secretariat.features.bank.rules.matching_types import BankMovement
 from secretariat.features.dues.commands import RecordPayment
-from secretariat.features.dues.dashboard import _load_dues_figure, iter_debt_todos
+from secretariat.features.dues.dashboard import iter_debt_todos, load_dues_figure
 from secretariat.features.ledger.rules.kinds import PaymentMethod
 from secretariat.features.members.commands import BulkChange
 from secretariat.features.members_tab.cli import _echo_persons
@@ -78,9 +78,7 @@ def test_home_names_the_credit_that_the_season_counts(
     app.dues.record_payment(
         RecordPayment(party_id=anne, amount=Decimal(50), paid_on=app.today, method=PaymentMethod.CASH, keep_credit=True)
     )
-    assert flat(_load_dues_figure(app, clock.instant).sentence) == flat(
-        "40,00 € reçus sur 40,00 € (+ 10,00 € d’avance)"
-    )
+    assert flat(load_dues_figure(app).sentence) == flat("40,00 € reçus sur 40,00 € (+ 10,00 € d’avance)")
 
 
 def test_the_list_says_that_an_amount_is_the_households(

@@ -129,7 +129,7 @@ def test_tickets_become_the_right_people_at_the_right_price_once(app: Applicatio
     assert rows["Céline Weber"].email == "celine@cobalt.example", "and not that of who ordered"
     new = rows_of(app, Contact)[-1]
     assert (new.person_id, new.email) == (rows["Lucas Perrin"].person_id, "lucas@ailleurs.example")
-    assert [(registration.name, registration.left) for registration in app.tickets.refunds_due()] == [
+    assert [(registration.name, registration.left) for registration in app.events.refunds_due()] == [
         ("Sophie Évrard", -45)
     ]
     assert app.dues.debts() == debts
@@ -275,7 +275,7 @@ def test_an_order_that_was_refunded_and_made_again_keeps_one_place(app: Applicat
     app.tickets.import_participants(build_list_import(event_id, HELLOASSO, first))
     take_twice(app, build_list_import(event_id, HELLOASSO, first.replace("Validé", "Remboursé"), second))
     (row,) = app.events.registrations(event_id)
-    assert (row.state, row.ticket, row.paid, app.tickets.refunds_due()) == (RegistrationState.REGISTERED, "2", 45, ())
+    assert (row.state, row.ticket, row.paid, app.events.refunds_due()) == (RegistrationState.REGISTERED, "2", 45, ())
 
 
 def test_after_the_event_a_list_says_who_was_there_but_a_ticket_does_not(app: Application, clock: FixedClock) -> None:

@@ -53,7 +53,7 @@ def test_what_was_listed_is_settled_in_one_step_and_the_firm_stays_a_member(app:
     }
     assert mandates(app) == [(firm, app.today)] * 2
     assert "Poste vacant après le décès de Marc Fontanel" in [e.title for e in app.meetings.detail(he.board).agenda]
-    assert ([registration.name for registration in app.tickets.refunds_due()], tasks(app)) == (["Marc Fontanel"], [])
+    assert ([registration.name for registration in app.events.refunds_due()], tasks(app)) == (["Marc Fontanel"], [])
     with app.store.read() as unit:
         assert [consent.withdrawn_on for consent in unit.session.query(Consent).filter_by(party_id=he.person)] == [
             app.today

@@ -41,8 +41,10 @@ from secretariat.hookspecs.dashboard import (
     KEY_FIGURES,
     TODO_ITEMS,
     UPCOMING_DATES,
+    DateSource,
     FirstStep,
     TodoItem,
+    TodoSource,
     UpcomingDate,
 )
 from secretariat.ui.actions import act
@@ -197,16 +199,30 @@ class HomePage(Page):
             )
         for source in self._figure_sources:
             self._add_query(source.load, self.figures[source.key].show_figure)
-        dates = _Collector[UpcomingDate](lambda entries: self.dates.show_dates(select_nearest_dates(entries)))
-        for load_dates in UPCOMING_DATES.enabled(features):
-            self._add_source(dates, load_dates)
         self._add_query(lambda app, _now: app.history(limit=_CHANGE_COUNT), self._show_changes)
         self._todos = _Collector[TodoItem](self._show_todos)
-        for load_todos in TODO_ITEMS.enabled(features):
+        self._backup_query: LiveQuery | None = None
+        # Reading these hooks imports most features, which would freeze the window.
+        self._sources_query = self._add_query(
+            lambda _app, _now: (UPCOMING_DATES.enabled(features), TODO_ITEMS.enabled(features)),
+            lambda sources: self._add_list_queries(*sources),
+        )
+        self._order_queries()
+
+    def _add_list_queries(self, date_sources: Iterable[DateSource], todo_sources: Iterable[TodoSource]) -> None:
+        self._sources_query.clear()
+        dates = _Collector[UpcomingDate](lambda entries: self.dates.show_dates(select_nearest_dates(entries)))
+        for load_dates in date_sources:
+            self._add_source(dates, load_dates)
+        for load_todos in todo_sources:
             self._add_source(self._todos, load_todos)
         self._backup_query = self._add_query(lambda app, _now: app.backup_manager.status(), self._show_backup_status)
         self._todos.add_source(self._backup_query)
-        # Qt calls the last event filter first: make the queries start in the order above when the page is shown.
+        self._order_queries()
+        self._reload_stale_queries()
+
+    def _order_queries(self) -> None:
+        """Make the queries start in order when the page is shown: Qt calls the last event filter first."""
         for query in reversed(self._queries):
             self.installEventFilter(query)
 
@@ -216,7 +232,9 @@ class HomePage(Page):
             QCoreApplication.sendPostedEvents(None, QEvent.Type.LayoutRequest)  # or cards are first painted clipped
 
         context = self.context
-        query = LiveQuery(self, context, lambda app: read(app, context.to_local_time(app.clock.now())), show_whole)
+        query = LiveQuery(
+            self, context, lambda app: read(app, context.to_local_time(app.clock.now())), show_whole, lane="background"
+        )
         query.is_shown = lambda: self.isVisible() and not self._is_sending
         self._queries.append(query)
         return query
@@ -235,6 +253,9 @@ class HomePage(Page):
 
     def _reload_after_sending(self) -> None:
         self._is_sending = False
+        self._reload_stale_queries()
+
+    def _reload_stale_queries(self) -> None:
         if self.isVisible():
             for query in self._queries:
                 query.reload_if_stale()
@@ -276,7 +297,7 @@ class HomePage(Page):
 
     def _show_backup_status(self, backups: BackupStatus) -> None:
         """Show the date and the last backup in the header, and remind the user if no copy is kept elsewhere."""
-        if self.context.app is None:
+        if self.context.app is None or self._backup_query is None:
             return
         today = self.context.today()
         self._show_greeting(today)

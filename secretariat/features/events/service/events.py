@@ -60,6 +60,7 @@ from secretariat.features.events.queries.events import (
     search_participants_by_details,
 )
 from secretariat.features.events.queries.half_days import load_half_days_to_sign
+from secretariat.features.events.queries.tickets import load_registrations_to_refund
 from secretariat.features.events.rows.events import (
     EventCardHolder,
     EventDefaults,
@@ -181,6 +182,7 @@ class EventsService(EventKindActions, RegistrationActions):
 
     registrations = query_method(load_registration_rows)
     activities = query_method(load_activities)
+    refunds_due = query_method(load_registrations_to_refund)
     comers = query_method(load_attendee_counts)
 
     def rows(self, starts: date, ends: date) -> tuple[EventRow, ...]:

@@ -23,7 +23,6 @@ from secretariat.features.events.commands.tickets import (
     SetTicketTypes,
 )
 from secretariat.features.events.models import Event, EventOption, Registration
-from secretariat.features.events.queries import tickets as ticket_queries
 from secretariat.features.events.queries.events import load_registration_rows, load_zone_and_currency
 from secretariat.features.events.queries.participant_import import load_directory_index
 from secretariat.features.events.queries.tickets import (
@@ -68,7 +67,6 @@ class TicketsService(ParticipantImportActions):
     """Import participants, correct registrations, and manage tariffs, options and ticket payments."""
 
     late_pay_as_guests = query_method(late_pay_as_guests)
-    refunds_due = query_method(ticket_queries.load_registrations_to_refund)
 
     def edit_registration(self, command: EditRegistration) -> None:
         """Correct the holder and price of a registration; a changed name is matched again.

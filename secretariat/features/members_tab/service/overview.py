@@ -8,7 +8,8 @@ from pathlib import Path
 from typing import TYPE_CHECKING, TypeVar
 
 from secretariat.core.progress import Progress
-from secretariat.features.association.base_service import BaseService
+from secretariat.features.association.base_service import BaseService, query_method
+from secretariat.features.dues.queries.rates import load_activities
 from secretariat.features.dues.queries.season_list import load_totals_calculator
 from secretariat.features.dues.rows.season_list import SeasonTotalsCalculator
 from secretariat.features.members_tab.queries import member_record as member_inspector_data
@@ -24,6 +25,8 @@ R = TypeVar("R")
 
 class MemberOverviewService(BaseService):
     """List, load, count and export members. Dates default to today."""
+
+    activities = query_method(load_activities)
 
     def rows(self, on: date | None = None, *, archived: bool = False) -> tuple[MemberRow, ...]:
         """Return the members as of a date, sorted by name; with ``archived``, the archived ones instead."""

@@ -101,7 +101,7 @@ def load_member_page_settings(app: Application, association: AssociationDetail) 
 
 def _load_offered_activities(app: Application, year: int) -> dict[int, str]:
     """Load the names by id of the activities of a season and of the next, which a record also prepares."""
-    activities = (*app.dues.activities(year), *app.dues.activities(year + 1))
+    activities = (*app.overview.activities(year), *app.overview.activities(year + 1))
     return {activity.activity_id: activity.name for activity in activities if activity.activity_id is not None}
 
 

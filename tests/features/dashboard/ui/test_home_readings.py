@@ -21,6 +21,7 @@ from secretariat.features.privacy.service import PrivacyService
 from secretariat.features.tasks.commands import SaveTask
 from secretariat.features.tasks.service import NotesService
 from secretariat.startup.ui.main_window import MainWindow
+from secretariat.ui.live_query import LiveQuery
 from tests.helpers.ui.windows import settle
 
 WATCHED = {
@@ -79,6 +80,17 @@ def test_leaving_the_page_drops_the_readings_that_have_not_begun(
     window.open_target(str(shutil.copy(demonstration, home / "demo.secretariat")))
     settle(window)
     assert (calls["plans"], calls["reminders"]) == (0, 0)
+
+
+def test_an_action_does_not_wait_for_the_cards(calls: Counter[str], opened: MainWindow) -> None:
+    calls.clear()
+    for query in opened.page("home").findChildren(LiveQuery):
+        query.refresh()
+    read_before: list[str] = []
+    opened.context.runner.submit(lambda _progress: read_before.extend(calls))
+    settle(opened)
+    assert set(read_before) <= {"tasks"}
+    assert calls == dict.fromkeys(WATCHED, 1)
 
 
 def test_a_feature_that_is_off_gives_no_todo(opened: MainWindow) -> None:
