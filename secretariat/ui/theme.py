@@ -170,6 +170,8 @@ class Theme(QObject):
         app.setFont(self.font("body"))
         app.setPalette(self._build_palette())
         qss = build_stylesheet(self, self._write_icon_files())
+        # A sheet on each window would build pages faster. But on Windows a tooltip has no parent, so Qt would
+        # lay its text out as HTML before the sheet's plain-text rule reached it.
         if qss != app.styleSheet():  # setting it restyles every widget, even if it is unchanged
             app.setStyleSheet("")  # replacing a sheet in one step takes Qt about five times as long
             app.setStyleSheet(qss)

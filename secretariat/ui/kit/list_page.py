@@ -234,21 +234,20 @@ class ListGroupPage(Page):
         super().__init__(parent)
         self.context = context
         self._lists = lists
-        first, *others = lists.values()
+        first = next(iter(lists.values()))
         self.permission = first.permission
         self.choice = SegmentedControl([(key, _(page.title)) for key, page in lists.items()], name=title)
         self.new_button = button(_(first.new_label), "primary", icon="plus", on=self.new_record, tip="Ctrl+N")
         self.header = PageHeader(title, export=self.export_rows)
         self.header.add_filters(self.choice)
         self.header.add_main_action(self.new_button)
-        self._stack = make_stack(first)
-        for page in others:
-            add_page(self._stack, page)
+        self._stack = make_stack()
+        self.setLayout(column(self.header, (self._stack, 1), spacing=0))
         for page in lists.values():
+            add_page(self._stack, page)
             page.header.hide()
             page.live.is_shown = self.isVisible
             page.loaded.connect(self._update)
-        self.setLayout(column(self.header, (self._stack, 1), spacing=0))
         self.choice.chosen.connect(lambda _key: self._update())
 
     @property

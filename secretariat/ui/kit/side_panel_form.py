@@ -6,7 +6,7 @@ from collections.abc import Callable
 
 from PySide6.QtWidgets import QWidget
 
-from secretariat.ui.widgets.basic_controls import make_stack, set_layout_spacing
+from secretariat.ui.widgets.basic_controls import add_page, make_stack, set_layout_spacing
 from secretariat.ui.widgets.form_panel import FormPanel
 from secretariat.ui.widgets.layout_containers import EmptyState, Panel, make_centred_panel
 from secretariat.ui.widgets.list_panel_splitter import ListPanelSplitter
@@ -24,11 +24,13 @@ class ListWithSidePanel(ListPanelSplitter):
     def __init__(self, *parts: QWidget, empty: EmptyState, record: QWidget) -> None:
         content = self._list_panel = Panel("window")
         self.set_compact(False)
+        lists = make_stack(content, make_centred_panel(empty, "window"))
+        side = make_stack()
+        super().__init__(lists, side)
+        # Filled last, because each new ancestor would restyle the content.
         for part in parts:
             content.add((part, 1 if part is parts[-1] else 0))
-        lists = make_stack(content, make_centred_panel(empty, "window"))
-        side = make_stack(record)
-        super().__init__(lists, side)
+        add_page(side, record)
         self._lists = lists
         self.side = side
         self._record = record

@@ -27,6 +27,7 @@ from secretariat.ui.help_request import request_help
 from secretariat.ui.widgets.basic_controls import (
     IconTile,
     LayoutItem,
+    add_page,
     button,
     clear_layout,
     column,
@@ -237,8 +238,8 @@ class Inspector(QStackedWidget):
         self.panel.set_head(self.previous, self.next, self.position, None, *enlarge)
         self.panel.closed.connect(self.closed)
         self.empty = EmptyState("list", _("Choose a row"), _("Its details appear here."), has_help=False)
-        self.addWidget(make_centred_panel(self.empty))
-        self.addWidget(self.panel)
+        add_page(self, make_centred_panel(self.empty))
+        add_page(self, self.panel)
 
     def set_position(self, position: int, count: int) -> None:
         """Show the details with a 1-based position (« 12 sur 158 »), or the empty state for position 0."""

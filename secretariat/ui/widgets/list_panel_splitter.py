@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from PySide6.QtCore import Qt, Signal
+from PySide6.QtCore import QEvent, Qt, Signal
 from PySide6.QtGui import QResizeEvent
 from PySide6.QtWidgets import QSplitter, QWidget
 
@@ -37,7 +37,6 @@ class ListPanelSplitter(QWidget):
         for part in (left, right):
             part.hide()  # a splitter would measure visible children too early; see add_page()
             self._splitter.addWidget(part)
-        left.setAttribute(Qt.WidgetAttribute.WA_WState_Hidden, False)
         self._splitter.setStretchFactor(0, 1)
         self._splitter.setStretchFactor(1, 0)
         self._splitter.splitterMoved.connect(self._on_splitter_moved)
@@ -99,6 +98,12 @@ class ListPanelSplitter(QWidget):
         self._right.hide()
         self._set_right_margin(0)
         self._edge.hide()
+
+    def event(self, event: QEvent) -> bool:
+        """Show the list when first polished, that is once the page has its final parent."""
+        if event.type() == QEvent.Type.Polish:
+            self._left.setHidden(self._is_list_hidden)
+        return super().event(event)
 
     def resizeEvent(self, event: QResizeEvent) -> None:
         """Switch between the side-by-side and overlapping layouts to suit the width."""

@@ -3,8 +3,8 @@
 from __future__ import annotations
 
 from collections.abc import Callable
-from functools import partial
-from typing import Any
+from functools import cached_property, partial
+from typing import Any, TypeVar
 
 from PySide6.QtCore import QSize, Qt
 from PySide6.QtGui import QHideEvent, QShowEvent
@@ -61,36 +61,49 @@ from secretariat.ui.widgets.layout_containers import Panel
 from secretariat.ui.widgets.notice_bar import ResultStrip
 from secretariat.ui.widgets.page_header import PageHeader
 
+L = TypeVar("L", bound=BookList[Any])
+
+_UNLOADED_BOOK = BookOverview(currency=EUR, accounts=(), categories=(), owed=(), first_on=None, conversion_notes=())
+
 
 class TransactionsPage(Page):
     def __init__(self, context: UiContext, parent: QWidget | None = None) -> None:
         super().__init__(parent)
         self.context = context
-        self.book = BookOverview(currency=EUR, accounts=(), categories=(), owed=(), first_on=None, conversion_notes=())
+        self.book = _UNLOADED_BOOK
         self.choices = BookChoices(payers=(), events=())
         self._shown_accounts: list[AccountRow] = []
         self._has_route_filter = self._was_left = False
-        self.transactions = TransactionsList(self)
-        self.receivables = ReceivablesList(self)
-        self.accounts = AccountsList(self)
-        self.categories = FinanceCategoriesList(self)
-        self._lists: dict[str, BookList[Any]] = {
-            "transactions": self.transactions,
-            "receivables": self.receivables,
-            "accounts": self.accounts,
-            "categories": self.categories,
-        }
-        self._stack = make_stack(self.transactions)
-        for other in (self.receivables, self.accounts, self.categories):
-            add_page(self._stack, other)
+        self._built_lists: list[BookList[Any]] = []
+        self._stack = make_stack()
         self.header = self._build_header()
         self.summary = self._build_summary()
         self.setLayout(column(self.header, self.summary, (self._stack, 1), spacing=0))
+        self.transactions = self._add_list(TransactionsList(self))
         self._show_current_list()
         service = context.opened.service(TransactionListService)
         self.live = LiveQuery(self, context, lambda _app: service.overview(), self._show_book)
         self._choices_query = LiveQuery(self, context, lambda _app: service.choices(), self._keep_choices)
         self._choices_query.set_low_priority()
+
+    @cached_property
+    def receivables(self) -> ReceivablesList:
+        return self._add_list(ReceivablesList(self))
+
+    @cached_property
+    def accounts(self) -> AccountsList:
+        return self._add_list(AccountsList(self))
+
+    @cached_property
+    def categories(self) -> FinanceCategoriesList:
+        return self._add_list(FinanceCategoriesList(self))
+
+    def _add_list(self, book_list: L) -> L:
+        add_page(self._stack, book_list)
+        self._built_lists.append(book_list)
+        if self.book is not _UNLOADED_BOOK:
+            book_list.show_book()
+        return book_list
 
     def _build_button(
         self, text: str, on: Callable[[], object], kind: ButtonKind = "secondary", icon: str = "plus"
@@ -107,9 +120,13 @@ class TransactionsPage(Page):
         self.transfer_button = self._build_button(pgettext("book", "Transfer"), partial(start, None), icon="")
         self.transfer_button.setToolTip(_("Cash taken to the bank, or money moved to or from savings"))
         # « Opérations » and « Comptes » already name the tabs above.
-        names = {key: _(page.title) for key, page in self._lists.items()}
-        names |= {"transactions": _("List"), "accounts": pgettext("accounts", "Balances")}
-        self.choice = SegmentedControl(list(names.items()), name=_("Lists"))
+        names = [
+            ("transactions", _("List")),
+            ("receivables", _(ReceivablesList.title)),
+            ("accounts", pgettext("accounts", "Balances")),
+            ("categories", _(FinanceCategoriesList.title)),
+        ]
+        self.choice = SegmentedControl(names, name=_("Lists"))
         self.choice.chosen.connect(self._show_current_list)
         header = PageHeader(_("Transactions"), export=self.export_rows)
         header.add_filters(self.choice)
@@ -121,15 +138,14 @@ class TransactionsPage(Page):
         self.balances = QWidget()
         self._balances_layout = FlowLayout(self.balances, 8)
         self.cleared_balance = label("", "strong")
-        start = self.receivables.start
         self._list_buttons = {
             "transactions": [self.transfer_button],
             "receivables": [
-                self._build_button(_("Amount to receive"), partial(start, CategoryKind.INCOME)),
-                self._build_button(_("Amount to pay"), partial(start, CategoryKind.EXPENSE)),
+                self._build_button(_("Amount to receive"), lambda: self.receivables.start(CategoryKind.INCOME)),
+                self._build_button(_("Amount to pay"), lambda: self.receivables.start(CategoryKind.EXPENSE)),
             ],
-            "accounts": [self._build_button(_("Add an account"), self.accounts.new_record)],
-            "categories": [self._build_button(_("Add a category"), self.categories.new_record)],
+            "accounts": [self._build_button(_("Add an account"), self.new_record)],
+            "categories": [self._build_button(_("Add a category"), self.new_record)],
         }
         self.notes_strip = ResultStrip("warn")
         self.opening_strip = ResultStrip("info")
@@ -145,7 +161,16 @@ class TransactionsPage(Page):
 
     @property
     def current_list(self) -> BookList[Any]:
-        return self._lists[self.choice.current()]
+        """Return the chosen list, building it if needed."""
+        match self.choice.current():
+            case "receivables":
+                return self.receivables
+            case "accounts":
+                return self.accounts
+            case "categories":
+                return self.categories
+            case _:
+                return self.transactions
 
     def _show_current_list(self) -> None:
         self._stack.setCurrentWidget(self.current_list)
@@ -163,7 +188,7 @@ class TransactionsPage(Page):
         if (bank := book.find_account(AccountKind.BANK)) is not None:
             amount = format_money(book.cleared_balance, book.currency)
             self.cleared_balance.setText(_("Cleared balance ({account}): {amount}", account=bank.name, amount=amount))
-        for shown in (self.transactions, self.receivables, self.accounts, self.categories):
+        for shown in self._built_lists:
             shown.show_book()
         count = len(book.conversion_notes)
         self.notes_strip.set_result("warn", format_conversion_notice(count) if count else "")
