@@ -209,6 +209,10 @@ class DeleteDemonstrationRoute(WindowRoute):
     """Offer to delete the open demonstration."""
 
 
+class OtherDemonstrationRoute(WindowRoute):
+    """Go from the demonstration club to the demonstration cluster, or back."""
+
+
 @dataclass(frozen=True)
 class StatutesRoute(WindowRoute):
     """Open the statutes questionnaire, or the rule of ``article`` to change it from a meeting's date on."""

@@ -111,6 +111,7 @@ class UiContext:
     features: frozenset[str] = field(default_factory=lambda: frozenset(get_features()))  # names of those in use
     member_kind: MemberKind = MemberKind.BOTH  # pages are rebuilt when this or the features change
     year_start_month: int = 1  # first month of the association's year
+    is_demonstration: bool = False
     drafts: FormDrafts = field(default_factory=FormDrafts)
     notices: NoticeBoard = field(default_factory=NoticeBoard)
     ask_open: Callable[..., Path | None] = _ask_open

@@ -25,6 +25,8 @@ from secretariat.features.association.rules import MeetingKind
 from secretariat.features.committees.rules import CommitteeKind, MandateFunction, MandateOrigin
 from secretariat.features.events.rules.events import EventStatus
 from secretariat.features.events.rules.repetition import NthWeekday
+from secretariat.features.invoices.service import InvoicesService
+from secretariat.features.ledger.rows.book import TransactionFilter
 from secretariat.features.meetings.live_meeting.rules import MovementKind
 from secretariat.features.meetings.rules.states import AttendanceStatus, MeetingState, MinutesState
 from secretariat.features.members.rules.members import Channel
@@ -135,6 +137,33 @@ def test_the_report_in_hand_is_that_of_a_full_year_beside_another(any_day: Appli
         assert 1000 < year_report.value("hours") / 60 < 1400
         assert sum(funder.value > 0 for funder in year_report.get_card_figures(ReportCard.FUNDERS)) == 3
         assert year_report.value("press") >= 5
+
+
+def test_it_has_paid_and_unpaid_invoices_and_a_credit_note(any_day: Application) -> None:
+    rows = any_day.service(InvoicesService).listed_invoices()
+    assert Counter(row.debt.balance > 0 for row in rows if row.invoice.is_active) == {False: 5, True: 3}
+    assert sum(bool(row.invoice.cancels) for row in rows) == 1
+
+
+def check_bank_account(app: Application) -> None:
+    """Check that the account was never overdrawn, and that only its last two months are left to tick."""
+    account = app.ledger.accounts()[0]
+    balance = account.balance
+    for row in app.ledger.transactions(TransactionFilter(account_id=account.id)):
+        assert balance > 0, row.booked_on
+        assert row.is_cleared or app.today - row.booked_on < timedelta(days=62)
+        balance -= row.share
+
+
+def test_its_bank_account_is_in_credit_and_ticked(any_day: Application) -> None:
+    check_bank_account(any_day)
+
+
+def test_a_small_one_ends_the_year_in_credit(tmp_path: Path) -> None:
+    app = Application(Store.create(tmp_path / "demo.secretariat", clock=FixedClock(NOON.replace(month=12, day=31))))
+    build_demo(app, members=40)
+    check_bank_account(app)
+    app.close_without_backup()
 
 
 def test_its_clubs_come_back_on_the_first_tuesday(any_day: Application) -> None:

@@ -12,11 +12,12 @@ from secretariat.core.clock import FixedClock
 from secretariat.db.store import Store
 from secretariat.features.association.rules import ASSEMBLIES
 from secretariat.features.meetings.convocation_printing import print_convocations
+from secretariat.features.members.queries.photos import load_photos
 from secretariat.startup.demo.build import build_demo
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("day", ["2027-02-28", "2027-06-20", "2027-08-25", "2027-09-01", "2027-09-20"])
+@pytest.mark.parametrize("day", ["2027-01-01", "2027-02-28", "2027-06-20", "2027-08-25", "2027-09-01", "2027-09-20"])
 def test_the_club_has_sixty_members_a_few_debts_and_a_coming_assembly(tmp_path: Path, day: str) -> None:
     now = datetime.fromisoformat(f"{day} 10:00").replace(tzinfo=UTC)
     app = Application(Store.create(tmp_path / "club.secretariat", clock=FixedClock(now)))
@@ -24,6 +25,14 @@ def test_the_club_has_sixty_members_a_few_debts_and_a_coming_assembly(tmp_path: 
         build_demo(app, profile="club")
         assert len(app.members.active_ids()) == 60
         assert 0 < len(app.dues.debts()) < 15
+        season = app.dues.season_list()
+        assert sum(member.is_to_renew for member in season.rows) == 4
+        assert sum(bool(member.activity_ids) for member in season.rows) == 18
+        assert sorted(member.paid for member in season.rows if member.discount) == [22.5, 27.5]
+        assert not season.totals.credit
+        assert {account.name: account.balance for account in app.ledger.accounts()}["HelloAsso"] == 105
+        with app.store.read() as unit:
+            assert load_photos(unit.session, app.members.active_ids()).keys() == set(app.members.active_ids())
         assemblies = [meeting for meeting in app.meetings.meetings() if meeting.kind in ASSEMBLIES]
         assert sorted(meeting.held_on > app.today for meeting in assemblies) == [False, True]
         # Without a screen, ``python run.py`` prints both.

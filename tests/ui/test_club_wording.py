@@ -27,6 +27,7 @@ COMPANY_WORD = re.compile(
 )
 EXEMPT = re.compile(
     r"^des organisations$"  # the choice of member kind
+    r"|^Essayer avec un réseau d’entreprises$"  # the link to the other demonstration
     r"|représentante?s? léga"
     r"|(dossier|lecteur|partage|disque) (du )?réseau|ou le réseau|réseau (local|Wi-Fi)"  # computer networks
 )

@@ -15,6 +15,7 @@ from secretariat.core.routes import (
     HelpRoute,
     MemberRoute,
     NewPaymentRoute,
+    OtherDemonstrationRoute,
     PreviousPageRoute,
     ReopenFileRoute,
     Route,
@@ -51,7 +52,8 @@ def _all(kind: type[Route]) -> list[type[Route]]:
 ROUTES = [
     route_type
     for route_type in _all(Route)
-    if route_type not in (Route, WindowRoute, ReopenFileRoute, PreviousPageRoute, DeleteDemonstrationRoute)
+    if route_type
+    not in (Route, WindowRoute, ReopenFileRoute, PreviousPageRoute, DeleteDemonstrationRoute, OtherDemonstrationRoute)
 ]
 
 

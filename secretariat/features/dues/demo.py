@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Collection, Mapping
 from dataclasses import replace
 from datetime import date, timedelta
 from decimal import Decimal
@@ -10,11 +10,15 @@ from random import Random
 from typing import TYPE_CHECKING, Any
 
 from secretariat.application import Application
+from secretariat.core.i18n import N_
+from secretariat.db.statement_cache import load_records_by
 from secretariat.demo.context import DemoContext
 from secretariat.features.dues import FEATURE
 from secretariat.features.dues.commands import CallDues, CallMissingDues, RecordPayment, SaveScale
+from secretariat.features.dues.models import Enrolment
 from secretariat.features.dues.rules.scale_brackets import ScaleLineRow
 from secretariat.features.dues.rules.settlement import Prorata
+from secretariat.features.dues.service.enrolment_upkeep import end_enrolments
 from secretariat.features.ledger.rules.kinds import PaymentMethod
 from secretariat.hookspecs.demo import DEMO_STEPS
 
@@ -122,6 +126,13 @@ def _generate_payments(random: Random, row: Any, year: int, today: date, called_
             allocation={row.id: amount},
         )
     ]
+
+
+def leave_to_renew(app: Application, party_ids: Collection[int], year: int) -> None:
+    """Take back the unpaid enrolments that members got only because their records were created in this season."""
+    with app.store.write(N_("Sample members left to renew")) as unit:
+        enrolments = load_records_by(unit.session, Enrolment.year, year)
+        end_enrolments(unit, [enrolment for enrolment in enrolments if enrolment.party_id in party_ids])
 
 
 @DEMO_STEPS.implement(FEATURE, order=30)

@@ -41,6 +41,7 @@ _EXPENSES = (
     ("Frais du siège", CategoryKey.OTHER_EXPENSES, 27_000, (35, 9_500), (10, 2_700), (20, 5_400)),
 )
 _HALF_YEAR_SALES = 62_000  # pays for what the funders do not
+_SMALL_DEMO_HALF_YEAR_SALES = 94_000  # this year, the small demo has the same expenses but two grants fewer
 _REPORT = {
     "reached": "Dirigeants et salariés des entreprises adhérentes, étudiants, élus.",
     "places": "Toute l’année, sur tout le territoire et en ligne.",
@@ -90,7 +91,8 @@ def create_demo_grants(app: Application, profile: DemoProfile, today: date, *, i
         for request in (("État", _FAIR, 45_000), (town, _FIRMS, 22_000))
         if is_full_demo
     ]
-    builder.record_expenses([renewed_main, *renewed], today.year, 100)
+    half_year_sales = _HALF_YEAR_SALES if is_full_demo else _SMALL_DEMO_HALF_YEAR_SALES
+    builder.record_expenses([renewed_main, *renewed], today.year, 100, half_year_sales)
     if is_full_demo:
         builder.record_steps(renewed[0], today.year, 42_000, 42_000, date.max, reference=f"FNADT-{today.year}-11")
         builder.record_steps(renewed[1], today.year, 22_000, 22_000, date.max)
@@ -148,7 +150,7 @@ class _DemoGrantBuilder:
             self.create_application(*request, create_year)
             for request in zip(funders, actions, (120_000, 45_000, 20_000), strict=True)
         ]
-        self.record_expenses(ids, create_year, percent)
+        self.record_expenses(ids, create_year, percent, _HALF_YEAR_SALES)
         return ids
 
     def save_budget(self, subsidy_id: int, year: int, amounts: dict[CategoryKey, int]) -> None:
@@ -156,7 +158,7 @@ class _DemoGrantBuilder:
         by_id = {self._category_ids[key]: amount * self._units for key, amount in amounts.items()}
         self._service.save_budget(SaveActionBudget(subsidy_id=subsidy_id, year=year, amounts=by_id))
 
-    def record_expenses(self, ids: list[int], year: int, percent: int) -> None:
+    def record_expenses(self, ids: list[int], year: int, percent: int, half_year_sales: int) -> None:
         """Give the three actions' grants their budget, then pay each expense in two halves and share it.
 
         Args:
@@ -164,7 +166,7 @@ class _DemoGrantBuilder:
         """
         for index, subsidy_id in enumerate(ids):
             self.save_budget(subsidy_id, year, {key: parts[index][1] for _label, key, _paid, *parts in _EXPENSES})
-        sales = SplitDraft(_HALF_YEAR_SALES * self._units, category_id=self._category_ids[CategoryKey.SERVICES])
+        sales = SplitDraft(half_year_sales * self._units, category_id=self._category_ids[CategoryKey.SERVICES])
         for on in (date(year, 3, 25), date(year, 9, 25)):
             if on <= self._today:
                 self._app.ledger.save_transaction(

@@ -87,15 +87,13 @@ def create_demo_book(app: Application, *, is_club: bool) -> None:
         for kind, share in _OPENING_SHARES.items()
     )
     accounts = {row.kind: row.id for row in reversed(ledger.accounts())}
-    last_statement_on = add_months(today.replace(day=1), -1)
     items = _CLUB_ITEMS if is_club else _CLUSTER_ITEMS
     with app.store.write(N_("Sample transactions added")) as write:
         for age, year in enumerate(years):
             commands = _iter_items(items, year, unit * (100 - 4 * age) / 100, categories, accounts)
             for command in (*commands, *_iter_cash_deposits(payments, year, accounts)):
                 if command.paid_on <= today:
-                    transaction = record_transaction(write, command)
-                    transaction.is_cleared = command.paid_on < last_statement_on
+                    record_transaction(write, command)
             budget: defaultdict[CategoryKey, int] = defaultdict(int, {CategoryKey.DUES: 1000})
             for item in items:
                 budget[item.category] += abs(item.share) * len(item.months)
@@ -111,7 +109,14 @@ def create_demo_book(app: Application, *, is_club: bool) -> None:
             counterparty="Paul Garnier",
         )
     )
-    ledger.set_cleared([row.id for row in payments if row.booked_on < last_statement_on], True)
+
+
+def clear_demo_transactions(app: Application) -> None:
+    """Tick the transactions from before last month, as a treasurer does with the bank statements."""
+    last_statement_on = add_months(app.today.replace(day=1), -1)
+    online_ids = {row.id for row in app.ledger.accounts() if row.kind is AccountKind.ONLINE}  # still to be paid out
+    rows = app.ledger.transactions(TransactionFilter(last_on=last_statement_on - timedelta(days=1)))
+    app.ledger.set_cleared([row.id for row in rows if row.account_id not in online_ids], True)
 
 
 def _iter_items(
@@ -150,3 +155,8 @@ def _iter_cash_deposits(
 @DEMO_STEPS.implement(FEATURE, order=35)
 def _create_demo_book(demo: DemoContext) -> None:
     create_demo_book(demo.app, is_club=False)
+
+
+@DEMO_STEPS.implement(FEATURE, order=69)  # after the other features have added their money
+def _clear_demo_transactions(demo: DemoContext) -> None:
+    clear_demo_transactions(demo.app)

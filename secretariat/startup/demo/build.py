@@ -22,6 +22,7 @@ if TYPE_CHECKING:
 
 SEED = 1901
 CLUB_PROFILE = "club"
+CLUSTER_PROFILE = "metropole"
 
 
 class NotADemonstrationError(UserError):
@@ -81,7 +82,7 @@ def _inspect_file(file: Path) -> tuple[bool, str]:
 
 
 def build_demo(
-    app: Application, progress: Progress | None = None, *, profile: str = "metropole", members: int | None = None
+    app: Application, progress: Progress | None = None, *, profile: str = CLUSTER_PROFILE, members: int | None = None
 ) -> None:
     """Fill an empty database with the demonstration association. This cannot be undone.
 

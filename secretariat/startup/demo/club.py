@@ -8,7 +8,9 @@ from datetime import date, time, timedelta
 from decimal import Decimal
 from functools import partial
 from itertools import cycle
+from pathlib import Path
 from random import Random
+from tempfile import TemporaryDirectory
 from typing import TYPE_CHECKING, Any
 
 from secretariat.core.locale_formatting import format_short_date
@@ -16,17 +18,20 @@ from secretariat.core.member_kind import MemberKind
 from secretariat.core.progress import Progress
 from secretariat.core.text_normalization import normalize
 from secretariat.demo import sample_names
+from secretariat.demo.portraits import draw_portrait
 from secretariat.demo.schedule import compute_next_assembly_date
 from secretariat.features.association.commands import CreateAssociation, SetStatute
 from secretariat.features.association.rules import MeetingKind, MembershipPeriod, MembershipYearKind
 from secretariat.features.association.rules.statutes_in_force import SINCE_ALWAYS
 from secretariat.features.committees.commands import NameOfficers
 from secretariat.features.committees.rules import MandateFunction
-from secretariat.features.dues.commands import CallDues, RecordPayment, SaveScale
+from secretariat.features.dues.commands import CallDues, RecordPayment, SaveScale, SetDiscount
+from secretariat.features.dues.demo import leave_to_renew
+from secretariat.features.dues.rules.rates import PricedActivity
 from secretariat.features.dues.rules.scale_brackets import ScaleLineRow
 from secretariat.features.events.commands.events import BulkEvent, EventFields
 from secretariat.features.events.rules.events import EventKind
-from secretariat.features.ledger.demo import create_demo_book
+from secretariat.features.ledger.demo import clear_demo_transactions, create_demo_book
 from secretariat.features.ledger.rules.kinds import PaymentMethod
 from secretariat.features.meetings.commands import SaveMeeting
 from secretariat.features.meetings.demo.simulation import SECRETARY, LiveMeetingSimulator
@@ -34,13 +39,16 @@ from secretariat.features.meetings.demo.statutes import iter_customary_statutes
 from secretariat.features.meetings.live_meeting.commands import OpenLiveMeeting
 from secretariat.features.meetings.rules.states import AttendanceStatus
 from secretariat.features.meetings.voting.commands import SaveCandidate, SaveElection
+from secretariat.features.member_import.rows import ImportMembers
 from secretariat.features.members.commands import (
+    BulkChange,
     ChangeState,
     NewGuardian,
     NewMemberData,
     SaveCategory,
     SaveCustomField,
 )
+from secretariat.features.members.rules.discounts import Discount
 from secretariat.features.members.rules.extra_fields import ExtraKind
 from secretariat.features.members.rules.field_definitions import LOCATION_FACTS
 from secretariat.features.members.rules.members import PartyKind, State
@@ -54,6 +62,14 @@ _ADULT = "Adulte"
 _YOUTH = "Jeune"
 _FAMILY = "Famille"
 _RATES = ((_ADULT, 35), (_YOUTH, 15), (_FAMILY, 60))
+# Each activity: its name, its price, and which members take it.
+_ACTIVITIES = (("Marche nordique", 20, slice(0, None, 6)), ("Orientation", 10, slice(7, None, 9)))
+_DISCOUNT = Discount(percent=50, reason="Animation des sorties")
+_ORDER_HEADER = (
+    "Référence commande;Date de la commande;Statut de la commande;Nom adhérent;Prénom adhérent;"
+    "Nom payeur;Prénom payeur;Email payeur;Moyen de paiement;Tarif;Montant tarif"
+)
+_FIRST_ORDER_NUMBER = 70_412_301
 _LEVELS = ("Balade", "Randonnée", "Marche sportive")
 _TOWNS = (("79510", "Coulon"), ("79510", "Coulon"), ("79460", "Magné"), ("79000", "Niort"))
 _HALL: dict[str, Any] = dict(zip(LOCATION_FACTS, ("2, place de la Coutume", "79510", "Coulon"), strict=True))
@@ -133,8 +149,14 @@ def build_club_demo(app: Application, random: Random, progress: Progress) -> Non
     club = _ClubBuilder(app, random, app.today, season, app.association.period(season.starts_on - timedelta(days=1)))
     steps: tuple[Callable[[], None], ...] = (
         club.add_members,
-        club.add_dues,
+        club.add_photos,
+        club.add_last_season,
+        club.add_activities,
+        club.add_discounts,
+        club.add_payments,
+        club.add_online_orders,
         partial(create_demo_book, app, is_club=True),
+        partial(clear_demo_transactions, app),
         club.add_events,
         club.add_assemblies,
         club.add_bureau_meetings,
@@ -156,6 +178,9 @@ class _ClubBuilder:
     categories: dict[str, int] = field(default_factory=dict)
     members: dict[int, NewMemberData] = field(default_factory=dict)  # by party id, the officers first
     leaver_ids: list[int] = field(default_factory=list)
+    unrenewed_ids: list[int] = field(default_factory=list)
+    online_payer_ids: list[int] = field(default_factory=list)
+    walk_leader_ids: list[int] = field(default_factory=list)
 
     def add_members(self) -> None:
         service = self.app.members
@@ -175,6 +200,9 @@ class _ClubBuilder:
             people[index] = replace(people[index], email="")
         single_ids = self._save_members(people)
         self.leaver_ids = single_ids[10 : 10 + _LEAVER_COUNT]
+        self.unrenewed_ids = single_ids[19:23]
+        self.online_payer_ids = single_ids[31:34]  # without an activity, since their orders have no option
+        self.walk_leader_ids = single_ids[6:8]
         offices = tuple((officer[0], party_id) for officer, party_id in zip(_OFFICERS, single_ids, strict=False))
         self.app.committees.name_officers(NameOfficers(officers=offices))
 
@@ -220,8 +248,18 @@ class _ClubBuilder:
         """Pick a day in a season's first weeks, when people join and pay, but not after today."""
         return min(season.starts_on + timedelta(days=self.random.randint(4, 45)), self.today)
 
-    def add_dues(self) -> None:
-        """Record last season as fully paid; in this one two members have left and about one in seven still owes."""
+    def add_photos(self) -> None:
+        """Import the portraits as a folder, which takes one transaction for all."""
+        with TemporaryDirectory(prefix="secretariat-", ignore_cleanup_errors=True) as folder:
+            for member in self.members.values():
+                name = f"{member.first_name} {member.last_name}"
+                age = self.today.year - (member.born_on or self.today).year
+                portrait = draw_portrait(name, age, has_long_hair=member.civility == "Mme")
+                portrait.save(Path(folder, f"{normalize(name)}.jpg"), quality=95)
+            self.app.photos.import_folder(Path(folder))
+
+    def add_last_season(self) -> None:
+        """Record last season as fully paid; two members left at its end."""
         dues = self.app.dues
         last = self.last_season
         lines = tuple(ScaleLineRow(category_id=self.categories[name], amount=Decimal(price)) for name, price in _RATES)
@@ -237,12 +275,43 @@ class _ClubBuilder:
                 scale_id=scale_id,
             )
         )
-        self._record_payments(last, unpaid_share=0)
+        dues.record_payments(self._build_payments(last, unpaid_share=0))
         for party_id in self.leaver_ids:
             self.app.members.change_state(ChangeState(party_id=party_id, state=State.RESIGNED, since=last.ends_on))
-        self._record_payments(self.season, unpaid_share=0.15)
 
-    def _record_payments(self, season: MembershipPeriod, unpaid_share: float) -> None:
+    def add_activities(self) -> None:
+        dues = self.app.dues
+        dues.save_activities([PricedActivity(name=name, amount=Decimal(price)) for name, price, _takers in _ACTIVITIES])
+        ids = {activity.name: activity.activity_id for activity in dues.activities() if activity.activity_id}
+        for name, _price, takers in _ACTIVITIES:
+            party_ids = tuple(self.members)[takers]
+            self.app.members.bulk_change(BulkChange(party_ids=party_ids, add_activity_ids=(ids[name],)))
+
+    def add_discounts(self) -> None:
+        party_ids = tuple(self.walk_leader_ids)
+        self.app.dues.set_discount(SetDiscount(party_ids=party_ids, discount=_DISCOUNT, year=self.season.year))
+
+    def add_payments(self) -> None:
+        """Record this season's payments. About one member in seven still owes, and a few have not renewed."""
+        payments = self._build_payments(self.season, unpaid_share=0.15)
+        skipped_ids = {*self.unrenewed_ids, *self.online_payer_ids}
+        self.app.dues.record_payments([payment for payment in payments if payment.party_id not in skipped_ids])
+        leave_to_renew(self.app, self.unrenewed_ids, self.season.year)
+
+    def add_online_orders(self) -> None:
+        """Import a HelloAsso list with the orders of last week, whose money has not been paid out yet."""
+        lines = [_ORDER_HEADER]
+        price = dict(_RATES)[_ADULT]
+        for rank, party_id in enumerate(self.online_payer_ids):
+            member = self.members[party_id]
+            day = max(self.today - timedelta(days=7 - rank), self.season.starts_on)
+            order = f"{_FIRST_ORDER_NUMBER + rank};{day:%d/%m/%Y};Validé"
+            name = f"{member.last_name};{member.first_name}"
+            lines.append(f"{order};{name};{name};{member.email};Carte bancaire;{_ADULT};{price},00")
+        source = replace(self.app.imports.read_source("\n".join(lines).encode()), file_name="HelloAsso.csv")
+        self.app.imports.run(ImportMembers(source=source, mapping=source.mapping))
+
+    def _build_payments(self, season: MembershipPeriod, unpaid_share: float) -> list[RecordPayment]:
         officer_ids = list(self.members)[: len(_OFFICERS)]
         payments = []
         for due in self.app.dues.campaign_detail(season.year).rows:
@@ -258,7 +327,7 @@ class _ClubBuilder:
                     allocation={due.id: due.balance},
                 )
             )
-        self.app.dues.record_payments(sorted(payments, key=lambda payment: payment.paid_on))
+        return sorted(payments, key=lambda payment: payment.paid_on)
 
     def add_events(self) -> None:
         """Plan a walk every third Sunday and a meal in June, and tick who came to those that are past."""

@@ -71,6 +71,7 @@ class AssociationOpener(QObject):
         self.open_with = open_association
         self.new_with = new_association
         self._main: AssociationOpener | None = None
+        self._left_demonstrations: dict[str, Path] = {}  # by profile; the command line may put one in any folder
         self._upgrade_banner: QObject | None = None
         self._file_warning: UnsafeLocationBanner | AlteredFileBanner | ReadOnlyBanner | MovedFileBanner | None = None
 
@@ -319,6 +320,31 @@ class AssociationOpener(QObject):
         from secretariat.startup.demo.build import build_demo
 
         self._create_demonstration(_demonstration_file(profile), partial(build_demo, profile=profile))
+
+    def switch_demonstration(self) -> None:
+        """Open the cluster from the demonstration club, or the reverse. It is built only if it cannot be reused."""
+        if main := self._close_if_viewer():
+            main.switch_demonstration()
+            return
+        from secretariat.startup.demo.build import CLUB_PROFILE, CLUSTER_PROFILE, build_demo, is_demo_reusable
+
+        context = self._window.context
+        is_cluster = context.member_kind.has_organisations
+        profile = CLUB_PROFILE if is_cluster else CLUSTER_PROFILE
+        file = self._left_demonstrations.get(profile) or _demonstration_file(profile)
+        if context.app is not None and context.is_demonstration and (current := context.app.store.file):
+            self._left_demonstrations[CLUSTER_PROFILE if is_cluster else CLUB_PROFILE] = current
+            if file.resolve() == current.resolve():  # the command line has the same default name for both
+                file = file.with_stem(f"{file.stem}-2")
+        today = context.today()
+
+        def on_checked(is_reusable: bool) -> None:
+            if is_reusable:
+                self.open_target(str(file))
+            else:
+                self._create_demonstration(file, partial(build_demo, profile=profile))
+
+        act(context, lambda _progress: is_demo_reusable(file, today), on_done=on_checked, owner=self)
 
     def _create_demonstration(self, file: Path, fill: Callable[[Application, Progress], None]) -> Job:
         settings = self._window.settings

@@ -192,6 +192,7 @@ class MainWindow(QMainWindow, WindowPagesMixin, ScanHandler):
         self.header.show()
         self._rule.show()
         self._day = None
+        self.context.is_demonstration = opened.is_demonstration
         self.context.member_kind = opened.member_kind
         self._use_features(opened.features)
         self._fill_menus()
@@ -282,6 +283,7 @@ class MainWindow(QMainWindow, WindowPagesMixin, ScanHandler):
         from secretariat.core.routes import (
             DeleteDemonstrationRoute,
             HelpRoute,
+            OtherDemonstrationRoute,
             PreviousPageRoute,
             ReopenFileRoute,
             WindowRoute,
@@ -301,6 +303,8 @@ class MainWindow(QMainWindow, WindowPagesMixin, ScanHandler):
 
                 if delete_demonstration(self, self.context):
                     self._close_settings()
+            case OtherDemonstrationRoute():
+                self.opening.switch_demonstration()
             case WindowRoute():
                 self._open_dialog(route)
             case _:

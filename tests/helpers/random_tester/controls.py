@@ -34,6 +34,7 @@ Controls = dict[str, QWidget | QAction]
 # These would waste the rest of a session, or lock the file that is checked after it.
 _AVOIDED = re.compile(
     r"Quitter$|Fermer l.association|Supprimer les données d.exemple|Langue|Français$|English|Nouvelle asso|Protéger"
+    r"|Essayer avec un (club|réseau)"
 )
 # Restyling every widget costs as much as fifty other actions, so a session does it only once, at its end.
 _RESTYLES = re.compile(r"Thème|Taille du texte|Comme le système|Clair$|Normale$|Sombre$|.* \(1\d\d\s%\)$")

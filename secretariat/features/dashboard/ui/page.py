@@ -23,6 +23,7 @@ from secretariat.core.routes import (
     NewMemberRoute,
     NewPaymentRoute,
     NewTaskRoute,
+    OtherDemonstrationRoute,
     Route,
 )
 from secretariat.db.change_feed import Changes
@@ -132,6 +133,10 @@ class HomePage(Page):
         )
         self.member_button = button(_("New member"), "primary", icon="plus", on=self.new_record)
         header = PageHeader("")
+        if self.context.is_demonstration:
+            is_cluster = self.context.member_kind.has_organisations
+            text = _("Try with a club") if is_cluster else _("Try with a business network")
+            header.add_filters(button(text, "link", compact=True, on=lambda: go(OtherDemonstrationRoute())))
         header.add_actions(self.payment_button, self.event_button)
         header.add_main_action(self.member_button)
         return header
