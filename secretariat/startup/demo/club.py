@@ -29,8 +29,8 @@ from secretariat.features.dues.commands import CallDues, RecordPayment, SaveScal
 from secretariat.features.dues.demo import leave_to_renew
 from secretariat.features.dues.rules.rates import PricedActivity
 from secretariat.features.dues.rules.scale_brackets import ScaleLineRow
-from secretariat.features.events.commands.events import BulkEvent, EventFields
-from secretariat.features.events.rules.events import EventKind
+from secretariat.features.events.commands.events import BulkEvent, BulkRegistration, EventFields
+from secretariat.features.events.rules.events import EventKind, RegistrationState
 from secretariat.features.ledger.demo import clear_demo_transactions, create_demo_book
 from secretariat.features.ledger.rules.kinds import PaymentMethod
 from secretariat.features.meetings.commands import SaveMeeting
@@ -252,7 +252,7 @@ class _ClubBuilder:
         """Import the portraits as a folder, which takes one transaction for all."""
         with TemporaryDirectory(prefix="secretariat-", ignore_cleanup_errors=True) as folder:
             for member in self.members.values():
-                name = f"{member.first_name} {member.last_name}"
+                name = _format_name(member)
                 age = self.today.year - (member.born_on or self.today).year
                 portrait = draw_portrait(name, age, has_long_hair=member.civility == "Mme")
                 portrait.save(Path(folder, f"{normalize(name)}.jpg"), quality=95)
@@ -339,12 +339,26 @@ class _ClubBuilder:
                 events.append(_build_event(next(walks), EventKind.OUTING, first_sunday + timedelta(weeks=weeks), 9))
             meal_on = first_sunday + timedelta(weeks=41, days=-1)
             events.append(_build_event("Repas de fin de saison", EventKind.PARTY, meal_on, 19))
-        for event_id, event in zip(self.app.events.add_events_in_bulk(events), events, strict=True):
-            day = event.details.starts_on
-            if day < self.today:
-                present_ids = set(self.random.sample(self._list_member_ids(day), k=self.random.randint(14, 26)))
-                rows = [row for row in self.app.events.attendance_list(event_id) if row.person_id in present_ids]
-                self.app.events.save_attendance(event_id, [replace(row, is_present=True) for row in rows])
+        self.app.events.add_events_in_bulk(
+            [replace(event, registrations=self._pick_attendees(event.details.starts_on)) for event in events]
+        )
+
+    def _pick_attendees(self, day: date) -> tuple[BulkRegistration, ...]:
+        if day >= self.today:
+            return ()
+        party_ids = self.random.sample(self._list_member_ids(day), k=self.random.randint(14, 26))
+        return tuple(
+            BulkRegistration(
+                name=_format_name(self.members[party_id]),
+                person_id=party_id,
+                email=self.members[party_id].email,
+                state=RegistrationState.PRESENT,
+                registered_at=self.app.clock.now(),
+                is_walk_in=True,
+            )
+            for party_id in party_ids
+            if day < self.season.starts_on or party_id not in self.leaver_ids
+        )
 
     def _list_member_ids(self, on: date) -> list[int]:
         return [party_id for party_id, member in self.members.items() if (member.joined_on or on) <= on]
@@ -442,6 +456,10 @@ class _ClubBuilder:
 
     def add_report(self) -> None:
         write_demo_report(self.app, self.app.reports.reporting_year(), _PRESIDENT_WORD, _REPORT_CHAPTERS)
+
+
+def _format_name(member: NewMemberData) -> str:
+    return f"{member.first_name} {member.last_name}"
 
 
 def _build_event(title: str, kind: EventKind, day: date, hour: int) -> BulkEvent:

@@ -156,6 +156,7 @@ class BulkRegistration:
     state: RegistrationState = RegistrationState.REGISTERED
     registered_at: datetime
     arrived_at: datetime | None = None
+    is_walk_in: bool = False
     paid_on: date | None = None
     options: dict[str, str] | None = None
 
