@@ -39,12 +39,13 @@ def test_an_invoice_is_issued_once_printed_and_cancelled(run: Run, demo: Path, t
     def run_json(*arguments: object) -> Any:
         return json.loads(run("--db", demo, *arguments, "--json").out)
 
-    due = run_json("debts")[-1]
+    earlier = [row["cancelled_by"] for row in run_json("invoices", "list")]
+    due = run_json("debts")[-1]  # a place: the demonstration invoices only dues
     assert "--tax" in run("--db", demo, "invoices", "issue", due["reference"]).err
     (invoice,) = run_json("invoices", "issue", due["reference"], "--tax", "vat-20", "--order", "BC-12")
     assert run_json("invoices", "issue", due["reference"]) == [invoice]
     assert run("--db", demo, "invoices", "print", invoice["number"], tmp_path / "f.pdf").code == 0
     assert invoice["number"] in extract_pdf_text((tmp_path / "f.pdf").read_bytes())
     (note,) = run_json("invoices", "credit", invoice["number"], "--reason", "Erreur")
-    assert [row["cancelled_by"] for row in run_json("invoices", "list")] == [note["number"], ""]
+    assert [row["cancelled_by"] for row in run_json("invoices", "list")] == [*earlier, note["number"], ""]
     assert run("--db", demo, "invoices", "credit", "FAC-1", "--reason", "?").code == 1
