@@ -207,6 +207,15 @@ def test_the_usual_keys_do_the_usual_things(window: MainWindow, name: str, key: 
     assert QKeySequence(key) in window.menus.actions[name].shortcuts()
 
 
+def test_shift_f6_goes_to_the_last_area_when_none_has_the_focus(opened: MainWindow) -> None:
+    opened.activateWindow()
+    opened.header.last_control.setFocus()
+    settle(opened)
+    _press(opened, "previous_area")
+    _press(opened, "next_area")
+    assert opened.focusWidget() is opened.header.tab("home")
+
+
 def test_keys_are_shown_by_their_french_names(window: MainWindow) -> None:
     shown = window.menus.actions["previous_area"].shortcut().toString(QKeySequence.SequenceFormat.NativeText)
     assert shown == "Maj+F6"

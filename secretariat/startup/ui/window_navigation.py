@@ -350,15 +350,11 @@ class WindowPagesMixin:
         if not candidates:
             return
         focus = QApplication.focusWidget()
-        current_index = next(
-            (
-                i
-                for i, area in enumerate(candidates)
-                if focus is not None and (area is focus or area.isAncestorOf(focus))
-            ),
-            -1,
-        )
-        focus_into(candidates[(current_index + step) % len(candidates)])
+        for index, area in enumerate(candidates):
+            if focus is not None and (area is focus or area.isAncestorOf(focus)):
+                focus_into(candidates[(index + step) % len(candidates)])
+                return
+        focus_into(candidates[0] if step > 0 else candidates[-1])
 
 
 @runtime_checkable
