@@ -236,6 +236,15 @@ def test_the_same_person_may_represent_several_organisations(app: Application, c
     assert [contact.organisation_id for contact in app.members.member(persons.pop()).represents] == [first, second]
 
 
+def test_a_contact_is_recognised_whatever_the_case_of_the_email(app: Application, companies: int) -> None:
+    persons = set()
+    for name, email in (("Cobalt", "Jm@cobalt.fr"), ("Corail", "jM@cobalt.fr")):
+        contact = NewContact(first_name="Julien", last_name="Marchand", email=email)
+        party_id = app.members.add_member(member(companies, name=name, contacts=(contact,)))
+        persons.add(app.members.member(party_id).contacts[0].person_id)
+    assert len(persons) == 1
+
+
 def test_only_the_given_fields_change(app: Application, companies: int) -> None:
     party = app.members.add_member(full(companies))
     college = app.members.save_college(SaveCollege(name="Collège A"))

@@ -6,7 +6,7 @@ from collections.abc import Sequence
 from datetime import date
 from typing import Any
 
-from sqlalchemy import literal_column
+from sqlalchemy import func, literal_column
 
 from secretariat.core.i18n import _
 from secretariat.core.text_normalization import name_key
@@ -95,13 +95,13 @@ def build_person_key(contact: NewContact) -> tuple[str, str] | None:
 
 def find_existing_persons(unit: WriteUnit, contacts: Sequence[NewContact]) -> dict[object, int]:
     """Return the ids of stored persons who have a contact's e-mail, keyed as by :func:`build_person_key`."""
-    emails = sorted({contact.email for contact in contacts if contact.email})
+    emails = sorted({contact.email.lower() for contact in contacts if contact.email})
     ids: dict[object, int] = {}
     is_person = Party.kind == literal_column("'person'")  # a literal, or the partial index is not used
     query = unit.session.query(Party.id, Party.folded_name, Party.email).filter(
         is_person, Party.id.not_in(select_absorbed_ids())
     )
     for start in range(0, len(emails), _CHUNK):
-        for row in query.filter(Party.email.in_(emails[start : start + _CHUNK])):
+        for row in query.filter(func.lower(Party.email).in_(emails[start : start + _CHUNK])):
             ids.setdefault((row.folded_name, row.email.lower()), row.id)
     return ids
