@@ -283,6 +283,7 @@ class HomePage(Page):
             settings = self.context.settings
             settings.ui[_STEPS_HIDDEN_KEY] = [*settings.ui.get(_STEPS_HIDDEN_KEY, ()), self.context.opened.store.target]
             settings.save()
+            self._backup_query.refresh()  # its reminder replaces the checklist's line
 
     def _show_todos(self, items: list[TodoItem]) -> None:
         self.today.show_items(sort_todos(items))
@@ -315,6 +316,8 @@ class HomePage(Page):
         )
         copied_on = _find_last_copy_date(store.target, self.context.settings, backups)
         reminders = tuple(iter_backup_todos(copied_on, first_used_on, today))
+        if copied_on is None and self.first_steps.steps:
+            reminders = ()  # the checklist, which is loaded first, already asks for the first copy
         self._todos.set_items(self._backup_query, reminders)
 
     @needs(Permission.COMMON)

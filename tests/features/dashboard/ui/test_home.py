@@ -217,7 +217,10 @@ def test_a_file_and_a_server_both_get_a_reminder_to_keep_a_copy_elsewhere(window
     steps = {step.key for step in _home(window).first_steps.steps}
     assert "members" in steps
     assert "backup" in steps
-    assert "copy" in keys
+    assert "copy" not in keys, "the first steps already ask for it"
+    _home(window).first_steps.dismissed.emit()
+    settle(window)
+    assert "copy" in {item.key for item in _home(window).today.visible_items()}
 
 
 def test_the_backup_line_opens_the_backups(opened: MainWindow) -> None:
