@@ -10,7 +10,7 @@ from typing import Any
 import pytest
 from PySide6.QtCore import QObject, Qt
 from PySide6.QtGui import QImage
-from PySide6.QtWidgets import QApplication, QMainWindow, QPushButton, QWidget
+from PySide6.QtWidgets import QApplication, QMainWindow, QMenu, QPushButton, QWidget
 from pytestqt.qtbot import QtBot
 
 import secretariat.ui
@@ -282,6 +282,15 @@ def test_the_bulk_bar_takes_the_footers_place_from_two_rows(qtbot: QtBot, app_th
     foot.set_selected(4, "4 adhérents sélectionnés")
     assert foot.bulk.count.text() == "4 adhérents sélectionnés"
     assert foot.height() == 64
+
+
+def test_the_bulk_bars_menu_reads_from_left_to_right(qtbot: QtBot, app_theme: Theme) -> None:
+    bar = BulkActionBar([], lambda menu: menu.addAction("Archiver"))
+    qtbot.addWidget(bar)
+    (menu,) = bar.findChildren(QMenu)
+    menu.popup(bar.pos())
+    menu.close()
+    assert menu.isLeftToRight()
 
 
 def test_the_safe_answer_is_the_default_of_a_question_that_cannot_be_undone(qtbot: QtBot, app_theme: Theme) -> None:

@@ -85,6 +85,7 @@ class BulkActionBar(QFrame):
         set_icon(more, "down")
         self._fill_menu = fill_menu
         self._menu = PlainMenu(more)
+        self._menu.setLayoutDirection(Qt.LayoutDirection.LeftToRight)  # the button is reversed only for its icon
         self._menu.aboutToShow.connect(self._refill_menu)
         more.setMenu(self._menu)
         layout.addWidget(more)
