@@ -283,7 +283,8 @@ class HomePage(Page):
             settings = self.context.settings
             settings.ui[_STEPS_HIDDEN_KEY] = [*settings.ui.get(_STEPS_HIDDEN_KEY, ()), self.context.opened.store.target]
             settings.save()
-            self._backup_query.refresh()  # its reminder replaces the checklist's line
+            if self._backup_query is not None:
+                self._backup_query.refresh()  # its reminder replaces the checklist's line
 
     def _show_todos(self, items: list[TodoItem]) -> None:
         self.today.show_items(sort_todos(items))
