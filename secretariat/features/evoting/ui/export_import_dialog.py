@@ -15,6 +15,7 @@ from secretariat.core.errors import UserError
 from secretariat.core.i18n import _
 from secretariat.core.progress import Progress
 from secretariat.core.roles import Permission
+from secretariat.core.routes import StatutesRoute
 from secretariat.core.tones import OptionalTone, Tone
 from secretariat.core.untrusted_files import write_untrusted_file
 from secretariat.features.evoting import VOTE_FILE_EXTENSIONS
@@ -105,8 +106,9 @@ class EvotingDialog(ModalDialog):
         self.flip = button("", icon="vote", on=lambda: self._show_cards(not self._shows_cards))
         self._sign = ThemedIcon("info")
         self.footnote_label = label("", "small", wrap=True)
+        self.statutes_link = button(_("Your statutes…"), "link", on=lambda: context.go_to(StatutesRoute()))
         self.footer.takeAt(0)
-        self.footer.addLayout(row(self.flip, self._sign, (self.footnote_label, 1)), 1)
+        self.footer.addLayout(row(self.flip, self._sign, (self.footnote_label, 1), self.statutes_link), 1)
         self.main = self.add_form_buttons("", on=self._on_main_clicked)
         self.tabs.chosen.connect(lambda _key: self._refresh())
         self.import_view.changed.connect(self._refresh)
@@ -215,6 +217,11 @@ class EvotingDialog(ModalDialog):
         set_icon(self.main, "download" if prepares else "check")
         self.main.setEnabled(import_context is not None if prepares else can_import and preview is not None)
         self._show_footnote(*self._build_footnote(prepares, is_narrow=is_narrow))
+        self.statutes_link.setVisible(self._is_refused_by_statutes())
+
+    def _is_refused_by_statutes(self) -> bool:
+        import_context = self._import_context
+        return import_context is not None and not get_allowed_advance_channels(import_context.live_meeting.statutes)
 
     def _show_footnote(self, sign: str, text: str, tone: OptionalTone = "") -> None:
         set_prop(self.footnote_label, tone=tone)
@@ -225,11 +232,7 @@ class EvotingDialog(ModalDialog):
     def _build_footnote(self, prepares: bool, *, is_narrow: bool) -> tuple[str, str] | tuple[str, str, Tone]:
         import_context = self._import_context
         preview = self.import_view.preview
-        if (
-            import_context is not None
-            and (prepares or preview is None)
-            and not get_allowed_advance_channels(import_context.live_meeting.statutes)
-        ):
+        if (prepares or preview is None) and self._is_refused_by_statutes():
             return "alert", _(CHANNEL_NOT_ALLOWED_MESSAGES[self.import_view.answers.counted_as]), "warn"
         if prepares:
             return "lock", _("This file contains e-mail addresses. Delete it after the vote.")

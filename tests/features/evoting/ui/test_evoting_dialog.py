@@ -28,6 +28,7 @@ from secretariat.features.meetings.models import Meeting
 from secretariat.features.meetings.routes import MeetingStep
 from secretariat.features.meetings.ui.live_meeting.page import LiveMeetingPage
 from secretariat.features.meetings.ui.page import MeetingsPage
+from secretariat.features.meetings.ui.statutes.questionnaire_dialog import StatutesDialog
 from secretariat.features.meetings.voting.commands import SaveResolution
 from secretariat.features.meetings.voting.queries.imported_ballots import describe_vote_imports
 from secretariat.features.meetings.voting.rules.enums import VoteChannel, VoteProcedure
@@ -349,6 +350,12 @@ def test_the_search_leads_to_the_desk_which_says_when_the_statutes_have_no_such_
     dialog = find_evoting_dialog()
     assert dialog is not None
     assert "ne prévoient pas le vote électronique" in dialog.footnote_label.text()
+    assert dialog.statutes_link.isVisible()
+    dialog.statutes_link.click()
+    settle(opened)
+    (statutes,) = opened.findChildren(StatutesDialog)
+    assert statutes.isVisible()
+    statutes.reject()
     dialog.reject()
 
 
