@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
 from decimal import Decimal
 from pathlib import Path
 
@@ -127,3 +128,16 @@ def test_an_extra_gift_is_not_dues_even_when_the_total_is_what_is_owed(app: Appl
     ]
     accept_first_proposals(app, row)
     assert [due.balance for due in app.dues.debts() if "Brume" in due.name] == [20]
+
+
+def test_the_preview_does_not_deny_the_payment_of_a_firm_without_a_headcount(app: Application) -> None:
+    prepare_with_dues(app)
+    members = (
+        "Référence commande;Date de la commande;Statut de la commande;Raison sociale;Moyen de paiement;Montant tarif\n"
+        "3;17/05/2027;Validé;Sureau SAS;Carte bancaire;300,00\n"
+    )
+    source = app.imports.read_source(members.encode())
+    (line,) = app.imports.preview(source).lines
+    app.imports.run(ImportMembers(source=source, mapping=replace(source.mapping, records_dues=True)))
+    assert [payment.credit for payment in app.dues.payments()] == [300]
+    assert line.warnings == ("Le nombre de salariés manque. Saisissez-le sur la fiche de l’adhérent.",)

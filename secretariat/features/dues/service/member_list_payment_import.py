@@ -243,6 +243,11 @@ class DuesPaymentImporter:
     def _tells_of_payments(self) -> bool:
         return bool(self._columns.groups)
 
+    @property
+    def _keeps_unpriced_payments(self) -> bool:
+        """Return whether a payment is recorded, as a credit, when its member's due cannot be computed."""
+        return self._is_club
+
     def is_known_order(self, party_id: int, cells: Sequence[str]) -> bool:
         return False
 
@@ -439,7 +444,7 @@ class DuesPaymentImporter:
         """File a payment under those whose dues it pays, and return whether its cells are thereby used up."""
         price, problem = self._find_price(member, entry.year)
         if price is None and (member.ref, entry.year) not in self._ledger.dues:
-            if not self._is_club or entry.amount is None:
+            if not self._keeps_unpriced_payments or entry.amount is None:
                 self._leave_out(
                     member,
                     _(
@@ -448,7 +453,7 @@ class DuesPaymentImporter:
                         reason=problem,
                     ),
                 )
-            elif member.ref not in self._get_season(entry.year).dues:
+            elif not self._is_club or member.ref not in self._get_season(entry.year).dues:
                 self._warnings[member.position].append(problem)
             if self._is_club and entry.amount is None:
                 return False
@@ -532,7 +537,7 @@ class DuesPaymentImporter:
                 self._warnings[claim.member.position].append(
                     _("This payment is also on another line of the household. It is recorded only once.")
                 )
-        if owed is None and not self._is_club:
+        if owed is None and not self._keeps_unpriced_payments:
             return
         amounts = self._list_new_amounts(account, account.refs, ledger)
         for claim, amount in amounts:
@@ -748,7 +753,7 @@ class DuesPaymentImporter:
             party_ids = [new_ids.get(ref, ref) for ref in sorted(account.refs)]
             if dues := ledger.list_dues(party_ids, account.year):
                 account.price = _sum_amounts([due.amount for due in dues], is_household=account.is_household)
-            elif not self._is_club:
+            elif not self._keeps_unpriced_payments:
                 unrecorded |= {claim.member.position: reasons.get(party_ids[0], "") for claim in account.claims}
                 continue
             merged: dict[object, tuple[ListedClaim, Decimal]] = {}

@@ -63,6 +63,10 @@ class OrderListImporter(DuesPaymentImporter):
     def _tells_of_payments(self) -> bool:
         return True
 
+    @property
+    def _keeps_unpriced_payments(self) -> bool:
+        return True
+
     def is_known_order(self, party_id: int, cells: Sequence[str]) -> bool:
         order = self._stored.get(self._order_columns.get_cell(cells, "order"))
         return order is not None and any(item.party_id == party_id for item in order.items)
