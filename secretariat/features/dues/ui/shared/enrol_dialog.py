@@ -53,7 +53,7 @@ def ask_and_enrol(parent: QWidget, context: UiContext, party_ids: Collection[int
 class EnrolDialog(ModalDialog):
     """List the members to enrol, all ticked, with their amounts; ``seasons`` gives the labels to choose from."""
 
-    help_page = "nouvelle-saison"
+    help_page = "reinscrire"
 
     def __init__(
         self, parent: QWidget, context: UiContext, party_ids: Collection[int], seasons: dict[int, str], year: int
