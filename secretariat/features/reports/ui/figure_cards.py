@@ -51,10 +51,10 @@ from secretariat.ui.widgets.layout_containers import EmptyState, Panel, make_cen
 
 
 class ReportSentenceField(QWidget):
-    """Edit a report sentence. Enter or leaving the field saves it; Escape cancels."""
+    """Edit a report sentence. Enter, Escape or leaving the field saves it."""
 
     save_requested = Signal()
-    focus_lost = Signal()
+    exited = Signal()
     cancelled = Signal()
     proposal_requested = Signal()
 
@@ -81,7 +81,7 @@ class ReportSentenceField(QWidget):
         set_prop(self.text, state="error" if message else "")
 
     def eventFilter(self, watched: QObject, event: QEvent) -> bool:
-        """Save on Enter, cancel on Escape and detect when the focus leaves the editor."""
+        """Save on Enter, and detect when the user leaves the editor by Escape or by moving the focus."""
         if event.type() == QEvent.Type.FocusOut:
             QTimer.singleShot(0, self, self._check_focus_lost)
         elif isinstance(event, QKeyEvent) and event.type() in (QEvent.Type.KeyPress, QEvent.Type.ShortcutOverride):
@@ -89,7 +89,7 @@ class ReportSentenceField(QWidget):
             if is_enter or event.key() == Qt.Key.Key_Escape:
                 event.accept()
                 if event.type() == QEvent.Type.KeyPress:
-                    (self.save_requested if is_enter else self.cancelled).emit()
+                    (self.save_requested if is_enter else self.exited).emit()
                 return True
         return False
 
@@ -97,7 +97,7 @@ class ReportSentenceField(QWidget):
         focus = QApplication.focusWidget()
         is_elsewhere = focus is not None and focus.window() is self.window() and not self.isAncestorOf(focus)
         if is_elsewhere and not self.isHidden() and self.isEnabled():
-            self.focus_lost.emit()
+            self.exited.emit()
 
 
 class ReportSentenceBox(QWidget):
@@ -136,7 +136,7 @@ class ReportSentenceBox(QWidget):
                 QWidget.setTabOrder(after, widget)
                 after = widget
         field.save_requested.connect(self.save)
-        field.focus_lost.connect(self._on_focus_lost)
+        field.exited.connect(self._on_exited)
         field.cancelled.connect(self._discard_and_close)
         field.proposal_requested.connect(self._restore_proposal)
         field.text.textChanged.connect(self._save_draft)
@@ -203,8 +203,8 @@ class ReportSentenceBox(QWidget):
             on_refused=self._on_save_failed,
         )
 
-    def _on_focus_lost(self) -> None:
-        if self._last_seen_text == self._base_text:  # losing the focus must not overwrite a colleague's sentence
+    def _on_exited(self) -> None:
+        if self._last_seen_text == self._base_text:  # leaving the field must not overwrite a colleague's sentence
             self.save()
 
     def _on_save_failed(self, error: UserError) -> None:

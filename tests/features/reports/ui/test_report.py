@@ -80,6 +80,17 @@ def test_the_keyboard_opens_the_rows_of_a_figure_and_one_of_them(
     assert isinstance(opened.current_page(), EventsPage)
 
 
+def test_escape_keeps_the_typed_sentence(page: ReportPage, hands: SimulatedUser) -> None:
+    card = page.cards.cards[ReportCard.KINDS]
+    card.lines.setFocus()
+    hands.press("F2", "Ctrl+A")
+    hands.type("Oui")
+    hands.press("Esc")
+    assert page.detail is not None
+    assert page.detail.report.sentences[ReportCard.KINDS] == ("Oui", True)
+    assert card.sentence.pencil.hasFocus()
+
+
 def test_a_sentence_is_typed_kept_given_up_and_proposed_again(page: ReportPage, hands: SimulatedUser) -> None:
     card = page.cards.cards[ReportCard.KINDS]
     proposed = card.sentence.text_label.text()
@@ -88,7 +99,7 @@ def test_a_sentence_is_typed_kept_given_up_and_proposed_again(page: ReportPage, 
     hands.type("Oui")
     hands.press("Return", "F2")
     hands.type(" non")
-    hands.press("Esc")
+    hands.press("Tab", "Tab", "Space")  # « Effacer la saisie »
     assert (card.sentence.text_label.text(), card.sentence.pencil.hasFocus()) == ("Oui", True)
     hands.press("F2")
     card.sentence.field.text.setPlainText("a" * 601)
