@@ -25,7 +25,7 @@ if TYPE_CHECKING:
 
 @FIRST_STEPS.implement(FEATURE, order=20)
 def _load_first_step(app: Application, _settings: Settings) -> FirstStep:
-    is_done = bool(app.committees.mandates())
+    is_done = app.committees.has_officers()
     return FirstStep(
         key="board",
         icon="meeting",

@@ -214,6 +214,10 @@ class CommitteesService(BaseService):
         with self._store.read() as unit:
             return load_committee_rows(unit.session, on or self._today(unit))
 
+    def has_officers(self) -> bool:
+        """Return whether a mandate in the board or the bureau is recorded, even a past one."""
+        return any(mandate.body_kind in GOVERNING_KINDS for mandate in self.mandates())
+
     def mandates(self, body_id: int | None = None, on: date | None = None) -> tuple[MandateRow, ...]:
         """Return the mandates of one committee or of all, past ones included.
 

@@ -9,6 +9,7 @@ import pytest
 from secretariat.application import Application
 from secretariat.core.errors import ValidationError
 from secretariat.core.text_normalization import normalize, sort_name
+from secretariat.core.workstation_settings import Settings
 from secretariat.features.committees.commands import EndMandate, SaveCommittee, SaveMandate
 from secretariat.features.committees.officer_changes import CommitteeNameTakenError
 from secretariat.features.committees.rules import CommitteeKind, MandateFunction
@@ -19,6 +20,8 @@ from secretariat.features.committees.service import (
 )
 from secretariat.features.members.models import Party
 from secretariat.features.members.rules.members import PartyKind
+from secretariat.hookspecs.dashboard import FIRST_STEPS
+from tests.helpers.club import create_club
 from tests.helpers.tables import assert_undoable
 
 START = date(2025, 6, 18)
@@ -149,3 +152,12 @@ def test_a_mandate_needs_a_person_and_a_body_needs_a_name() -> None:
     with pytest.raises(ValidationError) as refused:
         SaveCommittee(name=" ", kind=CommitteeKind.CLUB, seats=0)
     assert set(refused.value.errors) == {"name", "seats"}
+
+
+@pytest.mark.parametrize(("kind", "is_done"), [(CommitteeKind.COMMISSION, False), (CommitteeKind.BUREAU, True)])
+def test_only_an_officer_completes_the_first_step(app: Application, kind: CommitteeKind, is_done: bool) -> None:
+    create_club(app)
+    body = app.committees.save_committee(SaveCommittee(name="Groupe", kind=kind))
+    add_mandate(app, body, add_person(app, "Hélène Fournier"))
+    steps = [load(app, Settings()) for load in FIRST_STEPS.enabled(app.enabled_features)]
+    assert [step.is_done for step in steps if step and step.key == "board"] == [is_done]

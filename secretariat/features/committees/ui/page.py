@@ -317,7 +317,7 @@ def _load_overview(app: Application) -> CommitteeOverviewData:
         today=today,
         details=tuple(detail for detail in app.committees.overview() if detail.body.kind in _KINDS),
         declarations=app.committees.declarations(today),
-        has_officers=any(mandate.body_kind in GOVERNING_KINDS for mandate in app.committees.mandates()),
+        has_officers=app.committees.has_officers(),
     )
 
 
