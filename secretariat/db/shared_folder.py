@@ -12,7 +12,7 @@ import os
 import shutil
 import sqlite3
 import threading
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Collection, Iterator
 from contextlib import ExitStack, contextmanager, suppress
 from dataclasses import asdict, dataclass, field, replace
 from datetime import UTC, datetime
@@ -190,9 +190,12 @@ def _is_offline(link: SharingLink, file: Path) -> bool:
     return link.is_active and _is_same_path(link.shared_file, file) and not os.path.exists(file)
 
 
-def is_stray_copy(file: Path) -> bool:
-    """Return whether a file holds an association that this computer shares, but is not one of its two files."""
-    links = [link for link in list_links() if link.is_active]
+def is_stray_copy(file: Path, moved_files: Collection[str] = ()) -> bool:
+    """Return whether a file holds an association that this computer shares, but is not one of its two files.
+
+    An association whose local file is in ``moved_files`` went to a server, and may come back in a new file.
+    """
+    links = [link for link in list_links() if link.is_active and link.local_file not in moved_files]
     if not links or os.path.isdir(get_notes_folder(file)) or find_local_link(file):
         return False
     with suppress(sqlite3.Error, OSError):

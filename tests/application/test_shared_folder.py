@@ -332,6 +332,14 @@ def test_a_command_beside_the_window_does_not_let_the_others_in(marie: Volunteer
     assert not paul.open().store.is_read_only
 
 
+def test_a_file_copied_back_from_a_server_is_no_stray_copy(marie: Volunteer, shared_file: Path) -> None:
+    marie.activate()
+    copy = marie.file.with_name("Retour.secretariat")
+    copy.write_bytes(shared_file.read_bytes())
+    assert is_stray_copy(copy)
+    assert not is_stray_copy(copy, moved_files=[str(marie.file)])
+
+
 def test_a_move_to_a_server_stops_the_others(marie: Volunteer, paul: Volunteer) -> None:
     paul.open()
     marie.activate()

@@ -121,7 +121,7 @@ class AssociationOpener(QObject):
                 target = link.local_file
                 if current is not None and current.store.target == target:
                     raise _AlreadyOpenError("")
-            elif is_stray_copy(Path(target)):
+            elif is_stray_copy(Path(target), settings.moved_files):
                 raise _StrayCopyError("")
             elif (original := find_original_database(Path(target), settings.recent_files)) or is_backup(Path(target)):
                 raise _FileIsCopyError(str(original or ""))
