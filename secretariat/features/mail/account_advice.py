@@ -83,7 +83,7 @@ def build_relay_advice(relay: MailProvider) -> AccountAdvice:
         introduction=_("Your e-mails are sent from an Infomaniak address, and replies arrive at your usual address."),
         steps=(
             _("Create an e-mail address at Infomaniak. There is a free plan."),
-            _("On your mail provider’s web site, create an “app password”, then enter it here."),
+            _("On the Infomaniak web site, create an “app password”."),
             _("Copy that address and that password."),
         ),
         url="https://www.infomaniak.com/",
