@@ -2,18 +2,22 @@
 
 from __future__ import annotations
 
+import pytest
 from PySide6.QtCore import Qt
 from PySide6.QtWidgets import QLabel
 from pytestqt.qtbot import QtBot
 
 from secretariat.features.accounts_tab.transaction_routes import AccountListRoute
 from secretariat.features.accounts_tab.ui.book_list import BookList
+from secretariat.features.committees.ui.shared.mandates_page import MandatesPage
 from secretariat.startup.ui.main_window import MainWindow
 from secretariat.ui.kit.side_panel_form import ListWithSidePanel
 from secretariat.ui.theme import Theme
 from secretariat.ui.widgets.basic_controls import column, label, wrap_layout
+from secretariat.ui.widgets.form_panel import FormPanel
 from secretariat.ui.widgets.layout_containers import EmptyState, Inspector
 from tests.helpers.ui.book_driver import show_book
+from tests.helpers.ui.windows import settle
 
 
 def test_a_list_and_its_inspector_are_not_styled_until_shown(qtbot: QtBot, app_theme: Theme) -> None:
@@ -35,3 +39,15 @@ def test_the_lists_of_the_book_are_built_when_first_shown(opened: MainWindow) ->
     assert len(page.findChildren(BookList)) == 2
     assert page.accounts.isVisible()
     assert page.accounts.rows == page.book.accounts != ()
+
+
+@pytest.mark.parametrize("key", ["committees", "volunteering"])
+def test_the_editors_beside_mandates_are_built_when_first_opened(opened: MainWindow, key: str) -> None:
+    opened.show_page(key)
+    settle(opened)
+    page = opened.current_page()
+    assert isinstance(page, MandatesPage)
+    assert page.findChildren(FormPanel) == []
+    page.new_mandate()
+    assert page.findChildren(FormPanel) == [page.mandate_editor]
+    assert page.mandate_editor.isVisible()

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 from dataclasses import dataclass
 from datetime import date
-from functools import partial
+from functools import cached_property, partial
 
 from secretariat.application import Application
 from secretariat.core.i18n import _
@@ -90,10 +90,6 @@ class VolunteeringPage(MandatesPage):
             HOURS: (_("Hours"), self.hours),
         }
         self._set_parts(parts)
-        self.hours_editor = HoursEditor(context.drafts)
-        self.rate_editor = RateEditor(context)
-        self._add_editor(self.hours_editor, self._service.save_hours)
-        self._add_editor(self.rate_editor, self._service.set_hour_rate)
         self.parts.chosen.connect(lambda _key: self._show_header())
         self.group.person.value_changed.connect(lambda person: person and self._join())
         self.group.person.returnPressed.connect(self._join)
@@ -104,6 +100,18 @@ class VolunteeringPage(MandatesPage):
         self.hours.removal_requested.connect(self._remove_hours)
         self.hours.rate_requested.connect(self._open_rate)
         self._show_header()
+
+    @cached_property
+    def hours_editor(self) -> HoursEditor:
+        editor = HoursEditor(self.context.drafts)
+        self._add_editor(editor, self._service.save_hours)
+        return editor
+
+    @cached_property
+    def rate_editor(self) -> RateEditor:
+        editor = RateEditor(self.context)
+        self._add_editor(editor, self._service.set_hour_rate)
+        return editor
 
     def go_to(self, route: Route) -> None:
         if isinstance(route, VolunteerHoursRoute):

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import date
-from functools import partial
+from functools import cached_property, partial
 from typing import Any
 
 from PySide6.QtCore import QPoint
@@ -32,6 +32,7 @@ from secretariat.ui.live_query import LiveQuery
 from secretariat.ui.permissions import needs
 from secretariat.ui.widgets.ampersand_safe_controls import PlainMenu
 from secretariat.ui.widgets.basic_controls import (
+    add_page,
     button,
     fill_layout,
     label,
@@ -168,11 +169,6 @@ class MandatesPage(MeetingSubview):
         self._side_card.setFixedWidth(420)
         self._side_card.hide()
         self._mandates_part = self._build_mandates_page()
-        self.mandate_editor = MandateEditor(context.drafts)
-        self.committee_editor = CommitteeEditor(context.drafts, kinds)
-        self._add_editor(self.mandate_editor, self._app.committees.save_mandate)
-        self._add_editor(self.committee_editor, self._app.committees.save_committee)
-        self.committee_editor.delete_requested.connect(self._delete_committee)
         self.search.connect_table(self.table)
         self.choice.currentIndexChanged.connect(lambda _index: self._show_mandates())
         self.on.value_changed.connect(lambda day: self.load() if day is not None else None)
@@ -181,14 +177,27 @@ class MandatesPage(MeetingSubview):
         self.table.remove_requested.connect(self._end_mandates)
         self.table.menu_requested.connect(self._show_context_menu)
 
+    @cached_property
+    def mandate_editor(self) -> MandateEditor:
+        editor = MandateEditor(self.context.drafts)
+        self._add_editor(editor, self._app.committees.save_mandate)
+        return editor
+
+    @cached_property
+    def committee_editor(self) -> CommitteeEditor:
+        editor = CommitteeEditor(self.context.drafts, self._kinds)
+        self._add_editor(editor, self._app.committees.save_committee)
+        editor.delete_requested.connect(self._delete_committee)
+        return editor
+
     def _set_parts(self, parts: Mapping[str, tuple[str, QWidget]]) -> None:
         """Lay the page out. ``parts`` gives each label and widget by key."""
         self.parts = SegmentedControl([(key, text) for key, (text, _part) in parts.items()], name=_("Committee view"))
-        for _text, part in parts.values():
-            self._parts.addWidget(part)
         self.parts.chosen.connect(lambda key: self._parts.setCurrentWidget(parts[key][1]))
         self.header.add_filters(self.parts)
         fill_layout(self.body, (row((self._parts, 1), self._side_card, spacing=16), 1))
+        for _text, part in parts.values():
+            add_page(self._parts, part)
 
     def _add_editor(self, editor: FormPanel, save: Callable[[Any], object]) -> None:
         self._side.addWidget(editor)
