@@ -59,6 +59,7 @@ class Notice:
     on_action: Callable[[], Any] | None = None
     written: Path | None = None
     seconds: int = 0
+    has_deadline: bool = True  # False if nothing happens when ``seconds`` run out: the next action replaces it
     text_at: Callable[[int], str] | None = None
 
 

@@ -244,6 +244,14 @@ def test_a_notice_leaves_by_itself_and_a_warning_stays(qtbot: QtBot, app_theme: 
     assert bar.height() == 44
 
 
+def test_the_next_action_replaces_a_notice_without_a_deadline(qtbot: QtBot, app_theme: Theme) -> None:
+    bar = NoticeBar()
+    qtbot.addWidget(bar)
+    bar.show_notice(Notice(text="", seconds=3, text_at=lambda _left: "6 lettres à imprimer", has_deadline=False))
+    bar.show_notice(Notice(text="6 lettres postées", is_undoable=True))
+    assert bar.text.text() == "6 lettres postées"
+
+
 def test_what_can_be_held_back_stays_in_sight_until_it_leaves(qtbot: QtBot, app_theme: Theme) -> None:
     bar = NoticeBar()
     qtbot.addWidget(bar)

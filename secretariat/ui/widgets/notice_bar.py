@@ -35,7 +35,7 @@ _SIGNS = {"ok": "checkcircle", "warn": "alert", "bad": "errorc", "info": "info",
 class NoticeBar(QFrame):
     """Show the latest notice for ten seconds, longer while hovered or focused. Warnings stay.
 
-    A countdown runs to its end. A newer notice is shown in front of it, and alone afterwards.
+    A countdown to a deadline runs to its end. A newer notice is shown in front of it, and alone afterwards.
     """
 
     closed = Signal()
@@ -74,6 +74,7 @@ class NoticeBar(QFrame):
         )
         self._hide_timer = make_debounce_timer(self, NOTICE_MS, self._on_timeout)
         self._seconds = 0
+        self._has_deadline = False
         self._text_at = str
         self._newer: Any = None
         self._countdown_timer = QTimer(self)
@@ -83,7 +84,8 @@ class NoticeBar(QFrame):
 
     def show_notice(self, notice: Any) -> None:
         """Replace the current notice, or show the new one above a running countdown."""
-        if self._countdown_timer.isActive() and notice.text_at is None:
+        is_superseded = notice.is_undoable and not self._has_deadline
+        if self._countdown_timer.isActive() and notice.text_at is None and not is_superseded:
             self._newer = notice
             self._written = notice.written or self._written
             self.folder.setVisible(self._written is not None)
@@ -104,6 +106,7 @@ class NoticeBar(QFrame):
             self._hide_timer.stop()
             self._cap.show()
             self._seconds = notice.seconds
+            self._has_deadline = notice.has_deadline
             self._text_at = notice.text_at
             self._countdown_timer.start()
 

@@ -157,6 +157,7 @@ class EventCheckInPanel(QWidget):
             tool.set_event(detail.row)
         directions = QBoxLayout.Direction
         is_alone = all(tool.isHidden() for tool in self.tools)
+        self.status_label.setWordWrap(not is_alone)
         self._heading.setDirection(directions.LeftToRight if is_alone else directions.TopToBottom)
         self._rank_people()
         self._show_people()

@@ -12,6 +12,7 @@ from datetime import datetime, time
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_, Reason, _
 from secretariat.core.locale_formatting import format_list, format_long_date
+from secretariat.features.association.rules import Statutes
 from secretariat.features.evoting.rules.anonymous_ballots import count_anonymous_ballots, has_anonymous_ballots
 from secretariat.features.evoting.rules.ballot_lines import (
     UNRESOLVED_BALLOT_STATUSES,
@@ -54,10 +55,16 @@ from secretariat.formats.table_reader import compute_header_signature
 from secretariat.formats.table_types import VoteFile
 
 _MAX_DAYS_FROM_MEETING = 92  # votes are cast within some weeks of their meeting
-CHANNEL_NOT_ALLOWED_MESSAGES = {
-    VoteChannel.ELECTRONIC: N_("These votes cannot be imported because the statutes do not allow electronic voting."),
-    VoteChannel.POSTAL: N_("These votes cannot be imported because the statutes do not allow postal voting."),
-}
+
+
+def get_channel_refusal(statutes: Statutes, channel: VoteChannel) -> str:
+    """Return the untranslated reason for refusing online or postal votes, citing only a rule that was entered."""
+    is_postal = channel is VoteChannel.POSTAL
+    if not statutes.specifies("postal_vote_allowed" if is_postal else "electronic_vote_allowed"):
+        return N_("To import these votes, first say whether your statutes allow this way of voting.")
+    if is_postal:
+        return N_("These votes cannot be imported because the statutes do not allow postal voting.")
+    return N_("These votes cannot be imported because the statutes do not allow electronic voting.")
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -220,7 +227,9 @@ def preview_vote_import(
     parser = VoteAnswerParser(preview.meanings)
     topics = PollTitleResolver(context, preview.meanings)
     if answers.counted_as not in get_allowed_advance_channels(context.live_meeting.statutes):
-        preview.block_import(VoteImportBlocker.STATUTES, CHANNEL_NOT_ALLOWED_MESSAGES[answers.counted_as])
+        preview.block_import(
+            VoteImportBlocker.STATUTES, get_channel_refusal(context.live_meeting.statutes, answers.counted_as)
+        )
     if not context.open_polls:
         preview.block_import(VoteImportBlocker.FILE, N_("This meeting has no resolution or election left to vote on."))
     if first is None:

@@ -21,7 +21,7 @@ from secretariat.core.untrusted_files import write_untrusted_file
 from secretariat.features.evoting import VOTE_FILE_EXTENSIONS
 from secretariat.features.evoting.commands import ImportOnlineVotes
 from secretariat.features.evoting.rules.import_context import VOTE_OVER_REASON, VoteImportContext
-from secretariat.features.evoting.rules.import_preview import CHANNEL_NOT_ALLOWED_MESSAGES, may_store_original_file
+from secretariat.features.evoting.rules.import_preview import get_channel_refusal, may_store_original_file
 from secretariat.features.evoting.rules.voter_list_export import VotingTool
 from secretariat.features.evoting.service import EvotingService
 from secretariat.features.evoting.ui import import_preview as evoting_text
@@ -233,7 +233,9 @@ class EvotingDialog(ModalDialog):
         import_context = self._import_context
         preview = self.import_view.preview
         if (prepares or preview is None) and self._is_refused_by_statutes():
-            return "alert", _(CHANNEL_NOT_ALLOWED_MESSAGES[self.import_view.answers.counted_as]), "warn"
+            assert import_context is not None
+            refusal = get_channel_refusal(import_context.live_meeting.statutes, self.import_view.answers.counted_as)
+            return "alert", _(refusal), "warn"
         if prepares:
             return "lock", _("This file contains e-mail addresses. Delete it after the vote.")
         if import_context is None or preview is None:

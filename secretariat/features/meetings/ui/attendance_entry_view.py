@@ -257,6 +257,19 @@ class AttendanceView(MeetingSubview, ScanHandler):
 
         self._live.set_query(load, lambda data: self._show_attendance(*data))
 
+    def select_member(self, party_id: int) -> None:
+        """Select a member's row once the list is loaded, removing any filter that hides it."""
+
+        def select() -> None:
+            self.search.clear()
+            self.model.set_search("")
+            self.chips.choose("all")
+            for line in self.model.rows:
+                if line.row.party_id == party_id:
+                    self.table.select_id(line.id)
+
+        self._live.call_when_loaded(select)
+
     @needs(Permission.SECRETARIAT)
     def _settle_quorum(self) -> None:
         """Ask what the list leaves open, then go to the minutes, or stay to offer the second convocation."""
@@ -297,7 +310,7 @@ class AttendanceView(MeetingSubview, ScanHandler):
 
     @needs(Permission.SECRETARIAT)
     def mark_selected(self, presence: AttendanceStatus) -> None:
-        """Record the given presence for the selected rows, then move to the next row."""
+        """Record the given presence for the selected rows, then move to the next row unless it is a proxy."""
         chosen = self.table.selected_rows() or ((self.table.current_row(),) if self.table.current_row() else ())
         rows = [line.row for line in chosen]
         holder = self.holder.known_value() if presence is AttendanceStatus.REPRESENTED else None
@@ -334,7 +347,11 @@ class AttendanceView(MeetingSubview, ScanHandler):
                 )
 
         act(self._context, work, owner=self)
-        self.table.step(1)
+        if presence is AttendanceStatus.REPRESENTED:
+            # Enter and the button both record a proxy: using both must not give one for the next member.
+            self.holder.clear()
+        else:
+            self.table.step(1)
 
     @needs(Permission.SECRETARIAT)
     def _tick(self, lines: Sequence[_AttendanceTableRow], is_ticked: bool) -> None:

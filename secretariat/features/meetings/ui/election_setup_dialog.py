@@ -110,6 +110,7 @@ class ElectionSetupDialog(ModalDialog):
         self.received = with_accessible_name(
             DateEdit(DateTense.PAST, today=lambda: detail.today), _("Received on"), max_width=140
         )
+        self._received_box = wrap_layout(row(label(_("Received on"), "field"), self.received))
         self.list_name = make_placeholder_edit(_("Name of the list"), max_width=150)
         for combo in (body, method_field):
             combo.currentIndexChanged.connect(lambda _index: self._update_fields())
@@ -120,7 +121,7 @@ class ElectionSetupDialog(ModalDialog):
             self.form,
             row(self.count, None, self.other_methods),
             (ScrollColumn(holder), 1),
-            row(self.list_name, self.person, self.received, self.add),
+            row(self.list_name, (self.person, 1), self._received_box, self.add),
             self.error_strip,
         )
         self._is_folded = not context.member_kind.has_organisations
@@ -155,7 +156,7 @@ class ElectionSetupDialog(ModalDialog):
     def _fold_rare_fields(self) -> None:
         """Ask a club only for seats and candidates, and recall the other choices in one line."""
         self._more_row.setVisible(self._is_folded)
-        self.received.setVisible(not self._is_folded)
+        self._received_box.setVisible(not self._is_folded)
         if self._is_folded:
             for key, field in self.form.fields.items():
                 field.setVisible(key == "seats")

@@ -265,6 +265,7 @@ class AgendaItemEditor(FormPanel):
             title=_("Edit the agenda item") if item else _("New item"),
             draft_name=f"item:{item.id}" if item else f"item:new:{detail.id}",
         )
+        self.form.focus("title")  # The first empty field is optional, and far below.
         committees = self._context.opened.committees
         act(
             self._context,

@@ -452,6 +452,10 @@ class MeetingsPage(Page, ScanHandler):
         else:
             self.go_to_step(step)
 
+    def _select_attendee(self, party_id: int) -> None:
+        if self.right.currentWidget() is self.attendance:
+            self.attendance.select_member(party_id)
+
     def _open_minutes(self, detail: MeetingDetail) -> None:
         self.minutes.open_meeting(detail)
         self.right.setCurrentWidget(self.minutes)
@@ -531,6 +535,7 @@ class MeetingsPage(Page, ScanHandler):
         """Return the view in which minutes are edited."""
         view = self._add_subview(MinutesView(self.context))
         view.step_requested.connect(self.go_to_step)
+        view.attendee_requested.connect(self._select_attendee)
         return view
 
     @cached_property

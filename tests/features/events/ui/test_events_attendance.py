@@ -130,6 +130,18 @@ def test_without_a_network_the_window_says_so_and_opens_once_there_is_one(
     assert (window.server, "déconnecté du réseau" in window.trouble.text()) == (door, True)
 
 
+def test_a_finished_event_fits_its_panel_during_phone_check_in(
+    screen: Screen, hands: SimulatedUser, app: Application, clock: FixedClock
+) -> None:
+    open_door(screen, hands)
+    panel = screen.page.panel
+    clock.instant += timedelta(days=1)
+    app.events.register(RegisterParticipant(event_id=panel.detail.row.id, name="Léa Roy"))
+    screen.settle()
+    assert panel.check_in.status_label.text().startswith("Cochez")
+    assert panel.check_in.minimumSizeHint().width() <= panel.scroller.viewport().width()
+
+
 def test_no_door_outlives_its_association(opened: MainWindow) -> None:
     page, detail = find_training(opened)
     button = page.panel.check_in.tools[0]

@@ -349,7 +349,7 @@ def test_the_search_leads_to_the_desk_which_says_when_the_statutes_have_no_such_
     settle(opened)
     dialog = find_evoting_dialog()
     assert dialog is not None
-    assert "ne prévoient pas le vote électronique" in dialog.footnote_label.text()
+    assert "indiquez d’abord si vos statuts autorisent" in dialog.footnote_label.text()
     assert dialog.statutes_link.isVisible()
     dialog.statutes_link.click()
     settle(opened)

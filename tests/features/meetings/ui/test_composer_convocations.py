@@ -15,10 +15,11 @@ from secretariat.core.clock import FixedClock
 from secretariat.core.workstation_settings import Settings
 from secretariat.features.association.commands import SetTemplate
 from secretariat.features.mail.ui.composer.page import MailComposerPage
+from secretariat.features.mail.ui.composer.preview import EmailBodyView
 from secretariat.features.mail.ui.shared import composer_page as composer_sending
 from secretariat.features.meetings.commands import SaveAgendaItem
 from secretariat.features.meetings.routes import SendConvocationRoute
-from secretariat.features.meetings.rules.states import MeetingState
+from secretariat.features.meetings.rules.states import AssemblyPart, MeetingState
 from secretariat.features.members.commands import ChangeState
 from secretariat.features.members.rules.members import Channel, State
 from secretariat.ui.background_jobs import JobRunner
@@ -296,3 +297,17 @@ def test_nothing_about_emails_is_shown_when_all_is_on_paper(
     composer.options.all_on_paper.click()
     hands.wait(200)
     assert list_shown() == about_emails
+
+
+def test_the_preview_shows_the_parts_and_resolutions_of_the_agenda(
+    composer: MailComposerPage, app: Application, sample: MeetingSample, hands: SimulatedUser
+) -> None:
+    text = "Le siège passe à Lyon."
+    app.meetings.save_agenda_item(
+        SaveAgendaItem(meeting_id=sample.meeting_id, title="Siège", details=text, part=AssemblyPart.EXTRAORDINARY)
+    )
+    hands.wait(200)
+    shown = composer.findChild(EmailBodyView).toPlainText()
+    assert "Siège" in shown
+    assert "Partie extraordinaire" in shown
+    assert text in shown

@@ -22,6 +22,7 @@ from secretariat.features.meetings.dashboard import load_meeting_todos
 from secretariat.features.meetings.routes import MeetingRoute
 from secretariat.features.meetings.rules.states import MeetingState
 from secretariat.features.meetings.ui.election_setup_dialog import ElectionSetupDialog
+from secretariat.features.meetings.ui.meeting_forms import AgendaItemEditor
 from secretariat.features.meetings.ui.meeting_labels import build_meeting_steps
 from secretariat.features.meetings.ui.page import MeetingsPage
 from secretariat.features.meetings.ui.shared.calendar_entry import build_meeting_entry
@@ -110,6 +111,7 @@ def test_the_assembly_of_a_club_has_a_plain_agenda_and_election(club: MainWindow
     assert visible_keys(dialog.form) == ["seats"]
     dialog.more.click()
     assert {"body_id", "is_secret"} <= set(visible_keys(dialog.form))
+    assert "Date de réception" in [label.text() for label in dialog.findChildren(QLabel) if label.isVisibleTo(dialog)]
     dialog.done(0)
 
 
@@ -237,3 +239,14 @@ def test_the_calendar_asks_only_a_coming_meeting_for_its_agenda(app: Application
     app.meetings.save_meeting(SaveMeeting(kind=BUREAU, held_on=app.today + timedelta(days=days)))
     entry = build_meeting_entry(app.meetings.meetings()[0], "Europe/Paris")
     assert (entry.kind, entry.second) == ("Réunion", reminder)
+
+
+def test_an_agenda_item_opens_on_its_title(club: MainWindow) -> None:
+    detail = show_new_meeting(club, AGO, 30).view.detail
+    editor = AgendaItemEditor(club.context)
+    editor.setParent(club)
+    editor.show()
+    editor.open_item(detail, detail.agenda[0])
+    settle(club)
+    assert editor.focusWidget() is editor.form.fields["title"].control
+    assert editor.scroller.verticalScrollBar().value() == 0

@@ -312,3 +312,61 @@ def test_a_vote_by_college_opens_although_nobody_is_on_the_roll(window: MainWind
     vote = dialog(FactDialog)
     assert "for_0" in vote.form.fields
     vote.reject()
+
+
+def give_proxy(club: MainWindow, page: MeetingsPage, giver: str, holder: str) -> None:
+    view = page.attendance
+    view.table.select_id(next(line.id for line in view.model.rows if line.row.name == giver))
+    view.holder.setText(holder)
+    QTest.keyClick(view.holder, Qt.Key.Key_Return)
+    settle(club)
+
+
+def test_enter_then_the_button_records_a_single_proxy(club: MainWindow) -> None:
+    page = create_past_assembly(club)
+    give_proxy(club, page, "Anne Caron", "Anne Vid")
+    view = page.attendance
+    view.mark_selected(AttendanceStatus.REPRESENTED)
+    settle(club)
+    assert [line.row.name for line in view.model.rows if line.row.proxy] == ["Anne Caron"]
+    assert view.table.current_row().row.name == "Anne Caron"
+    assert view.holder.text() == ""
+
+
+def test_an_uncounted_proxy_is_a_point_to_check_that_leads_to_its_giver(club: MainWindow) -> None:
+    page = create_past_assembly(club)
+    page.attendance.table.selectRow(0)
+    page.attendance.mark_selected(AttendanceStatus.PRESENT)
+    for giver in ("Anne Caron", "Anne Faure", "Anne Gay"):
+        give_proxy(club, page, giver, "Anne Vid")
+    page.attendance.search.setText("Gay")
+    page.attendance.next_button.click()
+    settle(club)
+    guide = page.minutes.guide
+    guide.open_fix(next(check for check in guide.missing if "Anne Faure" in check.text))
+    settle(club)
+    assert "Anne Faure" in visible_text(page.attendance.proxy_strip)
+    assert page.minutes.missing.title.text().endswith("points à vérifier")
+
+
+def test_going_to_the_next_vote_includes_the_election(club: MainWindow) -> None:
+    page = create_past_assembly(club)
+    meeting = page.view.detail
+    page.attendance.tick_all.click()
+    settle(club)
+    page.attendance.next_button.click()
+    settle(club)
+    club.context.opened.minutes.write_topic(SaveAgendaItem(meeting_id=meeting.id, title="Quitus", ballot=Ballot.OPEN))
+    settle(club)
+    click_fact(page.minutes, next(item.title for item in meeting.agenda if item.subject == "dues"), "Pour")
+    settle(club)
+    vote = dialog(FactDialog)
+    set_control_value(vote.form.fields["is_unanimous"].control, True)
+    vote.follow_up_button.click()
+    settle(club)
+    election = dialog(FactDialog)
+    election.form.fields["person_0"].control.setText("Anne Allain")
+    election.follow_up_button.click()
+    settle(club)
+    assert "Quitus" in visible_text(dialog(FactDialog))
+    dialog(FactDialog).reject()

@@ -277,10 +277,7 @@ class EmailBodyView(QTextBrowser):
             for paragraph in part.paragraphs:
                 self._insert_paragraph(cursor, paragraph)
         elif isinstance(part, LetterList):
-            self._insert_paragraph(cursor, part.title, strong=True, gap=2)
-            for number, point in enumerate(part.points, start=1):
-                is_last = number == len(part.points)
-                self._insert_paragraph(cursor, f"{number}.\t{point.title}", gap=_GAP if is_last else 0, indent=_INDENT)
+            self._insert_list(cursor, part)
         # too narrow for a table
         elif isinstance(part, LetterTable) and self._is_narrow and len(part.titles) > _MAX_NARROW_COLUMNS:
             for cells in (*part.rows, *filter(None, [part.total])):
@@ -308,6 +305,16 @@ class EmailBodyView(QTextBrowser):
             for name in part.labels:
                 self._insert_paragraph(cursor, f"{name} …", gap=0)
             self._insert_paragraph(cursor, part.return_text)
+
+    def _insert_list(self, cursor: QTextCursor, part: LetterList) -> None:
+        self._insert_paragraph(cursor, part.title, strong=True, gap=2)
+        for number, point in enumerate(part.points, start=1):
+            if point.heading:
+                self._insert_paragraph(cursor, point.heading, strong=True, gap=2)
+            lines = [f"{number}.\t{point.title}", *(f"\t{detail}" for detail in point.details)]
+            for rank, line in enumerate(lines, start=1):
+                is_last = number == len(part.points) and rank == len(lines)
+                self._insert_paragraph(cursor, line, gap=_GAP if is_last else 0, indent=_INDENT)
 
     def _insert_news(self, cursor: QTextCursor, part: LetterNews) -> None:
         if part.title:

@@ -631,6 +631,7 @@ class ComposerSendActions(QObject):
                 action=_("Cancel sending"),
                 seconds=SEND_DELAY_S,
                 text_at=text_at,
+                has_deadline=bool(emails) and not drafts,
                 written=drafts[0].with_name(safe_file_name(title)) if drafts else None,
                 on_action=lambda: self._withdraw(mailing_id, reopen, preview),
             )

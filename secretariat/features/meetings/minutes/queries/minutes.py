@@ -345,7 +345,7 @@ def _build_attendance(
         guests=guests,
         pouvoirs=_group_proxies(opening, rows, names),
         void_proxies=tuple(
-            (names.format_party(proxy.giver_id), _(proxy.standing.label))
+            (proxy.giver_id, names.format_party(proxy.giver_id), _(proxy.standing.label))
             for proxy in opening.evaluated_proxies
             if proxy.standing in VOID_STATUSES and not detail.has_check_ins
         ),

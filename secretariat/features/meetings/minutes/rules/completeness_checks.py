@@ -83,6 +83,7 @@ class MinutesCheck:
     goal: MinutesFixTarget
     key: str = MinutesEntryKind.OPENING.value
     is_required: bool = True
+    is_omission: bool = True  # False for a recorded fact that only needs checking
     hint: str = ""
     subject_id: int = 0
     person_id: int | None = None
@@ -247,8 +248,13 @@ def _iter_attendance_checks(facts: MeetingFacts) -> Iterator[MinutesCheck]:
         elif not (facts.went_ahead or facts.is_held or facts.has_failed):
             yield check(reason=(N_("whether the meeting was adjourned for lack of a quorum"), {}))
     warn = partial(check, is_required=False)
-    for giver, defect in facts.attendance.void_proxies:
-        yield warn(reason=(N_("the uncounted proxy of {name}"), {"name": giver.text}), hint=defect)
+    for giver_id, giver, defect in facts.attendance.void_proxies:
+        yield warn(
+            reason=(N_("the uncounted proxy of {name}"), {"name": giver.text}),
+            hint=defect,
+            subject_id=giver_id,
+            is_omission=False,
+        )
     for name in facts.attendance.absent_officers:
         yield warn(
             reason=(N_("the presence of {name}"), {"name": name}),

@@ -70,7 +70,7 @@ class AttendanceFact:
     guests: tuple[FormattedName, ...] = ()
     pouvoirs: tuple[HeldProxiesFact, ...] = ()
     child_count: int = 0  # Children counted as present because their guardian votes.
-    void_proxies: tuple[tuple[FormattedName, str], ...] = ()  # (giver, defect)
+    void_proxies: tuple[tuple[int, FormattedName, str], ...] = ()  # (giver's id, giver, defect)
     overruled_proxies: tuple[tuple[FormattedName, str], ...] = ()  # Likewise, but counted.
     absent_officers: tuple[str, ...] = ()  # The meeting's chair or secretary, if counted as absent.
     vote_count: int = 0

@@ -131,7 +131,7 @@ class MissingItemsPanel(Panel):
         self.first_button = None
         missing = [check for check in checks if not check.is_met]
         met = [check for check in checks if check.is_met]
-        self.title.setText(format_missing_count(len(missing)))
+        self.title.setText(format_missing_count(missing))
         clear_layout(self._missing_layout)
         for index, check in enumerate(missing):
             if index == current:
@@ -179,6 +179,8 @@ class MissingItemsPanel(Panel):
             return card
         if check.goal is MinutesFixTarget.ALTERED_RESULT:
             fix_label = _("Restore the proposed text")
+        elif not check.is_omission:
+            fix_label = _("See")
         elif needs_text:
             fix_label = pgettext("missing", "Write")
         elif is_date:
@@ -225,6 +227,9 @@ class MissingItemsPanel(Panel):
             )
 
 
-def format_missing_count(count: int) -> str:
-    """Format the number of items missing from the minutes, e.g. « Il manque 3 choses »."""
+def format_missing_count(checks: Sequence[MinutesCheck]) -> str:
+    """Format the number of failed checks, which are called missing only if they all are omissions."""
+    count = len(checks)
+    if not all(check.is_omission for check in checks):
+        return ngettext("{count} point to check", "{count} points to check", count)
     return ngettext("{count} item is missing", "{count} items are missing", count) if count else _("Nothing is missing")

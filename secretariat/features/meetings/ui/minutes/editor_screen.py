@@ -89,6 +89,7 @@ class MinutesView(Panel):
 
     left = Signal()
     step_requested = Signal(object)
+    attendee_requested = Signal(int)  # the member to select in the attendance list
 
     def __init__(self, context: UiContext, parent: QWidget | None = None) -> None:
         super().__init__("window", margins=(0,), spacing=0, parent=parent)
@@ -347,7 +348,7 @@ class MinutesView(Panel):
         self.signed.setVisible(is_signed)
         self.top.set_narrow(not is_wide)
         count = len(self.guide.missing)
-        self.side_button.setText(_("Next steps") if is_signed else format_missing_count(count))
+        self.side_button.setText(_("Next steps") if is_signed else format_missing_count(self.guide.missing))
         set_icon(self.side_button, "alert" if count else "checkcircle")
         for widget, is_shown in ((self.outline_button, True), (self.side_button, True), (self._key, bool(count))):
             set_shown(widget, is_shown and is_begun and not is_wide)
@@ -490,6 +491,8 @@ class MissingItemNavigator(QObject):
         else:
             if check.goal is MinutesFixTarget.ATTENDANCE:
                 view.step_requested.emit(MeetingStep.ATTEND)
+                if check.subject_id:
+                    view.attendee_requested.emit(check.subject_id)
             elif check.person_id is not None:
                 self._context.go_to(OfficerDetailsRoute(check.subject_id, check.person_id))
             else:

@@ -96,7 +96,7 @@ class MinutesFactActions(QObject):
         """Open the boxes of the vote or election under the cursor, if it has no result yet."""
         entry = self._text.current_fact()
         if entry is not None and is_result_missing(entry.fact):
-            self._run_at_cursor(partial(typed_up.open_result_dialog, fact=entry.fact))
+            self._run_at_cursor(partial(votes.open_result_dialog, fact=entry.fact))
 
     def show_page(self, page: MinutesEditorData, *, is_linked_to_facts: bool) -> list[MinutesSuggestion]:
         """Set the facts to work on and return the additions that can be inserted into the text."""
@@ -114,7 +114,7 @@ class MinutesFactActions(QObject):
             for letter, text, icon, call, is_offered in (
                 ("N", _("New item"), "plus", typed_up.open_topic_dialog, is_after),
                 ("V", _("Vote"), "vote", self._add_vote, is_after),
-                ("E", _("Election"), "usercheck", typed_up.open_election_dialog, is_after),
+                ("E", _("Election"), "usercheck", votes.open_election_dialog, is_after),
                 ("D", _("Decision"), "check", typed_up.open_decision_dialog, is_after),
                 ("M", _("Text changed in the meeting"), "edit", self._add_amendment, is_linked_to_facts and has_texts),
                 ("P", _("Arrival or departure"), "user", add_movement, is_after or (is_linked_to_facts and is_closed)),
@@ -280,13 +280,13 @@ class MinutesFactActions(QObject):
         fact = entry.fact
         is_open = page.live_meeting.meeting.state is MeetingState.OPEN
         if is_result_missing(fact):
-            return [("", partial(typed_up.open_result_dialog, fact=fact))]
+            return [("", partial(votes.open_result_dialog, fact=fact))]
         if isinstance(fact, ItemFact) and fact.id and not is_open:
             return [("", partial(typed_up.open_topic_dialog, item_id=fact.id))]
         if isinstance(fact, ResolutionFact) and fact.is_typed_up and is_for_or_against(fact):
             return [("", partial(votes.open_vote_count_dialog, fact=fact))]
         if isinstance(fact, ElectionFact) and (fact.is_typed_up or not (is_open or fact.rounds)):
-            return [("", partial(typed_up.open_election_dialog, election_id=fact.id))]
+            return [("", partial(votes.open_election_dialog, election_id=fact.id))]
         if entry.kind is MinutesEntryKind.DECISIONS:
             return [("", partial(self._go_to_step, MeetingStep.DECISIONS))]
         if entry.kind is MinutesEntryKind.ATTENDANCE and page.live_meeting.opened_at is None:
@@ -364,7 +364,7 @@ class MinutesFactActions(QObject):
         elif check.goal is MinutesFixTarget.RESULT:
             fact_to_complete = next(entry.fact for entry in location.page.entries if entry.key == check.key)
             assert isinstance(fact_to_complete, (AwaitedFact, ResolutionFact, ElectionFact))
-            typed_up.open_result_dialog(location, fact_to_complete)
+            votes.open_result_dialog(location, fact_to_complete)
         elif check.goal is MinutesFixTarget.RESOLUTION:
             votes.open_resolution_text_dialog(location, next(matches))
         elif (

@@ -22,6 +22,7 @@ from secretariat.features.meetings.minutes.rules.completeness_checks import Minu
 from secretariat.features.meetings.routes import SendMinutesRoute
 from secretariat.features.meetings.rows import MeetingDetail, MeetingRow
 from secretariat.features.meetings.rules.states import LOCKED_MINUTES, MeetingState
+from secretariat.features.meetings.ui.minutes.checklist import format_missing_count
 from secretariat.ui.actions import act, submit_form_command
 from secretariat.ui.context import UiContext
 from secretariat.ui.design_tokens import ButtonKind
@@ -45,6 +46,12 @@ _ITEM_HEIGHT = 24
 def build_icon_row(icon: str, token: str, text: str) -> QHBoxLayout:
     """Build a list row made of an icon followed by wrapped text."""
     return row((ThemedIcon(icon, token, 16), Qt.AlignmentFlag.AlignTop), (label(text, wrap=True), 1))
+
+
+def confirm_discarding_correction(context: UiContext, parent: QWidget) -> bool:
+    """Ask whether to return to the last version of the minutes."""
+    name = _("Discard the correction")
+    return context.ask(parent, name, _("Your changes will be lost."), verb=name, safe=_("Keep editing"))
 
 
 class _StepDialog(ModalDialog):
@@ -218,8 +225,11 @@ class FinishDialog(_StepDialog):
                 listed.add(build_icon_row("alert", "warn", check.text))
         content = Panel("surface", margins=(0,), spacing=0)
         content.add(listed, None)
-        if required := sum(check.is_required for check in missing):
-            message = ngettext("{count} item is missing", "{count} items are missing", required)
+        has_facts_to_check = not self._is_blocked and not all(check.is_omission for check in missing)
+        if self._is_blocked:
+            message = format_missing_count([check for check in missing if check.is_required])
+        elif has_facts_to_check:
+            message = format_missing_count(missing)
         else:
             message = ngettext(
                 "{count} optional detail can be added", "{count} optional details can be added", len(missing)
@@ -228,7 +238,8 @@ class FinishDialog(_StepDialog):
         self.body.insertWidget(0, ResultStrip("bad" if self._is_blocked else "warn", message, reason))
         self.body.insertWidget(1, ScrollColumn(content), 100)
         kind: ButtonKind = "primary" if self._is_blocked else "secondary"
-        self.complete = self.add_button(_("Complete them"), kind, on=self._complete, is_default=self._is_blocked)
+        verb = _("See") if has_facts_to_check else _("Complete them")
+        self.complete = self.add_button(verb, kind, on=self._complete, is_default=self._is_blocked)
         if self._is_blocked:
             self.form.hide()
             self.submit_button.hide()
@@ -288,8 +299,7 @@ class MinutesWorkflow(QObject):
     def discard_correction(self) -> None:
         """Return to the last version of the minutes, after a confirmation."""
         detail = self.detail
-        name = _("Discard the correction")
-        if detail is not None and self._context.ask(self._view, name, _("Your changes will be lost."), verb=name):
+        if detail is not None and confirm_discarding_correction(self._context, self._view):
             self._save_now()
             act(self._context, lambda _p: self._app.minute_book.discard_correction(detail.id), owner=self._view)
 

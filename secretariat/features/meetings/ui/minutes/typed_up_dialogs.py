@@ -1,4 +1,4 @@
-"""Open the dialogs that type up elections, topics, decisions and movements in the minutes."""
+"""Open the dialogs that type up topics, decisions and movements in the minutes."""
 
 from __future__ import annotations
 
@@ -12,44 +12,12 @@ from secretariat.core.i18n import N_, _, pgettext
 from secretariat.core.locale_formatting import format_time
 from secretariat.features.meetings.commands import SaveAgendaItem
 from secretariat.features.meetings.decisions.commands import SaveDecision
-from secretariat.features.meetings.minutes.rules.meeting_facts import AwaitedFact, ElectionFact, ResolutionFact
 from secretariat.features.meetings.rules.states import AssemblyPart, Ballot
-from secretariat.features.meetings.ui import election_dialog
 from secretariat.features.meetings.ui.agenda_item_fields import AgendaItemFields
 from secretariat.features.meetings.ui.minutes.fact_dialogs import MinutesLocation
 from secretariat.features.meetings.ui.minutes.generic_fact_dialog import FactDialog
-from secretariat.features.meetings.ui.minutes.vote_dialogs import (
-    add_removal_actions,
-    open_vote_count_dialog,
-)
 from secretariat.ui.widgets.date_time_fields import DateEdit
 from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
-
-
-def open_result_dialog(location: MinutesLocation, fact: AwaitedFact | ResolutionFact | ElectionFact) -> None:
-    """Open the boxes of a vote or an election that has no result yet."""
-    if isinstance(fact, AwaitedFact):
-        (open_election_dialog if fact.is_election else open_vote_count_dialog)(location)
-    elif isinstance(fact, ElectionFact):
-        open_election_dialog(location, fact.id)
-    elif fact.election is not None:
-        open_election_dialog(location, fact.election.id)
-    else:
-        open_vote_count_dialog(location, fact)
-
-
-def open_election_dialog(location: MinutesLocation, election_id: int | None = None) -> None:
-    """Open the dialog of a new election at the cursor, or of ``election_id``."""
-    is_awaited = any(item.awaited for item in location.page.facts.items if item.id == location.item_id)
-    add_actions = partial(add_removal_actions, location=location, election_id=election_id)
-    election_dialog.open_election_dialog(
-        location.parent,
-        location.meeting_id,
-        location.item_id,
-        election_id,
-        spot=location.spot,
-        add_actions=add_actions if election_id or is_awaited else None,
-    )
 
 
 def open_topic_dialog(location: MinutesLocation, item_id: int | None = None) -> FactDialog:

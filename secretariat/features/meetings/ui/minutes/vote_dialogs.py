@@ -23,11 +23,16 @@ from secretariat.features.meetings.minutes.commands import (
 )
 from secretariat.features.meetings.minutes.rows import MinutesEditorData
 from secretariat.features.meetings.minutes.rules.completeness_checks import is_for_or_against
-from secretariat.features.meetings.minutes.rules.meeting_facts import ElectionFact, ResolutionFact, RoundFact
+from secretariat.features.meetings.minutes.rules.meeting_facts import (
+    AwaitedFact,
+    ElectionFact,
+    ResolutionFact,
+    RoundFact,
+)
 from secretariat.features.meetings.rows import AgendaRow
 from secretariat.features.meetings.rules.agenda_subjects import get_standard_resolution_text
+from secretariat.features.meetings.ui import election_dialog
 from secretariat.features.meetings.ui.agenda_item_fields import format_majority_hint
-from secretariat.features.meetings.ui.election_dialog import open_election_dialog
 from secretariat.features.meetings.ui.minutes.fact_dialogs import MinutesLocation
 from secretariat.features.meetings.ui.minutes.generic_fact_dialog import FactDialog
 from secretariat.features.meetings.voting.commands import RecordRound
@@ -123,6 +128,36 @@ def read_stated_result(typed: Mapping[str, Any], empty_boxes: Sequence[BallotCho
     )
 
 
+def open_result_dialog(location: MinutesLocation, fact: AwaitedFact | ResolutionFact | ElectionFact) -> None:
+    """Open the boxes of a vote or an election that has no result yet."""
+    if isinstance(fact, AwaitedFact):
+        (open_election_dialog if fact.is_election else open_vote_count_dialog)(location)
+    elif isinstance(fact, ElectionFact):
+        open_election_dialog(location, fact.id)
+    elif fact.election is not None:
+        open_election_dialog(location, fact.election.id)
+    else:
+        open_vote_count_dialog(location, fact)
+
+
+def open_election_dialog(location: MinutesLocation, election_id: int | None = None) -> None:
+    """Open the dialog of a new election at the cursor, or of ``election_id``."""
+    is_awaited = any(item.awaited for item in location.page.facts.items if item.id == location.item_id)
+
+    def add_actions(dialog: FactDialog) -> None:
+        add_removal_actions(dialog, location, election_id=election_id)
+        _offer_next_vote(dialog, location, election_id=election_id)
+
+    election_dialog.open_election_dialog(
+        location.parent,
+        location.meeting_id,
+        location.item_id,
+        election_id,
+        spot=location.spot,
+        add_actions=add_actions if election_id or is_awaited else None,
+    )
+
+
 def open_vote_count_dialog(location: MinutesLocation, fact: ResolutionFact | None = None) -> FactDialog:
     """Open a dialog to enter the result of a vote; without ``fact``, of one that has no record yet.
 
@@ -166,7 +201,7 @@ def open_vote_count_dialog(location: MinutesLocation, fact: ResolutionFact | Non
         values["casting"] = _CASTING_BY_VERDICT.get(fact.verdict) if fact is not None and fact.verdict else None
     if not is_live and (fact or item):
         add_removal_actions(dialog, location, resolution_id=fact.id if fact else None)
-        _offer_next_vote(dialog, location, fact)
+        _offer_next_vote(dialog, location, resolution_id=fact.id if fact else None)
         dialog.widen()  # even for the last vote, so that the buttons stay in place
     _show_blank_and_null_if_needed(dialog, tallies)
 
@@ -314,21 +349,32 @@ def _add_majority_hint(dialog: FactDialog, location: MinutesLocation, fact: Reso
         )
 
 
-def _iter_missing_votes(page: MinutesEditorData) -> Iterator[tuple[int | None, ResolutionFact | None]]:
-    """Yield the agenda item's id, and the resolution if there is one, of each vote on a text that has no result."""
+def _iter_missing_votes(
+    page: MinutesEditorData,
+) -> Iterator[tuple[int | None, AwaitedFact | ResolutionFact | ElectionFact]]:
+    """Yield each vote or election that has no result, after the id of its agenda item."""
     for item in page.facts.items:
-        if item.awaited is not None and not item.awaited.is_election:
-            yield item.id, None
-        yield from ((item.id, fact) for fact in item.resolutions if fact.is_missing and fact.election is None)
+        if item.awaited is not None:
+            yield item.id, item.awaited
+        yield from ((item.id, fact.election or fact) for fact in item.resolutions if fact.is_missing)
+        yield from ((item.id, election) for election in item.elections if election.is_missing)
 
 
-def _offer_next_vote(dialog: FactDialog, location: MinutesLocation, fact: ResolutionFact | None) -> None:
-    """Add a button that saves the vote and opens the next one that has no result."""
-    for current, (item_id, following) in pairwise(_iter_missing_votes(location.page)):
-        if current == (location.item_id, fact):
-            next_location = replace(location, item_id=item_id, spot=None)
+def _offer_next_vote(
+    dialog: FactDialog, location: MinutesLocation, *, resolution_id: int | None = None, election_id: int | None = None
+) -> None:
+    """Add a button that saves the vote or election and opens the next one that has no result."""
+    for (item_id, fact), (next_item_id, following) in pairwise(_iter_missing_votes(location.page)):
+        if isinstance(fact, ResolutionFact):
+            is_current = fact.id == resolution_id
+        elif isinstance(fact, ElectionFact):
+            is_current = fact.id == election_id
+        else:
+            is_current = item_id == location.item_id and resolution_id is None and election_id is None
+        if is_current:
+            next_location = replace(location, item_id=next_item_id, spot=None)
             dialog.add_follow_up(
-                _("Save and go to the next vote"), partial(open_vote_count_dialog, next_location, following)
+                _("Save and go to the next vote"), partial(open_result_dialog, next_location, following)
             )
 
 
@@ -401,7 +447,9 @@ def iter_election_corrections(fact: ElectionFact) -> Iterator[Correction]:
     if fact.elected and fact.is_ended:
         yield (
             _("People elected, offices and departures"),
-            lambda location: open_election_dialog(location.parent, location.meeting_id, election_id=fact.id),
+            lambda location: election_dialog.open_election_dialog(
+                location.parent, location.meeting_id, election_id=fact.id
+            ),
         )
 
 

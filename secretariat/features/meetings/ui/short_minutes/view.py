@@ -27,6 +27,7 @@ from secretariat.features.meetings.short_minutes.documents import format_documen
 from secretariat.features.meetings.short_minutes.rows import MinutesBody, ShortMinutesPage
 from secretariat.features.meetings.short_minutes.rules import DECISION_MARK, TODO_MARK, TodoLine, read_todos
 from secretariat.features.meetings.ui.election_dialog import open_election_dialog
+from secretariat.features.meetings.ui.minutes.finishing import confirm_discarding_correction
 from secretariat.features.meetings.ui.shared.conflict_strip import TextConflictStrip
 from secretariat.features.meetings.ui.short_minutes.autosave import ShortMinutesAutosaver
 from secretariat.features.meetings.ui.short_minutes.text_edit import ShortMinutesEdit
@@ -428,7 +429,7 @@ class ShortMinutesView(Page):
             menu.addAction(_("See the meeting’s details"), self.left.emit)
         if page.is_started and not page.is_finished:
             name = _("Discard the correction") if page.versions else _("Delete these notes")
-            menu.addAction(name, partial(self._discard, name))
+            menu.addAction(name, self._discard)
         return menu
 
     def _open_menu(self) -> None:
@@ -444,12 +445,12 @@ class ShortMinutesView(Page):
         )
 
     @needs(Permission.SECRETARIAT)
-    def _discard(self, name: str) -> None:
+    def _discard(self) -> None:
         saver = self.saver
         meeting_id = self.meeting_id
         assert saver is not None
         assert meeting_id is not None
-        if saver.page.versions and not self.context.ask(self, name, _("Your changes will be lost."), verb=name):
+        if saver.page.versions and not confirm_discarding_correction(self.context, self):
             return
         saver.forget_edits()
         act(self.context, lambda _p: self._app.short_minutes.discard(meeting_id), owner=self)
