@@ -129,8 +129,16 @@ def find_anonymised_name(session: Session, party_ids: Collection[int]) -> str | 
 
 def seniority_sort_key(detail: MemberDetail) -> tuple[bool, date, int]:
     """Return a sort key that puts the record to keep first: member, earliest joined, earliest created."""
-    days = (membership.joined_on for membership in detail.memberships if membership.joined_on)
-    return not detail.memberships, min(days, default=date.max), detail.id
+    since = _find_first_joining_date(detail)
+    membership = detail.membership
+    if since is None and membership is not None and membership.state in (State.ACTIVE, State.SUSPENDED):
+        # Someone imported without a joining date was a member by the day of the import.
+        since = membership.state_since
+    return not detail.memberships, since or date.max, detail.id
+
+
+def _find_first_joining_date(detail: MemberDetail) -> date | None:
+    return min((membership.joined_on for membership in detail.memberships if membership.joined_on), default=None)
 
 
 def build_record_card(detail: MemberDetail) -> RecordCard:
@@ -138,9 +146,11 @@ def build_record_card(detail: MemberDetail) -> RecordCard:
     membership = detail.membership
     if membership is None:
         return copy_fields(RecordCard, detail, number="", detail=_("Contact"))
-    since = seniority_sort_key(detail)[1]
-    is_member = membership.state not in (*ENDED, State.PROSPECT, State.CANDIDATE) and since != date.max
-    status_text = _("member since {year}", year=since.year) if is_member else _(membership.state.label).lower()
+    since = _find_first_joining_date(detail)
+    if since is None or membership.state in (*ENDED, State.PROSPECT, State.CANDIDATE):
+        status_text = _(membership.state.label).lower()
+    else:
+        status_text = _("member since {year}", year=since.year)
     number = _("No. {number}", number=membership.number)
     return copy_fields(RecordCard, detail, number=membership.number, detail=f"{number} · {status_text}")
 

@@ -8,8 +8,9 @@ import pytest
 
 from secretariat.application import Application
 from secretariat.features.members.commands import AddMember, ChangeState
-from secretariat.features.members.models import Category
+from secretariat.features.members.models import Category, Membership
 from secretariat.features.members.rules.members import State
+from secretariat.features.members_tab.queries.member_change_history import describe_party_changes
 from tests.helpers.services.duplicates_sample import merge
 from tests.helpers.services.mail_sample import add_association
 
@@ -55,3 +56,20 @@ def test_a_merge_tells_the_date_that_stays_and_the_state_that_goes(
     older, newer = add_duplicates(app, older_state)
     effects = app.merge.compare(older, newer, kept_id=newer).effects
     assert any(told in effect.title + effect.detail for effect in effects)
+
+
+def test_a_member_without_a_joining_date_is_kept_rather_than_a_later_record(app: Application) -> None:
+    older, newer = add_duplicates(app, State.ACTIVE)
+    with app.store.write("Date removed") as unit:
+        unit.session.query(Membership).filter_by(party_id=older).one().joined_on = None
+    assert app.merge.compare(newer, older).kept.id == older
+
+
+def test_the_history_of_a_merge_does_not_say_that_the_duplicate_was_dissolved(app: Application) -> None:
+    older, newer = add_duplicates(app, State.ACTIVE)
+    merge(app, newer, older)
+    entry_id = app.history()[0].id
+    with app.store.read() as unit:
+        details = " ".join(describe_party_changes(unit.session, [entry_id])[entry_id])
+    assert "01/01/2015" in details
+    assert "Dissous" not in details

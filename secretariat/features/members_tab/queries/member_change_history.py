@@ -41,7 +41,7 @@ from secretariat.features.members.models import (
 from secretariat.features.members.rules.discounts import Discount
 from secretariat.features.members.rules.extra_fields import format_extra_value, get_extra_title
 from secretariat.features.members.rules.field_definitions import ADDRESS_FACTS
-from secretariat.features.members.rules.members import AddressKind, get_category_title
+from secretariat.features.members.rules.members import AddressKind, State, get_category_title
 from secretariat.features.members.text import format_discount
 from secretariat.features.members_tab.rows import MemberHistoryEntry
 
@@ -137,12 +137,16 @@ def describe_party_changes(session: Session, entry_ids: list[int]) -> dict[int, 
         )
         .order_by(change.id)
     )
+    merges_query = select(change.entry_id).where(change.entry_id.in_(entry_ids), change.table_name == _MERGE_TABLE)
+    merges = set(session.scalars(merges_query))
     formatter = _ChangeFormatter(session, 0)
     descriptions: dict[int, list[str]] = {}
     for id_, before, after in session.execute(query).all():
-        descriptions.setdefault(id_, []).extend(
-            formatter.describe_fields(unpack_row_values(before) or {}, unpack_row_values(after) or {})
-        )
+        old = unpack_row_values(before) or {}
+        new = unpack_row_values(after) or {}
+        if id_ in merges and State.DISSOLVED in (old.get("state"), new.get("state")):
+            continue  # a merge ends the duplicate's membership with this state, but nobody has left
+        descriptions.setdefault(id_, []).extend(formatter.describe_fields(old, new))
     return descriptions
 
 
