@@ -44,14 +44,24 @@ class FieldRow(QWidget):
         if not control.accessibleName():
             control.setAccessibleName(text.replace("&", ""))
         self._header_layout = row(self.title)
-        if required:
-            self._header_layout.addWidget(label(_("required"), "caption"))
         self._header_layout.addStretch(1)
         self._layout = column(self._header_layout, control, spacing=4)
         self.message_layout = self._layout
         self.setLayout(self._layout)
         self.setSizePolicy(QSizePolicy.Policy.Preferred, QSizePolicy.Policy.Maximum)
         self.set_state("")
+        if required:
+            self.mark_required(True)
+
+    def mark_required(self, is_required: bool) -> None:
+        """Show or hide « obligatoire » after the label."""
+        self._required_mark.setVisible(is_required)
+
+    @cached_property
+    def _required_mark(self) -> QWidget:
+        mark = label(_("required"), "caption")
+        self._header_layout.insertWidget(1, mark)
+        return mark
 
     @property
     def state(self) -> str:

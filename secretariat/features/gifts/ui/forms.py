@@ -7,14 +7,16 @@ from dataclasses import asdict
 from pathlib import Path
 from typing import Any
 
-from PySide6.QtWidgets import QPlainTextEdit
+from PySide6.QtWidgets import QLineEdit, QPlainTextEdit
 
 from secretariat.core.i18n import _, ngettext, pgettext
 from secretariat.core.locale_formatting import format_list, format_money, format_short_date
 from secretariat.core.money import EUR
+from secretariat.core.postal_addresses import parse_country_code
 from secretariat.features.dues.text.dues_phrases import PAYMENT_METHOD_LABELS
 from secretariat.features.gifts.commands import CancelTaxReceipt, IssueTaxReceipt, SaveEntitlement
 from secretariat.features.gifts.rows import (
+    DonorDetails,
     DonorRow,
     EntitlementRow,
     Gift,
@@ -117,12 +119,13 @@ def build_tax_receipt_form(context: UiContext, donor: DonorRow, gift: Gift, *, i
     form.add("kind", _("Donor"), kind)
     name_help = _("This member is a minor. Enter the adult who paid.") if donor.details.is_minor else ""
     form.add_text("name", _("Full name"), required=True, help=name_help)
-    form.add_text("legal_form", _("Legal form"), span=6)
-    form.add_text("siren", _("SIREN"), span=6)
+    form.add_text("legal_form", _("Legal form"))
+    form.add_text("siren", _("SIREN"))
     form.add_text("street", _("Address"), required=True)
-    form.add_text("postcode", _("Postcode"), span=4)
-    form.add_text("city", _("City"), span=8, required=True)
-    form.add_text("country", _("Country"), help=_("Leave empty for France."))
+    form.add_text("postcode", _("Postcode"), span=6)
+    form.add_text("city", _("City"), span=6, required=True)
+    country = QLineEdit()
+    form.add("country", _("Country"), country, help=_("Leave empty for France."))
     if donor.party_id is None:
         form.add_text("email", _("E-mail"), help=_("Optional. Used to send the receipt."))
     if any(one.lacks_method for one in of_year):
@@ -135,6 +138,8 @@ def build_tax_receipt_form(context: UiContext, donor: DonorRow, gift: Gift, *, i
         | {"kind": "company" if donor.details.is_company else "person", "country": donor.details.foreign_country}
     )
     _show_fields_for(form, kind, "company", "legal_form", "siren")
+    _mark_required_fields(form, country.text())
+    country.textChanged.connect(lambda text: _mark_required_fields(form, text))
 
     def build_command(values: Mapping[str, Any]) -> IssueTaxReceipt:
         fields = dict(values)
@@ -151,6 +156,14 @@ def build_tax_receipt_form(context: UiContext, donor: DonorRow, gift: Gift, *, i
         drafts=context.drafts,
         draft_name=f"tax-receipt:{gift.transaction_id}",
     )
+
+
+def _mark_required_fields(form: FormWidget, country: str) -> None:
+    """Mark the fields that a receipt requires in a country. A company's fields are hidden for an individual."""
+    blank = DonorDetails(name="", is_company=True, country=parse_country_code(country) or "FR")
+    required = blank.list_missing_fields()
+    for key in ("legal_form", "siren", "postcode"):
+        form.fields[key].mark_required(key in required)
 
 
 def build_yearly_receipts_form(context: UiContext, book: GiftBook) -> FormPanel:

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import pytest
+from PySide6.QtWidgets import QLabel
 
 from secretariat.features.association.models import Association
 from secretariat.features.gifts.routes import NewGiftRoute, TaxReceiptsRoute
@@ -28,6 +29,14 @@ def submit(window: MainWindow, **values: object) -> None:
     settle(window)
 
 
+def list_marked_fields(window: MainWindow) -> list[str]:
+    return [
+        key
+        for key, field in find_open_form(window).fields.items()
+        if any(label.text() == "obligatoire" and label.isVisible() for label in field.findChildren(QLabel))
+    ]
+
+
 @pytest.mark.smoke
 def test_a_gift_gets_its_receipt_once_the_association_has_confirmed(opened: MainWindow) -> None:
     opened.go_to(NewGiftRoute())
@@ -47,7 +56,11 @@ def test_a_gift_gets_its_receipt_once_the_association_has_confirmed(opened: Main
     page.gifts.inspector.buttons[0].click()
     submit(opened)
     assert "street" in find_open_form(opened).invalid_keys()
-    submit(opened, **ADDRESS)
+    submit(opened, kind="company")
+    assert list_marked_fields(opened) == ["name", "legal_form", "siren", "street", "postcode", "city"]
+    submit(opened, country="Belgique")
+    assert list_marked_fields(opened) == ["name", "legal_form", "street", "city"]
+    submit(opened, kind="person", country="", **ADDRESS)
     letters = opened.current_page().correspondence  # type: ignore[attr-defined]
     assert [(addressee.name, addressee.document_number[:3]) for addressee in letters.addressees] == [(DONOR, "RF-")]
 
