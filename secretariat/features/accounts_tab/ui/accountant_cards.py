@@ -157,7 +157,7 @@ class ExportDocumentRow(QWidget):
         detail = table.detail
         lacks_siren = piece is AccountingDocumentKind.JOURNAL and accounts.wants_fec and not accounts.has_fec
         if lacks_siren:
-            detail = _("Enter the SIREN to get the FEC file") + f" · {detail}"
+            detail = _("Enter the SIRET to get the FEC file") + f" · {detail}"
         elif kind == "FEC":
             detail = f"{get_export_file_name(accounts, piece, table)} · {detail}"
         set_shown(self.complete, lacks_siren)
