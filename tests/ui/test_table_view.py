@@ -337,3 +337,14 @@ def test_a_long_badge_stays_in_its_column(app_theme: Theme, width: int) -> None:
     with QPainter(image) as painter:
         CellPainter().paint_cell(painter, column, "Cotisation non demandée", 0, 0, width, 36, 8, False)
     assert max(x for x in range(300) if image.pixel(x, 18)) < width
+
+
+def test_the_header_box_agrees_with_the_box_of_the_only_row(view: RowTableView) -> None:
+    view.rows_model().replace(ROWS[:1])
+    view.select_id(1)
+    assert not view.is_all_selected()
+    view.horizontalHeader().sectionClicked.emit(0)
+    assert view.is_all_selected()
+    assert not view.is_selection_unticked()
+    view.horizontalHeader().sectionClicked.emit(0)
+    assert not view.selected_rows()

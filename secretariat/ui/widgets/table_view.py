@@ -681,11 +681,24 @@ class RowTableView(QTableView):
 
     def is_all_selected(self) -> bool:
         """Return whether every displayed row is checked."""
-        if not self.selectionModel().hasSelection():
+        if not self.selectionModel().hasSelection() or self.is_selection_unticked():
             return False
         model = self.rows_model()
         selected = sum(span.height() for span in self.selectionModel().selection().toList())
         return selected >= model.rowCount() - len(model.heading_lines())
+
+    def selectAll(self) -> None:
+        """Check every displayed row, even if there is only one."""
+        super().selectAll()
+        if self.has_ticks():
+            self._ticked_alone = self._get_single_selected_id()
+            self.emit_selection_count()
+
+    def clear_ticks(self) -> None:
+        """Uncheck every row. A row that is selected only for viewing stays selected."""
+        if not self.is_selection_unticked():
+            self.clearSelection()
+        self._ticked_alone = None
 
     # Painting
 

@@ -379,7 +379,14 @@ class SeasonView(QWidget):
         """Ask how and when the selected members paid for the season."""
         if members := self._get_selection(_("Select the members who have paid first.")):
             party_ids = [member.id for member in members]
-            ask_and_mark_paid(self, self._context, party_ids, self.season.year, choices=self._get_payment_choices())
+            ask_and_mark_paid(
+                self,
+                self._context,
+                party_ids,
+                self.season.year,
+                choices=self._get_payment_choices(),
+                on_saved=self.list.table.clear_ticks,
+            )
 
     def _get_payment_choices(self) -> FullPaymentChoices:
         """Return what a payment is for at first: the season or, under their filter, the earlier debts alone."""
@@ -416,7 +423,13 @@ class SeasonView(QWidget):
 
     @needs(Permission.MONEY)
     def _enrol(self, members: Sequence[SeasonMemberRow]) -> None:
-        ask_and_enrol(self, self._context, [member.id for member in members], self.season.year)
+        ask_and_enrol(
+            self,
+            self._context,
+            [member.id for member in members],
+            self.season.year,
+            on_saved=self.list.table.clear_ticks,
+        )
 
     @needs(Permission.COMMON)
     def record_departures(self) -> None:
@@ -461,7 +474,12 @@ class SeasonView(QWidget):
     def enter_payment(self, party_id: int) -> None:
         """Open the payment form for a member and the season on screen."""
         open_payment_form(
-            self, self._context, party_id=party_id, year=self.season.year, choices=self._get_payment_choices()
+            self,
+            self._context,
+            party_id=party_id,
+            year=self.season.year,
+            choices=self._get_payment_choices(),
+            then=lambda _payment_id, _paid_on: self.list.table.clear_ticks(),
         )
 
     @needs(Permission.MONEY)

@@ -300,14 +300,14 @@ class MemberActions(QObject):
         """Ask for the method and the date, and record that each member paid what they owe."""
         from secretariat.features.dues.ui.shared.mark_paid_dialog import ask_and_mark_paid
 
-        ask_and_mark_paid(self.page, self.page.context, [row.id for row in rows])
+        ask_and_mark_paid(self.page, self.page.context, [row.id for row in rows], on_saved=self.page.view.clear_ticks)
 
     @needs(Permission.MONEY)
     def enrol(self, rows: Sequence[MemberRow]) -> None:
         """Open « Réinscrire » for the members."""
         from secretariat.features.dues.ui.shared.enrol_dialog import ask_and_enrol
 
-        ask_and_enrol(self.page, self.page.context, [row.id for row in rows])
+        ask_and_enrol(self.page, self.page.context, [row.id for row in rows], on_saved=self.page.view.clear_ticks)
 
     @needs(Permission.MONEY)
     def remind(self, rows: Sequence[MemberRow]) -> None:

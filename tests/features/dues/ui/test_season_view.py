@@ -515,3 +515,23 @@ def test_batch_entry_offers_the_household_and_counts_a_shared_due_once(club: Clu
     club.click(form.add_household_link)
     club.click(form.record)
     assert (club.totals(), len(club.app.dues.payments())) == ((130, 0), 1)
+
+
+@pytest.mark.parametrize(("action", "count"), [("enrol", 1), ("enrol", 2), ("pay", 1), ("pay", 2), ("form", 1)])
+def test_ticks_are_cleared_once_members_are_enrolled_or_have_paid(club: Club, action: str, count: int) -> None:
+    table = club.view.list.table
+
+    def tick(name: str) -> None:
+        box = table.visualRect(table.model().index(table.rows_model().line_of(club.ids[name]), 0))
+        club.qtbot.mouseClick(table.viewport(), Qt.MouseButton.LeftButton, pos=box.center())
+
+    club.open_next_season()
+    for name in ("Alice", "Bruno")[:count]:
+        tick(name)
+    club.click(club.view.enrol if action == "enrol" else club.view.has_paid)
+    if action == "form":
+        club.click(open_form_from_dialog(club).record)
+    else:
+        club.click(club.page.findChild(EnrolDialog if action == "enrol" else MarkPaidDialog).save_button)
+    tick("Emma")
+    assert [row.id for row in table.selected_rows()] == [club.ids["Emma"]]

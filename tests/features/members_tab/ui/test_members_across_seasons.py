@@ -151,8 +151,10 @@ def test_debtors_and_free_members_stay_to_renew_until_they_pay_or_leave(club: Cl
 
 def test_ticked_members_are_enrolled_again_with_their_household(club: Club) -> None:
     club.open_in_september(2027)
+    club.page.view.selectAll()
     club.page.actions_.enrol([row for row in club.page.model.rows if row.name in ("Ava", "Michel")])
     club.submit_dialog()
+    assert not club.page.view.selected_rows()
     assert [row.name for row in club.page.model.rows if row.is_to_renew] == ["Paul", "Zoé"]
     assert club.read_statuses()["Annie"] == "Le foyer doit 65,00 €"
 

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Sequence
+from collections.abc import Callable, Collection, Sequence
 from dataclasses import dataclass
 from typing import TYPE_CHECKING
 
@@ -40,12 +40,21 @@ class _Candidate:
 
 
 @needs(Permission.MONEY)
-def ask_and_enrol(parent: QWidget, context: UiContext, party_ids: Collection[int], year: int | None = None) -> None:
+def ask_and_enrol(
+    parent: QWidget,
+    context: UiContext,
+    party_ids: Collection[int],
+    year: int | None = None,
+    *,
+    on_saved: Callable[[], object] = lambda: None,
+) -> None:
     """Open « Réinscrire » for members and their housemates. It proposes ``year``, or else the latest open season."""
     app = context.opened
 
     def open_dialog(seasons: dict[int, str]) -> None:
-        EnrolDialog(parent, context, party_ids, seasons, year or max(seasons)).open()
+        dialog = EnrolDialog(parent, context, party_ids, seasons, year or max(seasons))
+        dialog.accepted.connect(on_saved)
+        dialog.open()
 
     act(context, lambda _progress: _load_seasons(app, year), on_done=open_dialog, owner=parent)
 

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection
+from collections.abc import Callable, Collection
 from dataclasses import dataclass, replace
 from datetime import date
 from functools import partial
@@ -54,6 +54,7 @@ def ask_and_mark_paid(
     year: int | None = None,
     *,
     choices: FullPaymentChoices = SEASON_CHOICES,
+    on_saved: Callable[[], object] = lambda: None,
 ) -> None:
     """Open « A payé » for members, or say that they have nothing to pay.
 
@@ -64,7 +65,7 @@ def ask_and_mark_paid(
 
     def open_dialog(proposal: _Proposal) -> None:
         if proposal.plan.names:
-            MarkPaidDialog(parent, context, proposal).open()
+            MarkPaidDialog(parent, context, proposal, on_saved).open()
         elif ids:
             text = ngettext("This member has nothing to pay.", "These members have nothing to pay.", len(ids))
             context.notify(text, kind="refused")
@@ -89,11 +90,15 @@ def _load_proposal(
 class MarkPaidDialog(ModalDialog):
     """Ask how and when some members paid, then record one payment for each member or household."""
 
-    def __init__(self, parent: QWidget, context: UiContext, proposal: _Proposal) -> None:
+    def __init__(
+        self, parent: QWidget, context: UiContext, proposal: _Proposal, on_saved: Callable[[], object]
+    ) -> None:
         super().__init__(parent, _("Payment"), _format_names(proposal.plan.names.values()))
         self.setMinimumWidth(520)
         self._context = context
         self._screen = parent
+        self._on_saved = on_saved
+        self.accepted.connect(on_saved)
         self._party_ids = proposal.party_ids
         self._year = proposal.year
         self._choices = proposal.choices
@@ -233,6 +238,7 @@ class MarkPaidDialog(ModalDialog):
             method=self.method.value(),
             account_id=self.method.account_id(),
             paid_on=self.paid_on.value(),
+            then=lambda _payment_id, _paid_on: self._on_saved(),
         )
 
 
