@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable
+from dataclasses import replace
 from functools import cached_property, partial
 from typing import Any, TypeVar
 
@@ -232,9 +233,11 @@ class TransactionsPage(Page):
             figures.insertWidget(1, button(_("Reimbursed…"), "link", on=start, needs=Permission.MONEY))
         return wrap_layout(column((name, Qt.AlignmentFlag.AlignLeft), figures, spacing=0, margins=(0, 0, 16, 0)))
 
+    @needs(Permission.MONEY)
     def _start_reimbursement(self, account_id: int) -> None:
-        self._show_account(account_id)  # a transfer starts from the account that is listed
-        self.start_transaction(None)
+        self.choice.choose("transactions")
+        defaults = TransactionFilter(account_id=account_id)
+        self.prepare_form(lambda setting: self.transactions.show_form(replace(setting, defaults=defaults), None))
 
     def _show_account(self, account_id: int) -> None:
         self.choice.choose("transactions")

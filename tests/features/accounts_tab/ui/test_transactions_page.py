@@ -424,6 +424,22 @@ def test_a_means_is_named_in_the_picker_then_reimbursed_from_its_balance(book: B
     settle(book.window)
     book.save(amount="50")
     assert book.balances() == "50 · 0"
+    assert book.page.transactions.filter.account_id is None
+
+
+def test_the_picker_shows_the_whole_name_of_a_means(book: BookDriver) -> None:
+    picker = PaymentMeansPicker(book.window.context, stretch=False)
+    picker.setParent(book.window)
+    picker.set_value(PaymentMethod.VOUCHER)
+    picker.show()
+    settle(book.window)
+    picker.named.set_options([(1, "Chèques-vacances")])
+    picker.named.show()
+    settle(book.window)
+    picker.adjustSize()
+    settle(book.window)
+    arrow_width = picker.named.height()
+    assert picker.named.width() >= picker.named.fontMetrics().horizontalAdvance("Chèques-vacances") + arrow_width
 
 
 def test_the_refunds_of_an_expense_never_add_up_to_more_than_it(book: BookDriver) -> None:

@@ -49,6 +49,7 @@ class PaymentMeansPicker(QWidget):
         )
         self.methods.setProperty("tight", True)
         self.named = ComboField()
+        self.named.setSizeAdjustPolicy(ComboField.SizeAdjustPolicy.AdjustToContents)
         self.named.setAccessibleName(_("Other means of payment"))
         self.add_button = button(_("Add a means of payment…"), "link", on=self.ask_new_means)
         self._named_row = QWidget()
