@@ -10,5 +10,5 @@ FEATURE = Feature(
     permission=Permission.MONEY,
     is_optional=True,
     title=N_("Bank statements"),
-    summary=N_("Import your statements and match their lines with payments."),
+    summary=N_("Import your statements and HelloAsso payments, and match them with your accounts."),
 )

@@ -31,7 +31,13 @@ from secretariat.features.mail.composer_hookspecs import COMPOSER_LETTERS
 from secretariat.features.mail.hookspecs import MAILING_TOPICS, MailingTopic
 from secretariat.features.mail.routes import ComposerRoute
 from secretariat.features.member_import.hookspecs import LISTED_PAYMENTS, ListedPayments
-from secretariat.features.members.hookspecs import BEFORE_DELETION, LATER_JOINERS, SEASON_ENROLMENTS, WRITE_OFF_DEBTS
+from secretariat.features.members.hookspecs import (
+    BEFORE_DELETION,
+    LATER_JOINERS,
+    SEASON_ENROLMENTS,
+    SEASON_RATES,
+    WRITE_OFF_DEBTS,
+)
 from secretariat.hookspecs.cli import CLI_COMMANDS, CliCommands, Subparsers
 from secretariat.hookspecs.dashboard import KEY_FIGURES, KeyFigure, KeyFigureSource
 from secretariat.hookspecs.database import BEFORE_COMMIT, COMMIT_VALIDATORS, NOTICES, UNDO_HANDLERS
@@ -66,6 +72,13 @@ def _load_later_joiners(session: Session, year: int) -> frozenset[int]:
 
     # Where dues are called, a first call for next year says nothing of when members joined.
     return load_later_joiner_ids(session, year) if has_automatic_dues(session) else frozenset()
+
+
+@SEASON_RATES.implement(FEATURE)
+def _load_season_rate_names(session: Session, year: int) -> dict[int, str]:
+    from secretariat.features.dues.queries.enrolments import load_season_rates
+
+    return {party_id: rate.name for party_id, rate in load_season_rates(session, year).items()}
 
 
 @SEASON_ENROLMENTS.implement(FEATURE)

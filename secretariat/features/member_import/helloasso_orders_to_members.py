@@ -20,7 +20,7 @@ _ORDER_WORDS = frozenset(_ORDER_TEXT.split()) | bank_keywords.MONEY | bank_keywo
 def convert_orders_to_members(source: MemberImportSource, emails: Collection[str]) -> MemberImportSource:
     """Return a source with only the paid orders of the given e-mails, without the order and money columns.
 
-    The order date becomes the joining date.
+    The order date is kept, since it is the joining date of new members.
     """
     table = source.table
     keys = source.mapping.keys
@@ -41,7 +41,8 @@ def convert_orders_to_members(source: MemberImportSource, emails: Collection[str
     headers = {index: header for index, header in enumerate(table.headers) if index not in order_columns}
     date_columns = [index for index in order_columns if all(is_date_cell(row.cells[index]) for row in rows)]
     if date_columns and "joined_on" not in keys:
-        headers[min(date_columns, key=lambda index: bank_keywords.rank_date_header(word_sets[index]))] = _("Joined on")
+        date_column = min(date_columns, key=lambda index: bank_keywords.rank_date_header(word_sets[index]))
+        headers[date_column] = _("Date of the order")
     if "last_name" not in keys:
         for word, header in (("nom", _("Family name")), ("prenom", _("First name"))):
             headers |= {index: header for index in order_columns if word_sets[index] == {word, "payeur"}}

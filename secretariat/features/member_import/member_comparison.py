@@ -48,6 +48,7 @@ from secretariat.features.members.rules.members import (
     TRANSITIONS,
     ContactRoleKind,
     State,
+    was_member_before,
 )
 from secretariat.features.members.rules.name_parsing import FullName, is_personal_email
 
@@ -321,8 +322,17 @@ _NAME_KEYS = frozenset(("name", *FullName._fields))
 
 def _change_field(change: MemberImportUpdate, key: str, before: Any, after: Any, *, is_ordered: bool) -> None:
     """Record a field's new value, or warn that a write-once field keeps its value."""
-    if key == "joined_on" and is_ordered and not before:
-        change.warnings.append(_("The order date is used as the joining date."))
+    if key == "joined_on" and not before:
+        if is_ordered:
+            return  # an existing member's order is a renewal
+        stored = change.current.values
+        if was_member_before(after, stored["state"], stored.get("state_since")):
+            warning = _(
+                "The joining date {date} is not imported, because this member had already joined.",
+                date=format_field_value(key, after),
+            )
+            change.warnings.append(warning)
+            return
     if not (before and key in _WRITE_ONCE_KEYS):
         change.set_value(key, before, after)
     elif not is_ordered or after < before:

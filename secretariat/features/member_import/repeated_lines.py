@@ -151,6 +151,8 @@ def merge_repeated_draft(first: MemberImportDraft, draft: MemberImportDraft) -> 
     if new_extra:
         first_values[KEPT_AS_EXTRA] = {**new_extra, **first_extra}
     _append_notes(first_values, notes)
+    if not first_values.get("joined_on"):
+        first.is_ordered = draft.is_ordered
     for key, value in draft.values.items():
         if value and not first_values.get(key) and key not in ("name", *FullName._fields):
             first_values[key] = value
@@ -178,6 +180,7 @@ def _keep_earliest_joining_date(first: MemberImportDraft, draft: MemberImportDra
     other = draft.values.get("joined_on")
     if other and (current is None or other < current):
         first.values["joined_on"] = other
+        first.is_ordered = draft.is_ordered
 
 
 def has_conflicting_values(

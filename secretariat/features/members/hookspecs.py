@@ -26,5 +26,8 @@ LATER_JOINERS: Hook[Callable[[Session, int], Collection[int]]] = Hook()
 SEASON_ENROLMENTS: Hook[Callable[[Session, int], Mapping[int, Collection[int]]]] = Hook()
 """Return, by party id, the activity ids of each member enrolled for the season that starts in this year."""
 
+SEASON_RATES: Hook[Callable[[Session, int], Mapping[int, str]]] = Hook()
+"""Return, by party id, the name of the rate for the season that starts in this year, if the record has another."""
+
 ADD_TASKS: Hook[Callable[[WriteUnit, int, Sequence[tuple[str, date | None]]], None]] = Hook()
 """Create the tasks, given as (text, due date), that were typed in the form of the party with this id."""

@@ -61,7 +61,7 @@ def compute_member_figures(
         is_active = row.state is State.ACTIVE
         if not is_active and row.left_on is None:
             continue
-        if is_active and not row.email and not (row.postcode and row.city):
+        if row.is_unreachable:
             unreachable += 1
         first = bisect_left(ends, row.joined_on) if row.joined_on is not None else 0
         after = len(ends) if is_active or row.left_on is None else bisect_left(ends, row.left_on)

@@ -207,7 +207,7 @@ def _list_palette_commands() -> list[PaletteCommand]:
             route=MembersRoute(),
         ),
         PaletteCommand(
-            title=N_("Members without an address"),
+            title=N_("Members without an address or e-mail"),
             keywords=N_("unreachable missing e-mail"),
             icon="alert",
             route=UnreachableMembersRoute(),

@@ -119,6 +119,7 @@ def find_missing_member_fields(row: MemberRow) -> tuple[str, ...]:
     lacks = {
         "email": not row.email,
         "address": not (row.postcode and row.city),
+        "address_and_email": row.is_unreachable,
         "phone": not row.phone_or_mobile,
         "representative": not row.representative,
         "founded_on": row.is_undated,

@@ -84,6 +84,7 @@ class MemberRow:
     household: str
     guardian_id: int | None
     guardian: str
+    is_unreachable: bool  # an active member whom no e-mail or letter reaches, even through a relative
     activities: Mapping[int, str]  # names by id
     discount: Discount | None
     shared_dues: tuple[SharedDue, ...]

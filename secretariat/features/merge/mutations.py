@@ -70,6 +70,7 @@ from secretariat.features.merge.queries import (
     NAME,
     RevertibleMerge,
     build_party_filter,
+    is_oldest_undated,
     load_merge,
 )
 from secretariat.features.merge.rules import rank_membership_state
@@ -310,8 +311,16 @@ def _merge_memberships(
         # Seniority can decide who votes, so it must not depend on which record is kept.
         is_duplicate_older = both_run and (duplicate.joined_on or date.max) < (surviving.joined_on or date.max)
         first, second = (duplicate, surviving) if is_duplicate_older else (surviving, duplicate)
-        for column in (Membership.joined_on, Membership.admitted_by, Membership.admitted_on):
-            _update_membership(unit, surviving, {column.key: getattr(first, column.key) or getattr(second, column.key)})
+        columns = (Membership.joined_on, Membership.admitted_by, Membership.admitted_on)
+        seniority = {column.key: getattr(first, column.key) or getattr(second, column.key) for column in columns}
+        if is_oldest_undated((surviving, duplicate)):
+            seniority["joined_on"] = None
+            if surviving.joined_on and surviving.state is duplicate.state:
+                # Without a joining date, only the first state tells since when the member counts.
+                seniority["state_since"] = duplicate.state_since
+                for state in states[:1]:
+                    unit.add(MembershipState(**MembershipState.column_values(state) | {"membership_id": surviving.id}))
+        _update_membership(unit, surviving, seniority)
     for state in future_states:
         unit.delete(state)
     if duplicate.state not in ENDED:

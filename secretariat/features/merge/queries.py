@@ -58,7 +58,7 @@ from secretariat.features.members.queries.members import (
     load_member_detail,
     resolve_merged_party_id,
 )
-from secretariat.features.members.rows import ContactRow, MemberDetail
+from secretariat.features.members.rows import ContactRow, MemberDetail, MembershipRow
 from secretariat.features.members.rules.extra_fields import format_extra_value, get_extra_title
 from secretariat.features.members.rules.field_definitions import (
     ADDRESS_FACTS,
@@ -68,7 +68,14 @@ from secretariat.features.members.rules.field_definitions import (
     PartyFacts,
     list_fields_tagged,
 )
-from secretariat.features.members.rules.members import ENDED, AddressKind, ContactRoleKind, PartyKind, State
+from secretariat.features.members.rules.members import (
+    ENDED,
+    AddressKind,
+    ContactRoleKind,
+    PartyKind,
+    State,
+    was_member_before,
+)
 from secretariat.features.merge.policies import (
     SEALED_TABLES,
     UPCOMING_STATES,
@@ -623,7 +630,7 @@ def _describe_lost_membership_facts(kept: MemberDetail, absorbed: MemberDetail) 
     both_run = {staying.state, dropped.state} <= {State.ACTIVE, State.SUSPENDED}
     counted = both if both_run else (staying,)
     days = [membership.joined_on for membership in counted if membership.joined_on]
-    if days and staying.joined_on != dropped.joined_on:
+    if days and staying.joined_on != dropped.joined_on and not is_oldest_undated(counted):
         is_earliest = all(membership.joined_on and membership.joined_on >= min(days) for membership in both)
         yield MergeEffect(
             icon="calendar",
@@ -832,3 +839,12 @@ def _find_unmerge_obstacle(session: Session, merges: Sequence[RowChange]) -> Can
         message = N_("“{name}” was later merged with “{kept}”. Undo that merge first.")
         return CannotUnmergeError(message, name=row.name, kept=row.kept)
     return find_merge_obstacle(session, kept_ids)
+
+
+def is_oldest_undated(memberships: Sequence[Membership | MembershipRow]) -> bool:
+    """Return whether a membership without a joining date was running before the joining date of another."""
+    days = [membership.joined_on for membership in memberships if membership.joined_on]
+    undated = [membership for membership in memberships if membership.joined_on is None]
+    return any(
+        was_member_before(day, membership.state, membership.state_since) for membership in undated for day in days
+    )

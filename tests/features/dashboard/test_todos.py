@@ -317,9 +317,7 @@ def test_the_trend_ends_with_the_members_of_today() -> None:
             "left_on": left,
             "state": state,
             "name": "A",
-            "email": "a@b.fr",
-            "postcode": "",
-            "city": "",
+            "is_unreachable": False,
         }
         return SimpleNamespace(**{**values, **more})
 
@@ -330,7 +328,7 @@ def test_the_trend_ends_with_the_members_of_today() -> None:
             row(date(2027, 3, 2)),
             row(date(2019, 1, 1), date(2027, 2, 1), State.RESIGNED),
             row(None, state=State.CANDIDATE, name="Bocage"),
-            row(date(2020, 1, 1), email=""),
+            row(date(2020, 1, 1), is_unreachable=True),
         ],
         TODAY,
         MembershipHistoryCoverage(date(2020, 1, 1)),

@@ -301,10 +301,10 @@ def test_what_stands_for_nothing_or_for_a_sum_names_nobody(office: Office) -> No
     assert report.lines[-1].needs_choice
 
 
-def test_an_order_that_dates_a_member_of_old_is_told(office: Office) -> None:
+def test_the_order_of_an_undated_member_needs_no_warning(office: Office) -> None:
     office.take("Nom;Prénom;Ville", "Moreau;Denis;Pau")
     report = office.take("Date de la commande;Nom;Prénom", "03/09/2026;Moreau;Denis", "03/09/2026;Adam;Lucie")
-    assert [len(line.warnings) for line in report.lines] == [1, 0]
+    assert [len(line.warnings) for line in report.lines] == [0, 0]
 
 
 FIRMS = ("Alpha", "Brume", "Cèdre", "Dune", "Écume")

@@ -38,9 +38,9 @@ from secretariat.features.ledger.queries.allocations import Allocation, is_of_pa
 from secretariat.features.ledger.queries.receivable_balances import load_amount_and_paid
 from secretariat.features.ledger.receiving import IncomingMoney, receive_money_in_bulk
 from secretariat.features.ledger.rules.kinds import ZERO, AccountKind, CategoryKey, PaymentMethod, PaymentReversal
-from secretariat.features.members.models import Party
+from secretariat.features.members.models import Membership, Party
 from secretariat.features.members.queries.members import select_absorbed_ids
-from secretariat.features.members.rules.members import PartyKind
+from secretariat.features.members.rules.members import PartyKind, State
 from secretariat.formats.statements.bank_keywords import parse_campaign_type
 
 _CORRECTION_PREFIX = "order-correction:"
@@ -390,10 +390,17 @@ class OrderRecorder:
     def _receive_dues(self, order: OnlineOrder, day: date, amount: Decimal, items: Sequence[OrderItem]) -> Payment:
         member_ids = [item.party_id for item in items if item.party_id]
         party_id = self._find_payer_id(order)
-        # A credit is its payment's party's, so that must be a member.
+        splits = self._split_among_dues(order, amount, items)
         if member_ids and party_id not in member_ids:
-            party_id = member_ids[0]
-        return self._receive(order, day, party_id, self._split_among_dues(order, amount, items))
+            # A credit is its payment's party's, so that must be a member: one of the order if there is a credit now.
+            has_credit = any(split.receivable_id is None for split in splits)
+            if has_credit or not self._is_active_member(party_id):
+                party_id = member_ids[0]
+        return self._receive(order, day, party_id, splits)
+
+    def _is_active_member(self, party_id: int | None) -> bool:
+        memberships = load_records_by(self._session, Membership.party_id, party_id) if party_id else []
+        return any(membership.state is State.ACTIVE for membership in memberships)
 
     def _receive_gift(self, order: OnlineOrder, day: date, amount: Decimal) -> Payment:
         """Record a gift apart from the dues, since its tax receipt is for the payer, who may not be a member."""

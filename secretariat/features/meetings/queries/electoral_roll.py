@@ -18,6 +18,8 @@ from secretariat.features.association.rules import ASSEMBLIES, MeetingKind, Stat
 from secretariat.features.committees.queries.mandates import load_mandate_rows
 from secretariat.features.committees.rules import CommitteeKind, MandateFunction, select_in_office
 from secretariat.features.dues.queries import load_dues_statuses
+from secretariat.features.dues.queries.enrolments import load_season_rates
+from secretariat.features.dues.queries.rates import load_period
 from secretariat.features.dues.rules.settlement import DuesStatusResult
 from secretariat.features.meetings.live_meeting.models import LiveMeeting
 from secretariat.features.meetings.models import Attendance, Meeting, RollLine
@@ -302,6 +304,11 @@ def load_voters(session: Session, on: date, checks_dues: bool, *, held_on: date)
                 is_organisation=kind is PartyKind.ORGANISATION,
             )
         )
+    # A change of category counts at once for voting, unless it came with a renewal for a later season.
+    rates = load_season_rates(session, load_period(session, held_on).year, only_renewed=True)
+    for index, voter in enumerate(rows):
+        if rate := rates.get(voter.party_id):
+            rows[index] = replace(voter, category=rate.name, is_voting_category=rate.is_voting, votes=rate.votes)
     return rows
 
 

@@ -252,6 +252,22 @@ def load_addressees(
     return {party.id: book.find_reader(party, roles, number=number, is_private=is_private) for party, number in parties}
 
 
+def load_ids_reached_elsewhere(session: Session, on: date) -> set[int]:
+    """Load the ids of the parties without e-mail or main address whose mail goes to a relative or a postal address."""
+    links = (HouseholdMember.party_id, Guardianship.minor_id, PartyAddress.party_id)
+    query = select(Party).where(
+        Party.email == "",
+        (Party.postcode == "") | (Party.city == ""),
+        or_(*(Party.id.in_(select(column)) for column in links)),
+    )
+    parties = session.scalars(query).all()
+    if not parties:
+        return set()
+    book = AddressBook(session, on)
+    readers = (book.find_reader(party) for party in parties)
+    return {reader.party_id for reader in readers if reader.email or reader.address_lines}
+
+
 def _load_home_country(session: Session) -> str:
     try:
         return get_address_country(load_association_detail(session).address)

@@ -15,7 +15,7 @@ from secretariat.core.signed_qr_codes import ScannedCodeVerifier
 from secretariat.features.association.queries import load_association_detail, load_code_reader, load_logo
 from secretariat.features.association.rows import AssociationDetail
 from secretariat.features.association.rules import MembershipPeriod, MembershipYearKind, compute_membership_period
-from secretariat.features.members.hookspecs import LATER_JOINERS, SEASON_ENROLMENTS
+from secretariat.features.members.hookspecs import LATER_JOINERS, SEASON_ENROLMENTS, SEASON_RATES
 from secretariat.features.members.models import Category, College, ContactRole, Membership, Party
 from secretariat.features.members.queries.card_fields import (
     load_card_details,
@@ -113,6 +113,14 @@ def _load_enrolments(session: Session, association: AssociationDetail, day: date
     return {party_id: ids for load in SEASON_ENROLMENTS.all() for party_id, ids in load(session, year).items()}
 
 
+def _load_season_rate_names(session: Session, association: AssociationDetail, day: date) -> dict[int, str]:
+    """Load by party id the rate for the season of a date, for the members whose record has another."""
+    if association.year_kind is MembershipYearKind.ROLLING:
+        return {}
+    year = compute_membership_period(association.year_kind, association.year_start_month, day).year
+    return {party_id: name for load in SEASON_RATES.all() for party_id, name in load(session, year).items()}
+
+
 def load_cards_draft(
     session: Session, day: date, party_ids: Collection[int], *, with_contacts: bool = False
 ) -> CardsDraft:
@@ -152,6 +160,7 @@ def _load_card_rows(
     people = load_card_contacts(session)
     details = load_card_details(session, _load_enrolments(session, association, day))
     photos = load_photos(session, party_ids)
+    rates = _load_season_rate_names(session, association, day)
     rows: list[CardRow] = []
     for membership, name, category, college in session.execute(query):
         if membership.party_id not in party_ids:
@@ -170,7 +179,7 @@ def _load_card_rows(
                 number=number,
                 name=name,
                 holder=holder,
-                category=category,
+                category=rates.get(membership.party_id, category),
                 college=college or "",
                 year_label=period.label,
                 valid_until=period.ends_on,

@@ -5,6 +5,7 @@ from __future__ import annotations
 import enum
 import re
 from collections.abc import Iterable, Mapping
+from datetime import date
 from fractions import Fraction
 from functools import lru_cache
 
@@ -214,3 +215,8 @@ def find_departement_or_province(postcode: str, city: str, country: str) -> str:
     if postcode.startswith("988"):
         return find_province(postcode, city) or ""
     return find_departement(postcode, city) or ""
+
+
+def was_member_before(day: date, state: State, state_since: date | None) -> bool:
+    """Return whether a membership was already running before a date, which then cannot be its joining date."""
+    return state in (State.ACTIVE, State.SUSPENDED) and state_since is not None and state_since < day

@@ -17,7 +17,9 @@ from secretariat.core.text_normalization import name_key_from_normalized, normal
 from secretariat.features.dues.models import Due, Enrolment
 from secretariat.features.dues.queries import load_dues_statuses
 from secretariat.features.dues.queries.balance_sql import DuesBalanceSql, is_due_active
+from secretariat.features.dues.queries.enrolments import load_season_rates
 from secretariat.features.dues.queries.household_dues import select_covered
+from secretariat.features.dues.queries.rates import load_period
 from secretariat.features.dues.rules.settlement import DuesStatus
 from secretariat.features.ledger.rules.kinds import ZERO
 from secretariat.features.members.models import (
@@ -31,7 +33,7 @@ from secretariat.features.members.models import (
     Membership,
     Party,
 )
-from secretariat.features.members.queries.addressees import MemberEmailResolver
+from secretariat.features.members.queries.addressees import MemberEmailResolver, load_ids_reached_elsewhere
 from secretariat.features.members.queries.dues_options import load_current_discounts, load_taken_activities
 from secretariat.features.members.queries.members import select_current_memberships, select_joined_members
 from secretariat.features.members.queries.search_details import (
@@ -53,10 +55,12 @@ def load_member_rows(session: Session, on: date, *, archived: bool = False) -> t
         return tuple(_build_member_rows(session, on, archived))
 
 
-def load_joining_details(session: Session, party_ids: Iterable[int]) -> dict[int, tuple[date | None, str]]:
-    """Return the (joining date, category name) of the given members, by party id."""
+def load_joining_details(session: Session, party_ids: Iterable[int], on: date) -> dict[int, tuple[date | None, str]]:
+    """Return the (joining date, rate for the season of a date) of the given members, by party id."""
     query = select_current_memberships(Membership.party_id, Membership.joined_on, Category.name).join(Category)
     details = {party_id: (joined_on, category) for party_id, joined_on, category in session.execute(query)}
+    for party_id, rate in load_season_rates(session, load_period(session, on).year).items():
+        details[party_id] = (details[party_id][0], rate.name)
     return {party_id: details[party_id] for party_id in party_ids}
 
 
@@ -74,6 +78,7 @@ def _build_member_rows(session: Session, on: date, archived: bool) -> list[Membe
     households = load_household_names(session)
     guardians = load_guardian_names(session, on)
     shared_dues = _load_shared_dues(session, on)  # a paid due outlives its household
+    reached_ids = load_ids_reached_elsewhere(session, on)
     folded = cache(normalize)
     town = cache(lambda city: town_key(normalize(city)))
     status = cache(compute_member_status)
@@ -157,6 +162,7 @@ def _build_member_rows(session: Session, on: date, archived: bool) -> list[Membe
         contact_email = (mailboxes.get_person_email if kind is PartyKind.PERSON else mailboxes.get_organisation_email)(
             id_, email
         )
+        is_reached = contact_email or (postcode and city) or id_ in reached_ids
         mails = email if contact_email == email else f"{email}\n{contact_email}"
         domains, folded_domains = tags.get(id_, no_tags)
         category = categories[category_id]
@@ -214,6 +220,7 @@ def _build_member_rows(session: Session, on: date, archived: bool) -> list[Membe
                 household=households.get(id_, ""),
                 guardian_id=guardian_id,
                 guardian=guardian,
+                is_unreachable=state is State.ACTIVE and not is_reached,
                 activities=activities,
                 discount=discounts.get(id_),
                 shared_dues=shared_dues.get(id_, ()),

@@ -201,7 +201,7 @@ class MemberLettersService(LetterServiceBase):
                 contact_ids=contact_ids,
                 is_private=template == DATA_ANSWER,
             )
-            since = load_joining_details(session, recipients)
+            since = load_joining_details(session, recipients, on)
             if template == DATA_ANSWER:
                 recipients, answer = self._prepare_data_answer(session, party_ids, recipients, on)
             else:

@@ -124,7 +124,12 @@ def build_field_filters(rows: Iterable[MemberRow], setting: MemberPageSettings) 
         return names.items()
 
     def list_missing_details() -> list[tuple[str, str]]:
-        choices = [("email", _("Without e-mail")), ("address", _("Without address")), ("phone", _("Without phone"))]
+        choices = [
+            ("email", _("Without e-mail")),
+            ("address", _("Without address")),
+            ("address_and_email", _("Without address or e-mail")),
+            ("phone", _("Without phone")),
+        ]
         if has_organisations:
             choices += [("representative", _("Without representative")), ("founded_on", _("Without founding date"))]
         return choices

@@ -366,7 +366,7 @@ class MembersPage(BaseMembersPage):
             case ApplicantsRoute():
                 self.live.call_when_loaded(lambda: self.toolbar.chips.choose(CANDIDATES))
             case UnreachableMembersRoute():
-                self.live.call_when_loaded(lambda: self.filtering.set_field_filter("missing", "address"))
+                self.live.call_when_loaded(lambda: self.filtering.set_field_filter("missing", "address_and_email"))
             case UndatedMembersRoute():
                 self.live.call_when_loaded(lambda: self.filtering.set_field_filter("missing", "founded_on"))
             case PrintCardsRoute():

@@ -21,6 +21,7 @@ from secretariat.features.dues.models import Due
 from secretariat.features.dues.queries.balance_sql import is_due_active
 from secretariat.features.dues.queries.due_balances import load_year_dues
 from secretariat.features.dues.queries.dues_status import load_dues_statuses
+from secretariat.features.dues.queries.enrolments import load_season_rates
 from secretariat.features.dues.rules.settlement import DuesStatus, DuesStatusResult
 from secretariat.features.events.rules.events import EventKind
 from secretariat.features.ledger.rules.periods import DAY, AccountingPeriod
@@ -120,7 +121,9 @@ def count_members(context: ReportContext, span: AccountingPeriod) -> Iterator[Co
                 key, (with_jobs.get(id_, lines[id_]) for id_ in sizes[size]), name=format_size_bracket(size)
             )
     names = dict(context.session.execute(select(Category.id, Category.name)).all())
-    for category, ids in group_by_key(members, lambda id_: members[id_].category_id).items():
+    rate_ids = {id_: member.category_id for id_, member in members.items()}
+    rate_ids |= {id_: rate.id for id_, rate in load_season_rates(context.session, span.first_on.year).items()}
+    for category, ids in group_by_key(members, lambda id_: rate_ids[id_]).items():
         yield build_count_figure(f"category:{category}", (lines[id_] for id_ in ids), name=names[category])
     yield from _count_domains(context, lines)
 

@@ -183,7 +183,7 @@ def test_a_line_leads_to_the_filtered_list(opened: MainWindow, route: Route) -> 
     elif route == ApplicantsRoute():
         assert arrived.toolbar.chips.current() == "candidates"
     else:
-        assert arrived.toolbar.values == {"missing": "address"}
+        assert arrived.toolbar.values == {"missing": "address_and_email"}
 
 
 def test_minutes_to_write_lead_to_their_editor(opened: MainWindow) -> None:
