@@ -18,6 +18,7 @@ from secretariat.db.file_encryption import confirm_file_protection
 from secretariat.db.key_history import remember_file_key
 from secretariat.db.shared_folder import SharedFolder, find_link, list_links
 from secretariat.db.store import Store
+from secretariat.features.meetings.minute_book.missing_rolls import freeze_missing_rolls
 from secretariat.features.meetings.minute_book.queries.seals import record_latest_fingerprint
 from secretariat.features.members.mutations.membership_states import apply_scheduled_states
 
@@ -82,6 +83,7 @@ def open_association(
         if shared is not None:
             shared.update_link(has_diverged=False)
         application.mail_accounts.adopt_workstation_accounts()
+        freeze_missing_rolls(store)
         apply_scheduled_states(store)
         record_latest_fingerprint(store)
 

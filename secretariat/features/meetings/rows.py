@@ -150,6 +150,7 @@ class RollDetail:
     non_voter_ids: frozenset[int] = frozenset()
     non_voting_giver_ids: frozenset[int] = frozenset()
     former: tuple[tuple[datetime, RollDetail], ...] = ()
+    can_be_updated: bool = False
 
     def as_of(self, at: datetime) -> RollDetail:
         """Return the roll as it stood at a given time of the meeting."""

@@ -200,6 +200,9 @@ def _is_local_date(iso_date: str, moment: datetime) -> bool:
 def matches_sealed_facts(sealed: Mapping[str, Any], snapshot: Mapping[str, Any]) -> bool:
     """Return whether a meeting's snapshot still holds the sealed facts. An approval may have been added since."""
     minutes = {name: value for name, value in sealed["minutes"].items() if value or name not in APPROVAL_COLUMNS}
+    if sealed.get("roll") == [] and not any(line["correction"] for line in snapshot["roll_line"]):
+        # Minutes finished without a roll are given one later, which their seal cannot cover.
+        snapshot = {**snapshot, "roll": [], "roll_line": []}
     return _matches_sealed({**sealed, "minutes": minutes}, json.loads(to_canonical_json(snapshot)))
 
 

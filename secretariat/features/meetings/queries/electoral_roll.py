@@ -21,10 +21,10 @@ from secretariat.features.dues.queries import load_dues_statuses
 from secretariat.features.dues.queries.enrolments import load_season_rates
 from secretariat.features.dues.queries.rates import load_period
 from secretariat.features.dues.rules.settlement import DuesStatusResult
-from secretariat.features.meetings.live_meeting.models import LiveMeeting
+from secretariat.features.meetings.live_meeting.models import AttendeeMovement, LiveMeeting
 from secretariat.features.meetings.models import Attendance, Meeting, RollLine
 from secretariat.features.meetings.queries.applicable_statutes import list_vote_statutes
-from secretariat.features.meetings.queries.meetings import load_roll_record
+from secretariat.features.meetings.queries.meetings import is_short_minutes_started, load_roll_record
 from secretariat.features.meetings.queries.members_to_convene import (
     CONVENED_STATES,
     load_meeting_mandates,
@@ -39,7 +39,8 @@ from secretariat.features.meetings.rules.electoral_roll import (
     compute_roll_reference_date,
 )
 from secretariat.features.meetings.rules.quorum import compute_quorum_figures
-from secretariat.features.meetings.rules.states import AttendanceStatus
+from secretariat.features.meetings.rules.states import HELD_MEETING_STATES, AttendanceStatus, MinutesState
+from secretariat.features.meetings.voting.models import OnlineVote
 from secretariat.features.members.models import (
     Category,
     College,
@@ -105,7 +106,18 @@ def load_roll_detail(session: Session, meeting: Meeting, statutes: Statutes, tod
         for at in times
         if opened_at is not None and at > opened_at
     )
-    return replace(build_detail(entries), former=former)
+    can_be_updated = frozen is not None and _is_typed_up_draft(session, meeting)
+    return replace(build_detail(entries), former=former, can_be_updated=can_be_updated)
+
+
+def _is_typed_up_draft(session: Session, meeting: Meeting) -> bool:
+    """Return whether a held meeting has draft formal minutes, and no check-in or online vote that rests on its roll."""
+    if meeting.state not in HELD_MEETING_STATES or meeting.minutes_state is not MinutesState.DRAFT:
+        return False
+    for column in (AttendeeMovement.meeting_id, OnlineVote.meeting_id):
+        if session.scalar(select(column).where(column == meeting.id).limit(1)):
+            return False
+    return not is_short_minutes_started(session, meeting.id)
 
 
 def load_missing_roll_entries(

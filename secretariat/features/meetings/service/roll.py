@@ -3,6 +3,8 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Sequence
+from dataclasses import replace
+from datetime import date
 
 from sqlalchemy import select
 
@@ -27,6 +29,7 @@ from secretariat.features.meetings.queries.attendance import load_attendance_row
 from secretariat.features.meetings.queries.electoral_roll import (
     load_category_votes,
     load_college_weights,
+    load_roll_detail,
     serialize_reasons,
 )
 from secretariat.features.meetings.queries.meetings import (
@@ -41,6 +44,8 @@ from secretariat.features.meetings.rules.electoral_roll import RollEntry, find_g
 from secretariat.features.meetings.rules.states import AttendanceStatus
 from secretariat.features.meetings.service.service_base import MeetingsServiceBase, check_minutes_not_signed
 from secretariat.features.members.models import Guardianship, Party
+from secretariat.features.members.queries.duplicates import load_merge_survivors
+from secretariat.features.members.rules.name_parsing import build_name_sort_key
 
 
 class RollFrozenError(UserError):
@@ -82,6 +87,22 @@ class RollActions(MeetingsServiceBase):
             if detail.frozen_at is not None:
                 raise RollFrozenError(N_("The roll of “{title}” is already frozen."), title=meeting.title)
             save_frozen_roll(unit, meeting, detail)
+
+    def update_roll(self, meeting_id: int) -> None:
+        """Draw up the roll of a typed-up meeting again from the present records, to correct its minutes."""
+        with self._store.write(N_("Electoral roll updated")) as unit:
+            meeting = unit.get(Meeting, meeting_id)
+            today = self._today(unit)
+            with changing_attendance(unit, meeting, today):
+                if not self._load_roll(unit, meeting).can_be_updated:
+                    raise RollFrozenError(N_("Only the roll of a meeting typed up afterwards can be updated."))
+                delete_frozen_roll(unit, meeting)
+                detail = _draw_up_past_roll(unit, meeting, today)
+                save_frozen_roll(unit, meeting, detail, _("Electoral roll updated"))
+                votes = {entry.party_id: entry.votes for entry in detail.entries}
+                for row in load_attendance_records(unit.session, meeting_id):
+                    if row.party_id is not None:
+                        row.votes = votes.get(row.party_id, 0)
 
     def attendance(self, meeting_id: int) -> tuple[MeetingAttendanceRow, ...]:
         """Return the attendance of everyone expected at a meeting, followed by the guests."""
@@ -275,7 +296,62 @@ def ask_whether_video_counts() -> bool:
     )
 
 
-def save_frozen_roll(unit: WriteUnit, meeting: Meeting, detail: RollDetail) -> None:
+def freeze_final_roll(unit: WriteUnit, meeting: Meeting, today: date) -> None:
+    """Freeze the roll on which minutes are being finished, unless it is frozen already."""
+    detail = load_roll_detail(unit.session, meeting, load_meeting_statutes(unit.session, meeting), today)
+    # Without an attendance list nothing was counted, and a roll would make every member of a committee absent.
+    if detail.frozen_at is None and load_attendance_records(unit.session, meeting.id):
+        save_frozen_roll(unit, meeting, detail)
+
+
+def restore_roll(unit: WriteUnit, meeting: Meeting, today: date) -> None:
+    """Freeze a roll for minutes finished without one. Those listed with a vote keep it, whatever changed since."""
+    detail = _draw_up_past_roll(unit, meeting, today)
+    entries = {entry.party_id: entry for entry in detail.entries}
+    for row in load_attendance_records(unit.session, meeting.id):
+        if row.party_id is None or not row.votes:
+            continue
+        if entry := entries.get(row.party_id):
+            note = find_guardian_note(entry.reasons)
+            entries[row.party_id] = replace(entry, votes=row.votes, may_vote=True, reasons=(note,) if note else ())
+        else:
+            entries[row.party_id] = RollEntry(
+                membership_id=0,
+                party_id=row.party_id,
+                number="",
+                name=row.name,
+                sort_key=build_name_sort_key(row.name),
+                representative=row.organisation,
+                college="",
+                votes=row.votes,
+                may_vote=True,
+            )
+    save_frozen_roll(unit, meeting, replace(detail, entries=tuple(entries.values())))
+
+
+def _draw_up_past_roll(unit: WriteUnit, meeting: Meeting, today: date) -> RollDetail:
+    """Compute a roll on which the members merged since the meeting have the same id as on its attendance list."""
+    session = unit.session
+    detail = load_roll_detail(session, meeting, load_meeting_statutes(session, meeting), today)
+    listed_ids = {row.party_id for row in load_attendance_records(session, meeting.id)}
+    former_ids = {
+        kept_id: absorbed_id
+        for absorbed_id, kept_id in load_merge_survivors(session).items()
+        if absorbed_id in listed_ids and kept_id not in listed_ids
+    }
+    entries = tuple(replace(entry, party_id=former_ids.get(entry.party_id, entry.party_id)) for entry in detail.entries)
+    return replace(detail, entries=entries)
+
+
+def delete_frozen_roll(unit: WriteUnit, meeting: Meeting) -> None:
+    """Delete the frozen roll of a meeting, if it has one."""
+    if (roll := load_roll_record(unit.session, meeting.id)) is not None:
+        for line in load_records_by(unit.session, RollLine.roll_id, roll.id):
+            unit.delete(line)
+        unit.delete(roll)
+
+
+def save_frozen_roll(unit: WriteUnit, meeting: Meeting, detail: RollDetail, correction: str = "") -> None:
     """Store the electoral roll of an assembly, or the member list of a committee, as frozen."""
     roll = unit.add(
         Roll(
@@ -285,7 +361,7 @@ def save_frozen_roll(unit: WriteUnit, meeting: Meeting, detail: RollDetail) -> N
             college_weights=load_college_weights(unit.session),
         )
     )
-    save_roll_lines(unit, roll.id, detail.entries)
+    save_roll_lines(unit, roll.id, detail.entries, correction)
 
 
 def save_roll_lines(unit: WriteUnit, roll_id: int, entries: Sequence[RollEntry], correction: str = "") -> None:

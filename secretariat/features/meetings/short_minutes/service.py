@@ -5,8 +5,6 @@ from __future__ import annotations
 from dataclasses import replace
 from datetime import date, time
 
-from sqlalchemy import select
-
 from secretariat.core.errors import StaleRecordError, UserError
 from secretariat.core.field_copying import copy_fields
 from secretariat.core.file_names import safe_file_name
@@ -28,7 +26,7 @@ from secretariat.features.meetings.minute_book.rules import SealKind
 from secretariat.features.meetings.minute_book.service.generate_official_documents import MinutesOutputActions
 from secretariat.features.meetings.minute_book.versions import add_version
 from secretariat.features.meetings.minutes.service.drafting import get_or_create_minutes
-from secretariat.features.meetings.models import Attendance, Meeting, RollLine
+from secretariat.features.meetings.models import Attendance, Meeting
 from secretariat.features.meetings.offices.recording import delete_election
 from secretariat.features.meetings.proxies.mutations import (
     changing_attendance,
@@ -44,7 +42,6 @@ from secretariat.features.meetings.queries.meetings import (
     load_document_records,
     load_meeting_statutes,
     load_minutes_record,
-    load_roll_record,
 )
 from secretariat.features.meetings.rules.states import (
     SERIES,
@@ -54,7 +51,7 @@ from secretariat.features.meetings.rules.states import (
     format_meeting_reference,
 )
 from secretariat.features.meetings.service.meetings import add_meeting, ensure_committee_id
-from secretariat.features.meetings.service.roll import save_frozen_roll
+from secretariat.features.meetings.service.roll import delete_frozen_roll, save_frozen_roll
 from secretariat.features.meetings.short_minutes import queries
 from secretariat.features.meetings.short_minutes.documents import format_file_stem
 from secretariat.features.meetings.short_minutes.linked_rows import sync_linked_rows
@@ -346,10 +343,7 @@ def _restore_last_version(unit: WriteUnit, meeting: Meeting, content: ShortMinut
 def _replace_roll(unit: WriteUnit, meeting: Meeting, content: ShortMinutes, today: date) -> None:
     """Store who sat on the committee, from which absences and attendance rates are computed."""
     session = unit.session
-    if (roll := load_roll_record(session, meeting.id)) is not None:
-        for line in session.scalars(select(RollLine).where(RollLine.roll_id == roll.id)).all():
-            unit.delete(line)
-        unit.delete(roll)
+    delete_frozen_roll(unit, meeting)
     if entries := tuple(queries.build_roll_entries(content.people)):
         detail = load_roll_detail(session, meeting, load_meeting_statutes(session, meeting), today)
         save_frozen_roll(unit, meeting, replace(detail, entries=entries))

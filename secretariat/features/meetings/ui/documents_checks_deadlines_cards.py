@@ -23,7 +23,7 @@ from secretariat.features.meetings.planning.text import (
 )
 from secretariat.features.meetings.rows import DocumentRow, MeetingDetail
 from secretariat.features.meetings.rules.agenda_subjects import AgendaSubject, guess_subject, lacks_amended_statutes
-from secretariat.features.meetings.rules.states import DocumentState, MeetingState
+from secretariat.features.meetings.rules.states import ENDED_MEETING_STATES, DocumentState, MeetingState
 from secretariat.features.meetings.text.meeting_phrases import (
     explain_sending_deadline,
     format_notice_warning,
@@ -221,7 +221,9 @@ def _evaluate_rules(detail: MeetingDetail, plan: MeetingPlan | None) -> list[tup
             )
         )
     agenda_warnings = _build_agenda_warnings(plan) if plan is not None else []
-    if any(
+    # After the meeting, the minutes ask for the statutes, and only if the amendment was adopted.
+    is_in_preparation = is_coming and detail.state not in ENDED_MEETING_STATES
+    if is_in_preparation and any(
         item.subject is AgendaSubject.STATUTES and lacks_amended_statutes(item.details, detail.attached_titles)
         for item in detail.agenda
     ):

@@ -130,7 +130,12 @@ class ElectoralRollView(MeetingSubview):
             on=self._add_newcomers,
             tip=_("Add the members who joined after the roll was frozen"),
         )
-        super().__init__(_("Electoral roll"), self.newcomers, self.freeze, parent=parent)
+        self.update_button = button(
+            _("Update the roll"),
+            on=self._update_roll,
+            tip=_("Count the voters again from the present records. The quorum and the results may change."),
+        )
+        super().__init__(_("Electoral roll"), self.update_button, self.newcomers, self.freeze, parent=parent)
         self.pill = Pill()
         self.header.add_filters(self.pill)
         self.search = SearchField(_("Member, number, reason…"), widths=(120, 248))
@@ -175,6 +180,7 @@ class ElectoralRollView(MeetingSubview):
         self.freeze.setVisible(roll.frozen_at is None and detail.kind in ASSEMBLIES)
         is_coming = detail.kind in ASSEMBLIES and detail.state not in ENDED_MEETING_STATES
         self.newcomers.setVisible(roll.frozen_at is not None and is_coming)
+        self.update_button.setVisible(roll.can_be_updated)
         voting = sum(entry.may_vote for entry in roll.entries)
         self.chips.set_counts({"all": len(roll.entries), "voting": voting, "silent": len(roll.entries) - voting})
         self.model.replace([_build_row(entry) for entry in roll.entries])
@@ -189,6 +195,12 @@ class ElectoralRollView(MeetingSubview):
         detail = self._detail
         if detail is not None:
             act(self._context, lambda _p: self._app.meetings.freeze_roll(detail.id), owner=self)
+
+    @needs(Permission.SECRETARIAT)
+    def _update_roll(self) -> None:
+        detail = self._detail
+        if detail is not None:
+            act(self._context, lambda _p: self._app.meetings.update_roll(detail.id), owner=self)
 
     @needs(Permission.SECRETARIAT)
     def _add_newcomers(self) -> None:

@@ -286,7 +286,8 @@ class MeetingActions(QObject):
             not is_over
         )
         steps = menu.add_group(_("Steps"))
-        if not detail.is_informal:
+        has_formal_roll = detail.roll_frozen_at is not None and not detail.has_short_minutes
+        if has_formal_roll or not detail.is_informal:
             steps.addAction(_("Electoral roll"), lambda: self.step_requested.emit(MeetingStep.ROLL))
         steps.addAction(_("Attendance"), lambda: self.step_requested.emit(MeetingStep.ATTEND))
         for tool in MEETING_TOOLS.enabled(self._context.features):

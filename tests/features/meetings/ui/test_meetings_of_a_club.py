@@ -17,10 +17,11 @@ from secretariat.features.association.commands import SetStatute
 from secretariat.features.association.rules import MeetingKind
 from secretariat.features.association.rules.statutes_in_force import SINCE_ALWAYS
 from secretariat.features.dues.ui.page import DuesPage
-from secretariat.features.meetings.commands import SaveMeeting
+from secretariat.features.meetings.commands import SaveAgendaItem, SaveMeeting
 from secretariat.features.meetings.dashboard import load_meeting_todos
 from secretariat.features.meetings.routes import MeetingRoute
 from secretariat.features.meetings.rules.states import MeetingState
+from secretariat.features.meetings.ui.documents_checks_deadlines_cards import _evaluate_rules
 from secretariat.features.meetings.ui.election_setup_dialog import ElectionSetupDialog
 from secretariat.features.meetings.ui.meeting_forms import AgendaItemEditor
 from secretariat.features.meetings.ui.meeting_labels import build_meeting_steps
@@ -250,3 +251,14 @@ def test_an_agenda_item_opens_on_its_title(club: MainWindow) -> None:
     settle(club)
     assert editor.focusWidget() is editor.form.fields["title"].control
     assert editor.scroller.verticalScrollBar().value() == 0
+
+
+@pytest.mark.parametrize(("days", "is_asked"), [(20, True), (-20, False)])
+def test_the_amended_statutes_are_asked_for_only_before_the_assembly(
+    app: Application, days: int, is_asked: bool
+) -> None:
+    create_club(app)
+    meeting_id = app.meetings.save_meeting(SaveMeeting(kind=AGO, held_on=app.today + timedelta(days), starts=time(18)))
+    app.meetings.save_agenda_item(SaveAgendaItem(meeting_id=meeting_id, title="Modification des statuts"))
+    titles = [title for _icon, _tone, title, _advice in _evaluate_rules(app.meetings.detail(meeting_id), None)]
+    assert ("Les statuts modifiés ne sont pas joints" in titles) is is_asked

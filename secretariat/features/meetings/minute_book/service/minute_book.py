@@ -11,7 +11,7 @@ from zoneinfo import ZoneInfo
 from sqlalchemy.orm import Session
 
 from secretariat.core.errors import UserError
-from secretariat.core.i18n import N_
+from secretariat.core.i18n import N_, _
 from secretariat.core.locale_formatting import format_date, format_list
 from secretariat.core.text_normalization import collapse_spaces
 from secretariat.db.attachments import load_attachment_content
@@ -71,6 +71,7 @@ from secretariat.features.meetings.rules.states import (
     awaits_closing,
 )
 from secretariat.features.meetings.service.meetings import mark_meeting_ended
+from secretariat.features.meetings.service.roll import freeze_final_roll
 from secretariat.pdf.atomic_file_output import Target
 from secretariat.pdf.printed_list import write_listing
 
@@ -127,6 +128,8 @@ class MinuteBookService(MinutesOutputActions, MinuteBookVerificationActions):
             if not minutes.is_short:
                 for name, value in load_last_draft(unit.session, minutes).items():
                     setattr(minutes, name, value)
+                if load_last_content(unit.session, meeting_id).get("facts", {}).get("roll") == []:
+                    unit.notices.append(_("The voters were counted again. Compare the quorum with the signed minutes."))
             meeting.minutes_state = MinutesState.DRAFT
         self.record_fingerprint()
 
@@ -230,6 +233,7 @@ def _finish_draft(unit: WriteUnit, meeting: Meeting, day: date, place: str, toda
         raise MinutesIncompleteError(
             N_("Complete the minutes before finishing them. Missing: {things}."), things=format_list(lacking)
         )
+    freeze_final_roll(unit, meeting, today)
     minutes = get_or_create_minutes(unit, meeting)
     draft = {name: getattr(minutes, name) for name in DRAFT_COLUMNS}
     minutes.rewordings = extract_rewordings(minutes.body)

@@ -308,10 +308,16 @@ def _build_attendance(
         if row.party_id not in members and row.presence in (AttendanceStatus.PRESENT, AttendanceStatus.REMOTE)
     ]
     came = {row.party_id for row in detail.movements}
+    children = {elector.party_id for elector in detail.electors if find_guardian_note(elector.reasons)}
+
+    def format_guest(row: Attendance) -> FormattedName:
+        if row.party_id is not None and row.party_id in children:
+            return names.format_party(row.party_id)
+        details = ", ".join(filter(None, (row.title, row.organisation)))
+        return FormattedName(text=f"{row.name} ({details})" if details else row.name)
+
     listed_guests = [row for row in others if lists_names or row.party_id not in came]
-    guests = tuple(
-        FormattedName(text=", ".join(filter(None, (row.name, row.title, row.organisation)))) for row in listed_guests
-    )
+    guests = tuple(format_guest(row) for row in listed_guests)
     checked_in = came.intersection(row.party_id for row in others).union(
         opening.guests.keys() - members if detail.has_check_ins else ()
     )
@@ -329,7 +335,6 @@ def _build_attendance(
     attending = {*room, *remote, *represented}
     advance = (in_advance & members) - attending
     excused = [party_id for party_id in excused if party_id not in attending | advance]
-    children = {elector.party_id for elector in detail.electors if find_guardian_note(elector.reasons)}
     absent = members - attending - advance - set(excused)
     if detail.figures.counts_votes or detail.non_voter_ids:
         without_vote = 0
