@@ -110,6 +110,8 @@ def test_a_file_moves_to_the_server_and_back(opened: MainWindow, office: OfficeS
     settle(window)
     assert "retour.secretariat" in dialog.strip.text.text()
     assert "identiques" in dialog.strip.detail.text()
+    assert "n’est pas protégé" in dialog.strip.detail.text()
+    assert "Protéger par un mot de passe" in dialog.strip.detail.text()
     dialog.reject()
 
     dialog = open_dialog(window)

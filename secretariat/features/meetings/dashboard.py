@@ -331,6 +331,24 @@ def _find_next_assembly(meetings: Iterable[MeetingRow], today: date) -> MeetingR
     return min(coming, key=lambda meeting: meeting.held_on, default=None)
 
 
+def format_expected_quorum(counted: int, needed: int) -> str:
+    """Compare the votes announced before the meeting with the quorum."""
+    required = ngettext("{count} required", "{count} required", needed)
+    return ngettext(
+        "Quorum: {count} expected, {required}", "Quorum: {count} expected, {required}", counted, required=required
+    )
+
+
+def format_counted_quorum(counted: int, needed: int) -> str:
+    """Compare the votes counted at the check-in with the quorum."""
+    return ngettext(
+        "Quorum: {count} counted, {needed} required",
+        "Quorum: {count} counted, {needed} required",
+        counted,
+        needed=needed,
+    )
+
+
 def load_assembly_figure(app: Application, today: date) -> KeyFigure:
     """Load the countdown to the next general assembly and its quorum: as announced, then as checked in."""
     assembly = _find_next_assembly(app.meetings.meetings(), today)
@@ -352,9 +370,9 @@ def load_assembly_figure(app: Application, today: date) -> KeyFigure:
     if needed is None:
         sentence = ngettext("{count} voter", "{count} voters", figures.voter_count)
     elif roll.frozen_at is not None and app.live_meeting.detail(assembly.id).movements:
-        sentence = _("Quorum: {counted} counted, {needed} required", counted=counted, needed=needed)
+        sentence = format_counted_quorum(counted, needed)
     else:
-        sentence = _("Quorum: {announced} expected, {needed} required", announced=counted, needed=needed)
+        sentence = format_expected_quorum(counted, needed)
     days_left = (assembly.held_on - today).days
     shares = (
         ChartShare(

@@ -262,9 +262,12 @@ class ServerDialog(ModalDialog):
         if self._window.settings.moved_files.pop(report.destination, None):
             self._window.settings.save()
         advice = _("You are still working on the server. To leave it, open this file with File › “Open…”.")
-        self._show_result(
-            _("The association was copied to “{name}”.", name=Path(report.destination).name), report, advice
+        warning = _(
+            "This copy is not protected by a password, even if your original file was."
+            " To protect it, open it and choose File › Protect with a password."
         )
+        title = _("The association was copied to “{name}”.", name=Path(report.destination).name)
+        self._show_result(title, report, f"{advice}\n{warning}")
 
     def _show_result(self, title: str, report: CopyReport, advice: str) -> None:
         counts = _(

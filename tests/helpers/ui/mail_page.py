@@ -22,8 +22,10 @@ def members(app: Application, count: int) -> list[tuple[int, str, str]]:
     return [(row.id, row.name, row.email) for row in app.overview.rows() if row.email][:count]
 
 
-def write_to(app: Application, *channels: Channel, title: str = "Appel de cotisations 2027") -> int:
-    """One message to a member for each channel."""
+def write_to(
+    app: Application, *channels: Channel, title: str = "Appel de cotisations 2027", sender: str = SENDER
+) -> int:
+    """Write to one member for each channel. Without a sender, e-mails are drafts."""
     messages = [
         OutgoingMessage(
             party_id=party_id,
@@ -36,7 +38,7 @@ def write_to(app: Application, *channels: Channel, title: str = "Appel de cotisa
         )
         for channel, (party_id, name, email) in zip(channels, members(app, len(channels)), strict=True)
     ]
-    return app.outbox.enqueue(QueueMailing(title=title, sender=SENDER, messages=messages, held_s=0))
+    return app.outbox.enqueue(QueueMailing(title=title, sender=sender, messages=messages, held_s=0))
 
 
 EMAIL = Channel.EMAIL

@@ -118,17 +118,26 @@ class DeliveryTrackingActions(OutboxBase):
                 raise code.error
             return queries.search_posted_letters(unit.session, text, code.member_numbers if code else (), today)
 
-    def mark_sent(self, mailing_id: int, on: date | None = None, message_ids: Collection[int] | None = None) -> int:
+    def mark_sent(
+        self,
+        mailing_id: int,
+        on: date | None = None,
+        message_ids: Collection[int] | None = None,
+        *,
+        state: MessageState | None = None,
+    ) -> int:
         """Record that a user sent a mailing's letters and drafts (« C’est posté »); return their count.
 
-        ``message_ids`` limits the action, and is the only way to confirm uncertain e-mails. Raises
-        ``MessageStateError`` or ``InvalidMailDateError``.
+        ``message_ids`` limits the action, and is the only way to confirm uncertain e-mails. ``state`` limits it
+        to the letters or to the drafts. Raises ``MessageStateError`` or ``InvalidMailDateError``.
         """
         with self._store.write(N_("Mail sent")) as unit:
             mailing = unit.get(Mailing, mailing_id)
             unit.label(N_("“{title}” posted or sent"), title=mailing.title)
             day = self._resolve_past_date(unit, on)
             query = select(Message).where(Message.mailing_id == mailing_id)
+            if state is not None:
+                query = query.where(Message.state == state)
             if message_ids is None:
                 query = query.where(Message.state.in_(MANUAL_SEND_STATES))
             else:

@@ -373,7 +373,7 @@ class MailingPanel(SidePanel):
             (self._drafted, (), self.sent_all, MessageState.DRAFTED),
         ):
             sent_button.all_requested.connect(partial(self._mark_sent, state))
-            sent_button.some_requested.connect(self._open_mark_sent_dialog)
+            sent_button.some_requested.connect(partial(self._open_mark_sent_dialog, state))
             section = SidePanelSection()
             section.add(row(count_label, None, *extra_buttons, sent_button))
             if state is MessageState.PRINTED:
@@ -541,16 +541,15 @@ class MailingPanel(SidePanel):
 
     def _mark_sent(self, state: MessageState) -> None:
         if self._row is not None:
-            message_ids = [message.id for message in self._messages if message.state is state]
-            self._actions.mark_sent(self._row.id, message_ids=message_ids)
+            self._actions.mark_sent(self._row.id, state)
 
     def _print_letters(self) -> None:
         if self._row is not None:
             self._actions.print_letters(self._row)
 
-    def _open_mark_sent_dialog(self) -> None:
+    def _open_mark_sent_dialog(self, state: MessageState) -> None:
         if self._row is not None:
-            open_mark_sent_dialog(self, self._context, self._row.id)
+            open_mark_sent_dialog(self, self._context, self._row.id, state)
 
     def _open_more(self) -> None:
         if self._row is not None:

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Collection
-from datetime import date
 from functools import partial
 from typing import TYPE_CHECKING, Any
 
@@ -44,7 +43,6 @@ from secretariat.ui.widgets.table_view import RowTableView
 if TYPE_CHECKING:
     from secretariat.ui.background_jobs import Job
 _MARK_SENT_SIZE = QSize(640, 600)
-_MANUAL_STATES = (MessageState.PRINTED, MessageState.DRAFTED)
 _RETURNED_LETTER_SIZE = QSize(600, 560)
 _SEARCH_DELAY_MS = 150
 
@@ -135,9 +133,11 @@ class MailingActions(QObject):
         self._run(lambda app: app.outbox.withdraw(mailing_id))
 
     @needs(Permission.COMMON)
-    def mark_sent(self, mailing_id: int, on: date | None = None, message_ids: Collection[int] | None = None) -> None:
-        """Record a mailing's letters and drafts as sent; by default all of them, today."""
-        self._run(lambda app: app.outbox.mark_sent(mailing_id, on=on, message_ids=message_ids))
+    def mark_sent(
+        self, mailing_id: int, state: MessageState | None = None, message_ids: Collection[int] | None = None
+    ) -> None:
+        """Record as sent today a mailing's messages that are in ``state``, or those of ``message_ids``."""
+        self._run(lambda app: app.outbox.mark_sent(mailing_id, message_ids=message_ids, state=state))
 
     @needs(Permission.COMMON)
     def resend(self, messages: Collection[MessageRow]) -> None:
@@ -220,9 +220,9 @@ def save_address_correction(app: Application, command: EditMember | EditContact)
 
 
 class MarkSentDialog(ModalDialog):
-    """Ask which letters and drafts were sent, and when; all are ticked initially."""
+    """Ask which letters or drafts, according to ``state``, were sent, and when; all are ticked initially."""
 
-    def __init__(self, parent: QWidget, context: UiContext, mailing_id: int) -> None:
+    def __init__(self, parent: QWidget, context: UiContext, mailing_id: int, state: MessageState) -> None:
         super().__init__(
             parent,
             _("Which messages have you sent?"),
@@ -231,6 +231,7 @@ class MarkSentDialog(ModalDialog):
         )
         self._context = context
         self._mailing_id = mailing_id
+        self._message_state = state
         self.day = DateEdit(DateTense.PAST, context.today(), today=context.today)
         self.search = SearchField(_("Name"), widths=(200, 280))
         self.model = RowTableModel(
@@ -249,7 +250,7 @@ class MarkSentDialog(ModalDialog):
 
     def _show(self, messages: tuple[MessageRow, ...]) -> None:
         is_first = not self.model.rows
-        self.model.replace([message for message in messages if message.state in _MANUAL_STATES])
+        self.model.replace([message for message in messages if message.state is self._message_state])
         if is_first:
             self.table.selectRow(0)  # Space needs a current row to untick
             self.table.selectAll()
@@ -281,9 +282,9 @@ class MarkSentDialog(ModalDialog):
 
 
 @needs(Permission.COMMON)
-def open_mark_sent_dialog(parent: QWidget, context: UiContext, mailing_id: int) -> MarkSentDialog:
+def open_mark_sent_dialog(parent: QWidget, context: UiContext, mailing_id: int, state: MessageState) -> MarkSentDialog:
     """Open the dialog that marks some of a mailing's letters or drafts as sent."""
-    dialog = MarkSentDialog(parent, context, mailing_id)
+    dialog = MarkSentDialog(parent, context, mailing_id, state)
     dialog.open()
     return dialog
 

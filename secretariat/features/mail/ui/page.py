@@ -130,7 +130,9 @@ class MailPage(Page):
         card.cancel_requested.connect(actions.cancel_remaining)
         card.mark_sent_requested.connect(actions.mark_sent)
         card.print_requested.connect(actions.print_letters)
-        card.mark_some_sent_requested.connect(lambda mailing_id: open_mark_sent_dialog(self, self.context, mailing_id))
+        card.mark_some_sent_requested.connect(
+            lambda mailing_id, state: open_mark_sent_dialog(self, self.context, mailing_id, state)
+        )
         card.opened.connect(self._open)
         card.account_requested.connect(self._open_account)
 

@@ -74,8 +74,8 @@ class SendingProgressCard(CardPanel):
     retry_requested = Signal(int)
     release_requested = Signal(object)
     cancel_requested = Signal(object)
-    mark_sent_requested = Signal(int)
-    mark_some_sent_requested = Signal(int)
+    mark_sent_requested = Signal(int, object)
+    mark_some_sent_requested = Signal(int, object)
     print_requested = Signal(object)
     opened = Signal(int)
     account_requested = Signal()
@@ -126,9 +126,8 @@ class SendingProgressCard(CardPanel):
             row(self.done, self.details, None, self._letters),
             self.strip,
         )
-        for sent_button in (self.posted, self.sent):
-            sent_button.all_requested.connect(lambda: self.mark_sent_requested.emit(self._mailing_id()))
-            sent_button.some_requested.connect(lambda: self.mark_some_sent_requested.emit(self._mailing_id()))
+        self._connect_mark_button(self.posted, MessageState.PRINTED)
+        self._connect_mark_button(self.sent, MessageState.DRAFTED)
         self._countdown_timer = QTimer(self)
         self._countdown_timer.setInterval(_SECOND_MS)
         self._countdown_timer.timeout.connect(self._refresh)
@@ -140,6 +139,10 @@ class SendingProgressCard(CardPanel):
         self._row = mailing
         self._refresh()
         set_shown(self, mailing is not None)
+
+    def _connect_mark_button(self, mark_button: MarkSentButton, state: MessageState) -> None:
+        mark_button.all_requested.connect(lambda: self.mark_sent_requested.emit(self._mailing_id(), state))
+        mark_button.some_requested.connect(lambda: self.mark_some_sent_requested.emit(self._mailing_id(), state))
 
     def _mailing_id(self) -> int:
         return self._row.id if self._row is not None else 0

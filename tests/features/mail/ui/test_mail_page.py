@@ -207,6 +207,24 @@ def test_letters_are_posted_by_one_click_or_only_some_of_them(driver: MailPageDr
     assert set(states(driver.app.outbox.messages(letters)).values()) == {"posted"}
 
 
+@pytest.mark.parametrize("uses_dialog", [False, True])
+@pytest.mark.parametrize(("name", "expected"), [("sent", {"accepted", "printed"}), ("posted", {"drafted", "posted"})])
+def test_drafts_and_letters_of_one_mailing_are_marked_separately(
+    driver: MailPageDriver, name: str, expected: set[str], uses_dialog: bool
+) -> None:
+    mailing = write_to(driver.app, EMAIL, PAPER, sender="")
+    button = getattr(driver.open().card, name)
+    if uses_dialog:
+        driver.hands.click(button.more)
+        driver.choose("Indiquer quels messages sont envoyés, et quand…")
+        dialog = driver.dialog(MarkSentDialog)
+        assert isinstance(dialog, MarkSentDialog)
+        driver.hands.click(dialog.record)
+    else:
+        driver.hands.click(button.all)
+    assert set(states(driver.app.outbox.messages(mailing)).values()) == expected
+
+
 @pytest.mark.parametrize("days", [3, -3])
 def test_letters_have_left_neither_on_a_day_to_come_nor_before_they_were_made(
     driver: MailPageDriver, days: int
