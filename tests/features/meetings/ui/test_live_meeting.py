@@ -109,6 +109,17 @@ def test_a_sitting_without_a_quorum_is_recorded_so(held: Held) -> None:
     assert held.page.closed.second.isVisible()
 
 
+def test_undoing_a_quorum_failure_returns_to_check_in(held: Held) -> None:
+    check_in_people(held, 5)
+    held.page.context.ask = lambda *_args, **_more: True
+    held.page.opening.failed.click()
+    held.settle()
+    held.app.undo()
+    held.settle()
+    assert held.app.live_meeting.detail(held.meeting).opened_at is None
+    assert held.page.opening.isVisible()
+
+
 def test_a_resolution_is_voted_from_the_keyboard_alone(held: Held) -> None:
     open_sitting(held)
     assert held.page.vote.isVisible()

@@ -184,21 +184,24 @@ class LiveMeetingService(MeetingCheckInActions, NoteActions):
         with self._store.write("") as unit:
             meeting = lock_meeting(unit, command.meeting_id)
             unit.label(N_("Meeting “{title}” opened"), title=meeting.title)
-            check_meeting_editable(meeting)
-            live_meeting = self._ensure_live_meeting(unit, meeting)
-            if live_meeting.opened_at is not None:
-                raise LiveMeetingStateError(N_("The meeting “{title}” is already open."), title=meeting.title)
-            live_meeting.opened_at = self._resolve_time(unit, meeting, command.at)
-            # Blank proxies stay with the chair of the opening, even after a handover.
-            live_meeting.president_id = command.chair_id or live_meeting.president_id
-            set_opening_officers(live_meeting, command)
-            meeting.state = MeetingState.OPEN
-            self._settle_video(unit, meeting)
-            if reason := command.reason.strip():
-                live_meeting.opening_reason = reason
-                detail = self._load_live_detail(unit, meeting, reads_codes=False)
-                if not detail.snapshot(live_meeting.opened_at).quorum.is_reached:
-                    live_meeting.no_quorum_reason = reason
+            self._open(unit, meeting, command)
+
+    def _open(self, unit: WriteUnit, meeting: Meeting, command: OpenLiveMeeting) -> None:
+        check_meeting_editable(meeting)
+        live_meeting = self._ensure_live_meeting(unit, meeting)
+        if live_meeting.opened_at is not None:
+            raise LiveMeetingStateError(N_("The meeting “{title}” is already open."), title=meeting.title)
+        live_meeting.opened_at = self._resolve_time(unit, meeting, command.at)
+        # Blank proxies stay with the chair of the opening, even after a handover.
+        live_meeting.president_id = command.chair_id or live_meeting.president_id
+        set_opening_officers(live_meeting, command)
+        meeting.state = MeetingState.OPEN
+        self._settle_video(unit, meeting)
+        if reason := command.reason.strip():
+            live_meeting.opening_reason = reason
+            detail = self._load_live_detail(unit, meeting, reads_codes=False)
+            if not detail.snapshot(live_meeting.opened_at).quorum.is_reached:
+                live_meeting.no_quorum_reason = reason
 
     def vote_without_quorum(self, meeting_id: int, reason: str) -> None:
         """Let votes go on without a quorum, until one is decided with it. The minutes give the reason."""
@@ -257,28 +260,40 @@ class LiveMeetingService(MeetingCheckInActions, NoteActions):
         Voted elections are closed too and their winners get mandates. Raises ``UserError`` if this fails or a vote is
         still open.
         """
+        with self._store.write("") as unit:
+            self._close(unit, meeting_id, at, without_quorum=without_quorum)
+
+    def record_quorum_failure(self, command: OpenLiveMeeting) -> None:
+        """Open a meeting and close it for lack of a quorum in one action, so that undoing it returns to check-in."""
+        with self._store.write("") as unit:
+            meeting = lock_meeting(unit, command.meeting_id)
+            if meeting.state is not MeetingState.OPEN:
+                self._open(unit, meeting, command)
+                unit.session.flush()
+            self._close(unit, meeting.id, command.at, without_quorum=True)
+
+    def _close(self, unit: WriteUnit, meeting_id: int, at: datetime | None, *, without_quorum: bool) -> None:
         from secretariat.features.meetings.planning.service.planning import apply_vote_results
 
-        with self._store.write("") as unit:
-            meeting = self._lock_open_meeting(unit, meeting_id)
-            unit.label(N_("Meeting “{title}” closed"), title=meeting.title)
-            live_meeting = self._ensure_live_meeting(unit, meeting)
-            if load_voting_progress(unit.session, meeting_id).is_open:
-                raise LiveMeetingStateError(N_("A vote is open. Declare its result, or record why it was not held."))
-            last = queries.find_last_movement_time(unit.session, meeting_id)
-            opened_at = live_meeting.opened_at
-            closed_at = self._resolve_time(unit, meeting, at, max(filter(None, (last, opened_at)), default=None))
-            self._check_after_last_vote(unit, meeting, closed_at)
-            pause = _find_running_pause(unit, meeting_id)
-            if pause is not None:
-                pause.to_at = closed_at
-            assert live_meeting.opened_at is not None
-            detail = self._load_live_detail(unit, meeting, reads_codes=False)
-            save_final_attendance(unit, meeting, detail, opened_at=live_meeting.opened_at, closed_at=closed_at)
-            if not without_quorum:
-                apply_vote_results(unit, meeting)
-            live_meeting.closed_at = closed_at
-            meeting.state = MeetingState.QUORUM_FAILED if without_quorum else MeetingState.CLOSED
+        meeting = self._lock_open_meeting(unit, meeting_id)
+        unit.label(N_("Meeting “{title}” closed"), title=meeting.title)
+        live_meeting = self._ensure_live_meeting(unit, meeting)
+        if load_voting_progress(unit.session, meeting_id).is_open:
+            raise LiveMeetingStateError(N_("A vote is open. Declare its result, or record why it was not held."))
+        last = queries.find_last_movement_time(unit.session, meeting_id)
+        opened_at = live_meeting.opened_at
+        closed_at = self._resolve_time(unit, meeting, at, max(filter(None, (last, opened_at)), default=None))
+        self._check_after_last_vote(unit, meeting, closed_at)
+        pause = _find_running_pause(unit, meeting_id)
+        if pause is not None:
+            pause.to_at = closed_at
+        assert live_meeting.opened_at is not None
+        detail = self._load_live_detail(unit, meeting, reads_codes=False)
+        save_final_attendance(unit, meeting, detail, opened_at=live_meeting.opened_at, closed_at=closed_at)
+        if not without_quorum:
+            apply_vote_results(unit, meeting)
+        live_meeting.closed_at = closed_at
+        meeting.state = MeetingState.QUORUM_FAILED if without_quorum else MeetingState.CLOSED
 
     def _lock_open_meeting(self, unit: WriteUnit, meeting_id: int) -> Meeting:
         meeting = lock_meeting(unit, meeting_id)

@@ -330,7 +330,7 @@ class MeetingPlanningService(BaseService):
         assert command.held_on is not None
         with self._store.write("") as unit:
             first = unit.get(Meeting, command.meeting_id)
-            unit.label(N_("{title}: second meeting called"), title=first.title)
+            unit.label(N_("{title}: second meeting created"), title=first.title)
             if first.state is not MeetingState.QUORUM_FAILED:
                 raise NoSecondMeetingError(
                     N_(

@@ -486,9 +486,10 @@ class LiveMeetingActions(LiveVoteActions):
         meeting_id = self._page.meeting_id
 
         def work() -> None:
-            if opening is not None and service.detail(meeting_id).opened_at is None:
-                service.open_meeting(opening)
-            service.close_meeting(meeting_id, without_quorum=True)
+            if opening is None:
+                service.close_meeting(meeting_id, without_quorum=True)
+            else:
+                service.record_quorum_failure(opening)
 
         if self._context.ask(
             self._page,
