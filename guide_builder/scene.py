@@ -13,7 +13,7 @@ from dataclasses import dataclass
 from pathlib import Path
 from typing import Literal, TypeVar
 
-from PySide6.QtCore import QPoint, QRect, Qt
+from PySide6.QtCore import QCoreApplication, QEvent, QPoint, QRect, Qt, QTimer
 from PySide6.QtGui import QAction, QPixmap
 from PySide6.QtTest import QTest
 from PySide6.QtWidgets import (
@@ -36,7 +36,8 @@ from secretariat.ui.pdf_output import PrintPreview
 from tests.helpers.ui.windows import settle
 
 WINDOW_SIZE = (1100, 680)  # a larger window cannot be read at the width of a page of the guide
-_DEBOUNCE_MS = 120
+_LONGEST_DEBOUNCE_MS = 400  # longer timers hide a notice or report a slow job
+_MAX_TIMER_ROUNDS = 100
 
 W = TypeVar("W", bound=QWidget)
 Start = Literal["club", "cluster", "empty", "welcome"]
@@ -112,11 +113,17 @@ class Scene:
         dialogs = [dialog for dialog in self.window.findChildren(QDialog) if dialog.isVisible()]
         return QApplication.activeModalWidget() or (dialogs[-1] if dialogs else self.window)
 
-    def wait(self, milliseconds: int = _DEBOUNCE_MS) -> None:
-        """Wait for all jobs, and for those that timers start within ``milliseconds``."""
-        settle(self.window)
-        QTest.qWait(milliseconds)
-        settle(self.window)
+    def wait(self) -> None:
+        """Wait for all jobs. Timers that wait for a pause in the input fire at once."""
+        for _round in range(_MAX_TIMER_ROUNDS):
+            settle(self.window)
+            QCoreApplication.sendPostedEvents(None, QEvent.Type.DeferredDelete)
+            timers = [timer for timer in self.window.findChildren(QTimer) if _is_debouncing(timer)]
+            if not timers:
+                return
+            for timer in timers:
+                timer.start(0)
+        raise TimeoutError("timers start each other without end")
 
     def go_to(self, route: Route) -> QWidget:
         """Follow a route, and return the dialog that it opened or else the main window."""
@@ -163,6 +170,8 @@ class Scene:
             for name in (labels.get(field, ""), field.accessibleName(), field.placeholderText())
         ]
         field = _choose(label, fields)
+        if suggestions := QApplication.activePopupWidget():
+            suggestions.hide()  # or else the previous field keeps its caret
         field.setFocus()
         if isinstance(field, QComboBox):
             index = _choose(text, [(field.itemText(index), index) for index in range(field.count())])
@@ -171,7 +180,7 @@ class Scene:
         else:
             field.selectAll()
             field.insert(text) if isinstance(field, QLineEdit) else field.insertPlainText(text)
-        self.wait(3 * _DEBOUNCE_MS)
+        self.wait()
 
     def press(self, key: Qt.Key, modifiers: Qt.KeyboardModifier = Qt.KeyboardModifier.NoModifier) -> QWidget:
         """Press a key in the focused widget, and return what is then in front."""
@@ -183,7 +192,7 @@ class Scene:
         """Select a row, by default of the first visible list."""
         view = view or self.find(QAbstractItemView)
         view.setCurrentIndex(view.model().index(row, 0))
-        self.wait(3 * _DEBOUNCE_MS)
+        self.wait()
 
     def choose_file(self, file: Path) -> None:
         """Answer the next « open » and « save as » questions with this file."""
@@ -216,6 +225,10 @@ class Scene:
                 widget.blockSignals(True)
                 widget.setText(before + r"C:\Users\Camille" + path.replace("/", "\\") + space + rest)
         QApplication.processEvents()
+
+
+def _is_debouncing(timer: QTimer) -> bool:
+    return timer.isActive() and timer.isSingleShot() and timer.interval() <= _LONGEST_DEBOUNCE_MS
 
 
 T = TypeVar("T")

@@ -45,7 +45,7 @@ def statutes(scene: Scene) -> Subject:
     return scene.go_to(StatutesRoute())
 
 
-@picture("ag-calendrier", size=(1366, 1000))
+@picture("ag-calendrier", size=(1366, 1100))
 def deadlines(scene: Scene) -> Subject:
     scene.go_to(MeetingRoute(_find_next_assembly(scene)))
     scene.find(MeetingView).unfold_button.click()
@@ -62,7 +62,6 @@ def agenda(scene: Scene) -> Subject:
 @picture("ag-convoquer", size=_WIDE)
 def convocations(scene: Scene) -> Subject:
     scene.go_to(SendConvocationRoute(_find_next_assembly(scene)))
-    scene.wait(1000)
     return scene.window
 
 

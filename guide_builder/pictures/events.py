@@ -37,7 +37,7 @@ def _show_meal(scene: Scene, days_ahead: int) -> int:
     return event_id
 
 
-@picture("creer-evenement", size=(1100, 900))
+@picture("creer-evenement", size=(1100, 970))
 def new_event(scene: Scene) -> Subject:
     scene.go_to(NewEventRoute())
     scene.fill("Titre", "Repas de l’association")
@@ -63,7 +63,7 @@ def phones(scene: Scene) -> Subject:
     with patch.object(qr_code_window, "list_local_networks", lambda: [("127.0.0.1", "Wi-Fi")]):
         window = qr_code_window.MobileCheckInWindow(scene.context, event, scene.window)
         window.show()
-        scene.wait(500)
+        scene.wait()
         window.code.set_link("http://192.168.1.20/exemple")  # the real link changes at each run
         image = window.grab()
         window.close()

@@ -34,6 +34,7 @@ def _open_account(scene: Scene, address: str, method: str = "") -> account_dialo
     scene.press(Qt.Key.Key_Tab)
     if method:
         dialog.choose_method(method)
+    dialog.resize(dialog.width(), 680)  # at its usual height, the form scrolls
     return dialog
 
 
@@ -80,14 +81,12 @@ def composer(scene: Scene) -> Subject:
         scene.click("Modifier le texte")
     editing.editor.replace_texts("Changement de salle", _TEXT)
     scene.click("Valider le texte")
-    scene.wait(800)
     return scene.window
 
 
 @picture("modeles", size=_WIDE)
 def template(scene: Scene) -> Subject:
     scene.go_to(EditTemplateRoute("welcome"))
-    scene.wait(800)
     return scene.window
 
 
@@ -119,12 +118,10 @@ def label_offsets(scene: Scene) -> Subject:
     scene.click("Corriger un décalage d’impression")
     scene.fill("Décaler vers le bas", "1,5")
     scene.click("Imprimer les contours")
-    scene.wait(1000)
     return scene.dialog
 
 
 @picture("lettre-information", on="cluster", size=_WIDE)
 def newsletter(scene: Scene) -> Subject:
     scene.go_to(NewsletterRoute())
-    scene.wait(800)
     return scene.window

@@ -45,7 +45,6 @@ def _open_import(scene: Scene, text: str) -> None:
 def import_review(scene: Scene) -> Subject:
     _open_import(scene, _LIST)
     scene.fill("Montant", "35")
-    scene.wait(600)
     return scene.dialog
 
 
@@ -53,7 +52,6 @@ def import_review(scene: Scene) -> Subject:
 def import_orders(scene: Scene) -> Subject:
     _open_import(scene, _HELLOASSO.format(day=f"{scene.context.today():%d/%m/%Y}"))
     scene.fill("Montant", "35")
-    scene.wait(600)
     return scene.dialog
 
 
@@ -70,11 +68,10 @@ def discount(scene: Scene) -> Subject:
     scene.wait()
     scene.fill("Réduction", "10")
     scene.fill("Motif", "Famille nombreuse")
-    scene.wait(600)
     return scene.dialog
 
 
-@picture("ajouter-adherent")
+@picture("ajouter-adherent", size=(1100, 750))
 def new_member(scene: Scene) -> Subject:
     _open_list(scene)
     scene.click("Nouvel adhérent")
@@ -126,14 +123,12 @@ def merge(scene: Scene) -> Subject:
 @picture("cartes")
 def cards(scene: Scene) -> Subject:
     scene.go_to(PrintCardsRoute())
-    scene.wait(800)
     return scene.dialog
 
 
 @picture("etiquettes")
 def labels(scene: Scene) -> Subject:
     scene.go_to(PrintLabelsRoute())
-    scene.wait(800)
     return scene.dialog
 
 

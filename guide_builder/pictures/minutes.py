@@ -54,11 +54,9 @@ def check_in(scene: Scene) -> Subject:
 def vote(scene: Scene) -> Subject:
     scene.go_to(LiveMeetingRoute(_check_in(scene)))
     scene.click("Ouvrir la séance")
-    scene.wait(1000)
     scene.click("Ouvrir le vote")
     for key in (Qt.Key.Key_C, Qt.Key.Key_2, Qt.Key.Key_A, Qt.Key.Key_1, Qt.Key.Key_P, Qt.Key.Key_R):
         scene.press(key)
-    scene.wait(1000)
     return scene.window
 
 

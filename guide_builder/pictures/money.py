@@ -2,9 +2,12 @@
 
 from __future__ import annotations
 
+from datetime import datetime, time
+
 from PySide6.QtGui import QAction
 
 from guide_builder.scene import Scene, Subject, picture
+from secretariat.core.clock import FixedClock
 from secretariat.core.routes import BankLinesRoute, DuesRoute
 from secretariat.features.accounts_tab.ui.transaction_forms import TransactionForm
 from secretariat.features.closing.routes import AccountingRoute
@@ -26,14 +29,12 @@ _WIDE = (1280, 680)  # a narrower window hides the side panels
 
 @picture("tarifs")
 def rates(scene: Scene) -> Subject:
-    scene.go_to(DuesScalesRoute())
-    return scene.crop(scene.window, height=460)
+    return scene.go_to(DuesScalesRoute())
 
 
-@picture("demander-cotisations")
+@picture("demander-cotisations", size=(1366, 720))
 def dues_request(scene: Scene) -> Subject:
     scene.go_to(SendDuesCallRoute(scene.app.dues.season_list(None).year))
-    scene.wait(600)
     return scene.window
 
 
@@ -79,7 +80,6 @@ def expense(scene: Scene) -> Subject:
 def bank(scene: Scene) -> Subject:
     scene.go_to(BankLinesRoute())
     scene.click("Essayer avec un relevé d’exemple")
-    scene.wait(1000)
     return scene.window
 
 
@@ -96,7 +96,18 @@ def financial_report(scene: Scene) -> Subject:
 
 @picture("nouvelle-saison")
 def new_season(scene: Scene) -> Subject:
+    app = scene.app
+    end_of_june = app.association.period().ends_on.replace(month=6, day=30)
+    app.store.clock = FixedClock(datetime.combine(max(end_of_june, app.today), time(18), app.zone))
     return scene.go_to(NewCampaignRoute())
+
+
+@picture("reinscrire", size=_WIDE)
+def renewals(scene: Scene) -> Subject:
+    new_season(scene)
+    scene.click("Enregistrer")
+    scene.select_row(4)
+    return scene.window
 
 
 @picture("factures", on="cluster", size=_WIDE)
