@@ -69,11 +69,12 @@ def test_a_renewal_leaves_the_day_of_joining(app: Application, tmp_path: Path) -
     assert _joined(app) == date(2024, 9, 2)
 
 
-def test_an_order_fills_an_empty_day_of_joining(app: Application, tmp_path: Path) -> None:
+def test_an_order_leaves_an_unknown_day_of_joining_empty(app: Application, tmp_path: Path) -> None:
+    """The order may be a renewal, and its date would take the member off earlier electoral rolls."""
     create_association(app)
     _import(app, tmp_path, (("Nom", "Prénom"), ("Aubert", "Claire")), "a.csv")
     _import(app, tmp_path, (HELLOASSO, ("1", "02/09/2024 18:22", "Validé", "Aubert", "Claire")), "b.csv")
-    assert _joined(app) == date(2024, 9, 2)
+    assert _joined(app) is None
 
 
 def test_of_the_orders_of_several_years_the_earliest_tells_the_day_of_joining(app: Application, tmp_path: Path) -> None:

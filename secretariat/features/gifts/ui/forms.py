@@ -162,8 +162,8 @@ def _mark_required_fields(form: FormWidget, country: str) -> None:
     """Mark the fields that a receipt requires in a country. A company's fields are hidden for an individual."""
     blank = DonorDetails(name="", is_company=True, country=parse_country_code(country) or "FR")
     required = blank.list_missing_fields()
-    for key in ("legal_form", "siren", "postcode"):
-        form.fields[key].mark_required(key in required)
+    for key, field in form.fields.items():
+        field.mark_required(key in required)
 
 
 def build_yearly_receipts_form(context: UiContext, book: GiftBook) -> FormPanel:

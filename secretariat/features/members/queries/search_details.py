@@ -106,20 +106,14 @@ def format_searchable_phone(phone: str) -> str:
 
 def load_party_domains(session: Session) -> dict[int, tuple[tuple[str, ...], str]]:
     """Return, by party id, the sorted names of its competence domains and their normalized search text."""
-    names = {
-        id_: (name, folded)
-        for id_, name, folded in session.execute(
-            select(CompetenceDomain.id, CompetenceDomain.name, CompetenceDomain.folded_name)
-        )
-    }
-    rank = {id_: position for position, id_ in enumerate(sorted(names, key=lambda id_: names[id_][1]))}
-    domain_ids: dict[int, list[int]] = defaultdict(list)
-    tag = PartyDomain.__table__.c
-    for party_id, domain_id in session.execute(select(tag.party_id, tag.domain_id)).yield_per(_FETCH_SIZE):
-        domain_ids[party_id].append(domain_id)
+    query = select(PartyDomain.party_id, CompetenceDomain.folded_name, CompetenceDomain.name).join(CompetenceDomain)
+    domains_by_party: dict[int, list[tuple[str, str]]] = defaultdict(list)
+    for party_id, folded_name, name in session.execute(query).yield_per(_FETCH_SIZE):
+        domains_by_party[party_id].append((folded_name, name))
 
-    @cache
-    def get_names(ids: tuple[int, ...]) -> tuple[tuple[str, ...], str]:
-        return tuple(names[id_][0] for id_ in ids), " ".join(names[id_][1] for id_ in ids)
+    @cache  # members with the same domains share their texts
+    def get_names(domains: tuple[tuple[str, str], ...]) -> tuple[tuple[str, ...], str]:
+        folded_names, names = zip(*domains, strict=True)
+        return names, " ".join(folded_names)
 
-    return {party_id: get_names(tuple(sorted(ids, key=rank.__getitem__))) for party_id, ids in domain_ids.items()}
+    return {party_id: get_names(tuple(sorted(domains))) for party_id, domains in domains_by_party.items()}
