@@ -35,6 +35,9 @@ def test_the_club_has_sixty_members_a_few_debts_and_a_coming_assembly(tmp_path: 
             assert load_photos(unit.session, app.members.active_ids()).keys() == set(app.members.active_ids())
         assemblies = [meeting for meeting in app.meetings.meetings() if meeting.kind in ASSEMBLIES]
         assert sorted(meeting.held_on > app.today for meeting in assemblies) == [False, True]
+        assert app.dues.season_draft().period.starts_on > app.today
+        coming = max(assemblies, key=lambda meeting: meeting.held_on)
+        assert [election.title for election in app.voting.elections(coming.id)] == ["Élection des dirigeants"]
         # Without a screen, ``python run.py`` prints both.
         app.print_cards(tmp_path / "cartes.pdf")
         assert print_convocations(app, app.meetings.next_assembly_reference(), tmp_path / "convocations.pdf").count

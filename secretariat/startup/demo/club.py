@@ -25,7 +25,7 @@ from secretariat.features.association.rules import MeetingKind, MembershipPeriod
 from secretariat.features.association.rules.statutes_in_force import SINCE_ALWAYS
 from secretariat.features.committees.commands import NameOfficers
 from secretariat.features.committees.rules import MandateFunction
-from secretariat.features.dues.commands import CallDues, RecordPayment, SaveScale, SetDiscount
+from secretariat.features.dues.commands import CallDues, RecordPayment, SaveScale, SetDiscount, StartSeason
 from secretariat.features.dues.demo import leave_to_renew
 from secretariat.features.dues.rules.rates import PricedActivity
 from secretariat.features.dues.rules.scale_brackets import ScaleLineRow
@@ -151,6 +151,7 @@ def build_club_demo(app: Application, random: Random, progress: Progress) -> Non
         club.add_members,
         club.add_photos,
         club.add_last_season,
+        club.start_season,
         club.add_activities,
         club.add_discounts,
         club.add_payments,
@@ -278,6 +279,12 @@ class _ClubBuilder:
         dues.record_payments(self._build_payments(last, unpaid_share=0))
         for party_id in self.leaver_ids:
             self.app.members.change_state(ChangeState(party_id=party_id, state=State.RESIGNED, since=last.ends_on))
+
+    def start_season(self) -> None:
+        """Confirm the rates of the running season, so that « Nouvelle saison… » prepares the next one."""
+        dues = self.app.dues
+        year = self.season.year
+        dues.start_season(StartSeason(year=year, rates=dues.season_draft(year).rates))
 
     def add_activities(self) -> None:
         dues = self.app.dues
@@ -417,13 +424,14 @@ class _ClubBuilder:
         """Put the officers up for re-election."""
         voting = self.app.voting
         agenda = self.app.meetings.detail(meeting_id).agenda
-        item_id = next(item.id for item in agenda if item.title.startswith("Élection"))
+        item = next(item for item in agenda if item.title.startswith("Élection"))
         election_id = voting.save_election(
             SaveElection(
                 meeting_id=meeting_id,
                 body_id=self.app.committees.committees()[0].id,
                 seats=len(_OFFICERS),
-                agenda_item_id=item_id,
+                title=item.title,
+                agenda_item_id=item.id,
             )
         )
         for person_id in list(self.members)[: len(_OFFICERS)]:
