@@ -10,7 +10,6 @@ from PySide6.QtWidgets import QAbstractButton, QFrame, QLayout, QPlainTextEdit, 
 
 from secretariat.core.i18n import _, pgettext
 from secretariat.features.meetings.live_meeting.rows import MeetingNoteRow
-from secretariat.features.meetings.rules.states import Ballot
 from secretariat.features.meetings.ui.live_meeting import captions as live_meeting_text
 from secretariat.features.meetings.ui.live_meeting.meeting_state import AgendaPoint, LiveMeetingState
 from secretariat.features.meetings.voting.rules.election_winners import keeps_seat
@@ -62,8 +61,7 @@ def _format_progress(point: AgendaPoint) -> str:
             return _("round {number}", number=election.round_rows[-1].number)
         return _("secret ballot") if election.is_secret else _("election")
     # Its resolution is created at the opening.
-    is_voted = point.item is not None and point.item.ballot is not Ballot.NONE
-    return _("to be voted") if is_voted else pgettext("point", "no vote")
+    return _("to be voted") if point.lacks_vote else pgettext("point", "no vote")
 
 
 class _PointRow(RowButton):
@@ -232,7 +230,7 @@ class AgendaColumn(Panel):
         self._scroll.verticalScrollBar().rangeChanged.connect(lambda _least, _most: self._scroll_to_current())
         self.add((self._scroll, 1), foot)
 
-    def show_points(self, points: Sequence[AgendaPoint], current: str) -> None:
+    def show_points(self, points: Sequence[AgendaPoint], current: str, *, has_opened: bool) -> None:
         """Show the agenda points and highlight the one whose key is ``current``."""
         clear_layout(self._holder.content)
         rows = []
@@ -245,7 +243,7 @@ class AgendaColumn(Panel):
         self._holder.add(None)
         voted = [point for point in points if point.has_vote]
         done = sum(point.is_done for point in voted)
-        self.count.setText(_("{done} of {count}", done=done, count=len(voted)) if voted else "")
+        self.count.setText(_("{done} of {count}", done=done, count=len(voted)) if voted and has_opened else "")
         for key, point_row in rows:
             if key == current:
                 self._current = point_row

@@ -15,6 +15,7 @@ from secretariat.features.committees.rules import GOVERNING_KINDS
 from secretariat.features.meetings.live_meeting.rows import LiveMeetingDetail, MeetingCheckInResult, MovementRow
 from secretariat.features.meetings.live_meeting.rules import Elector, MovementKind, PresenceSnapshot, QuorumCount
 from secretariat.features.meetings.rows import AgendaRow
+from secretariat.features.meetings.rules.states import Ballot
 from secretariat.features.meetings.voting.rows import AdvanceVoteIssue, ElectionRow, ResolutionRow, VoteDetail, VoterRow
 from secretariat.features.meetings.voting.rules.election_winners import RoundOutcome
 from secretariat.features.meetings.voting.rules.electorate import get_allowed_advance_channels
@@ -162,6 +163,11 @@ class AgendaPoint:
     def has_vote(self) -> bool:
         return self.resolution is not None or self.election is not None
 
+    @property
+    def lacks_vote(self) -> bool:
+        """Return whether the agenda announces a vote that has no resolution or election yet."""
+        return not self.has_vote and self.item is not None and self.item.ballot is not Ballot.NONE
+
 
 def build_agenda_points(
     agenda: Sequence[AgendaRow],
@@ -231,7 +237,7 @@ def load_live_meeting_data(app: Application, meeting_id: int, point_key: str) ->
     resolutions = app.voting.resolutions(meeting_id)
     elections = app.voting.elections(meeting_id)
     points = build_agenda_points(detail.meeting.agenda, resolutions, elections)
-    current = _choose_point_key(points, point_key)
+    current = _choose_point_key(points, point_key, has_opened=detail.opened_at is not None)
     point = next((candidate for candidate in points if candidate.key == current), None)
     vote = app.voting.vote_detail(point.resolution.id) if point is not None and point.resolution is not None else None
     allows_advance = bool(get_allowed_advance_channels(detail.statutes)) and detail.closed_at is None
@@ -252,13 +258,14 @@ def load_live_meeting_data(app: Application, meeting_id: int, point_key: str) ->
     )
 
 
-def _choose_point_key(points: Sequence[AgendaPoint], requested_key: str) -> str:
+def _choose_point_key(points: Sequence[AgendaPoint], requested_key: str, *, has_opened: bool) -> str:
     if any(point.key == requested_key for point in points):
         return requested_key
     # Also for "end": a vote may have been reopened or added.
     if running := [point for point in points if point.is_running]:
         return running[0].key
-    votes = [point for point in points if point.has_vote]
+    # The opening creates the resolutions that were not prepared.
+    votes = [point for point in points if point.has_vote or (point.lacks_vote and not has_opened)]
     if waiting := [point for point in votes if not point.is_done]:
         return waiting[0].key
     if votes or requested_key == "end":

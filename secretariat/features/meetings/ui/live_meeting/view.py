@@ -215,7 +215,7 @@ class LiveMeetingView(Page, ScanHandler):
         self.opening.set_known_people(data.in_office, self.app.store.person)
         self.opening.show_live(self.live, self.finder)
         self.recusal.set_live(self.live, self.finder)
-        self.agenda.show_points(self.points, self.current)
+        self.agenda.show_points(self.points, self.current, has_opened=data.detail.opened_at is not None)
         self._show_notes()
         self.centre.show_data(data, self.live, self.current_point(), self._format_next_point())
         self.keys.show_keys(list_key_hints(self.live, self.current_point()))
