@@ -34,36 +34,35 @@ def _open_account(scene: Scene, address: str, method: str = "") -> account_dialo
     scene.press(Qt.Key.Key_Tab)
     if method:
         dialog.choose_method(method)
-    dialog.resize(dialog.width(), 680)  # at its usual height, the form scrolls
     return dialog
 
 
-@picture("messagerie-gmail", on="empty")
+@picture("messagerie-gmail", on="empty", size=_WIDE)
 def gmail(scene: Scene) -> Subject:
     return _open_account(scene, "mon.association@gmail.com")
 
 
-@picture("messagerie-microsoft", on="empty")
+@picture("messagerie-microsoft", on="empty", size=_WIDE)
 def microsoft(scene: Scene) -> Subject:
     return _open_account(scene, "mon.association@hotmail.fr")
 
 
-@picture("messagerie-orange", on="empty")
+@picture("messagerie-orange", on="empty", size=_WIDE)
 def orange(scene: Scene) -> Subject:
     return _open_account(scene, "mon.association@orange.fr")
 
 
-@picture("messagerie-brevo", on="empty")
+@picture("messagerie-brevo", on="empty", size=_WIDE)
 def brevo(scene: Scene) -> Subject:
     return _open_account(scene, "mon.association@laposte.net", "brevo")
 
 
-@picture("messagerie-infomaniak", on="empty")
+@picture("messagerie-infomaniak", on="empty", size=_WIDE)
 def infomaniak(scene: Scene) -> Subject:
     return _open_account(scene, "mon.association@laposte.net", "infomaniak")
 
 
-@picture("messagerie-autre", on="empty")
+@picture("messagerie-autre", on="empty", size=_WIDE)
 def server_settings(scene: Scene) -> Subject:
     _open_account(scene, "mon.association@free.fr")
     return scene.click("Réglages du serveur")

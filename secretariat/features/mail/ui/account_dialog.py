@@ -77,7 +77,7 @@ from secretariat.ui.widgets.validated_form_grid import FormWidget, make_field_va
 from secretariat.ui.widgets.value_edits import CountEdit
 
 _TOP = Qt.AlignmentFlag.AlignTop
-_SIZE = QSize(888, 520)
+_SIZE = QSize(888, 680)  # the most that a 1366 × 768 screen allows
 _LEFT_WIDTH = 466
 _ENTER = (Qt.Key.Key_Return, Qt.Key.Key_Enter)
 _SERVER_FIELDS = ("server", "port", "encryption", "username", "incoming")

@@ -455,3 +455,10 @@ def test_a_refused_sender_is_announced_on_any_page(opened: MainWindow, serve: Se
     save_mail_account(get_app(opened).mail_accounts, account(server), PASSWORD)
     write_to(get_app(opened), EMAIL)
     qtbot.waitUntil(lambda: "interrompu" in opened.overlay.notice.text.text(), timeout=10_000)
+
+
+def test_the_dialog_uses_the_height_of_a_small_screen(opened: MainWindow, hands: SimulatedUser) -> None:
+    opened.resize(1366, 728)
+    dialog = open_account_dialog(opened, hands)
+    assert dialog.height() == 680
+    dialog.reject()
