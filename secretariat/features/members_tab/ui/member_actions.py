@@ -231,9 +231,7 @@ class MemberActions(QObject):
 
     @needs(Permission.COMMON)
     def archive(self, rows: Sequence[MemberRow], *, archived: bool = True) -> None:
-        """Archive the members, or restore them if ``archived`` is false or the archive is displayed."""
-        if self._filtering.is_archived and archived:
-            archived = False
+        """Archive the members, or restore them if ``archived`` is false."""
         ids = [row.id for row in rows]
         members = self.page.app.members
         act(self.page.context, lambda _progress: members.archive_members(ids, archived=archived))

@@ -275,7 +275,7 @@ class MembersPage(BaseMembersPage):
         view.activated_row.connect(lambda _row: self.page_layout.open_or_enlarge_panel())
         view.clicked.connect(lambda _index: self.page_layout.reopen_hidden_panel())
         view.edit_requested.connect(lambda _row: self.edit_record())
-        view.remove_requested.connect(actions.archive)
+        view.remove_requested.connect(actions.choose_removal)
         scope = Qt.ShortcutContext
         for part, context in ((view, scope.WidgetShortcut), (self.empty, scope.WindowShortcut)):
             paste = QShortcut(QKeySequence("Ctrl+V"), part, context=context, autoRepeat=False)

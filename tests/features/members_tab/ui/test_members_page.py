@@ -34,6 +34,7 @@ from secretariat.features.members_tab.member_filter_evaluation import FORMER, LA
 from secretariat.features.members_tab.ui.bulk_edit_dialogs import AdmissionDialog, BulkEditDialog
 from secretariat.features.members_tab.ui.filter_definitions import count_states, format_state_chip
 from secretariat.features.members_tab.ui.page import MembersPage
+from secretariat.features.members_tab.ui.removal_dialog import Removal, RemovalDialog
 from secretariat.features.members_tab.ui.toolbar import MemberFilterBar
 from secretariat.ui.theme import Theme
 from tests.helpers.relative_timing import measure_time_ratio
@@ -263,6 +264,17 @@ def undo(page: MembersPage, qtbot: Any) -> None:
     settle(page, qtbot)
 
 
+def archive_with_delete_key(page: MembersPage, qtbot: Any) -> None:
+    names = shown(page)
+    qtbot.keyClick(page.view, Qt.Key.Key_Delete)
+    settle(page, qtbot)
+    assert shown(page) == names
+    dialog = QApplication.activeModalWidget()
+    assert isinstance(dialog, RemovalDialog)
+    dialog.choices[Removal.ARCHIVE].click()
+    qtbot.keyClick(dialog, Qt.Key.Key_Return)
+
+
 def test_delete_acts_on_the_member_whom_the_search_found(page: MembersPage, qtbot: Any) -> None:
     """The cursor stood on the line and its record beside it, and the key did nothing."""
     page.view.selectRow(0)
@@ -272,15 +284,15 @@ def test_delete_acts_on_the_member_whom_the_search_found(page: MembersPage, qtbo
     qtbot.keyClick(page.toolbar.search, Qt.Key.Key_Down)
     settle(page, qtbot)
     assert (page.view.current_row(), page.view.selected_rows()) == (target_row, ())
-    qtbot.keyClick(page.view, Qt.Key.Key_Delete)
+    archive_with_delete_key(page, qtbot)
     settle(page, qtbot)
     assert target_row.name not in shown(page)
 
 
-def test_delete_archives_at_once_and_undo_brings_back(page: MembersPage, qtbot: Any) -> None:
+def test_delete_asks_before_archiving_and_undo_brings_back(page: MembersPage, qtbot: Any) -> None:
     gone = page.view.shown_rows()[2].name
     page.view.selectRow(2)
-    qtbot.keyClick(page.view, Qt.Key.Key_Delete)
+    archive_with_delete_key(page, qtbot)
     settle(page, qtbot)
     assert gone not in shown(page)
     page.filtering.show_archived(True)
