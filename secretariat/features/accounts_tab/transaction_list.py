@@ -14,6 +14,7 @@ from sqlalchemy.orm import Session
 
 from secretariat.core.i18n import N_, _
 from secretariat.core.locale_formatting import format_short_date, join_details
+from secretariat.core.name_matching import NameChoice
 from secretariat.db.attachments import read_attachment_file
 from secretariat.db.column_types import Cents
 from secretariat.features.accounts_tab.transaction_rows import (
@@ -66,6 +67,7 @@ from secretariat.features.ledger.rules.kinds import (
 )
 from secretariat.features.ledger.rules.periods import DAY
 from secretariat.features.ledger.service import LedgerService, record_transaction
+from secretariat.features.members.queries.membership_cards import load_card_contacts
 
 _Sides = Mapping[int | None, CategoryKind]
 
@@ -194,8 +196,15 @@ class TransactionListService(BaseService):
                 for event_id, title, starts_at, zone in unit.session.execute(query)
             ]
             events.sort(key=lambda event: abs(event[2] - today))
+            payers = load_payer_rows(unit.session)
+            contacts = load_card_contacts(unit.session)
             return BookChoices(
-                payers=tuple(load_payer_rows(unit.session)),
+                payers=payers,
+                contacts=tuple(
+                    NameChoice(contact.person_id, contact.name, aliases=(payer.name,))
+                    for payer in payers
+                    for contact in contacts.get(payer.party_id, ())
+                ),
                 events=tuple((id_, join_details(title, format_short_date(day))) for id_, title, day in events),
             )
 

@@ -8,6 +8,7 @@ from decimal import Decimal
 
 from secretariat.core.i18n import ngettext
 from secretariat.core.money import Currency
+from secretariat.core.name_matching import NameChoice
 from secretariat.features.ledger.rows.book import AccountRow, FinanceCategoryRow, ReceivableRow, TransactionRow
 from secretariat.features.ledger.rules.kinds import ZERO, AccountKind
 from secretariat.features.members.rows import PayerRow
@@ -62,10 +63,11 @@ class BookOverview:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class BookChoices:
-    """Hold what the forms offer: the members, and the events as (id, text), nearest to today first."""
+    """Hold what the forms offer: the members, their contacts, and the events as (id, text), nearest to today first."""
 
     payers: tuple[PayerRow, ...]
     events: tuple[tuple[int, str], ...]
+    contacts: tuple[NameChoice[int], ...] = ()
 
 
 def format_conversion_notice(count: int) -> str:

@@ -59,11 +59,18 @@ class FormSetting:
     labels: Mapping[str, int]
 
 
-def _list_counterparties(payers: Sequence[PayerRow], owed: Sequence[ReceivableRow]) -> list[NameChoice[Any]]:
-    """List the members and the debtors. The value is a party id, or the name of a debtor who has no record."""
+def _list_counterparties(
+    payers: Sequence[PayerRow], owed: Sequence[ReceivableRow], contacts: Sequence[NameChoice[int]]
+) -> list[NameChoice[Any]]:
+    """List members, contacts and debtors. The value is a party id, or the name of a debtor who has no record."""
     choices: dict[int | str, NameChoice[Any]] = {
         payer.party_id: describe_payer(payer)._replace(label=payer.name) for payer in payers
     }
+    if contacts:
+        # A contact's name must lead to the person, not to the organisation.
+        choices = {party_id: choice._replace(aliases=()) for party_id, choice in choices.items()}
+    for contact in contacts:
+        choices.setdefault(contact.value, contact)
     for debt in owed:
         if debt.name:
             value = debt.party_id or debt.name
@@ -107,8 +114,17 @@ class BookForm(FormWidget):
             self.set_required(key, True, _("Enter the amount."))
             self.set_check(key, lambda value: None if value > 0 else ("error", _("Enter an amount above zero.")))
 
-    def add_person(self, label: str, party_id: int | None, name: str, *, required: bool = False) -> None:
-        picker = NamePicker(_list_counterparties(self.setting.choices.payers, self.book.owed), Outsiders.AS_TYPED)
+    def add_person(
+        self,
+        label: str,
+        party_id: int | None,
+        name: str,
+        *,
+        required: bool = False,
+        contacts: Sequence[NameChoice[int]] = (),
+    ) -> None:
+        choices = _list_counterparties(self.setting.choices.payers, self.book.owed, contacts)
+        picker = NamePicker(choices, Outsiders.AS_TYPED)
         if party_id is not None and name:
             picker.add_choice(NameChoice(party_id, name))
         picker.set_value(party_id or name)
@@ -509,7 +525,9 @@ class ReceivableForm(BookForm):
         )
         self.add_amount("amount", _("Amount"), abs(edited.amount) if edited else None, 6)
         label = _("Owed by") if kind is CategoryKind.INCOME else _("Owed to")
-        self.add_person(label, *((edited.party_id, edited.name) if edited else (None, "")), required=True)
+        contacts = setting.choices.contacts if kind is CategoryKind.EXPENSE else ()
+        person = (edited.party_id, edited.name) if edited else (None, "")
+        self.add_person(label, *person, required=True, contacts=contacts)
         self.set_required("party_id", True, _("Enter a name."))
         self.add_text("description", pgettext("book", "Label"), edited.description if edited else "", required=True)
         self.add_category("category_id", _("Category"), kind, edited.category_id if edited else None)
