@@ -329,10 +329,3 @@ def test_a_transfer_typed_days_after_the_bank_told_it_is_asked_about(app: Applic
     with pytest.raises(DuplicatePaymentError):
         record(14)
     record(30)
-
-
-def test_nobody_is_to_renew_before_the_first_call(app: Application) -> None:
-    members = prepare_with_dues(app)
-    app.undo()  # the call
-    status = app.dues.dues_status(members["Brume"])
-    assert (status.standing, status.renewal) == (DuesStatus.NOT_CALLED, None)

@@ -77,9 +77,6 @@ def load_exempt_category_ids(session: Session, on: date) -> frozenset[int]:
 def _add_renewals(session: Session, on: date, results: dict[int, DuesStatusResult], party_ids: Collection[int]) -> None:
     """Complete the statuses of members who have no due for the season of a date."""
     terms = load_season_terms(session, on)
-    is_club = terms.origin is DuesOrigin.AUTOMATIC
-    if not is_club and terms.last_day_to_pay is None and session.scalar(select(Campaign.id).limit(1)) is None:
-        return  # no dues were ever requested, so there is nothing to renew
     renewals = load_renewals(session, terms, party_ids)
     expected = {party_id: (due.owed, due.starts_on, due.label) for party_id, due in renewals.items()}
     # Enrolling later changes nothing about who had renewed, and so could vote, on that date.
@@ -92,6 +89,7 @@ def _add_renewals(session: Session, on: date, results: dict[int, DuesStatusResul
     )
     for party_id, amount, starts_on in session.execute(enrolled_later):
         expected[party_id] = (amount, starts_on, terms.label)
+    is_club = terms.origin is DuesOrigin.AUTOMATIC
     later_ids = load_later_joiner_ids(session, terms.year) if is_club else ()
     # The deadline of a call does not bind those who joined after it: nothing has been asked of them yet.
     newcomer_ids = _load_joined_after_call_ids(session, terms.year) if expected and not is_club else ()
