@@ -185,6 +185,13 @@ def test_a_menu_acts_on_the_row_under_the_pointer_or_says_on_how_many(
             menu.close()
 
 
+def _show_volunteer_hours(window: MainWindow) -> Any:
+    """Return a list in which Suppr deletes a row without asking."""
+    window.show_page("volunteering")
+    settle(window)
+    return window.current_page().hours.table  # type: ignore[attr-defined]
+
+
 @pytest.mark.parametrize("key", ["Delete", "Ctrl+Z"])
 def test_a_key_pressed_again_while_the_computer_is_slow_acts_once(
     opened: MainWindow, hands: SimulatedUser, key: str
@@ -192,11 +199,9 @@ def test_a_key_pressed_again_while_the_computer_is_slow_acts_once(
     """Suppr on a list, and undo."""
     app = opened.context.app
     assert app is not None
-    opened.show_tab("members")
-    settle(opened)
-    view: Any = opened.current_page().view  # type: ignore[attr-defined]
+    view = _show_volunteer_hours(opened)
     rows = view.shown_rows()
-    for row in rows[:2]:
+    for row in app.overview.rows()[:2]:
         app.members.archive_members([row.id])
     settle(opened)
     opened.activateWindow()
@@ -214,9 +219,7 @@ def test_a_key_held_down_does_not_act_on_row_after_row(opened: MainWindow) -> No
     """Suppr lies under the hand for a second."""
     app = opened.context.app
     assert app is not None
-    opened.show_tab("members")
-    settle(opened)
-    view: Any = opened.current_page().view  # type: ignore[attr-defined]
+    view = _show_volunteer_hours(opened)
     view.select_id(view.shown_rows()[4].id)
     last = app.history(limit=1)[0].id
     for is_repeated in (False, True, True):

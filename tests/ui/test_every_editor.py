@@ -129,6 +129,7 @@ from secretariat.features.ledger.commands import (
     SaveTreasurerComment,
 )
 from secretariat.features.ledger.models import Account, Transaction
+from secretariat.features.ledger.rows.book import TransactionFilter
 from secretariat.features.ledger.rules.kinds import CategoryKey
 from secretariat.features.meetings.commands import RecordPresence, SaveDocument
 from secretariat.features.meetings.decisions.commands import SaveDecision
@@ -792,6 +793,9 @@ def _an_expense(window: MainWindow) -> None:
 
 
 def _an_advance(window: MainWindow) -> None:
+    ledger = an_application(window).ledger
+    if cleared_ids := [row.id for row in ledger.transactions(TransactionFilter()) if row.is_cleared]:
+        ledger.set_cleared(cleared_ids, False)  # a cleared instalment can only be changed in the accounts
     view = show_awarded_grant(window)
     view._open_instalment(view.row.advances[0])
 

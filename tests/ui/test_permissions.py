@@ -58,6 +58,7 @@ HARMLESS = (
     "Depuis quelle adresse envoyer vos e-mails",
 )
 """Parts of the names of the forms, fields and buttons that change nothing in the association."""
+OTHER_DEMONSTRATION = "Essayer avec un club"  # opens another file, which the restriction does not cover
 FORBIDDEN_SCREENS = ("meeting notes", "desk")  # opening them starts a change
 
 
@@ -82,7 +83,7 @@ def list_buttons(screen: QWidget) -> dict[str, QAbstractButton]:
     """Return the visible buttons by label. Of the buttons that are the rows of a list, keep only the first."""
     buttons: dict[str, QAbstractButton] = {}
     for button in screen.findChildren(QAbstractButton):
-        if button.isVisible():
+        if button.isVisible() and get_label(button) != OTHER_DEMONSTRATION:
             buttons.setdefault(get_label(button) if isinstance(button, QPushButton) else type(button).__name__, button)
     return buttons
 

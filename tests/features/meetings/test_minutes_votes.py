@@ -186,7 +186,7 @@ def test_a_second_convocation_decides_whatever_the_number(app: Application, cloc
     set_rule(app, "quorum", "3/4", MeetingKind.ORDINARY)
     app.meetings.convene(sample.meeting_id)
     seated(app, clock, sample.meeting_id, sample.members, "Abeille")
-    app.live_meeting.close_meeting(sample.meeting_id, without_quorum=True)
+    app.live_meeting.record_quorum_failure(OpenLiveMeeting(meeting_id=sample.meeting_id))
     second = app.planning.call_second_meeting(
         CallSecondMeeting(meeting_id=sample.meeting_id, held_on=date(2027, 7, 5), starts=at(18, 30).time())
     )
