@@ -36,7 +36,7 @@ def test_the_minutes_tell_the_afternoon_of_the_board(app: Application, clock: Fi
         "réunis. Lieu",
         "La séance est présidée par Mme Alix Renard.",
         "**Présents** (17) :",
-        "**Invité** (1) : Zoé Tanguy, expert-comptable",
+        "**Invité** (1) : Zoé Tanguy (expert-comptable)",
         "Le quorum est atteint : 17 présents ou représentés sur 17, pour 9 requis."
         " Il est fixé à la moitié au moins des membres (art. 9).",
         "**Première résolution",

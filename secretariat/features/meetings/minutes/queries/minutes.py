@@ -313,7 +313,8 @@ def _build_attendance(
     def format_guest(row: Attendance) -> FormattedName:
         if row.party_id is not None and row.party_id in children:
             return names.format_party(row.party_id)
-        return FormattedName(text=", ".join(filter(None, (row.name, row.title, row.organisation))))
+        details = ", ".join(filter(None, (row.title, row.organisation)))
+        return FormattedName(text=f"{row.name} ({details})" if details else row.name)
 
     listed_guests = [row for row in others if lists_names or row.party_id not in came]
     guests = tuple(format_guest(row) for row in listed_guests)

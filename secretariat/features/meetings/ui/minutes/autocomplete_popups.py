@@ -304,10 +304,7 @@ class MinutesCompleter(QObject):
         cursor = self._text.textCursor()
         before = cursor.block().text()[: cursor.positionInBlock() - prefix_length]
         cursor = self._select_typed_prefix(prefix_length + speaker.measure_typed_start(before))
-        document = self._text.document()
-        full_mention = f"{speaker.short_name} ({speaker.organisation})".replace("\u00a0", " ")
-        flags = QTextDocument.FindFlag.FindBackward | QTextDocument.FindFlag.FindCaseSensitively
-        is_first = bool(speaker.organisation) and document.find(full_mention, cursor.selectionStart(), flags).isNull()
+        is_first = bool(speaker.organisation) and not self._is_introduced(speaker, cursor.selectionStart())
         cursor.beginEditBlock()
         cursor.insertText(speaker.short_name, get_char_format(MarkdownRun("", is_bold=True)))
         cursor.insertText(f" ({speaker.organisation})" if is_first else "", get_char_format())
@@ -315,6 +312,18 @@ class MinutesCompleter(QObject):
         self._text.setTextCursor(cursor)
         self._text.setCurrentCharFormat(get_char_format())
         self._name_end_position = cursor.position()
+
+    def _is_introduced(self, speaker: Speaker, position: int) -> bool:
+        """Return whether a speaker was named with their organisation before a position in the text."""
+        document = self._text.document()
+        full_mention = f"{speaker.short_name} ({speaker.organisation})".replace("\u00a0", " ")
+        flags = QTextDocument.FindFlag.FindBackward | QTextDocument.FindFlag.FindCaseSensitively
+        while position > 0 and not (mention := document.find(full_mention, position, flags)).isNull():
+            position = mention.selectionStart()
+            mention.setPosition(position + 1)
+            if mention.charFormat().font().bold():  # the list of guests has the same words, in regular type
+                return True
+        return False
 
     def _update_popups(self, _value: int = 0) -> None:
         """Move the toolbars to the cursor, and hide the suggestion list if the cursor has moved."""
