@@ -14,6 +14,7 @@ from secretariat.core.workstation_settings import Settings
 from secretariat.db.model_base import Base
 from secretariat.db.raw_sqlite import raw_connection
 from secretariat.features.dues.commands import RecordPayment
+from secretariat.features.dues.queries.enrolments import load_season_rates
 from secretariat.features.ledger.rules.kinds import PaymentMethod
 
 
@@ -49,3 +50,18 @@ def test_a_record_and_a_payment_go_through_no_whole_table(demonstration: Path, t
             walked |= dict.fromkeys(growing.intersection(re.findall(r"^SCAN (\w+?)(?:_\d+)?\b", plan, re.M)), statement)
     assert len(asked) > 20
     assert not walked
+
+
+def test_season_rates_take_work_in_proportion_to_the_members(demonstration: Path, tmp_path: Path) -> None:
+    app = open_association(Path(shutil.copy(demonstration, tmp_path)), Settings())
+    member_count = len(app.overview.rows())
+    last_year = app.today.year - 1
+    instructions = []
+    with app.store.read() as unit:
+        connection = unit.session.connection().connection.driver_connection
+        connection.set_progress_handler(lambda: instructions.append(None), 1)
+        load_season_rates(unit.session, last_year)
+        connection.set_progress_handler(None, 1)
+    app.close_without_backup()
+    # Comparing each member with all the others takes more SQLite instructions than there are pairs.
+    assert member_count < len(instructions) < member_count**2

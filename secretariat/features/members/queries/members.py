@@ -148,7 +148,8 @@ def select_current_memberships(*columns: Any) -> Select[Any]:
     # Table columns keep the SELECT out of the ORM mapper, which halves the time for long lists.
     table = Membership.__table__.c
     latest = select(func.max(table.id)).group_by(table.party_id).having(table.party_id.not_in(select_absorbed_ids()))
-    return select(*columns).where(table.id.in_(latest))
+    # "+ 0" keeps the list out of index searches: in a join, SQLite would try all its ids for each row.
+    return select(*columns).where((table.id + 0).in_(latest))
 
 
 def select_joined_members(on: date, *columns: Any) -> Select[Any]:
