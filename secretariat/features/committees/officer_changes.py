@@ -18,7 +18,11 @@ from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.models import AssociationSignatory
 from secretariat.features.association.rules.statutes_in_force import SINCE_ALWAYS
 from secretariat.features.committees.models import Committee, Mandate
-from secretariat.features.committees.queries.mandates import find_committee_by_name, load_committee_mandates
+from secretariat.features.committees.queries.mandates import (
+    find_committee_by_kind,
+    find_committee_by_name,
+    load_committee_mandates,
+)
 from secretariat.features.committees.rules import (
     GOVERNING_KINDS,
     MAX_GAP,
@@ -80,13 +84,24 @@ class CommitteeRenewal:
     staying_ids: Collection[int]
 
 
-def get_or_create_bureau(unit: WriteUnit, kind: CommitteeKind = CommitteeKind.BUREAU) -> Committee:
-    """Return the bureau, or the committee of another kind, created if needed. Raises ``CommitteeNameTakenError``."""
+def get_or_create_committee(unit: WriteUnit, kind: CommitteeKind) -> Committee:
+    """Return the first committee of a kind, or create one named after the kind.
+
+    Raises ``CommitteeNameTakenError`` if a committee of another kind has that name.
+    """
+    if committee := find_committee_by_kind(unit.session, kind):
+        return committee
     name = _(kind.label)
-    bureau = unit.session.scalar(select(Committee).where(Committee.kind == kind).order_by(Committee.id))
-    if bureau is None and find_committee_by_name(unit.session, name) is not None:
-        raise CommitteeNameTakenError(N_("A committee named “{name}” already exists. Choose another name."), name=name)
-    return bureau or unit.add(Committee(kind=kind, name=name))
+    if other := find_committee_by_name(unit.session, name):
+        raise CommitteeNameTakenError(
+            N_(
+                "“{name}” already exists with the kind “{kind}”. "
+                "Change its kind or its name in Meetings › Officers and board."
+            ),
+            name=name,
+            kind=_(other.kind.label),
+        )
+    return unit.add(Committee(kind=kind, name=name))
 
 
 def add_person_by_name(unit: WriteUnit, full_name: str) -> Party:
@@ -212,7 +227,7 @@ class _Seating:
         if body.kind is CommitteeKind.BUREAU:
             self._bureau_id: int | None = body.id
         elif self._elected:
-            self._bureau_id = get_or_create_bureau(unit).id
+            self._bureau_id = get_or_create_committee(unit, CommitteeKind.BUREAU).id
         else:
             self._bureau_id = unit.session.scalar(select(Committee.id).filter_by(kind=CommitteeKind.BUREAU))
         is_concerned = Committee.kind.in_(GOVERNING_KINDS) if body.kind in GOVERNING_KINDS else Committee.id == body.id

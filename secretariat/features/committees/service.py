@@ -34,7 +34,7 @@ from secretariat.features.committees.officer_changes import (
     CommitteeNameTakenError,
     add_president_as_signatory,
     find_successor_start,
-    get_or_create_bureau,
+    get_or_create_committee,
     resolve_officers,
 )
 from secretariat.features.committees.queries import composition, officers
@@ -282,7 +282,10 @@ class CommitteesService(BaseService):
         if there is none. Raises ``UserError`` if the committee's first members are already recorded.
         """
         with self._store.write(N_("Officers recorded")) as unit:
-            body = unit.get(Committee, command.body_id) if command.body_id else get_or_create_bureau(unit, command.kind)
+            if command.body_id:
+                body = unit.get(Committee, command.body_id)
+            else:
+                body = get_or_create_committee(unit, command.kind)
             if any(row.starts_on == SINCE_ALWAYS for row in load_committee_mandates(unit.session, body.id)):
                 raise UserError(N_("The officers are already recorded. Use “New mandate” to add a person."))
             needs_signatory = body.kind in GOVERNING_KINDS and not association_queries.load_signatories(unit.session)

@@ -121,6 +121,13 @@ def is_mandate_replaced(session: Session, mandate_id: int) -> bool:
     return session.scalar(select(Mandate.id).where(Mandate.replaces_id == mandate_id).limit(1)) is not None
 
 
+def find_committee_by_kind(session: Session, kind: CommitteeKind) -> Committee | None:
+    """Return the first committee of this kind in display order, or None."""
+    return session.scalar(
+        select(Committee).where(Committee.kind == kind).order_by(Committee.position, Committee.id).limit(1)
+    )
+
+
 def find_committee_by_name(session: Session, name: str) -> Committee | None:
     return find_record_by(session, Committee.name, name)
 

@@ -28,7 +28,6 @@ from secretariat.features.association.rules import (
     resolve_statutes,
 )
 from secretariat.features.committees.models import Committee
-from secretariat.features.committees.rules import CommitteeKind
 from secretariat.features.mail.models import Mailing, Message
 from secretariat.features.mail.rules.message_states import IN_PROGRESS_STATES, MANUAL_SEND_STATES
 from secretariat.features.meetings.live_meeting.models import AttendeeMovement, LiveMeeting
@@ -354,13 +353,6 @@ def load_attendance_record(session: Session, meeting_id: int, party_id: int) -> 
 
 def load_attendance_records(session: Session, meeting_id: int) -> list[Attendance]:
     return load_records_by(session, Attendance.meeting_id, meeting_id)
-
-
-def find_committee_by_kind(session: Session, kind: CommitteeKind) -> Committee | None:
-    """Return the first committee of this kind in display order, or None."""
-    return session.scalar(
-        select(Committee).where(Committee.kind == kind).order_by(Committee.position, Committee.id).limit(1)
-    )
 
 
 def find_meeting_by_reference(session: Session, reference: str) -> Meeting | None:

@@ -20,7 +20,7 @@ from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association import queries as association_queries
 from secretariat.features.association.base_service import query_method
 from secretariat.features.association.rules import ASSEMBLIES, MeetingKind
-from secretariat.features.committees.models import Committee
+from secretariat.features.committees.officer_changes import get_or_create_committee
 from secretariat.features.committees.rules import CommitteeKind
 from secretariat.features.mail.rules.message_states import QUEUED_STATES, UNSENT_STATES
 from secretariat.features.meetings.commands import VENUE_FIELDS, SaveMeeting, SaveMinutes
@@ -32,7 +32,6 @@ from secretariat.features.meetings.queries.attendance import load_absence_rows, 
 from secretariat.features.meetings.queries.convening_authority import load_convener_label
 from secretariat.features.meetings.queries.electoral_roll import load_children, load_join_dates
 from secretariat.features.meetings.queries.meetings import (
-    find_committee_by_kind,
     find_meeting_by_reference,
     has_dependent_records,
     load_agenda_records,
@@ -326,8 +325,7 @@ def _ask_whether_held(quorum: QuorumCount) -> bool:
 def ensure_committee_id(unit: WriteUnit, kind: MeetingKind) -> int:
     """Return the id of the committee that holds this kind of meeting, creating it if needed."""
     body_kind = CommitteeKind.ASSEMBLY if kind in ASSEMBLIES else _COMMITTEE_KINDS[kind]
-    body = find_committee_by_kind(unit.session, body_kind)
-    return body.id if body else unit.add(Committee(kind=body_kind, name=_(body_kind.label))).id
+    return get_or_create_committee(unit, body_kind).id
 
 
 def add_meeting(unit: WriteUnit, command: SaveMeeting, *, title: str, body_id: int) -> Meeting:

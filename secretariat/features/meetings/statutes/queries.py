@@ -20,12 +20,12 @@ from secretariat.features.association.rules import (
     resolve_statutes,
 )
 from secretariat.features.association.rules.statutes_in_force import SINCE_ALWAYS, DatedParameter
-from secretariat.features.committees.queries.mandates import load_mandates_in_office
+from secretariat.features.committees.queries.mandates import find_committee_by_kind, load_mandates_in_office
 from secretariat.features.committees.rules import CommitteeKind
 from secretariat.features.meetings.models import Meeting, MeetingAgendaItem, Roll
 from secretariat.features.meetings.queries.applicable_statutes import load_statutes_for_part
 from secretariat.features.meetings.queries.electoral_roll import load_roll_detail
-from secretariat.features.meetings.queries.meetings import find_committee_by_kind, load_meeting_statutes
+from secretariat.features.meetings.queries.meetings import load_meeting_statutes
 from secretariat.features.meetings.rules.agenda_subjects import AgendaSubject
 from secretariat.features.meetings.rules.electoral_roll import RollEntry
 from secretariat.features.meetings.rules.states import LOCKED_MINUTES, AssemblyPart, MeetingState

@@ -18,12 +18,10 @@ from secretariat.features.association.base_service import BaseService, query_met
 from secretariat.features.association.models import StatuteParameter, StatuteText
 from secretariat.features.association.rules.statutes_in_force import SINCE_ALWAYS, select_rules_in_force
 from secretariat.features.association.save_statute_rules import save_statute_rules
-from secretariat.features.committees.models import Committee
-from secretariat.features.committees.queries.mandates import find_committee_by_name
+from secretariat.features.committees.officer_changes import get_or_create_committee
 from secretariat.features.committees.rules import CommitteeKind
 from secretariat.features.meetings.models import Meeting
 from secretariat.features.meetings.queries.applicable_statutes import build_statutes_snapshot, load_statutes_for_part
-from secretariat.features.meetings.queries.meetings import find_committee_by_kind
 from secretariat.features.meetings.statutes import queries
 from secretariat.features.meetings.statutes.commands import AnswerQuestion
 from secretariat.features.meetings.statutes.rows import StatuteEffectsPreview, StatutesInterview
@@ -94,7 +92,7 @@ class StatutesService(BaseService):
                 ),
             )
             if board_values := command.board_values():
-                board = _get_or_create_board(unit)
+                board = get_or_create_committee(unit, CommitteeKind.BOARD)
                 for name, value in board_values.items():
                     setattr(board, name, value)
 
@@ -180,14 +178,6 @@ def _load_parameters(unit: WriteUnit, effective_on: date) -> list[StatuteParamet
 
 def _find_statute_text(unit: WriteUnit, effective_on: date) -> StatuteText | None:
     return unit.session.scalar(select(StatuteText).where(StatuteText.effective_on == effective_on))
-
-
-def _get_or_create_board(unit: WriteUnit) -> Committee:
-    name = _(CommitteeKind.BOARD.label)
-    board = find_committee_by_kind(unit.session, CommitteeKind.BOARD)
-    if board is None and find_committee_by_name(unit.session, name) is not None:
-        raise UserError(N_("A committee named “{name}” already exists. Choose another name."), name=name)
-    return board or unit.add(Committee(kind=CommitteeKind.BOARD, name=name))
 
 
 @contextmanager

@@ -8,12 +8,12 @@ from datetime import date
 from sqlalchemy import select
 
 from secretariat.core.errors import UserError
-from secretariat.core.i18n import N_, _
+from secretariat.core.i18n import N_
 from secretariat.core.text_normalization import collapse_spaces, is_same_name
 from secretariat.db.statement_cache import load_records_by
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.committees.models import Committee
-from secretariat.features.committees.queries.mandates import find_committee_by_name
+from secretariat.features.committees.officer_changes import get_or_create_committee
 from secretariat.features.committees.rules import CommitteeKind
 from secretariat.features.meetings.models import Meeting, MeetingAgendaItem
 from secretariat.features.meetings.queries.meetings import load_meeting_statutes
@@ -66,7 +66,7 @@ class ElectionSetupActions(VotingServiceBase):
     def save_election(self, command: SaveElection) -> int:
         """Add an election, or update one before its first round, and return its id."""
         with self._store.write("") as unit:
-            body = get_or_create_committee(unit, command)
+            body = _prepare_committee(unit, command)
             title = collapse_spaces(command.title) or body.name
             unit.label(N_("Election “{title}” recorded"), title=title)
             has_public_ballots = False
@@ -199,16 +199,15 @@ class ElectionSetupActions(VotingServiceBase):
         return meeting, election
 
 
-def get_or_create_committee(unit: WriteUnit, command: SaveElection) -> Committee:
-    """Return the election's committee, creating it if needed, as at an association's first assembly."""
-    if not isinstance(command.body_id, CommitteeKind):
+def _prepare_committee(unit: WriteUnit, command: SaveElection) -> Committee:
+    """Return the election's committee with the chosen term. It is created if needed, as at a first assembly."""
+    if isinstance(command.body_id, CommitteeKind):
+        body = get_or_create_committee(unit, command.body_id)
+    else:
         body = unit.get(Committee, command.body_id)
-        if command.term_months is not None:
-            body.term_months = command.term_months or None
-        return body
-    name = _(command.body_id.label)
-    existing = find_committee_by_name(unit.session, name)
-    return existing or unit.add(Committee(name=name, kind=command.body_id, term_months=command.term_months or None))
+    if command.term_months is not None:
+        body.term_months = command.term_months or None
+    return body
 
 
 def _check_not_duplicate(unit: WriteUnit, command: SaveCandidate, name: str) -> None:

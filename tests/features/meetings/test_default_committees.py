@@ -1,0 +1,27 @@
+"""A meeting creates its committee when there is none of its kind."""
+
+import pytest
+
+from secretariat.application import Application
+from secretariat.features.association.rules import MeetingKind
+from secretariat.features.committees.commands import SaveCommittee
+from secretariat.features.committees.officer_changes import CommitteeNameTakenError
+from secretariat.features.committees.rules import CommitteeKind
+from secretariat.features.meetings.commands import SaveMeeting
+from tests.helpers.club import create_club
+
+
+@pytest.mark.parametrize(
+    ("kind", "name"), [(MeetingKind.COMMISSION, "Commission"), (MeetingKind.BOARD, "Conseil d’administration")]
+)
+def test_a_name_taken_by_another_kind_is_refused_until_it_is_changed(
+    app: Application, kind: MeetingKind, name: str
+) -> None:
+    create_club(app)
+    body_id = app.committees.save_committee(SaveCommittee(name=name, kind=CommitteeKind.CLUB))
+    command = SaveMeeting(kind=kind, held_on=app.today, starts=None)
+    with pytest.raises(CommitteeNameTakenError, match=name):
+        app.meetings.save_meeting(command)
+    app.committees.save_committee(SaveCommittee(name="Jeunes", kind=CommitteeKind.CLUB, body_id=body_id, version=1))
+    app.meetings.save_meeting(command)
+    assert {name, "Jeunes"} <= {row.name for row in app.committees.committees()}
