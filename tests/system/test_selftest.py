@@ -20,7 +20,8 @@ pytestmark = pytest.mark.slow  # scenarios across features
 
 def _ends(*arguments: str, **environment: str) -> int:
     given = os.environ | {"QT_QPA_PLATFORM": "offscreen"} | environment
-    return subprocess.run([sys.executable, *arguments], env=given, stdin=subprocess.DEVNULL, timeout=170).returncode
+    timeout = selftest.LIMIT_S + 30  # lets the self-test reach its own limit, which it reports
+    return subprocess.run([sys.executable, *arguments], env=given, stdin=subprocess.DEVNULL, timeout=timeout).returncode
 
 
 def _fine(_state: dict[str, Any]) -> str:
