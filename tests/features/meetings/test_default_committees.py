@@ -1,4 +1,4 @@
-"""A meeting creates its committee when there is none of its kind."""
+"""A meeting or an election creates its committee when there is none of its kind."""
 
 import pytest
 
@@ -8,6 +8,7 @@ from secretariat.features.committees.commands import SaveCommittee
 from secretariat.features.committees.officer_changes import CommitteeNameTakenError
 from secretariat.features.committees.rules import CommitteeKind
 from secretariat.features.meetings.commands import SaveMeeting
+from secretariat.features.meetings.voting.commands import SaveElection
 from tests.helpers.club import create_club
 
 
@@ -25,3 +26,12 @@ def test_a_name_taken_by_another_kind_is_refused_until_it_is_changed(
     app.committees.save_committee(SaveCommittee(name="Jeunes", kind=CommitteeKind.CLUB, body_id=body_id, version=1))
     app.meetings.save_meeting(command)
     assert {name, "Jeunes"} <= {row.name for row in app.committees.committees()}
+
+
+def test_a_board_election_does_not_use_a_club_of_the_same_name(app: Application) -> None:
+    create_club(app)
+    app.committees.save_committee(SaveCommittee(name="Conseil d’administration", kind=CommitteeKind.CLUB))
+    meeting_id = app.meetings.save_meeting(SaveMeeting(kind=MeetingKind.ORDINARY, held_on=app.today, starts=None))
+    with pytest.raises(CommitteeNameTakenError):
+        app.voting.save_election(SaveElection(meeting_id=meeting_id, body_id=CommitteeKind.BOARD, seats=3))
+    assert not app.voting.elections(meeting_id)
