@@ -21,8 +21,12 @@ def test_a_year_is_shown_given_locked_and_unlocked(run: Run, demo: Path, tmp_pat
     year = max(row["year"] for row in run_json("debts")) - 1
     shown = run_json("accounts", "show", "--year", year)
     lines = run_json("accounts", "journal", "--year", year)
-    owed = sum(Decimal(row["balance"]) for row in run_json("debts", "--on", f"31/12/{year}"))
-    assert (shown["last_on"], shown["lock"], Decimal(shown["totals"][-1]["amount"])) == (f"{year}-12-31", None, owed)
+    debts = run_json("debts", "--on", f"31/12/{year}")
+    owed = sum(Decimal(row["balance"]) for row in debts)
+    # The totals cover dues only. A demonstration built in January also has unpaid places booked in December.
+    dues_owed = sum(Decimal(row["balance"]) for row in debts if row["is_due"])
+    assert (shown["last_on"], shown["lock"]) == (f"{year}-12-31", None)
+    assert Decimal(shown["totals"][-1]["amount"]) == dues_owed
     assert sum(Decimal(row["debit"]) - Decimal(row["credit"]) for row in lines if row["account"] == "411000") == owed
     export = run_json("accounts", "file", tmp_path / "a.zip", "--year", year, "--without", "dues")
     assert export["sha256"] == hashlib.sha256((tmp_path / "a.zip").read_bytes()).hexdigest()
