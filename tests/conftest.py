@@ -30,6 +30,7 @@ from tests.helpers.ram_disk import find_ram_disk
 from tests.helpers.reusable_database import NAME, get_reusable_database
 from tests.helpers.selection import Selection, is_slow
 from tests.helpers.setup_cache import build_file_once, cache_migrated_schema, skip_file_checks
+from tests.helpers.shifted_clock import record_run_start
 from tests.helpers.sql_cache import share_compiled_statements
 from tests.helpers.stress_rounds import IS_FULL
 
@@ -44,6 +45,7 @@ settings.register_profile("patient", deadline=None, derandomize=not IS_FULL)
 settings.load_profile("patient")
 share_compiled_statements()
 cache_migrated_schema()
+record_run_start()
 if memory := find_ram_disk():  # tests need no durability, so keep their files in RAM
     os.environ.setdefault("PYTEST_DEBUG_TEMPROOT", str(memory))
 gc.set_threshold(50_000)

@@ -68,4 +68,4 @@ def test_fifty_deaths_in_the_middle_of_a_sitting_lose_nothing_acknowledged(tmp_p
         assert votes.keys() <= report["votes"].keys()
         assert sum(votes.get(party) != choice for party, choice in report["votes"].items()) <= 1
         votes = report["votes"]
-    assert seen > TIMES
+    assert seen > TIMES, done.stderr[-2000:]

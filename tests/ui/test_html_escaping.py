@@ -65,7 +65,7 @@ def picture(tmp_path_factory: pytest.TempPathFactory) -> Path:
     return file
 
 
-@pytest.fixture(scope="session")
+@pytest.fixture(scope="module")
 def demonstration(demonstration: Path, picture: Path, tmp_path_factory: pytest.TempPathFactory) -> Path:
     """Copy the demo association and prefix its free-text values with markup."""
     file = tmp_path_factory.mktemp("markup") / "demo.secretariat"

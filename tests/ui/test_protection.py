@@ -7,7 +7,6 @@ import shutil
 import sys
 import tempfile
 from collections.abc import Callable
-from datetime import UTC, datetime
 from pathlib import Path
 from typing import Any
 from unittest.mock import patch
@@ -19,6 +18,7 @@ from pytestqt.qtbot import QtBot
 from sqlalchemy import select
 
 from secretariat.core import key_storage
+from secretariat.core.clock import SystemClock
 from secretariat.core.encryption import EncryptionKey, find_key, forget_keys
 from secretariat.core.errors import OperationCancelledError
 from secretariat.core.i18n import N_
@@ -259,7 +259,7 @@ def test_another_computer_asks_for_the_sheet_and_protects_its_backups_unasked(
 
 def test_backups_are_protected_although_the_first_opening_was_cut_short(window: MainWindow, home: Path) -> None:
     file = create_club(home / "Club.secretariat", window.settings)
-    backup = make_backup(file, now=datetime.now(UTC), member_count=1, is_manual=True).path
+    backup = make_backup(file, now=SystemClock().now(), member_count=1, is_manual=True).path
     key = encrypt_file(file)
     with patch("secretariat.startup.ui.protection.reencrypt_copies", side_effect=OperationCancelledError):
         window.open_target(str(file))

@@ -264,7 +264,7 @@ def admission(window: MainWindow) -> None:
     dialog = AdmissionDialog(page, [row for row in page.view.shown_rows() if row.state == "candidate"]).begin()
     settle(window)
     if not dialog.form.value("admitted_by"):
-        fill(dialog.form.fields["admitted_by"].control, date.today(), 0)
+        fill(dialog.form.fields["admitted_by"].control, window.context.today(), 0)
     dialog.refresh_preview()
 
 
@@ -370,7 +370,7 @@ def in_identity(window: MainWindow) -> None:
     form: FormWidget = window.show_settings("association").section("association").form  # type: ignore[attr-defined]
     settle(window)
     form.focus("tagline")
-    fill(form.fields["tagline"].control, date.today(), 0)
+    fill(form.fields["tagline"].control, window.context.today(), 0)
 
 
 def in_other_rules(window: MainWindow) -> None:
@@ -379,7 +379,7 @@ def in_other_rules(window: MainWindow) -> None:
     form: FormWidget = section.form  # type: ignore[attr-defined]
     key = [key for key in form.fields if key.endswith(":article")][1]  # the tests type in the first
     form.focus(key)
-    fill(form.fields[key].control, date.today(), 0)
+    fill(form.fields[key].control, window.context.today(), 0)
 
 
 def a_sitting(window: MainWindow) -> LiveMeetingPage:
