@@ -104,9 +104,11 @@ _COUNTS = {
     "trainings": "count(*) FROM held WHERE kind = 'training'",
     "letters": """count(DISTINCT about_id) FROM mailing JOIN message ON mailing_id = mailing.id
         WHERE kind = 'newsletter' AND sent_on BETWEEN :first AND :last""",
-    "actions": "count(*) FROM task WHERE term > '' AND NOT is_dropped AND date(done_at) BETWEEN :first AND :last",
+    "actions": """count(*) FROM task WHERE term > '' AND NOT is_dropped
+        AND date(done_at, :utc_offset) BETWEEN :first AND :last""",
     "helped": """count(DISTINCT party_id) FROM note JOIN party ON party.id = party_id
-        WHERE note.kind = 'appointment' AND party.kind != 'person' AND date(at) BETWEEN :first AND :last""",
+        WHERE note.kind = 'appointment' AND party.kind != 'person'
+        AND date(at, :utc_offset) BETWEEN :first AND :last""",
     "presented": "count(*) FROM opinion",
     "labelled": f"{_LABELLED} FROM opinion",
     "label_rate": f"{_LABELLED}, count(*) FROM opinion",
@@ -136,7 +138,8 @@ _COUNTS = {
 
 def by_hand(file: Path, year: int) -> dict[str, tuple[int, int]]:
     """Value and whole of every figure that is not nothing."""
-    days = {"year": year, "first": f"{year}-01-01", "last": f"{year}-12-31"}
+    # Times are stored in UTC, and a year begins one hour earlier in Paris.
+    days = {"year": year, "first": f"{year}-01-01", "last": f"{year}-12-31", "utc_offset": "+1 hour"}
     counts = {}
     with closing(sqlite3.connect(file)) as connection:
         for key, count in _COUNTS.items():
