@@ -74,13 +74,16 @@ class EventCheckInController(QObject):
         self._run(lambda app: app.events.check_in(registration_id), self._on_checked_in, **error_follow_up)
 
     @needs(Permission.SECRETARIAT)
-    def add(self, command: RegisterParticipant, *, is_here: bool) -> None:
-        """Register a person, as a checked-in walk-in if ``is_here``."""
+    def add(self, build_command: Callable[[], RegisterParticipant], *, is_here: bool) -> None:
+        """Register a person, as a checked-in walk-in if ``is_here``.
+
+        The command is built inside the job, so that an invalid name or e-mail is shown like any other refusal.
+        """
         if is_here:
-            self._run(lambda app: app.events.add_walk_in(command), self._on_checked_in)
+            self._run(lambda app: app.events.add_walk_in(build_command()), self._on_checked_in)
         else:
             self._run(
-                lambda app: app.events.register(command),
+                lambda app: app.events.register(build_command()),
                 lambda placed: self._finish_with_message(checkin_messages.build_registered_message(placed)),
             )
 

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 from datetime import date
+from functools import partial
 from pathlib import Path
 
 from PySide6.QtCore import QEvent, QPoint, Qt
@@ -376,7 +377,8 @@ class EventCheckInPanel(QWidget):
             return
         self._consume_input()
         self.controller.add(
-            RegisterParticipant(
+            partial(
+                RegisterParticipant,
                 event_id=self._detail.row.id,
                 person_id=choice.person_id,
                 organisation_id=choice.organisation_id,
@@ -391,7 +393,7 @@ class EventCheckInPanel(QWidget):
         assert self._detail is not None
         self._consume_input()
         self.controller.add(
-            RegisterParticipant(event_id=self._detail.row.id, name=name, organisation_name=organisation),
+            partial(RegisterParticipant, event_id=self._detail.row.id, name=name, organisation_name=organisation),
             is_here=self.is_check_in,
         )
 

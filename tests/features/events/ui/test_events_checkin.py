@@ -288,6 +288,16 @@ def test_somebody_else_may_bear_the_name_of_who_is_here(screen: Screen, hands: S
     ]
 
 
+def test_a_guest_name_without_a_letter_is_refused_and_stays_in_the_field(screen: Screen, hands: SimulatedUser) -> None:
+    door = screen.page.panel.check_in
+    hands.click(door.field)
+    scan(hands, "%_*(")
+    (menu,) = (menu for menu in door.findChildren(QMenu) if menu.isVisible())
+    hands.click(menu, menu.actionGeometry(menu.actions()[-1]).center())
+    assert door.field.text() == "%_*("
+    assert "n’est pas un nom" in result_text(door)
+
+
 def test_the_door_names_who_is_registered_under_a_near_name(screen: Screen, hands: SimulatedUser) -> None:
     door = screen.page.panel.check_in
     hands.type("yasmine tumi", into=door.field)

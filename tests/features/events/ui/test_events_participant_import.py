@@ -313,7 +313,7 @@ def test_exported_people_come_back_and_the_caterer_reads_no_address(app: Applica
 def test_the_excused_are_among_the_registered_as_in_the_panel(screen: Screen, hands: SimulatedUser) -> None:
     door = screen.page.panel.check_in
     door.controller.add(
-        RegisterParticipant(event_id=door.controller.detail.row.id, name="Xavier Ailleurs"), is_here=False
+        lambda: RegisterParticipant(event_id=door.controller.detail.row.id, name="Xavier Ailleurs"), is_here=False
     )
     hands.wait()
     door.controller.mark(
