@@ -30,6 +30,8 @@ from secretariat.core.workstation_settings import Settings
 from secretariat.features.association.rules import Territory
 from secretariat.startup.demo.build import build_demo
 from secretariat.startup.ui.app import make_application
+from tests.helpers.setup_cache import cache_migrated_schema
+from tests.helpers.sql_cache import share_compiled_statements
 from tests.helpers.ui.windows import make_test_window, settle
 
 _COLOURS = 96
@@ -50,6 +52,8 @@ def make_pictures(names: list[str], output: Path | None = None, cache: Path | No
         raise SystemExit(f"No such picture: {', '.join(sorted(unknown))}")
     output = output or resource_path("guide", "pictures")
     output.mkdir(parents=True, exist_ok=True)
+    cache_migrated_schema()
+    share_compiled_statements()  # otherwise each picture compiles all the queries of Accueil again
     failed = []
     with tempfile.TemporaryDirectory(ignore_cleanup_errors=True) as temporary:
         _start_qt(Path(temporary))
