@@ -95,6 +95,7 @@ def test_ctrl_k_goes_to_the_search_everywhere(opened: MainWindow, qtbot: QtBot) 
 
 
 @pytest.mark.parametrize("tab", list_page_keys())
+@pytest.mark.leaves_home
 def test_every_control_of_a_tab_is_reached_with_the_keyboard_and_has_a_name(opened: MainWindow, tab: str) -> None:
     opened.show_page(tab)
     settle(opened)

@@ -38,6 +38,7 @@ SIZES = ((1366, 768), (1366, 688), (1092, 614), (1097, 617), (960, 540), (910, 5
 
 
 @pytest.mark.parametrize("tab", list_page_keys())
+@pytest.mark.leaves_home
 def test_nothing_is_cut_at_any_size_or_in_the_dark(opened: MainWindow, tab: str) -> None:
     opened.show_page(tab)
     settle(opened)
@@ -112,6 +113,7 @@ def test_the_last_association_opens_at_start_unless_told_otherwise(opened: MainW
 
 
 @pytest.mark.parametrize("tab", list_page_keys())
+@pytest.mark.leaves_home
 def test_the_demonstration_is_marked_on_every_tab(opened: MainWindow, tab: str) -> None:
     opened.show_page(tab)
     settle(opened)
@@ -123,6 +125,7 @@ def test_the_demonstration_is_marked_on_every_tab(opened: MainWindow, tab: str) 
 
 
 @pytest.mark.parametrize("tab", ["members", "dues", "events", "meetings"])
+@pytest.mark.leaves_home
 def test_every_list_prints_and_exports_under_a_dated_and_safe_name(opened: MainWindow, home: Path, tab: str) -> None:
     opened.show_page(tab)
     settle(opened)

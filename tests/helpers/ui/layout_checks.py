@@ -26,6 +26,7 @@ from secretariat.ui.widgets.list_panel_splitter import ListPanelSplitter
 def assert_accessible(widget: QWidget) -> None:
     """Assert that every visible, focusable widget has a name for screen readers."""
     nameless = []
+    buddies = {label.buddy() for label in widget.findChildren(QLabel)}
     for child in [widget, *widget.findChildren(QWidget)]:
         if child.focusPolicy() == Qt.FocusPolicy.NoFocus or not child.isVisibleTo(widget):
             continue
@@ -34,8 +35,7 @@ def assert_accessible(widget: QWidget) -> None:
         if isinstance(child.parentWidget(), (QComboBox, QAbstractItemView)):
             continue
         text = child.text() if isinstance(child, QAbstractButton) else ""
-        buddied = any(label.buddy() is child for label in widget.findChildren(QLabel))
-        if not (child.accessibleName() or text or buddied):
+        if not (child.accessibleName() or text or child in buddies):
             nameless.append(f"{type(child).__name__} {child.objectName()}".strip())
     assert not nameless, f"without an accessible name: {nameless}"
 
