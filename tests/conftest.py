@@ -26,6 +26,7 @@ from secretariat.db.file_lineage_check import get_file_signature
 from secretariat.db.store import Store
 from tests.helpers import postgresql
 from tests.helpers.cli.runner import CliResult, Run
+from tests.helpers.migration_cache import cache_empty_file_migrations
 from tests.helpers.ram_disk import find_ram_disk
 from tests.helpers.reusable_database import NAME, get_reusable_database
 from tests.helpers.selection import Selection, is_slow
@@ -45,6 +46,7 @@ settings.register_profile("patient", deadline=None, derandomize=not IS_FULL)
 settings.load_profile("patient")
 share_compiled_statements()
 cache_migrated_schema()
+cache_empty_file_migrations()
 record_run_start()
 if memory := find_ram_disk():  # tests need no durability, so keep their files in RAM
     os.environ.setdefault("PYTEST_DEBUG_TEMPROOT", str(memory))

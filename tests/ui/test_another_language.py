@@ -8,9 +8,8 @@ import pytest
 from babel.messages.pofile import read_po, write_po
 from PySide6.QtWidgets import QAbstractButton, QLabel
 
-import secretariat
 from secretariat.core import i18n
-from secretariat.core.catalogues import create_catalogue, extract_messages
+from secretariat.core.catalogues import create_catalogue
 from secretariat.startup.ui.main_window import MainWindow
 from tests.helpers.ui.screens import show
 from tests.helpers.ui.windows import settle
@@ -18,7 +17,9 @@ from tests.helpers.ui.windows import settle
 
 def invent(file: Path) -> None:
     """Write a pseudo-translation that wraps every message in double brackets."""
-    create_catalogue(file, extract_messages(Path(secretariat.__file__).parent))
+    # test_translations.py checks that the French catalogue has exactly the messages of the sources.
+    with file.with_name("fr.po").open("rb") as stream:
+        create_catalogue(file, read_po(stream))
     with file.open("rb") as stream:
         catalogue = read_po(stream)
     for message in catalogue:
