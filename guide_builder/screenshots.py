@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import gc
 import json
 import os
 import shutil
@@ -52,6 +53,7 @@ def make_pictures(names: list[str], output: Path | None = None, cache: Path | No
         raise SystemExit(f"No such picture: {', '.join(sorted(unknown))}")
     output = output or resource_path("guide", "pictures")
     output.mkdir(parents=True, exist_ok=True)
+    gc.set_threshold(300_000)  # as secretariat.__main__ does for every command
     cache_migrated_schema()
     share_compiled_statements()  # otherwise each picture compiles all the queries of Accueil again
     failed = []
