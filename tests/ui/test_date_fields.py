@@ -7,19 +7,13 @@ from __future__ import annotations
 
 import ast
 from collections.abc import Iterable, Iterator
-from datetime import date, datetime, timedelta
-from zoneinfo import ZoneInfo
+from datetime import date, timedelta
 
 import pytest
-from PySide6.QtWidgets import QLineEdit
 from pytestqt.qtbot import QtBot
 
-from secretariat.core.clock import FixedClock
 from secretariat.core.date_parsing import DateTense, parse_date
-from secretariat.features.accounts_tab.ui.transaction_forms import ReceivableForm
-from secretariat.features.dues.ui.side_forms import build_bounce_form, build_cancel_payment_form
 from secretariat.features.members.fields.importable_fields import FIELDS, MemberImportField
-from secretariat.startup.ui.main_window import MainWindow
 from secretariat.ui.widgets.date_time_fields import DateEdit
 from secretariat.ui.widgets.validated_form_grid import FormWidget
 from tests.helpers.discovery import (
@@ -29,53 +23,9 @@ from tests.helpers.discovery import (
     list_calls,
     resolve,
 )
-from tests.helpers.ui.every_form import ALL_OPENERS
-from tests.helpers.ui.form_navigation import open_form, put_away
-from tests.helpers.ui.rare_forms import RARE
 
-pytestmark = pytest.mark.leaves_home
 DECEMBER = date(2026, 12, 18)
 DATES = {field.key.rpartition(".")[2]: field.tense for field in FIELDS if field.tense is not None}
-# What people mean by the day of a field, whatever the program made of it.
-MEANING = {
-    **dict.fromkeys(
-        ("headcount_on", "counted_on", "paid_on", "refunded_on", "given_on", "on"),
-        DateTense.PAST,
-    ),
-    **dict.fromkeys(("received_on", "answered_on", "granted_on"), DateTense.PAST),
-    **dict.fromkeys(("dated_on", "signed_on", "made_on", "heard_on", "published_on"), DateTense.PAST),
-    **dict.fromkeys(("embargo_on", "repeat_until", "day"), DateTense.COMING),
-    "noted_on": DateTense.PAST,
-    "opened_on": DateTense.PAST,
-    (ReceivableForm, "called_on"): DateTense.PAST,
-    "aid_on": DateTense.PAST,
-    "voted_on": DateTense.PAST,
-    "closes_on": DateTense.COMING,
-    "done_on": DateTense.PAST,
-    "died_on": DateTense.PAST,
-    "withdrawn_on": DateTense.PAST,
-    **dict.fromkeys(("born_on", "founded_on", "admitted_on"), DateTense.ORIGIN),
-    **dict.fromkeys(
-        (
-            "held_on",
-            "ends_on",
-            "due_on",
-            "answer_by",
-            "promised_on",
-            "planned_end_on",
-            "proxies_due_on",
-            "roll_on",
-            "candidacies_due_on",
-            "debited_on",
-        ),
-        DateTense.COMING,
-    ),
-    **dict.fromkeys(("since", "starts_on", "ended_on", "released_on", "called_on"), DateTense.EITHER),
-    **dict.fromkeys(("joined_on", "effective_on"), DateTense.ENTRY),
-    (build_cancel_payment_form, "ended_on"): DateTense.PAST,
-    (build_bounce_form, "ended_on"): DateTense.PAST,
-    "deposited_on": DateTense.PAST,
-}
 
 
 def _find_tense(call: CallSite) -> DateTense | None:
@@ -119,32 +69,6 @@ def test_every_field_given_the_fifteenth_of_january_in_december_means_the_near_o
     qtbot.addWidget(field)
     qtbot.keyClicks(field, "15/01")
     assert field.value() == date(2026 if tense.is_past else 2027, 1, 15)
-
-
-@pytest.mark.parametrize("tab", ALL_OPENERS)
-def test_every_form_reads_the_day_by_what_its_field_means(opened: MainWindow, tab: str) -> None:
-    """Each date field of each form, on 18 December by the program's own clock."""
-    app = opened.context.app
-    assert app is not None
-    this_year = app.today.year if tab in RARE else DECEMBER.year  # those record money: not in a year that is locked
-    app.store.clock = FixedClock(datetime(this_year, 12, 18, 10, tzinfo=ZoneInfo("Europe/Paris")))
-    for form_source, opener in ALL_OPENERS[tab]:
-        form = open_form(opened, tab, opener)
-        for key, field in form.fields.items():
-            for edit in (field.control, *field.control.findChildren(QLineEdit)):
-                if not isinstance(edit, DateEdit):
-                    continue
-                assert key in MEANING, f"{form_source}: say below what « {field.title.text()} » ({key}) speaks of"
-                meaning = MEANING.get((form_source, key), MEANING[key])
-                edit.setText("15/01")
-                year = this_year if meaning.is_past else this_year + 1
-                assert edit.value() == date(year, 1, 15), f"{form_source} {key}"
-                edit.setText("15/01/1926")
-                may_be_old = meaning in (DateTense.ORIGIN, DateTense.ENTRY)
-                assert (edit.value() is not None) == may_be_old, f"{form_source} {key}: a century too early"
-                edit.setText("15/01/2062")
-                assert edit.value() is None, f"{form_source} {key}: nobody knows that yet"
-        put_away(opened)
 
 
 def test_no_day_is_read_without_its_tense() -> None:

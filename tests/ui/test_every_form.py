@@ -418,27 +418,3 @@ def test_a_paper_that_is_asked_for_twice_is_given_once(opened: MainWindow, hands
     shown = [widget for widget in QApplication.topLevelWidgets() if isinstance(widget, QDialog) and widget.isVisible()]
     assert len(shown) == 1
     close_dialogs(opened)
-
-
-@pytest.mark.parametrize("tab", OPENERS)
-def test_no_form_keeps_a_card_that_is_scanned_into_it(opened: MainWindow, hands: SimulatedUser, tab: str) -> None:
-    """Nor does the scanner's Entrée send it, or go on to the next field."""
-    app = opened.context.opened
-    for form_source, opener in OPENERS[tab]:
-        show_first_page(opened, tab.partition(",")[0])
-        settle(opened)
-        opener(opened)
-        settle(opened)
-        form = find_open_form(opened)
-        form.window().activateWindow()
-        field = next(
-            (widget for widget in form.findChildren(QLineEdit) if widget.isVisible() and widget.isEnabled()), None
-        )
-        if field is not None:
-            field.setFocus()
-            field.selectAll()
-            before = field.text(), True, app.history(limit=1)
-            hands.type("ASSO1|M")
-            hands.press("Return")
-            assert (field.text(), field.hasFocus(), app.history(limit=1)) == before, form_source
-        close_dialogs(opened)

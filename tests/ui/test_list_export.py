@@ -74,8 +74,29 @@ def _written(columns: Sequence[TableColumn]) -> list[TableColumn]:
     return [list_column for list_column in by_key.values() if list_column.title()]
 
 
+def _assert_keys_give_the_list(page: QWidget, name: str) -> None:
+    """Assert that the export and print shortcuts take the list that a screen shows."""
+    if name in ("home", "minutes", "scales"):
+        return
+    # The month is no table; on the day of an event there is one beside it, and beside the list.
+    if name == "events":
+        tables = []
+    elif name == "event list":
+        tables = [page.list]
+    else:
+        tables = _tables(page)
+    if not isinstance(page, Page) or not tables:
+        return
+    shown: ExportableList | None = page.get_exportable_list()
+    assert shown is not None
+    assert [list_column.key for list_column in shown.columns] == [
+        list_column.key for list_column in tables[0].shown_columns()
+    ]
+    assert list(shown.rows) == list(tables[0].shown_rows())
+
+
 @pytest.mark.parametrize("name", SCREENS)
-def test_every_list_is_written_as_it_is_shown(
+def test_every_list_is_offered_and_written_as_it_is_shown(
     opened: MainWindow, home: Path, monkeypatch: pytest.MonkeyPatch, name: str
 ) -> None:
     printed: list[PrintedList] = []
@@ -85,7 +106,9 @@ def test_every_list_is_written_as_it_is_shown(
         "write_listing",
         lambda target, listing, **more: (printed.append(listing), write(target, listing, **more))[1],
     )
-    for view in _tables(show(opened, name)):
+    screen = show(opened, name)
+    _assert_keys_give_the_list(screen, name)
+    for view in _tables(screen):
         _turn_round(view)
         settle(opened)
         rows = view.shown_rows()
@@ -119,24 +142,3 @@ def test_every_list_is_written_as_it_is_shown(
             list_export.format_printed_cell(columns[-1], row) for row in rows
         ]
     close_dialogs(opened)
-
-
-@pytest.mark.parametrize("name", [name for name in SCREENS if name not in ("home", "minutes", "scales")])
-def test_the_keys_give_the_list_of_the_screen(opened: MainWindow, name: str) -> None:
-    page = show(opened, name)
-    # The month is no table; on the day of an event there is one beside it, and beside the list.
-    if name == "events":
-        tables = []
-    elif name == "event list":
-        tables = [page.list]
-    else:
-        tables = _tables(page)
-    if not isinstance(page, Page) or not tables:
-        close_dialogs(opened)
-        return
-    shown: ExportableList | None = page.get_exportable_list()
-    assert shown is not None
-    assert [list_column.key for list_column in shown.columns] == [
-        list_column.key for list_column in tables[0].shown_columns()
-    ]
-    assert list(shown.rows) == list(tables[0].shown_rows())

@@ -2,31 +2,22 @@
 
 from __future__ import annotations
 
-import re
-
 import pytest
 from PySide6.QtWidgets import QLineEdit
 from pytestqt.qtbot import QtBot
 
 from secretariat.core.name_matching import NameChoice
-from secretariat.startup.ui.main_window import MainWindow
 from secretariat.ui.theme import Theme
 from secretariat.ui.widgets.name_picker import NamePicker, Outsiders
 from secretariat.ui.widgets.tags_edit import NamesEdit
 from secretariat.ui.widgets.validated_form_grid import FormWidget
-from tests.helpers.ui.every_form import ALL_OPENERS
-from tests.helpers.ui.forms import close_dialogs, find_open_form
 from tests.helpers.ui.simulated_user import SimulatedUser
-from tests.helpers.ui.windows import settle, show_first_page
 
 PEOPLE = (
     NameChoice(1, "Alice Urvoy", details="judo"),
     NameChoice(2, "Alice Leclerc", details="al@orangefr"),
     NameChoice(3, "Jean Martinez", number="0007"),
     NameChoice(4, "Jean Martinez", number="0008"),
-)
-NAME_KEYS = re.compile(
-    r"person(_\d+)?|(party|carrier|parent|housemate)_id|guardian|responsible|assignee|who|made_by|funder"
 )
 
 
@@ -102,43 +93,3 @@ def test_a_draft_keeps_an_outsider_whose_name_begins_a_members(form: FormWidget,
     form.set_values({"ADDED": None})
     form.restore_draft(draft)
     assert form.value("ADDED") == "Alice Lecler"
-
-
-def check_keys(picker: NamePicker[object], hands: SimulatedUser) -> None:
-    """Type somebody whom only this picker knows, then a stranger."""
-    person = next(iter(picker.choices.values()))
-    picker.set_choices([NameChoice(person.value, "Zoé Wyx")])
-    picker.window().activateWindow()
-    picker.setFocus()
-    hands.wait()
-    picker.clear()
-    picker.insert("wy zo")
-    hands.press("Return")
-    assert (picker.text(), picker.value(), picker.isVisible()) == ("Zoé Wyx", person.value, True)
-    if picker.outsiders is not Outsiders.AS_TYPED:
-        picker.setFocus()
-        picker.clear()
-        picker.insert("Inès Experte")
-        hands.press("Return")
-        assert not picker.value()
-    picker.clear()
-
-
-@pytest.mark.leaves_home
-@pytest.mark.parametrize("tab", ALL_OPENERS)
-def test_every_name_field_of_every_form_is_the_picker(opened: MainWindow, hands: SimulatedUser, tab: str) -> None:
-    for form_source, opener in ALL_OPENERS[tab]:
-        show_first_page(opened, tab.partition(",")[0])
-        settle(opened)
-        opener(opened)
-        settle(opened)
-        hands.wait()
-        for key, field in find_open_form(opened).fields.items():
-            control = field.control
-            if NAME_KEYS.fullmatch(key) and isinstance(control, QLineEdit):
-                assert isinstance(control, NamePicker), f"{form_source}: {key}"
-            if isinstance(control, NamePicker) and control.isVisible() and control.isEnabled() and control.choices:
-                typed = control.get_raw_input()
-                check_keys(control, hands)
-                control.set_raw_input(typed)
-        close_dialogs(opened)

@@ -1,0 +1,148 @@
+"""Check the name, date and text fields of every form. Opening a form takes longer than all of its checks."""
+
+from __future__ import annotations
+
+import re
+from datetime import date, datetime
+from zoneinfo import ZoneInfo
+
+import pytest
+from PySide6.QtWidgets import QLineEdit
+
+from secretariat.application import Application
+from secretariat.core.clock import FixedClock
+from secretariat.core.date_parsing import DateTense
+from secretariat.core.name_matching import NameChoice
+from secretariat.features.accounts_tab.ui.transaction_forms import ReceivableForm
+from secretariat.features.dues.ui.side_forms import build_bounce_form, build_cancel_payment_form
+from secretariat.startup.ui.main_window import MainWindow
+from secretariat.ui.widgets.date_time_fields import DateEdit
+from secretariat.ui.widgets.name_picker import NamePicker, Outsiders
+from secretariat.ui.widgets.validated_form_grid import FormWidget
+from tests.helpers.ui.every_form import ALL_OPENERS, OPENERS
+from tests.helpers.ui.form_navigation import open_form
+from tests.helpers.ui.forms import FormBuilder, close_dialogs
+from tests.helpers.ui.simulated_user import SimulatedUser
+
+pytestmark = [pytest.mark.usefixtures("no_stray_windows"), pytest.mark.leaves_home]
+NAME_KEYS = re.compile(
+    r"person(_\d+)?|(party|carrier|parent|housemate)_id|guardian|responsible|assignee|who|made_by|funder"
+)
+# What people mean by the day of a field, whatever the program made of it.
+MEANING = {
+    **dict.fromkeys(
+        ("headcount_on", "counted_on", "paid_on", "refunded_on", "given_on", "on"),
+        DateTense.PAST,
+    ),
+    **dict.fromkeys(("received_on", "answered_on", "granted_on"), DateTense.PAST),
+    **dict.fromkeys(("dated_on", "signed_on", "made_on", "heard_on", "published_on"), DateTense.PAST),
+    **dict.fromkeys(("embargo_on", "repeat_until", "day"), DateTense.COMING),
+    "noted_on": DateTense.PAST,
+    "opened_on": DateTense.PAST,
+    (ReceivableForm, "called_on"): DateTense.PAST,
+    "aid_on": DateTense.PAST,
+    "voted_on": DateTense.PAST,
+    "closes_on": DateTense.COMING,
+    "done_on": DateTense.PAST,
+    "died_on": DateTense.PAST,
+    "withdrawn_on": DateTense.PAST,
+    **dict.fromkeys(("born_on", "founded_on", "admitted_on"), DateTense.ORIGIN),
+    **dict.fromkeys(
+        (
+            "held_on",
+            "ends_on",
+            "due_on",
+            "answer_by",
+            "promised_on",
+            "planned_end_on",
+            "proxies_due_on",
+            "roll_on",
+            "candidacies_due_on",
+            "debited_on",
+        ),
+        DateTense.COMING,
+    ),
+    **dict.fromkeys(("since", "starts_on", "ended_on", "released_on", "called_on"), DateTense.EITHER),
+    **dict.fromkeys(("joined_on", "effective_on"), DateTense.ENTRY),
+    (build_cancel_payment_form, "ended_on"): DateTense.PAST,
+    (build_bounce_form, "ended_on"): DateTense.PAST,
+    "deposited_on": DateTense.PAST,
+}
+
+
+def check_keys(picker: NamePicker[object], hands: SimulatedUser) -> None:
+    """Type somebody whom only this picker knows, then a stranger."""
+    person = next(iter(picker.choices.values()))
+    picker.set_choices([NameChoice(person.value, "Zoé Wyx")])
+    picker.window().activateWindow()
+    picker.setFocus()
+    hands.wait()
+    picker.clear()
+    picker.insert("wy zo")
+    hands.press("Return")
+    assert (picker.text(), picker.value(), picker.isVisible()) == ("Zoé Wyx", person.value, True)
+    if picker.outsiders is not Outsiders.AS_TYPED:
+        picker.setFocus()
+        picker.clear()
+        picker.insert("Inès Experte")
+        hands.press("Return")
+        assert not picker.value()
+    picker.clear()
+
+
+def check_name_fields(form: FormWidget, form_source: FormBuilder, hands: SimulatedUser) -> None:
+    """Check that every name field is the picker, with its usual keys."""
+    for key, field in form.fields.items():
+        control = field.control
+        if NAME_KEYS.fullmatch(key) and isinstance(control, QLineEdit):
+            assert isinstance(control, NamePicker), f"{form_source}: {key}"
+        if isinstance(control, NamePicker) and control.isVisible() and control.isEnabled() and control.choices:
+            typed = control.get_raw_input()
+            check_keys(control, hands)
+            control.set_raw_input(typed)
+
+
+def check_scanned_card(form: FormWidget, form_source: FormBuilder, hands: SimulatedUser, app: Application) -> None:
+    """Check that a scanned card leaves no text, and that the scanner's Entrée neither sends nor moves the cursor."""
+    form.window().activateWindow()
+    field = next((widget for widget in form.findChildren(QLineEdit) if widget.isVisible() and widget.isEnabled()), None)
+    if field is not None:
+        field.setFocus()
+        field.selectAll()
+        before = field.text(), True, app.history(limit=1)
+        hands.type("ASSO1|M")
+        hands.press("Return")
+        assert (field.text(), field.hasFocus(), app.history(limit=1)) == before, form_source
+
+
+def check_date_fields(form: FormWidget, form_source: FormBuilder, this_year: int) -> None:
+    """Check that each date field reads a day by what it means, in December of ``this_year``."""
+    for key, field in form.fields.items():
+        for edit in (field.control, *field.control.findChildren(QLineEdit)):
+            if not isinstance(edit, DateEdit):
+                continue
+            assert key in MEANING, f"{form_source}: say in MEANING what « {field.title.text()} » ({key}) speaks of"
+            meaning = MEANING.get((form_source, key), MEANING[key])
+            edit.setText("15/01")
+            year = this_year if meaning.is_past else this_year + 1
+            assert edit.value() == date(year, 1, 15), f"{form_source} {key}"
+            edit.setText("15/01/1926")
+            may_be_old = meaning in (DateTense.ORIGIN, DateTense.ENTRY)
+            assert (edit.value() is not None) == may_be_old, f"{form_source} {key}: a century too early"
+            edit.setText("15/01/2062")
+            assert edit.value() is None, f"{form_source} {key}: nobody knows that yet"
+
+
+@pytest.mark.parametrize("tab", ALL_OPENERS)
+def test_every_form_reads_scans_names_and_days_alike(opened: MainWindow, hands: SimulatedUser, tab: str) -> None:
+    app = opened.context.opened
+    this_year = app.today.year
+    app.store.clock = FixedClock(datetime(this_year, 12, 18, 10, tzinfo=ZoneInfo("Europe/Paris")))
+    for form_source, opener in ALL_OPENERS[tab]:
+        form = open_form(opened, tab, opener)
+        hands.wait()
+        if tab in OPENERS:
+            check_scanned_card(form, form_source, hands, app)
+        check_name_fields(form, form_source, hands)
+        check_date_fields(form, form_source, this_year)  # last, as it leaves invalid dates
+        close_dialogs(opened)
