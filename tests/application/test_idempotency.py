@@ -99,7 +99,7 @@ def served(server: str, clock: Any) -> Any:
         connection.execute("CREATE DATABASE cut TEMPLATE empty")
     application = Application(Store.open(server.format(name="cut"), clock=clock, workstation="seat-1"))
     yield application
-    application.close()
+    application.close_without_backup()
 
 
 def cut_at_commit(app: Application, is_committed: bool, then: Callable[[], None] = lambda: None) -> None:

@@ -19,17 +19,18 @@ Statement = tuple[str, tuple[Any, ...]]
 def cache_empty_file_migrations() -> None:
     """Patch ``run_migrations``. The replay stays in the caller's transaction, and works on an encrypted file."""
     run_migrations = migrate.run_migrations
-    dumps: dict[tuple[bytes, ...], list[Statement]] = {}
+    dumps: dict[tuple[bytes, ...], list[Statement]] = {(): []}
 
     @wraps(run_migrations)
     def run_or_replay(connection: Connection, revision: str = "head") -> None:
         scripts = _read_scripts(revision)
         if not scripts or connection.dialect.name != "sqlite" or inspect(connection).get_table_names():
             run_migrations(connection, revision)
-        elif scripts in dumps:
-            for sql, parameters in dumps[scripts]:
-                connection.exec_driver_sql(sql, parameters)
-        else:
+            return
+        known_start = max((known for known in dumps if scripts[: len(known)] == known), key=len)
+        for sql, parameters in dumps[known_start]:
+            connection.exec_driver_sql(sql, parameters)
+        if known_start != scripts:
             run_migrations(connection, revision)
             dumps[scripts] = _dump_database(connection)
 

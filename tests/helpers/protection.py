@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Collection, Iterator
 from pathlib import Path
 
@@ -25,9 +26,13 @@ def quick_passwords(monkeypatch: pytest.MonkeyPatch) -> Iterator[None]:
 def find_readable_files(folder: Path, texts: Collection[str]) -> set[str]:
     """Return the relative paths of the files whose bytes or name hold one of the texts, in UTF-8 or UTF-16."""
     needles = {text.encode(encoding) for text in texts for encoding in ("utf-8", "utf-16-le", "utf-16-be")}
+    # A text can only lie in a long enough run of the bytes that the texts use, and encrypted files have few such runs.
+    alphabet = re.escape(bytes(set(b"".join(needles))))
+    possible_text = re.compile(b"[%b]{%d,}" % (alphabet, min(map(len, needles))))
     readable = set()
     for file in folder.rglob("*"):
         content = file.name.encode() + (file.read_bytes() if file.is_file() else b"")
-        if any(needle in content for needle in needles):
+        runs = b"\xff".join(set(possible_text.findall(content)))
+        if any(needle in runs for needle in needles):
             readable.add(file.relative_to(folder).as_posix())
     return readable

@@ -2,15 +2,18 @@
 
 from __future__ import annotations
 
+from collections import defaultdict
 from typing import Any
 
 from sqlalchemy import event
 from sqlalchemy.dialects.postgresql.psycopg import PGDialect_psycopg
 from sqlalchemy.dialects.sqlite.pysqlite import SQLiteDialect_pysqlite
 from sqlalchemy.engine import Connection, Engine
+from sqlalchemy.util import LRUCache
 
 _KINDS = (SQLiteDialect_pysqlite, PGDialect_psycopg)
-_compiled: dict[type[Any], Any] = {}
+_CACHE_SIZE = 4_000  # a run uses more statements than one session of the program
+_compiled: dict[type[Any], Any] = defaultdict(lambda: LRUCache(_CACHE_SIZE))
 
 
 def share_compiled_statements() -> None:
@@ -31,4 +34,4 @@ def _hash_of_kind(dialect: object) -> int:
 
 def _share(connection: Connection) -> None:
     engine: Any = connection.engine
-    engine._compiled_cache = _compiled.setdefault(type(engine.dialect), engine._compiled_cache)
+    engine._compiled_cache = _compiled[type(engine.dialect)]

@@ -24,6 +24,7 @@ def dump_new_database(run_migrations: Callable[[Connection, str], None], revisio
 @pytest.mark.slow
 @pytest.mark.parametrize("revision", ["0010", "head"])
 def test_a_replayed_file_has_the_schema_and_rows_of_a_migrated_one(revision: str) -> None:
+    dump_new_database(migrate.run_migrations, "0005")  # later revisions continue from its replay
     dump_new_database(migrate.run_migrations, revision)  # fills the cache
     replayed = dump_new_database(migrate.run_migrations, revision)
     assert replayed == dump_new_database(inspect.unwrap(migrate.run_migrations), revision)

@@ -18,6 +18,8 @@ from tests.helpers.ui.forms import call_on_last_agenda_item, close_dialogs, find
 from tests.helpers.ui.simulated_user import SimulatedUser
 from tests.helpers.ui.windows import settle
 
+pytestmark = pytest.mark.leaves_home
+
 Record = Callable[[MainWindow, SimulatedUser], QWidget]
 
 

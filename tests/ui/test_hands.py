@@ -2,12 +2,15 @@
 
 from __future__ import annotations
 
+import pytest
 from PySide6.QtCore import QTimer
 from PySide6.QtWidgets import QPushButton
 
 from secretariat.startup.ui.main_window import MainWindow
 from secretariat.ui.double_click_guard import allow_rapid_clicks
 from tests.helpers.ui.simulated_user import SimulatedUser
+
+pytestmark = pytest.mark.leaves_home
 
 
 def test_the_search_answers_after_each_letter(opened: MainWindow, hands: SimulatedUser) -> None:

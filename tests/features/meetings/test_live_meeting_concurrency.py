@@ -48,7 +48,7 @@ def test_two_seats_check_people_in_at_once(app: Application, target: str, clock:
         thread.start()
     for thread in threads:
         thread.join()
-    other.close()
+    other.close_without_backup()
     assert unexpected == []
     counted = Counter(person_id for _workstation, person_id in accepted)
     assert counted == Counter(queue)
@@ -68,4 +68,4 @@ def test_a_departure_at_one_seat_is_known_at_the_other(app: Application, target:
     clock.instant = at(15, 30)
     app.live_meeting.check_in(MeetingCheckIn(meeting_id=meeting, party_id=people["Hugo"]))
     assert list(other.live_meeting.snapshot(meeting).present) == [people["Hugo"]]
-    other.close()
+    other.close_without_backup()

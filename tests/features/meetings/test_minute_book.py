@@ -326,7 +326,7 @@ def test_two_seats_seal_one_after_the_other(app: Application, clock: FixedClock,
             app.minute_book.finish(meeting)
         assert [row.number for row in app.minute_book.entries()] == [1]
     finally:
-        other.close()
+        other.close_without_backup()
 
 
 def test_a_seal_stays_dated_when_the_clock_goes_on(app: Application, clock: FixedClock) -> None:

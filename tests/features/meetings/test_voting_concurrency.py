@@ -49,7 +49,7 @@ def at_once(
     for thread in threads:
         thread.join()
     for other in others:
-        other.close()
+        other.close_without_backup()
     assert unexpected == []
     return refused
 

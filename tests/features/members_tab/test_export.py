@@ -39,7 +39,7 @@ def other(tmp_path: Path, clock: FixedClock) -> Iterator[Application]:
     application = Application(Store.create(tmp_path / "other.secretariat", clock=clock, actor="A", workstation="s"))
     application.association.create_association(CreateAssociation(name="L'autre"))
     yield application
-    application.close()
+    application.close_without_backup()
 
 
 def _fill(app: Application) -> None:

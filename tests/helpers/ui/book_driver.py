@@ -25,7 +25,7 @@ from tests.helpers.services.other_money import find_category_id
 from tests.helpers.ui.forms import find_open_form
 from tests.helpers.ui.simulated_user import SimulatedUser
 from tests.helpers.ui.treasurer_driver import cells, labels, morning, simplify_amounts
-from tests.helpers.ui.windows import settle
+from tests.helpers.ui.windows import open_on_blank_page, settle
 
 TODAY = date(2027, 6, 1)
 
@@ -70,8 +70,7 @@ class BookDriver:
         app.store.clock = FixedClock(morning(TODAY))
         self.rates = create_club(app)
         app.store.close()
-        window.open_target(str(file))
-        settle(window)
+        open_on_blank_page(window, str(file))
         self.app = window.context.opened
         self.app.store.clock = FixedClock(morning(TODAY))
         self.page = show_book(window)

@@ -31,7 +31,7 @@ def app(tmp_path: Path) -> Iterator[Application]:
         Store.create(tmp_path / "dues.secretariat", clock=FixedClock(NOON), actor="Camille", workstation="seat-1")
     )
     yield application
-    application.close()
+    application.close_without_backup()
 
 
 class Screen:

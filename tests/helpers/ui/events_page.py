@@ -58,7 +58,7 @@ def app(tmp_path: Path, clock: FixedClock) -> Iterator[Application]:
     )
     application.association.create_association(CreateAssociation(name="Arvenne Numérique"))
     yield application
-    application.close()
+    application.close_without_backup()
 
 
 class Screen:

@@ -105,7 +105,7 @@ def show_live_meeting(live_meeting: Held, runner: JobRunner, look: Theme, notice
     live_meeting.page.close()
     live_meeting.page.deleteLater()
     unsubscribe()
-    app.close()
+    app.close_without_backup()
 
 
 @pytest.fixture

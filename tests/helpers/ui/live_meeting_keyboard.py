@@ -25,7 +25,7 @@ from secretariat.features.meetings.voting.rules.enums import ElectionKind, Resol
 from secretariat.startup.ui.main_window import MainWindow
 from tests.helpers.services.meetings_sample import MeetingSample, prepare
 from tests.helpers.ui.live_assembly import PARIS, evening
-from tests.helpers.ui.windows import settle
+from tests.helpers.ui.windows import open_on_blank_page, settle
 
 ENTER = Qt.Key.Key_Return
 NONE = Qt.KeyboardModifier.NoModifier
@@ -105,8 +105,7 @@ def typist(window: MainWindow, home: Path, qtbot: QtBot) -> Typist:
     window.opening.open_with = lambda target, settings, **more: bootstrap.open_association(
         target, settings, **{**more, "clock": clock}
     )
-    window.open_target(str(file))
-    settle(window)
+    open_on_blank_page(window, str(file))
     window.go_to(LiveMeetingRoute(sample.meeting_id))
     settle(window)
     window.activateWindow()

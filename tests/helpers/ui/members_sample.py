@@ -18,15 +18,18 @@ from secretariat.core.workstation_settings import Settings
 from secretariat.features.members_tab.ui.page import MembersPage
 from secretariat.ui.context import UiContext, make_context
 from secretariat.ui.theme import Theme
+from tests.helpers.setup_cache import skip_file_checks
 
 
 @pytest.fixture
 def app(demonstration: Path, tmp_path: Path) -> Iterator[Application]:
     file = tmp_path / "members.secretariat"
     shutil.copy(demonstration, file)
-    opened = bootstrap.open_association(file, Settings(actor="Camille Morel"))
+    with skip_file_checks():
+        opened = bootstrap.open_association(file, Settings(actor="Camille Morel"))
     yield opened
-    opened.store.close()
+    with skip_file_checks():
+        opened.store.close()
 
 
 @pytest.fixture

@@ -96,13 +96,22 @@ def opened(window: MainWindow, demonstration: Path, home: Path, request: pytest.
     """Return the window on the demo file, with the dashboard loaded unless the test is marked ``leaves_home``."""
     file = home / "demo.secretariat"
     shutil.copy(demonstration, file)
-    with pytest.MonkeyPatch.context() as patch, skip_file_checks():
+    with skip_file_checks():
         if request.node.get_closest_marker("leaves_home"):
-            patch.setattr(MainWindow, "show_tab", _show_no_page)
-        window.open_target(str(file))
-        settle(window)
+            open_on_blank_page(window, str(file))
+        else:
+            window.open_target(str(file))
+            settle(window)
     assert window.context.app is not None
     return window
+
+
+def open_on_blank_page(window: MainWindow, target: str) -> None:
+    """Open an association and wait for it, without loading the dashboard, for a caller that goes to another page."""
+    with pytest.MonkeyPatch.context() as patch:
+        patch.setattr(MainWindow, "show_tab", _show_no_page)
+        window.open_target(target)
+        settle(window)
 
 
 def _show_no_page(window: MainWindow, _tab: str = "") -> None:

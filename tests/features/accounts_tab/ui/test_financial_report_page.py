@@ -23,7 +23,7 @@ from secretariat.features.ledger.rules.kinds import CategoryKey, PaymentMethod
 from secretariat.features.meetings.commands import SaveDocument, SaveMeeting
 from secretariat.startup.ui.main_window import MainWindow
 from tests.helpers.club_year import enter_club_year, record
-from tests.helpers.ui.windows import settle
+from tests.helpers.ui.windows import open_on_blank_page, settle
 
 
 @pytest.fixture
@@ -31,8 +31,7 @@ def page(window: MainWindow, tmp_path: Path, clock: FixedClock) -> FinancialRepo
     app = Application(Store.create(file := tmp_path / "club.secretariat", clock=clock))
     enter_club_year(app)
     app.close_without_backup()
-    window.open_target(str(file))
-    settle(window)
+    open_on_blank_page(window, str(file))
     window.go_to(FinancialReportRoute(2025))
     settle(window)
     return window.current_page()

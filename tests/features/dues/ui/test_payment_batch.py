@@ -39,7 +39,7 @@ from tests.helpers.ui.layout_checks import assert_accessible, assert_no_cut_text
 from tests.helpers.ui.menus import list_entries
 from tests.helpers.ui.screens import get_app
 from tests.helpers.ui.simulated_user import SimulatedUser
-from tests.helpers.ui.windows import preview_shown, settle
+from tests.helpers.ui.windows import open_on_blank_page, preview_shown, settle
 from tests.helpers.workstations import other_workstation
 
 NOON = datetime(2027, 6, 1, 12, tzinfo=ZoneInfo("Europe/Paris"))
@@ -58,12 +58,11 @@ def opened_on(
     for name in names:
         add_member(app, name, headcount=1)
     app.dues.call_dues(build_dues_call(save_scale(app)))
-    app.close()
+    app.close_without_backup()
     window.opening.open_with = lambda target, _settings, **_how: Application(
         Store.open(target, clock=FixedClock(NOON), workstation="seat-1", read_only=read_only)
     )
-    window.open_target(str(file))
-    settle(window)
+    open_on_blank_page(window, str(file))
     window.go_to(NewDepositSlipRoute() if read_only else NewPaymentRoute())
     settle(window)
     page = window.current_page()

@@ -42,7 +42,7 @@ def app(tmp_path: Path, clock: FixedClock) -> Iterator[Application]:
     for name in ("Françoise Allain", "Camille Robert", "Catherine Bertin", "Yves Briand"):
         add_person(application, name)
     yield application
-    application.close()
+    application.close_without_backup()
 
 
 def add_concert(app: Application, on: date = date(2027, 5, 20), **changes: object) -> int:

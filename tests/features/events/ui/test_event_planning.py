@@ -28,7 +28,7 @@ from secretariat.startup.ui.main_window import MainWindow
 from tests.helpers.season_sample import NOW, add_events, build_event
 from tests.helpers.ui.events_page import collect_menu_actions
 from tests.helpers.ui.simulated_user import SimulatedUser
-from tests.helpers.ui.windows import settle
+from tests.helpers.ui.windows import open_on_blank_page
 
 
 @pytest.fixture
@@ -50,8 +50,7 @@ def window(app: Application, qtbot: Any) -> Iterator[MainWindow]:
     main_window = make_window(Settings(actor="Camille", theme="light"), open_association=opened, new_association=opened)
     main_window.resize(1366, 728)
     main_window.show()
-    main_window.open_target(app.store.target)
-    settle(main_window)
+    open_on_blank_page(main_window, app.store.target)
     yield main_window
     main_window.close()
     qtbot.waitUntil(lambda: not main_window.isVisible())

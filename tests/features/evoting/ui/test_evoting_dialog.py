@@ -48,6 +48,8 @@ from tests.helpers.ui.menus import list_entries
 from tests.helpers.ui.page_setup import show_page
 from tests.helpers.ui.windows import settle
 
+pytestmark = pytest.mark.leaves_home
+
 ENTER = Qt.Key.Key_Return
 DELETE = Qt.Key.Key_Delete
 

@@ -24,6 +24,8 @@ from tests.helpers.ui.money_received import save_payment
 from tests.helpers.ui.screens import get_app
 from tests.helpers.ui.windows import settle
 
+pytestmark = pytest.mark.leaves_home
+
 
 @pytest.mark.smoke
 def test_an_invoice_is_paid_and_cancelled_from_its_list(opened: MainWindow) -> None:

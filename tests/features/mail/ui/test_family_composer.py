@@ -18,7 +18,7 @@ from secretariat.startup.ui.main_window import MainWindow
 from tests.helpers.club import create_club
 from tests.helpers.families import add_families, add_person
 from tests.helpers.ui.simulated_user import SimulatedUser
-from tests.helpers.ui.windows import settle
+from tests.helpers.ui.windows import open_on_blank_page
 
 pytestmark = pytest.mark.leaves_home
 
@@ -35,8 +35,7 @@ def opened(window: MainWindow, home: Path) -> MainWindow:
     app.association.save_signatory(SaveSignatory(name="Françoise Allain", title="La présidente"))
     app.store.close()
     window.settings.ui["sender"] = "drafts"
-    window.open_target(str(home / "club.secretariat"))
-    settle(window)
+    open_on_blank_page(window, str(home / "club.secretariat"))
     return window
 
 

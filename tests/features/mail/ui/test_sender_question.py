@@ -13,7 +13,7 @@ from secretariat.ui.dialogs.form import FormDialog
 from secretariat.ui.pdf_output import PrintPreview
 from tests.helpers.club import create_club
 from tests.helpers.families import add_person
-from tests.helpers.ui.windows import home, settle, window  # noqa: F401
+from tests.helpers.ui.windows import home, open_on_blank_page, settle, window  # noqa: F401
 
 COMPLETE = "Aucune information ne manque"
 
@@ -25,8 +25,7 @@ def composer(window: MainWindow, home: Path) -> MailComposerPage:  # noqa: F811
     add_person(app, "Yves Briand", category_id=rate_id, street="2 rue Haute", postcode="63200", city="Riom")
     year = app.association.period().starts_on.year
     app.close_without_backup()
-    window.open_target(str(home / "club.secretariat"))
-    settle(window)
+    open_on_blank_page(window, str(home / "club.secretariat"))
     window.go_to(SendRemindersRoute())
     settle(window)
     page = window.current_page()

@@ -24,7 +24,7 @@ from secretariat.startup.ui.main_window import MainWindow
 from tests.helpers.club import create_club
 from tests.helpers.families import add_person
 from tests.helpers.ui.minutes_editor_steps import editor_text, submit_fact_dialog
-from tests.helpers.ui.windows import settle
+from tests.helpers.ui.windows import open_on_blank_page, settle
 
 
 def test_an_agenda_item_waits_for_its_officers_and_the_minutes_then_name_them(window: MainWindow, home: Path) -> None:
@@ -41,8 +41,7 @@ def test_an_agenda_item_waits_for_its_officers_and_the_minutes_then_name_them(wi
     meeting_id = app.meetings.save_meeting(SaveMeeting(kind=MeetingKind.ORDINARY, held_on=held_on, starts=None))
     item_id = app.meetings.save_agenda_item(SaveAgendaItem(meeting_id=meeting_id, title="Élection des dirigeants"))
     app.close_without_backup()
-    window.open_target(str(home / "club.secretariat"))
-    settle(window)
+    open_on_blank_page(window, str(home / "club.secretariat"))
     window.go_to(MeetingRoute(meeting_id, MeetingStep.MINUTES))
     settle(window)
     page = window.findChildren(MeetingsPage)[0]
@@ -108,8 +107,7 @@ def test_a_list_is_decided_by_the_weights_of_the_colleges(window: MainWindow, ho
     )
     app.meetings.admit_voters(meeting_id, people)
     app.close_without_backup()
-    window.open_target(str(home / "club.secretariat"))
-    settle(window)
+    open_on_blank_page(window, str(home / "club.secretariat"))
     window.go_to(MeetingRoute(meeting_id, MeetingStep.MINUTES))
     settle(window)
     app = window.context.opened
@@ -133,8 +131,7 @@ def test_the_bureau_follows_a_renamed_board_and_asks_who_voted(window: MainWindo
     held_on = app.today - timedelta(days=11)
     meeting_id = app.meetings.save_meeting(SaveMeeting(kind=MeetingKind.ORDINARY, held_on=held_on, starts=None))
     app.close_without_backup()
-    window.open_target(str(home / "club.secretariat"))
-    settle(window)
+    open_on_blank_page(window, str(home / "club.secretariat"))
     window.go_to(MeetingRoute(meeting_id, MeetingStep.MINUTES))
     settle(window)
 

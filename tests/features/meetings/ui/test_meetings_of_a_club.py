@@ -33,7 +33,7 @@ from tests.helpers.club import create_club
 from tests.helpers.families import add_person
 from tests.helpers.real_statutes import answer_interview
 from tests.helpers.ui.statutes_interview import open_statutes
-from tests.helpers.ui.windows import settle
+from tests.helpers.ui.windows import open_on_blank_page, settle
 
 AGO = MeetingKind.ORDINARY
 BUREAU = MeetingKind.BUREAU
@@ -44,8 +44,7 @@ def club(window: MainWindow, home: Path) -> MainWindow:
     app = bootstrap.new_association(home / "club.secretariat", Settings())
     create_club(app)
     app.store.close()
-    window.open_target(str(home / "club.secretariat"))
-    settle(window)
+    open_on_blank_page(window, str(home / "club.secretariat"))
     return window
 
 

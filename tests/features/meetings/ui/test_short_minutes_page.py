@@ -24,7 +24,7 @@ from tests.helpers.families import add_person
 from tests.helpers.services.voting_sample import set_rule
 from tests.helpers.ui.layout_checks import assert_accessible, assert_no_cut_text
 from tests.helpers.ui.simulated_user import SimulatedUser
-from tests.helpers.ui.windows import settle
+from tests.helpers.ui.windows import open_on_blank_page, settle
 
 NAMES = ("Françoise Allain", "Michel Barbier", "Catherine Bertin", "Yves Briand", "Denise Caron")
 LINES = (
@@ -71,8 +71,7 @@ def club(window: MainWindow, home: Path) -> MainWindow:
         add_person(app, name, email=f"membre{index}@example.org", civility="M." if index % 2 else "Mme")
     app.close()
     window.settings.ui["sender"] = "drafts"
-    window.open_target(str(home / "club.secretariat"))
-    settle(window)
+    open_on_blank_page(window, str(home / "club.secretariat"))
     return window
 
 

@@ -26,7 +26,7 @@ from tests.helpers.real_statutes import SINCE, TEXTS, parse_answers
 from tests.helpers.statutes_pdf import statutes_pdf
 from tests.helpers.ui.simulated_user import SimulatedUser
 from tests.helpers.ui.statutes_interview import answer_interview, open_statutes
-from tests.helpers.ui.windows import settle
+from tests.helpers.ui.windows import open_on_blank_page, settle
 
 AGO = MeetingKind.ORDINARY
 
@@ -44,9 +44,7 @@ def new(window: MainWindow, home: Path) -> MainWindow:
     app = bootstrap.new_association(home / "amis.secretariat", Settings())
     app.association.create_association(CreateAssociation(name="Amis"))
     app.store.close()
-    window.open_target(str(home / "amis.secretariat"))
-    settle(window)
-    window.show_tab("events")  # the first page would be read again after each answer
+    open_on_blank_page(window, str(home / "amis.secretariat"))
     return window
 
 

@@ -30,7 +30,7 @@ from tests.helpers.families import add_person
 from tests.helpers.services.voting_sample import set_rule
 from tests.helpers.ui.minutes_editor_steps import editor_text, name_officers, scroll_to_text, submit_fact_dialog
 from tests.helpers.ui.signing_steps import dialog, visible_text
-from tests.helpers.ui.windows import settle
+from tests.helpers.ui.windows import open_on_blank_page, settle
 
 FIRST_NAMES = ("Anne", "Bruno")
 FAMILY_NAMES = "Allain Barbier Caron Denis Evrard Faure Gay Huet Imbert Joly Klein Le Mas Noel Ory Py Roux Six Vidal"
@@ -47,8 +47,7 @@ def club(window: MainWindow, home: Path) -> MainWindow:
         civility = "Madame" if name.startswith("Anne") else "Monsieur"
         add_person(app, name, civility=civility, joined_on=app.today if name == "Bruno Allain" else None)
     app.close_without_backup()
-    window.open_target(str(file))
-    settle(window)
+    open_on_blank_page(window, str(file))
     return window
 
 
@@ -301,8 +300,7 @@ def test_a_vote_by_college_opens_although_nobody_is_on_the_roll(window: MainWind
     create_club(app)
     set_rule(app, "votes_by_college", True, MeetingKind.ORDINARY)
     app.close_without_backup()
-    window.open_target(str(file))
-    settle(window)
+    open_on_blank_page(window, str(file))
     page = create_past_assembly(window)
     page.attendance.next_button.click()
     settle(window)

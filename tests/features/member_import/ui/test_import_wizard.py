@@ -53,7 +53,7 @@ def app(tmp_path: Path) -> Iterator[Application]:
     application = Application(Store.create(tmp_path / "a.secretariat", actor="Camille", workstation="s"))
     application.association.create_association(CreateAssociation(name="Les Amis du Marais"))
     yield application
-    application.close()
+    application.close_without_backup()
 
 
 @pytest.fixture

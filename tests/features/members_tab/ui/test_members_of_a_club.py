@@ -38,7 +38,7 @@ from secretariat.startup.ui.main_window import MainWindow
 from secretariat.ui.dialogs.form import FormDialog
 from tests.helpers.club import create_club, give_discount
 from tests.helpers.ui.menus import list_entries
-from tests.helpers.ui.windows import home, settle, window  # noqa: F401
+from tests.helpers.ui.windows import home, open_on_blank_page, settle, window  # noqa: F401
 
 COMPANY_WORDS = (
     "organis", "représent", "effectif", "emploi", "siret", "raison sociale", "salarié", "collège", "réseau", "prospect",
@@ -65,8 +65,7 @@ def club(window: MainWindow, home: Path) -> MembersPage:  # noqa: F811
     guardian = NewGuardian(first_name="Sophie", last_name="Martin", email="sophie@example.org")
     add("Hugo", "Chevalier", born_on=date(app.today.year - 12, 1, 1), guardian=guardian)
     app.store.close()
-    window.open_target(str(home / "club.secretariat"))
-    settle(window)
+    open_on_blank_page(window, str(home / "club.secretariat"))
     window.context.go_to(MembersRoute())
     settle(window)
     page = window.current_page()

@@ -12,6 +12,8 @@ from tests.helpers.ui.layout_checks import assert_no_cut_text
 from tests.helpers.ui.simulated_user import SimulatedUser
 from tests.helpers.ui.windows import settle
 
+pytestmark = pytest.mark.leaves_home
+
 
 @pytest.fixture
 def typo(opened: MainWindow) -> tuple[str, str]:
