@@ -60,7 +60,7 @@ def picture(name: str, on: Start = "club", *, size: tuple[int, int] = WINDOW_SIZ
     """Register the function that stages ``resources/guide/pictures/<name>.png``.
 
     Args:
-        on: What the window shows first: a demonstration, a club that was just created, or the welcome page.
+        on: A demonstration or a club that was just created, opened on a blank page; or the welcome page.
         size: Size of the main window.
     """
 

@@ -33,7 +33,7 @@ from secretariat.startup.demo.build import build_demo
 from secretariat.startup.ui.app import make_application
 from tests.helpers.setup_cache import cache_migrated_schema
 from tests.helpers.sql_cache import share_compiled_statements
-from tests.helpers.ui.windows import make_test_window, settle
+from tests.helpers.ui.windows import make_test_window, open_on_blank_page, settle
 
 _COLOURS = 96
 _PDF_WIDTH = 900
@@ -55,7 +55,7 @@ def make_pictures(names: list[str], output: Path | None = None, cache: Path | No
     output.mkdir(parents=True, exist_ok=True)
     gc.set_threshold(300_000)  # as secretariat.__main__ does for every command
     cache_migrated_schema()
-    share_compiled_statements()  # otherwise each picture compiles all the queries of Accueil again
+    share_compiled_statements()  # otherwise each picture compiles its queries again
     failed = []
     with tempfile.TemporaryDirectory(ignore_cleanup_errors=True) as temporary:
         _start_qt(Path(temporary))
@@ -99,7 +99,7 @@ def _take_picture(picture: Picture, home: Path, cache: Path) -> Image.Image:
         with patch.object(QDialog, "exec", _show_without_blocking):
             if picture.start != "welcome":
                 file = shutil.copy(_get_association(picture.start, cache), documents / "Association.secretariat")
-                window.open_target(str(file))
+                open_on_blank_page(window, str(file))
             scene = Scene(window, documents)
             scene.wait()
             return _draw(picture.stage(scene), scene)

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from guide_builder.scene import Scene, Subject, picture
-from secretariat.core.routes import CommitteesRoute, StatutesRoute
+from secretariat.core.routes import CommitteesRoute, HomeRoute, StatutesRoute
 from secretariat.features.association.rules import ASSEMBLIES
 from secretariat.features.meetings.proxies.commands import RecordProxy
 from secretariat.features.meetings.routes import MeetingRoute, MeetingStep, SendConvocationRoute
@@ -61,6 +61,7 @@ def agenda(scene: Scene) -> Subject:
 
 @picture("ag-convoquer", size=_WIDE)
 def convocations(scene: Scene) -> Subject:
+    scene.go_to(HomeRoute())  # the back button names the previous page
     scene.go_to(SendConvocationRoute(_find_next_assembly(scene)))
     return scene.window
 

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from guide_builder.scene import Scene, Subject, picture
-from secretariat.core.routes import FeatureSettingsRoute
+from secretariat.core.routes import FeatureSettingsRoute, HomeRoute
 
 
 @picture("demonstration", on="welcome")
@@ -20,7 +20,7 @@ def new_association(scene: Scene) -> Subject:
 
 @picture("accueil", size=(1366, 720))  # wide enough for the names of the tabs
 def home(scene: Scene) -> Subject:
-    return scene.window
+    return scene.go_to(HomeRoute())
 
 
 @picture("reglages", on="empty")

@@ -7,6 +7,7 @@ from unittest.mock import patch
 from PySide6.QtCore import Qt
 
 from guide_builder.scene import Scene, Subject, picture
+from secretariat.core.routes import HomeRoute
 from secretariat.features.mail.mail_merge import queue_mailing
 from secretariat.features.mail.routes import (
     EditTemplateRoute,
@@ -74,6 +75,7 @@ def _route_to_members(scene: Scene) -> WriteToMembersRoute:
 
 @picture("ecrire", size=_WIDE)
 def composer(scene: Scene) -> Subject:
+    scene.go_to(HomeRoute())  # the back button names the previous page
     scene.go_to(_route_to_members(scene))
     editing = scene.page.editing
     if not editing.is_open:
@@ -85,6 +87,7 @@ def composer(scene: Scene) -> Subject:
 
 @picture("modeles", size=_WIDE)
 def template(scene: Scene) -> Subject:
+    scene.go_to(HomeRoute())  # the back button names the previous page
     scene.go_to(EditTemplateRoute("welcome"))
     return scene.window
 

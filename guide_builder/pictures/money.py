@@ -8,7 +8,7 @@ from PySide6.QtGui import QAction
 
 from guide_builder.scene import Scene, Subject, picture
 from secretariat.core.clock import FixedClock
-from secretariat.core.routes import BankLinesRoute, DuesRoute
+from secretariat.core.routes import BankLinesRoute, DuesRoute, HomeRoute
 from secretariat.features.accounts_tab.ui.transaction_forms import TransactionForm
 from secretariat.features.closing.routes import AccountingRoute
 from secretariat.features.dues.commands import RecordPayment
@@ -34,6 +34,7 @@ def rates(scene: Scene) -> Subject:
 
 @picture("demander-cotisations", size=(1366, 720))
 def dues_request(scene: Scene) -> Subject:
+    scene.go_to(HomeRoute())  # the back button names the previous page
     scene.go_to(SendDuesCallRoute(scene.app.dues.season_list(None).year))
     return scene.window
 
