@@ -23,6 +23,8 @@ from secretariat.features.meetings.rules.states import MinutesState
 
 ROOT = Path(__file__).resolve().parents[1]
 STANDARDS = {"ua1": "PDF/UA-1", "3a": "PDF/A-3a"}
+# In so short a run, Java's optimising compiler takes more time than it saves.
+JAVA_OPTIONS = "-XX:TieredStopAtLevel=1 -XX:+UseSerialGC"
 
 
 def main() -> int:
@@ -96,7 +98,8 @@ def _find_or_install_verapdf() -> str | None:
 def _conforms_to_standard(checker: str, standard: str, documents: list[Path]) -> bool:
     path = f"{Path(checker).parent}{os.pathsep}{os.environ['PATH']}"  # its Java is in the same folder
     run = [checker, "--flavour", standard, "--format", "text", "--verbose", *map(str, documents)]
-    result = subprocess.run(run, capture_output=True, text=True, check=False, env={**os.environ, "PATH": path})
+    environment = {**os.environ, "PATH": path, "JAVA_TOOL_OPTIONS": JAVA_OPTIONS}
+    result = subprocess.run(run, capture_output=True, text=True, check=False, env=environment)
     passed = sum(line.startswith("PASS") for line in result.stdout.splitlines())
     print(f"{STANDARDS[standard]}: {passed} of {len(documents)} papers without an error")
     if passed < len(documents):
