@@ -27,10 +27,10 @@ def cache_empty_file_migrations() -> None:
         if not scripts or connection.dialect.name != "sqlite" or inspect(connection).get_table_names():
             run_migrations(connection, revision)
             return
-        known_start = max((known for known in dumps if scripts[: len(known)] == known), key=len)
-        for sql, parameters in dumps[known_start]:
+        cached_prefix = max((known for known in dumps if scripts[: len(known)] == known), key=len)
+        for sql, parameters in dumps[cached_prefix]:
             connection.exec_driver_sql(sql, parameters)
-        if known_start != scripts:
+        if cached_prefix != scripts:
             run_migrations(connection, revision)
             dumps[scripts] = _dump_database(connection)
 

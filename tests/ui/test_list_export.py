@@ -74,7 +74,7 @@ def _written(columns: Sequence[TableColumn]) -> list[TableColumn]:
     return [list_column for list_column in by_key.values() if list_column.title()]
 
 
-def _assert_keys_give_the_list(page: QWidget, name: str) -> None:
+def _assert_shown_list_is_exportable(page: QWidget, name: str) -> None:
     """Assert that the export and print shortcuts take the list that a screen shows."""
     if name in ("home", "minutes", "scales"):
         return
@@ -107,7 +107,7 @@ def test_every_list_is_offered_and_written_as_it_is_shown(
         lambda target, listing, **more: (printed.append(listing), write(target, listing, **more))[1],
     )
     screen = show(opened, name)
-    _assert_keys_give_the_list(screen, name)
+    _assert_shown_list_is_exportable(screen, name)
     for view in _tables(screen):
         _turn_round(view)
         settle(opened)

@@ -351,7 +351,7 @@ def test_a_name_that_nobody_has_says_what_entree_does(screen: Screen, qtbot: QtB
     qtbot.keyClick(door.field, Qt.Key.Key_Escape)
     assert door.people.isVisible()
     assert not door.empty.isVisible()
-    screen.settle()  # on a slow computer, a timer has started a job by now
+    screen.settle()  # typing started a job, which may still run on a slow computer
 
 
 def test_an_unknown_name_enters_as_a_guest(screen: Screen, qtbot: QtBot) -> None:
