@@ -2,7 +2,8 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
+from functools import partial
 
 import pytest
 from PySide6.QtCore import QPoint
@@ -12,6 +13,7 @@ from shiboken6 import isValid
 from secretariat.startup.ui.main_window import MainWindow
 from secretariat.ui.widgets.date_time_fields import DateEdit
 from secretariat.ui.widgets.form_panel import FormPanel
+from secretariat.ui.widgets.validated_form_grid import FormWidget
 from secretariat.ui.widgets.value_edits import MoneyEdit
 from tests.helpers.ui.every_form import OPENERS
 from tests.helpers.ui.form_navigation import fronts, open_form, put_away
@@ -42,80 +44,88 @@ def assert_in_sight(widget: QWidget, message: str) -> None:
             assert below <= 0, f"{message}: below the edge by {below}"
 
 
+def check_cursor_in_sight(form: FormWidget, hands: SimulatedUser, name: str) -> None:
+    """Check that the form scrolls with the cursor, from its first field to its last."""
+    seen: list[str] = []
+    for key, field in form.fields.items():
+        if not field.isVisible() or not field.control.isEnabled():
+            continue
+        form.focus(key)
+        hands.wait()
+        assert_in_sight(field.control, f"{name} {key}")
+        seen.append(key)
+    assert seen, name
+
+
+def check_dialog_closes(dialog: QWidget, hands: SimulatedUser, name: str, *, by_key: bool) -> None:
+    """Check that « Échap » closes a dialog, or else that « Fermer » does if it has that button."""
+    buttons = [button for button in dialog.findChildren(QPushButton) if button.text() == "Fermer"]
+    if by_key:
+        hands.press("Esc")
+    elif buttons:
+        hands.click(buttons[-1])
+    else:
+        return
+    assert not isValid(dialog) or not dialog.isVisible(), name
+
+
+def find_panel(form: FormWidget) -> FormPanel | None:
+    return next((widget for widget in holders(form) if isinstance(widget, FormPanel)), None)
+
+
+def check_panel_keeps_draft(
+    window: MainWindow, hands: SimulatedUser, show_form: Callable[[], FormWidget], name: str
+) -> None:
+    """Check that « Fermer » and « Échap » both keep what was typed in a panel, and that one button drops it."""
+    drafts = window.context.drafts
+    kept = []
+    for by_key in (True, False):
+        form = show_form()
+        panel = find_panel(form)
+        key = next(
+            key
+            for kinds in ((QLineEdit, QPlainTextEdit), (MoneyEdit, DateEdit))
+            for key, field in form.fields.items()
+            if type(field.control) in kinds and field.isVisible()
+        )
+        form.focus(key)  # scrolls to the field, so that the click reaches it
+        hands.type("zz", into=form.fields[key].control)
+        if by_key:
+            hands.press("Esc")
+        else:
+            hands.click(panel.form_footer.close_button)
+        assert not isValid(panel) or not panel.isVisible(), f"{name} {by_key}"
+        kept.append({draft: drafts.get(draft) for draft in drafts.names()})
+        discard_button = find_panel(show_form()).form_footer.discard_button
+        assert discard_button.isVisible(), name
+        hands.click(discard_button)
+        assert not drafts.names(), name
+    assert kept[0] == kept[1] != {}, name
+    put_away(window)
+
+
 @pytest.mark.parametrize("tab", OPENERS)
-def test_the_cursor_is_in_sight_from_the_first_field_to_the_last(
+def test_a_form_keeps_the_cursor_in_sight_and_closes_alike_by_button_and_key(
     opened: MainWindow, hands: SimulatedUser, tab: str
 ) -> None:
-    """Going down with Entrée the form follows, and the next new form begins at its top."""
+    """The checks share their forms, since opening one takes longer than checking it."""
     opened.resize(1280, 640)
     for form_source, opener in OPENERS[tab]:
-        form = open_form(opened, tab, opener)
-        seen: list[str] = []
-        for key, field in form.fields.items():
-            if not field.isVisible() or not field.control.isEnabled():
-                continue
-            form.focus(key)
-            hands.wait()
-            assert_in_sight(field.control, f"{form_source} {key}")
-            seen.append(key)
-        assert seen, form_source
+        name = str(form_source)
+        show_form = partial(open_form, opened, tab, opener)
+        check_cursor_in_sight(show_form(), hands, name)
+        for dialog in uppermost(opened):
+            check_dialog_closes(dialog, hands, name, by_key=False)
         put_away(opened)
-        form = open_form(opened, tab, opener)
+
+        form = show_form()
+        is_in_panel = find_panel(form) is not None
         focused = form.window().focusWidget()
-        assert focused is not None, form_source
-        assert_in_sight(focused, f"{form_source}, opened again")
+        assert focused is not None, name
+        assert_in_sight(focused, f"{name}, opened again")
+        for dialog in uppermost(opened):
+            check_dialog_closes(dialog, hands, name, by_key=True)
         put_away(opened)
 
-
-@pytest.mark.parametrize("tab", OPENERS)
-def test_the_button_and_the_key_that_leave_a_form_do_the_same(
-    opened: MainWindow, hands: SimulatedUser, tab: str
-) -> None:
-    """« Fermer » and « Échap », side by side, both keep what was typed; only one button drops it."""
-    drafts = opened.context.drafts
-    for form_source, opener in OPENERS[tab]:
-        kept = []
-        for by_key in (True, False):
-            form = open_form(opened, tab, opener)
-            editor = next((widget for widget in holders(form) if isinstance(widget, FormPanel)), None)
-            if editor is None:
-                break
-            text = next(
-                field.control
-                for kinds in ((QLineEdit, QPlainTextEdit), (MoneyEdit, DateEdit))
-                for field in form.fields.values()
-                if type(field.control) in kinds and field.isVisible()
-            )
-            hands.type("zz", into=text)
-            if by_key:
-                hands.press("Esc")
-            else:
-                hands.click(editor.form_footer.close_button)
-            assert not isValid(editor) or not editor.isVisible(), f"{form_source} {by_key}"
-            kept.append({name: drafts.get(name) for name in drafts.names()})
-            form = open_form(opened, tab, opener)
-            editor = next(widget for widget in holders(form) if isinstance(widget, FormPanel))
-            assert editor.form_footer.discard_button.isVisible(), form_source
-            hands.click(editor.form_footer.discard_button)
-            assert not drafts.names(), form_source
-        else:
-            assert kept[0] == kept[1] != {}, form_source
-        put_away(opened)
-
-
-def test_every_dialog_that_asks_has_a_button_for_what_the_key_does(opened: MainWindow, hands: SimulatedUser) -> None:
-    """In a dialog « Fermer » and « Échap » both close it."""
-    for tab, openers in OPENERS.items():
-        for form_source, opener in openers:
-            open_form(opened, tab, opener)
-            for dialog in uppermost(opened):
-                hands.press("Esc")
-                assert not isValid(dialog) or not dialog.isVisible(), form_source
-                put_away(opened)
-                open_form(opened, tab, opener)
-                (again,) = uppermost(opened)
-                leave = [widget for widget in again.findChildren(QPushButton) if widget.text() == "Fermer"]
-                if leave:
-                    hands.click(leave[-1])
-                    assert not isValid(again) or not again.isVisible(), form_source
-            put_away(opened)
+        if is_in_panel:
+            check_panel_keeps_draft(opened, hands, show_form, name)
