@@ -24,7 +24,7 @@ from secretariat.ui.barcode_scanner import install_scan_filter
 from secretariat.ui.theme import Theme
 from tests.helpers.shifted_clock import shift_system_clock
 from tests.helpers.ui.guards import gui_thread_statements
-from tests.helpers.ui.simulated_user import SimulatedUser
+from tests.helpers.ui.simulated_user import SimulatedUser, track_timers
 from tests.helpers.ui.windows import club_demonstration, demonstration, home, opened, window  # noqa: F401  (fixtures)
 
 _SCREENS = re.compile(rf"{re.escape(secretariat.__path__[0])}.*[/\\]ui[/\\]")
@@ -33,6 +33,7 @@ _WINDOWS = (QDialog, QMainWindow, QMenu)
 _EXPECTED_WARNINGS = ("does not support propagateSizeHints", "does not support raise()")
 # The timeout is long enough for slow computers: it only stops waits that would never end.
 QtBot.waitUntil = partialmethod(QtBot.waitUntil, timeout=120_000)  # type: ignore[method-assign, assignment]
+track_timers()
 
 
 @pytest.fixture(scope="session")

@@ -9,6 +9,8 @@ import threading
 from collections.abc import Callable, Iterator, Sequence
 from contextlib import contextmanager
 from itertools import cycle
+from typing import Any
+from weakref import WeakValueDictionary
 
 from PySide6.QtCore import QCoreApplication, QEvent, QObject, QPoint, Qt, QTimer, QTimerEvent
 from PySide6.QtGui import QGuiApplication, QKeySequence, QWindow
@@ -28,6 +30,24 @@ _MODIFIERS = {
     Qt.KeyboardModifier.ControlModifier: Qt.Key.Key_Control,
     Qt.KeyboardModifier.ShiftModifier: Qt.Key.Key_Shift,
 }
+_timers: WeakValueDictionary[int, QTimer] = WeakValueDictionary()
+
+
+def track_timers() -> None:
+    """Record each timer created from now on, which is quicker than searching all widgets after every key."""
+    initialize = QTimer.__init__
+
+    def initialize_and_record(timer: QTimer, *arguments: Any, **options: Any) -> None:
+        initialize(timer, *arguments, **options)
+        _timers[id(timer)] = timer
+
+    QTimer.__init__ = initialize_and_record  # type: ignore[method-assign, assignment]
+
+
+def _find_root(child: QObject) -> QObject:
+    while (parent := QObject.parent(child)) is not None:  # item models give ``parent`` another meaning
+        child = parent
+    return child
 
 
 @contextmanager
@@ -218,15 +238,8 @@ class SimulatedUser:
                 QCoreApplication.processEvents()
 
     def _find_active_timers(self) -> list[QTimer]:
-        roots: list[QObject] = [*QApplication.topLevelWidgets(), *self._runners()]
-        roots = [root for root in roots if root.parent() is None]  # the others are found below these
-        app = QCoreApplication.instance()
-        if app is not None:
-            roots.append(app)
-        timers_by_id = {
-            timer.timerId(): timer for root in roots for timer in root.findChildren(QTimer) if timer.isActive()
-        }
-        return list(timers_by_id.values())
+        active = [timer for timer in _timers.values() if isValid(timer) and timer.isActive()]
+        return [timer for timer in active if isinstance(_find_root(timer), QWidget | JobRunner | QCoreApplication)]
 
     def _remaining_ms(self, timer: QTimer) -> int:
         # Qt rounds a timer's deadline by up to 5 % or half a second; the cap keeps tests deterministic.
