@@ -15,6 +15,7 @@ from pathlib import Path
 import pytest
 from hypothesis import settings
 
+from secretariat import bootstrap
 from secretariat.__main__ import main
 from secretariat.application import Application
 from secretariat.core import sandbox, tempfiles
@@ -22,8 +23,10 @@ from secretariat.core.catalogues import compile_beside, compiled_name
 from secretariat.core.clock import FixedClock
 from secretariat.core.i18n import set_language
 from secretariat.core.resources import resource_path
+from secretariat.core.workstation_settings import Settings
 from secretariat.db.file_lineage_check import get_file_signature
 from secretariat.db.store import Store
+from secretariat.startup.demo.build import build_demo
 from tests.helpers import postgresql
 from tests.helpers.cli.runner import CliResult, Run
 from tests.helpers.migration_cache import cache_empty_file_migrations
@@ -31,7 +34,7 @@ from tests.helpers.ram_disk import find_ram_disk
 from tests.helpers.reusable_database import NAME, get_reusable_database
 from tests.helpers.selection import Selection, is_slow
 from tests.helpers.setup_cache import build_file_once, cache_migrated_schema, skip_file_checks
-from tests.helpers.shifted_clock import record_run_start
+from tests.helpers.shifted_clock import record_run_start, shift_system_clock
 from tests.helpers.sql_cache import share_compiled_statements
 from tests.helpers.stress_rounds import IS_FULL
 
@@ -143,6 +146,21 @@ def demonstration(tmp_path_factory: pytest.TempPathFactory) -> Path:
 
 
 @pytest.fixture(scope="session")
+def small_demonstration(tmp_path_factory: pytest.TempPathFactory) -> Path:
+    """Return the file of a demo with 40 members, built once for the date of the window tests."""
+
+    def build(file: Path) -> None:
+        app = bootstrap.new_association(file, Settings(actor="Camille Morel"))
+        try:
+            build_demo(app, members=40)
+        finally:
+            app.store.close()
+
+    with shift_system_clock():
+        return build_file_once(tmp_path_factory, "small", build)
+
+
+@pytest.fixture(scope="session")
 def club_demonstration(tmp_path_factory: pytest.TempPathFactory) -> Path:
     """Return the demo club's file, built once per run."""
 
@@ -213,6 +231,7 @@ def app(target: str, clock: FixedClock, request: pytest.FixtureRequest) -> Itera
     is_untouched = request.node.stash.get(_TARGET_SIGNATURE, None) == get_file_signature(target)
     with skip_file_checks() if is_untouched else nullcontext():
         store = Store.open(target, clock=clock, actor="Camille Morel", workstation="seat-1")
+    store.stop_background_checkpoints()  # they have their own tests
     application = Application(store)
     yield application
     with skip_file_checks():

@@ -76,18 +76,6 @@ def test_a_demonstration_replaces_a_demonstration_and_nothing_else(run: Run, tmp
     assert text.read_text(encoding="utf-8") == "à garder"
 
 
-@pytest.mark.slow
-def test_without_a_screen_the_demonstration_writes_its_papers(
-    run: Run, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
-) -> None:
-    monkeypatch.chdir(tmp_path)
-    ran = run("demo")
-    assert ran.code == 0
-    assert {"demonstration.secretariat", "cartes.pdf", "convocations.pdf"} <= {path.name for path in tmp_path.iterdir()}
-    assert "cartes.pdf" in ran.out
-    assert "convocations.pdf" in ran.out
-
-
 def test_a_demonstration_that_is_there_is_kept_when_asked(run: Run, demo: Path, tmp_path: Path) -> None:
     assert run("--db", demo, "dues", "call").code == 0
     written = demo.read_bytes()
@@ -98,12 +86,18 @@ def test_a_demonstration_that_is_there_is_kept_when_asked(run: Run, demo: Path, 
 
 
 @pytest.mark.slow
-def test_what_an_interrupted_start_left_is_made_anew_the_same_for_the_same_day(
-    run: Run, demo: Path, tmp_path: Path
+def test_after_an_interrupted_start_the_same_demonstration_is_made_anew_with_its_papers(
+    run: Run, demo: Path, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    file = tmp_path / "half.secretariat"
+    """The papers are written because there is no screen."""
+    monkeypatch.chdir(tmp_path)
+    file = tmp_path / "demonstration.secretariat"
     create_database_file(file)
-    assert run("demo", file, "--keep", "--no-window").code == 0
+    ran = run("demo", "--keep")
+    assert ran.code == 0
+    assert {"cartes.pdf", "convocations.pdf"} <= {path.name for path in tmp_path.iterdir()}
+    assert "cartes.pdf" in ran.out
+    assert "convocations.pdf" in ran.out
     assert json.loads(run("--db", file, "check", "--json").out)["members"] == 184
     lists = [run("--db", database, "members", "list", "--json").out for database in (demo, file)]
     assert lists[0] == lists[1]

@@ -14,6 +14,7 @@ from secretariat.features.ledger.rules.kinds import AccountKind, CategoryKey, Pa
 from tests.helpers.backdating import on_day
 from tests.helpers.club import create_club
 from tests.helpers.families import add_person
+from tests.helpers.setup_cache import cached_setup
 
 FIRST_DAY = date(2025, 9, 1)
 PAY_DAY = date(2025, 10, 6)
@@ -47,6 +48,7 @@ def settle_debt(app: Application, receivable_id: int, amount: str, on: date, **f
     return app.ledger.save_transaction(SaveTransaction(paid_on=on, splits=(split,), **fields))
 
 
+@cached_setup
 def enter_club_year(app: Application) -> None:
     """Create the club in an empty file and enter the year."""
     cheque = PaymentMethod.CHEQUE

@@ -10,6 +10,22 @@ from secretariat.features.dues.rules.rates import PricedActivity
 from secretariat.features.ledger.rules.kinds import PaymentMethod
 from tests.helpers.club import create_club
 from tests.helpers.families import add_person
+from tests.helpers.setup_cache import cached_setup
+
+
+@cached_setup
+def _create_first_season(app: Application) -> tuple[int, ...]:
+    rates = create_club(app)
+    app.dues.save_activities([PricedActivity(name="Piano", amount=Decimal(150))])
+    piano = app.dues.activities()[0].activity_id
+    anne = add_person(app, "Anne Royer")
+    paul = add_person(app, "Paul Fabre")
+    emma = add_person(app, "Emma Petit", category_id=rates["Gratuit"])
+    michel = add_person(app, "Michel Duval", category_id=rates["Couple"])
+    annie = add_person(app, "Annie Duval", category_id=rates["Couple"], activity_ids=(piano,))
+    app.members.group_into_household([michel, annie])
+    app.dues.mark_paid([anne, michel], PaymentMethod.CASH, app.today)
+    return anne, paul, emma, michel, annie
 
 
 class RenewingClub:
@@ -21,16 +37,7 @@ class RenewingClub:
     def __init__(self, app: Application) -> None:
         self._app = app
         self.go_to(date(2026, 9, 10))
-        rates = create_club(app)
-        app.dues.save_activities([PricedActivity(name="Piano", amount=Decimal(150))])
-        piano = app.dues.activities()[0].activity_id
-        self.anne = add_person(app, "Anne Royer")
-        self.paul = add_person(app, "Paul Fabre")
-        self.emma = add_person(app, "Emma Petit", category_id=rates["Gratuit"])
-        self.michel = add_person(app, "Michel Duval", category_id=rates["Couple"])
-        self.annie = add_person(app, "Annie Duval", category_id=rates["Couple"], activity_ids=(piano,))
-        app.members.group_into_household([self.michel, self.annie])
-        app.dues.mark_paid([self.anne, self.michel], PaymentMethod.CASH, app.today)
+        self.anne, self.paul, self.emma, self.michel, self.annie = _create_first_season(app)
         self.go_to(date(2027, 6, 21))
 
     def go_to(self, day: date) -> None:

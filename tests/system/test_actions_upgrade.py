@@ -75,6 +75,7 @@ def upgraded(tmp_path: Path, monkeypatch: pytest.MonkeyPatch, request: pytest.Fi
 
 
 def test_actions_become_tasks_with_nothing_lost(upgraded: Application) -> None:
+    assert "mobile_checkin" in upgraded.enabled_features, "the file was used from a phone"
     notes = upgraded.notes
     salon, stamps = notes.tasks()
     (mission,) = notes.tasks(done=True)
@@ -100,7 +101,3 @@ def test_old_changes_of_actions_and_tasks_are_undone_and_redone(upgraded: Applic
         upgraded.redo()
     assert [task.text for task in upgraded.notes.tasks()] == ["Salon", "Timbres"]
     assert [(task.id, task.text, task.state, task.done_at) for task in upgraded.notes.tasks(done=True)] == before
-
-
-def test_a_file_used_from_a_phone_starts_with_check_in_on_phones(upgraded: Application) -> None:
-    assert "mobile_checkin" in upgraded.enabled_features

@@ -56,6 +56,8 @@ def _lists(source: str) -> Iterator[int]:
     rows -= {node.value for node in nodes if isinstance(node, (ast.Subscript, ast.Attribute))}
     for node in nodes:
         elements = [] if node in rows else _side_by_side(node)
+        if not elements:
+            continue
         texts = {child.value for child in elements if isinstance(child, ast.Constant) and isinstance(child.value, str)}
         if any(len(texts & names) >= max(least, len(texts) / 2) for least, names in DECLARED):
             yield getattr(node, "lineno", 0)

@@ -113,6 +113,7 @@ def test_every_control_of_a_tab_is_reached_with_the_keyboard_and_has_a_name(open
     assert not mouse_only
 
 
+@pytest.mark.leaves_home
 def test_ctrl_a_takes_all_rows_and_ctrl_c_copies_them_for_excel(listed: RowTableView, qtbot: QtBot) -> None:
     qtbot.keyClick(listed, Qt.Key.Key_A, Qt.KeyboardModifier.ControlModifier)
     several = listed.has_ticks()
@@ -132,6 +133,7 @@ def test_ctrl_a_takes_all_rows_and_ctrl_c_copies_them_for_excel(listed: RowTable
 # Lists
 
 
+@pytest.mark.leaves_home
 def test_every_column_sorts_one_way_then_the_other_as_people_expect(listed: RowTableView) -> None:
     model = listed.rows_model()
     for column in listed.shown_columns():
@@ -149,6 +151,7 @@ def test_every_column_sorts_one_way_then_the_other_as_people_expect(listed: RowT
             assert up != down, column.key
 
 
+@pytest.mark.leaves_home
 def test_columns_are_chosen_by_a_right_click_kept_over_a_restart_and_restored(
     opened: MainWindow, home: Path, qtbot: QtBot
 ) -> None:
@@ -182,6 +185,7 @@ def test_columns_are_chosen_by_a_right_click_kept_over_a_restart_and_restored(
         assert key in [column.key for column in view.shown_columns()], name
 
 
+@pytest.mark.leaves_home
 def test_a_double_click_and_entree_open_the_row(opened: MainWindow, qtbot: QtBot) -> None:
     def close_dialog() -> None:
         settle(opened)
@@ -205,6 +209,7 @@ def test_a_double_click_and_entree_open_the_row(opened: MainWindow, qtbot: QtBot
         close_dialog()
 
 
+@pytest.mark.leaves_home
 def test_cells_are_written_for_people(listed: RowTableView) -> None:
     for column in listed.shown_columns():
         texts = [column.text(row) for row in listed.shown_rows()]
@@ -216,6 +221,7 @@ def test_cells_are_written_for_people(listed: RowTableView) -> None:
             assert column.alignment == "right", column.key
 
 
+@pytest.mark.leaves_home
 def test_typing_in_the_search_filters_at_once_without_accents_or_order(opened: MainWindow, qtbot: QtBot) -> None:
     for name in LISTS:
         view = show_list(opened, name)

@@ -47,6 +47,7 @@ def covered(window: MainWindow) -> list[str]:
 
 @pytest.mark.parametrize("part", [screens_steps.tabs, screens_steps.meeting, screens_steps.editors])
 @pytest.mark.parametrize("size", [(1366, 688), (1280, 640)], ids=str)
+@pytest.mark.leaves_home
 def test_a_notice_covers_no_button_of_any_page(
     opened: MainWindow, hands: SimulatedUser, part: object, size: object
 ) -> None:
@@ -61,6 +62,7 @@ def test_a_notice_covers_no_button_of_any_page(
     assert not overlaps
 
 
+@pytest.mark.leaves_home
 def test_what_two_ticked_members_bring_is_free_at_once(opened: MainWindow, hands: SimulatedUser) -> None:
     """Change a member, then select two."""
     opened.show_tab("members")
@@ -174,6 +176,7 @@ def test_a_notice_takes_the_lowest_place_that_covers_least(taken: list[QRect]) -
     assert find_free_rect(QRect(0, 0, 300, 200), size, taken) == min(rects, key=hidden)
 
 
+@pytest.mark.leaves_home
 def test_on_a_small_desk_a_notice_stands_just_above_the_foot(opened: MainWindow, hands: SimulatedUser) -> None:
     """It lay across the readers and the message, in the middle of the window."""
     opened.resize(911, 500)
@@ -187,6 +190,7 @@ def test_on_a_small_desk_a_notice_stands_just_above_the_foot(opened: MainWindow,
     assert covered(opened) == []
 
 
+@pytest.mark.leaves_home
 def test_what_a_form_over_a_dialog_did_is_said_over_that_dialog(opened: MainWindow, hands: SimulatedUser) -> None:
     section = show(opened, "privacy requests")
     section.new_request()  # type: ignore[attr-defined]
@@ -200,6 +204,7 @@ def test_what_a_form_over_a_dialog_did_is_said_over_that_dialog(opened: MainWind
     dialog.close()
 
 
+@pytest.mark.leaves_home
 def test_what_the_desk_of_online_votes_prepares_by_itself_is_no_news(opened: MainWindow, hands: SimulatedUser) -> None:
     app = opened.context.opened
     today = opened.context.today()

@@ -63,19 +63,20 @@ BY_HOOK = {OnlineVotingRoute, RelatedVotersRoute}  # the meetings page passes th
 def _build_route(kind: type[Route], opened: MainWindow) -> Route:
     app = opened.context.app
     assert app is not None
-    ids = {
-        "party_id": app.overview.rows()[0].id,
-        "event_id": app.events.year_rows(app.clock.today(str(app.zone)).year)[0].id,
-        "meeting_id": next(meeting.id for meeting in app.meetings.meetings() if not meeting.is_past),
-        "mailing_id": write_to(app, Channel.EMAIL) if kind is MailingRoute else 0,
-        "year": app.association.period().year,
-        "payment_ids": tuple(payment.id for payment in app.dues.payments()[:1]),
-        "receivable_ids": tuple(due.id for due in app.dues.campaign_detail().rows if due.paid)[:1],
-        "receivable_id": app.dues.debts()[0].id,
-        "pledge_id": app.service(ChartersService).charters()[0].id,
-        "release_id": app.service(PressService).releases()[0].id,
-        "project_id": 1,
+    finders = {
+        "party_id": lambda: app.overview.rows()[0].id,
+        "event_id": lambda: app.events.year_rows(app.clock.today(str(app.zone)).year)[0].id,
+        "meeting_id": lambda: next(meeting.id for meeting in app.meetings.meetings() if not meeting.is_past),
+        "mailing_id": lambda: write_to(app, Channel.EMAIL) if kind is MailingRoute else 0,
+        "year": lambda: app.association.period().year,
+        "payment_ids": lambda: tuple(payment.id for payment in app.dues.payments()[:1]),
+        "receivable_ids": lambda: tuple(due.id for due in app.dues.campaign_detail().rows if due.paid)[:1],
+        "receivable_id": lambda: app.dues.debts()[0].id,
+        "pledge_id": lambda: app.service(ChartersService).charters()[0].id,
+        "release_id": lambda: app.service(PressService).releases()[0].id,
+        "project_id": lambda: 1,
     }
+    ids = {field.name: finders[field.name]() for field in fields(kind) if field.name in finders}
     if kind is SendTaxReceiptsRoute:
         confirm_entitlement(app)
         ids["receipt_ids"] = (issue(app, give(app, "50")),)

@@ -237,6 +237,7 @@ def test_every_screen_follows_a_colleague_on_a_server(window: MainWindow, server
     window.open_target(address)
     settle(window)
     app = get_app(window)
+    app.store.stop_background_checkpoints()  # a server's backup takes half a minute, and has its own tests
     # Nothing is written once the mail was shown: it keeps the mailing looked at, a new window shows the latest.
     changes = chain(islice(cycle((_write, *ACTIONS[:-1])), list(SCREENS).index("mail")), cycle(ACTIONS[:-1]))
     for name, change in zip(SCREENS, changes, strict=False):

@@ -20,7 +20,6 @@ from secretariat.core.routes import Route
 from secretariat.core.workstation_settings import Settings
 from secretariat.features.members.commands import SaveCollege
 from secretariat.hookspecs.window import PAGES, find_page
-from secretariat.startup.demo.build import build_demo
 from secretariat.startup.ui.app import make_window
 from secretariat.startup.ui.main_window import MainWindow
 from secretariat.startup.ui.settings.dialog import SettingsDialog
@@ -31,18 +30,9 @@ from tests.helpers.shifted_clock import shift_system_clock
 
 
 @pytest.fixture(scope="session")
-def demonstration(tmp_path_factory: pytest.TempPathFactory) -> Path:
-    """Return a small demo file, built once, for tests to copy."""
-
-    def build(file: Path) -> None:
-        app = bootstrap.new_association(file, Settings(actor="Camille Morel"))
-        try:
-            build_demo(app, members=40)
-        finally:
-            app.store.close()
-
-    with shift_system_clock():
-        return build_file_once(tmp_path_factory, "small", build)
+def demonstration(small_demonstration: Path) -> Path:
+    """Give window tests the small demo file instead of the full one."""
+    return small_demonstration
 
 
 @pytest.fixture(scope="session")
@@ -82,6 +72,7 @@ def window(home: Path, qtbot: QtBot, request: pytest.FixtureRequest) -> Iterator
         main_window = make_test_window(Settings(actor="Camille Morel", theme="light"))
     yield main_window
     main_window.context.ask = lambda *_question, **_options: True  # nobody is there to answer
+    main_window.setUpdatesEnabled(False)  # nor to see it close
     with pytest.MonkeyPatch.context() as patch, skip_file_checks():
         patch.setattr(
             Application, "close", Application.close_without_backup
@@ -103,6 +94,7 @@ def opened(window: MainWindow, demonstration: Path, home: Path, request: pytest.
             window.open_target(str(file))
             settle(window)
     assert window.context.app is not None
+    window.context.app.store.stop_background_checkpoints()  # they have their own tests
     return window
 
 

@@ -49,6 +49,7 @@ from secretariat.ui.theme import Theme
 from tests.helpers.club import create_club, give_discount
 from tests.helpers.deposit_slips import read_deposit_slip_lines
 from tests.helpers.families import add_families, add_person
+from tests.helpers.setup_cache import cached_setup
 from tests.helpers.ui.dues_page import app  # noqa: F401
 from tests.helpers.ui.layout_checks import assert_accessible, assert_no_cut_text
 from tests.helpers.ui.menus import list_entries
@@ -64,20 +65,26 @@ def flat(text: str) -> str:
     return " ".join(text.split())
 
 
+@cached_setup
+def _create_club_of_five(app: Application) -> dict[str, int]:
+    categories = create_club(app)
+    ids = {
+        name: app.members.add_member(
+            AddMember(kind=PartyKind.PERSON, first_name=name, last_name="Martin", category_id=categories[rate])
+        )
+        for name, rate in RATES.items()
+    }
+    app.members.group_into_household([ids["Claire"], ids["Denis"]])
+    return ids
+
+
 class Club:
     """Show the dues page of a club of five on 1 June 2027; ``ids`` holds the party ids by first name."""
 
     def __init__(self, qtbot: QtBot, theme: Theme, app: Application) -> None:
         self.qtbot = qtbot
         self.app = app
-        categories = create_club(app)
-        self.ids = {
-            name: app.members.add_member(
-                AddMember(kind=PartyKind.PERSON, first_name=name, last_name="Martin", category_id=categories[rate])
-            )
-            for name, rate in RATES.items()
-        }
-        app.members.group_into_household([self.ids["Claire"], self.ids["Denis"]])
+        self.ids = _create_club_of_five(app)
         self.routes: list[Route] = []
         self.context = make_context(QApplication.instance(), theme, app)
         self.context.member_kind = app.member_kind

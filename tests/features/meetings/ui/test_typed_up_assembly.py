@@ -1,6 +1,7 @@
 """Type up an assembly eleven days after it was held, in a club whose members were entered today."""
 
 import re
+import shutil
 from collections.abc import Callable
 from datetime import time, timedelta
 from io import BytesIO
@@ -28,6 +29,7 @@ from secretariat.ui.widgets.validated_form_grid import set_control_value
 from tests.helpers.club import create_club
 from tests.helpers.families import add_person
 from tests.helpers.services.voting_sample import set_rule
+from tests.helpers.setup_cache import build_file_once
 from tests.helpers.ui.minutes_editor_steps import editor_text, name_officers, scroll_to_text, submit_fact_dialog
 from tests.helpers.ui.signing_steps import dialog, visible_text
 from tests.helpers.ui.windows import open_on_blank_page, settle
@@ -38,15 +40,18 @@ NAMES = [f"{first} {family}" for family in FAMILY_NAMES.split() for first in FIR
 ELECTED = {"Anne Allain": 18, "Bruno Barbier": 19, "Anne Caron": 21, "Bruno Denis": 20, "Anne Evrard": 21}
 
 
-@pytest.fixture
-def club(window: MainWindow, home: Path) -> MainWindow:
-    file = home / "club.secretariat"
+def _build_club(file: Path) -> None:
     app = bootstrap.new_association(file, Settings(actor="Catherine Bertin"))
     create_club(app)
     for name in NAMES:
         civility = "Madame" if name.startswith("Anne") else "Monsieur"
         add_person(app, name, civility=civility, joined_on=app.today if name == "Bruno Allain" else None)
     app.close_without_backup()
+
+
+@pytest.fixture
+def club(window: MainWindow, home: Path, tmp_path_factory: pytest.TempPathFactory) -> MainWindow:
+    file = shutil.copy(build_file_once(tmp_path_factory, "typed-up-club", _build_club), home / "club.secretariat")
     open_on_blank_page(window, str(file))
     return window
 

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import csv
+import shutil
 from datetime import date
 from decimal import Decimal
 from pathlib import Path
@@ -37,6 +38,7 @@ from secretariat.features.members_tab.ui.page import MembersPage
 from secretariat.startup.ui.main_window import MainWindow
 from secretariat.ui.dialogs.form import FormDialog
 from tests.helpers.club import create_club, give_discount
+from tests.helpers.setup_cache import build_file_once
 from tests.helpers.ui.menus import list_entries
 from tests.helpers.ui.windows import home, open_on_blank_page, settle, window  # noqa: F401
 
@@ -46,10 +48,8 @@ COMPANY_WORDS = (
 )  # fmt: skip
 
 
-@pytest.fixture
-def club(window: MainWindow, home: Path) -> MembersPage:  # noqa: F811
-    """Return the members page of a choir with three adults, and a child whose guardian is no member."""
-    app = bootstrap.new_association(home / "club.secretariat", Settings(actor="Catherine Bertin"))
+def _build_club(file: Path) -> None:
+    app = bootstrap.new_association(file, Settings(actor="Catherine Bertin"))
     rates = create_club(app)
     app.members.save_custom_field(SaveCustomField(name="Pupitre"))
 
@@ -65,7 +65,13 @@ def club(window: MainWindow, home: Path) -> MembersPage:  # noqa: F811
     guardian = NewGuardian(first_name="Sophie", last_name="Martin", email="sophie@example.org")
     add("Hugo", "Chevalier", born_on=date(app.today.year - 12, 1, 1), guardian=guardian)
     app.store.close()
-    open_on_blank_page(window, str(home / "club.secretariat"))
+
+
+@pytest.fixture
+def club(window: MainWindow, home: Path, tmp_path_factory: pytest.TempPathFactory) -> MembersPage:  # noqa: F811
+    """Return the members page of a choir with three adults, and a child whose guardian is no member."""
+    file = shutil.copy(build_file_once(tmp_path_factory, "choir", _build_club), home / "club.secretariat")
+    open_on_blank_page(window, str(file))
     window.context.go_to(MembersRoute())
     settle(window)
     page = window.current_page()
