@@ -119,7 +119,6 @@ def test_thousands_of_messages_take_no_more_memory_than_hundreds(app: Applicatio
         tracemalloc.stop()
         return peak
 
-    app.store.stop_background_checkpoints()  # a file at rest is read whole, by another thread
     most(10)
     assert most(2_000) < most(500) + 2_000_000
 

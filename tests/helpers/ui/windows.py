@@ -72,7 +72,6 @@ def window(home: Path, qtbot: QtBot, request: pytest.FixtureRequest) -> Iterator
         main_window = make_test_window(Settings(actor="Camille Morel", theme="light"))
     yield main_window
     main_window.context.ask = lambda *_question, **_options: True  # nobody is there to answer
-    main_window.setUpdatesEnabled(False)  # nor to see it close
     with pytest.MonkeyPatch.context() as patch, skip_file_checks():
         patch.setattr(
             Application, "close", Application.close_without_backup
@@ -94,7 +93,6 @@ def opened(window: MainWindow, demonstration: Path, home: Path, request: pytest.
             window.open_target(str(file))
             settle(window)
     assert window.context.app is not None
-    window.context.app.store.stop_background_checkpoints()  # they have their own tests
     return window
 
 
