@@ -99,6 +99,23 @@ def test_a_lock_left_by_a_process_that_died_holds_nobody_up(start: Start, home: 
     assert SingleInstance().claim()
 
 
+@pytest.mark.parametrize("content", [b"", bytes(64)], ids=["killed before writing", "power cut"])
+def test_a_lock_without_an_owner_is_taken_over(home: Path, content: bytes) -> None:
+    instance_lock_file().parent.mkdir(parents=True, exist_ok=True)
+    instance_lock_file().write_bytes(content)
+    first = SingleInstance()
+    assert first.claim()
+    assert not SingleInstance().claim()
+
+
+@pytest.mark.skipif(sys.platform == "win32", reason="Windows does not let the test empty a lock that is held")
+def test_a_lock_that_is_still_being_written_is_not_taken_over(home: Path) -> None:
+    first = SingleInstance()
+    assert first.claim()
+    instance_lock_file().write_bytes(b"")
+    assert not SingleInstance().claim()
+
+
 def test_a_seat_that_cannot_hold_a_lock_still_gets_its_window(home: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     (home / "notes").write_text("")
     monkeypatch.setenv("SECRETARIAT_HOME", str(home / "notes" / "seat"))

@@ -58,6 +58,9 @@ class SingleInstance(QObject):
             file.parent.mkdir(parents=True, exist_ok=True)
         lock = QLockFile(str(file))
         lock.setStaleLockTime(0)  # a window may be open for days; a process that has died never holds the lock
+        if not _get_lock_owner(file):
+            # Qt would keep for ever a file whose process died before writing its id. One that is held is not removed.
+            lock.removeStaleLockFile()
         if lock.tryLock(wait_ms):
             self._lock = lock
             return True
