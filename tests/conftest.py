@@ -59,15 +59,29 @@ _SELECTION = pytest.StashKey[Selection]()
 _TARGET_SIGNATURE = pytest.StashKey[tuple[int, ...]]()
 
 
+class FailureReporter:
+    """Name each failure at once, because a run that is stopped from outside prints no summary."""
+
+    def __init__(self, config: pytest.Config) -> None:
+        self._config = config
+
+    def pytest_runtest_logreport(self, report: pytest.TestReport) -> None:
+        if report.failed:
+            writer = self._config.get_terminal_writer()
+            writer.write(f"\nFailed in {report.when}: {report.nodeid}\n", flush=True)
+
+
 def pytest_addoption(parser: pytest.Parser) -> None:
     parser.addoption("--all", action="store_true", help="also run the tests marked slow")
 
 
 def pytest_configure(config: pytest.Config) -> None:
-    """Replace the features on the command line with the places that hold their tests."""
+    """Replace the features on the command line with the places that hold their tests; report failures early."""
     selection = Selection.parse(config.args, config.invocation_params.dir, has_slow_tests=config.getoption("--all"))
     config.stash[_SELECTION] = selection
     config.args = selection.list_arguments()
+    if not hasattr(config, "workerinput"):  # workers send their reports to the main process
+        config.pluginmanager.register(FailureReporter(config))
 
 
 def pytest_ignore_collect(collection_path: Path, config: pytest.Config) -> bool | None:
