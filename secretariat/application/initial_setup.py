@@ -6,7 +6,7 @@ from dataclasses import dataclass
 from typing import TYPE_CHECKING
 
 from secretariat.core.errors import UserError
-from secretariat.core.i18n import N_, _
+from secretariat.core.i18n import N_, _, document_language
 from secretariat.core.member_kind import MemberKind
 from secretariat.features.association.commands import CreateAssociation
 from secretariat.features.association.rules import MembershipYearKind, Territory
@@ -57,6 +57,7 @@ class InitialSetup:
         )
         return cls(association, rates)
 
+    @document_language()
     def perform(self, app: Application) -> None:
         """Create the association with its rates or, without any, with default categories.
 

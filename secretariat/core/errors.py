@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 
-from secretariat.core.i18n import N_, _
+from secretariat.core.i18n import N_, _, screen_language
 
 
 class SecretariatError(Exception):
@@ -15,6 +15,7 @@ class SecretariatError(Exception):
         self.message = message
         self.values = values
 
+    @screen_language()
     def __str__(self) -> str:
         return _(self.message, **self.values) if self.values else _(self.message)
 

@@ -1,4 +1,8 @@
-"""Translate messages at call time with gettext catalogues; French is the default language."""
+"""Translate messages at call time with gettext catalogues.
+
+Screens use the language of this computer. What the association prints, sends, exports or stores is always in French,
+like its templates: that text is built inside ``document_language`` (decision 008).
+"""
 
 from __future__ import annotations
 
@@ -8,19 +12,28 @@ import io
 import os
 import re
 import struct
-from collections.abc import Mapping
-from contextlib import suppress
-from functools import lru_cache
+from collections.abc import Callable, Iterator, Mapping
+from contextlib import contextmanager, suppress
+from contextvars import ContextVar
+from copy import copy
+from dataclasses import fields, is_dataclass
+from functools import lru_cache, partial, wraps
 from pathlib import Path
-from typing import Any, Self, TypeVar
+from typing import Any, ParamSpec, Self, TypeVar, cast
 
 Reason = tuple[str, Mapping[str, Any]]
 """An untranslated ``N_`` message and its values."""
 
 DEFAULT_LANGUAGE = "fr"
 SOURCE_LANGUAGE = "en"
+DOCUMENT_LANGUAGE = "fr"
 
-_language = DEFAULT_LANGUAGE
+P = ParamSpec("P")
+T = TypeVar("T")
+
+_screen_language = DEFAULT_LANGUAGE
+# Each thread has its own value, so the window keeps its language while a worker writes a document.
+_is_in_document = ContextVar("is_in_document", default=False)
 _catalogues: dict[str, _gettext.NullTranslations] = {}
 
 
@@ -49,12 +62,99 @@ def get_choice_labels(choices: type[W]) -> dict[W, str]:
     return {member: member.label for member in choices}
 
 
+@contextmanager
+def document_language() -> Iterator[None]:
+    """Translate and format in French within a block or a decorated function, in this thread only.
+
+    As a decorator, it does not cover the body of a generator.
+    """
+    token = _is_in_document.set(True)
+    try:
+        yield
+    finally:
+        _is_in_document.reset(token)
+
+
+@contextmanager
+def screen_language() -> Iterator[None]:
+    """Return to the screens' language within ``document_language``, to build a message for the user."""
+    token = _is_in_document.set(False)
+    try:
+        yield
+    finally:
+        _is_in_document.reset(token)
+
+
+class _Translation(str):
+    """Hold a translated text, and the call that builds it again in the current language."""
+
+    rebuild: Callable[[], str]
+
+    def __reduce__(self) -> tuple[type[str], tuple[str]]:
+        return str, (str(self),)
+
+
+def retranslatable(build: Callable[P, str]) -> Callable[P, str]:
+    """Let ``for_screen`` and ``for_document`` translate the result of a pure function again.
+
+    Its translated arguments are brought to the current language too. With French screens, results are plain strings.
+    """
+
+    @wraps(build)
+    def translate(*args: P.args, **kwargs: P.kwargs) -> str:
+        if _screen_language == DOCUMENT_LANGUAGE:
+            return build(*args, **kwargs)
+        text = _Translation(build(*_retranslate(args), **_retranslate(kwargs)))
+        text.rebuild = partial(translate, *args, **kwargs)
+        return text
+
+    return translate
+
+
+def for_screen(value: T) -> T:
+    """Return a translated text, or a copy of a tuple, list, dict or dataclass of them, in the screens' language.
+
+    Anything else is unchanged, including text that was typed, read from the database, or joined by an f-string.
+    """
+    if _screen_language == DOCUMENT_LANGUAGE:
+        return value
+    with screen_language():
+        return _retranslate(value)
+
+
+def for_document(value: T) -> T:
+    """Return in French what was translated for a screen. Accepts the same values as ``for_screen``."""
+    if _screen_language == DOCUMENT_LANGUAGE:
+        return value
+    with document_language():
+        return _retranslate(value)
+
+
+def _retranslate(value: T) -> T:
+    if isinstance(value, _Translation):
+        return cast(T, value.rebuild())
+    if type(value) is tuple:
+        return cast(T, tuple(map(_retranslate, value)))
+    if type(value) is list:
+        return cast(T, list(map(_retranslate, value)))
+    if type(value) is dict:
+        return cast(T, {key: _retranslate(item) for key, item in value.items()})
+    if is_dataclass(value) and not isinstance(value, type):
+        row = copy(value)
+        for field in fields(value):
+            object.__setattr__(row, field.name, _retranslate(getattr(value, field.name)))  # rows are frozen
+        return cast(T, row)
+    return value
+
+
+@retranslatable
 def _(message: str, **values: object) -> str:
-    """Translate a message into the user's language and fill in its named values."""
+    """Translate a message into the current language and fill in its named values."""
     text = message and _get_catalogue().gettext(message)  # gettext("") would return the catalogue's header
     return _fill_in(text, values) if values else text
 
 
+@retranslatable
 def ngettext(singular: str, plural: str, count: int, **values: object) -> str:
     """Translate the singular or plural message for ``count`` and fill in its values.
 
@@ -65,6 +165,7 @@ def ngettext(singular: str, plural: str, count: int, **values: object) -> str:
     return _fill_in(text, {"count": shown if shown is not None else count, **values})
 
 
+@retranslatable
 def pgettext(context: str, message: str, **values: object) -> str:
     """Translate a message within a context, for English words with several translations."""
     key = f"{context}\x04{message}"
@@ -100,15 +201,15 @@ def list_languages() -> dict[str, str]:
 
 
 def set_language(code: str) -> None:
-    """Set the language of all later messages; an unknown code falls back to French."""
-    global _language
+    """Set the language of the screens; an unknown code falls back to French."""
+    global _screen_language
     is_known = code == SOURCE_LANGUAGE or (code.isidentifier() and (_folder() / f"{code}.po").is_file())
-    _language = code if is_known else DEFAULT_LANGUAGE
+    _screen_language = code if is_known else DEFAULT_LANGUAGE
 
 
 def get_language() -> str:
-    """Return the code of the current language, such as ``fr`` or ``en``."""
-    return _language
+    """Return the code of the current language: ``fr`` within ``document_language``, otherwise the screens'."""
+    return DOCUMENT_LANGUAGE if _is_in_document.get() else _screen_language
 
 
 def _folder() -> Path:
@@ -118,7 +219,7 @@ def _folder() -> Path:
 
 
 def _get_catalogue(code: str = "") -> _gettext.NullTranslations:
-    code = code or _language
+    code = code or get_language()
     catalogue = _catalogues.get(code)
     if catalogue is None:
         catalogue = _catalogues[code] = _load(code)

@@ -8,7 +8,7 @@ from decimal import ROUND_HALF_UP, Decimal
 from fractions import Fraction
 from functools import lru_cache
 
-from secretariat.core.i18n import N_, _, get_language, ngettext
+from secretariat.core.i18n import N_, _, get_language, ngettext, retranslatable
 from secretariat.core.money import Currency, get_currency, round_half_up
 
 NO_BREAK = "\u00a0"
@@ -33,6 +33,7 @@ _FRACTIONS = {
 }
 
 
+@retranslatable
 def format_money(amount: Decimal | None, currency: Currency | str) -> str:
     """Format an amount, e.g. « 1 250,00 € » or « 57 279 FCFP »; None gives an em dash."""
     if amount is None:
@@ -46,6 +47,7 @@ def format_money(amount: Decimal | None, currency: Currency | str) -> str:
     return f"{sign}{digits}{NO_BREAK}{unit.symbol if get_language() == 'fr' else unit.code}"
 
 
+@retranslatable
 def format_short_money(amount: Decimal | None, currency: Currency | str) -> str:
     """Format an amount for a narrow column, abbreviating CFP francs as in « 12 500 F »."""
     text = format_money(amount, currency)
@@ -53,6 +55,7 @@ def format_short_money(amount: Decimal | None, currency: Currency | str) -> str:
     return text if amount is None or code != "XPF" else f"{text.rpartition(NO_BREAK)[0]}{NO_BREAK}F"
 
 
+@retranslatable
 def format_number(value: int | Decimal) -> str:
     """Format a number with thousands separators and up to three decimals, e.g. « 1 234,5 »."""
     if isinstance(value, int):
@@ -71,6 +74,7 @@ def format_file_size(size: int) -> str:
     return _("{size} MB", size=format_number(Decimal(round(size * 10 / 1024**2)) / 10))
 
 
+@retranslatable
 def format_percent(fraction: Fraction | Decimal) -> str:
     """Format a fraction as a percentage rounded half up to one decimal: 0.425 gives « 42,5 % »."""
     hundred = fraction * 100
@@ -85,21 +89,25 @@ def format_short_date(date: date) -> str:
     return f"{date.day:02d}/{date.month:02d}/{date.year:04d}"
 
 
+@retranslatable
 def format_long_date(date: date) -> str:
     """Format a date with its weekday, e.g. « mardi 1er juin 2027 »."""
     return f"{format_weekday(date)} {format_date(date)}"
 
 
+@retranslatable
 def format_date(date: date) -> str:
     """Format a date with the month's name, e.g. « 17 juin 2027 »."""
     return f"{format_day_month(date)} {date.year}"
 
 
+@retranslatable
 def format_day_month(date: date) -> str:
     """Format a date without its year, e.g. « 17 juin »."""
     return f"{_format_day(date)} {_get_name(_MONTHS, date.month - 1)}"
 
 
+@retranslatable
 def format_short_day_month(date: date, today: date | None = None) -> str:
     """Format a date with an abbreviated month, adding the year if it differs from that of ``today``.
 
@@ -115,6 +123,7 @@ def format_year_containing(day: date, start_month: int) -> str:
     return str(first) if start_month == 1 else f"{first}-{first + 1}"
 
 
+@retranslatable
 def format_month_year(date: date) -> str:
     """Format a date's month and year, e.g. « juin 2027 »."""
     return f"{_get_name(_MONTHS, date.month - 1)} {date.year}"
@@ -130,11 +139,13 @@ def _get_name(message: str, index: int) -> str:
     return _translate_names(message, get_language())[index]
 
 
+@retranslatable
 def format_weekday(date: date) -> str:
     """Return the translated name of a date's weekday."""
     return _get_name(_WEEKDAYS, date.weekday())
 
 
+@retranslatable
 def format_time(time: time | None) -> str:
     """Format a time as « 18 h 30 » or « 10 h », or as « 18:30 » in English; empty if it is unknown."""
     if time is None:
@@ -145,6 +156,7 @@ def format_time(time: time | None) -> str:
     return f"{hour}{NO_BREAK}{time.minute:02d}" if time.minute else hour
 
 
+@retranslatable
 def format_time_range(start: time, end: time | None) -> str:
     """Format a time range, e.g. « 8 h 30 – 10 h »; only the start if ``end`` is None."""
     return f"{format_time(start)} – {format_time(end)}" if end else format_time(start)
@@ -157,6 +169,7 @@ def format_date_and_time(date: date, time: time | None) -> str:
     return _("{date} at {time}", date=format_long_date(date), time=format_time(time))
 
 
+@retranslatable
 def format_list(items: Sequence[str]) -> str:
     """Join items with commas and a final « and », e.g. « a, b et c »."""
     if len(items) < 2:
@@ -251,6 +264,7 @@ def format_duration(minutes: int) -> str:
     return f"{format_number(hours)}{NO_BREAK}h" + (f"{NO_BREAK}{rest:02d}" if rest else "")
 
 
+@retranslatable
 def format_month_number(month: int) -> str:
     """Return the name of a month from 1 to 12, such as « septembre »."""
     return format_month_year(date(2000, month, 1)).rsplit(" ", 1)[0]
@@ -263,6 +277,13 @@ def format_hours(minutes: int) -> str:
     return ngettext("{figure} hour", "{figure} hours", minutes // 60, figure=format_number(minutes // 60))
 
 
+@retranslatable
 def join_details(*parts: str | None) -> str:
     """Join the non-empty parts with « · »."""
     return " · ".join(filter(None, parts))
+
+
+@retranslatable
+def join_texts(*texts: str | None, separator: str = " ") -> str:
+    """Join the non-empty texts. Unlike an f-string, the result can be translated again."""
+    return separator.join(filter(None, texts))

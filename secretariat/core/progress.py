@@ -8,6 +8,7 @@ from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 
 from secretariat.core.errors import OperationCancelledError
+from secretariat.core.i18n import for_screen
 
 
 class Progress:
@@ -55,4 +56,4 @@ class Progress:
             now = time.monotonic()
             if now - self._last >= 0.1 or done == total:
                 self._last = now
-                self._listener(done, total, text)
+                self._listener(done, total, for_screen(text))

@@ -9,6 +9,8 @@ from contextlib import contextmanager
 from contextvars import ContextVar
 from dataclasses import dataclass
 
+from secretariat.core.i18n import for_screen, screen_language
+
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class ActionQuestion:
@@ -23,6 +25,11 @@ class ActionQuestion:
     proposed: str
     alternative: str
     highlights_alternative: bool = False
+
+    def __post_init__(self) -> None:
+        # A question is built during an action, whose other texts are in the language of documents.
+        for name in ("title", "text", "proposed", "alternative"):
+            object.__setattr__(self, name, for_screen(getattr(self, name)))
 
 
 class UnansweredQuestionError(Exception):
@@ -46,6 +53,7 @@ def answering(responder: Callable[[ActionQuestion], bool]) -> Iterator[None]:
         _responder.reset(token)
 
 
+@screen_language()
 def chooses_alternative(question: ActionQuestion) -> bool:
     """Ask a question, and return whether the user prefers the alternative to the proposed answer."""
     responder = _responder.get()

@@ -13,7 +13,7 @@ from decimal import Decimal
 from itertools import islice
 from typing import Any
 
-from secretariat.core.i18n import N_, _, ngettext
+from secretariat.core.i18n import N_, _, document_language, ngettext
 from secretariat.core.text_normalization import normalize
 from secretariat.formats.header_detection import MAX_PREAMBLE_ROWS, HeaderLayout, find_header_layout
 from secretariat.formats.table_types import Row, UnreadableFileError
@@ -244,8 +244,9 @@ def format_workbook_value(value: Any) -> str:
     return "" if value is None else str(value).strip()
 
 
+@document_language()
 def format_yes_no(value: bool) -> str:
-    """Return « Yes » or « No » in the user's language."""
+    """Return « Oui » or « Non », as a cell is exported or stored."""
     return _("Yes") if value else _("No")
 
 

@@ -9,7 +9,7 @@ from collections.abc import Iterable, Iterator, Sequence
 from functools import lru_cache
 from typing import NamedTuple
 
-from secretariat.core.i18n import get_language
+from secretariat.core.i18n import document_language
 from secretariat.formats.header_detection import split_header_words
 from secretariat.importing.fields import ImportField
 from secretariat.importing.header_words import (
@@ -82,12 +82,13 @@ def find_label_columns(headers: Sequence[str]) -> dict[int, int]:
 
 
 def get_vocabulary(fields: Sequence[ImportField]) -> HeaderVocabulary:
-    """Return the cached vocabulary of a list of fields, with their titles in the current language."""
-    return _build_vocabulary(tuple(fields), get_language())
+    """Return the cached vocabulary of a list of fields, with their titles in French, as exports write them."""
+    return _build_vocabulary(tuple(fields))
 
 
 @lru_cache(16)
-def _build_vocabulary(fields: tuple[ImportField, ...], _language: str) -> HeaderVocabulary:
+@document_language()
+def _build_vocabulary(fields: tuple[ImportField, ...]) -> HeaderVocabulary:
     return HeaderVocabulary(fields)
 
 

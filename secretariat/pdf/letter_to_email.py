@@ -10,7 +10,7 @@ from textwrap import TextWrapper
 from urllib.parse import unquote
 
 from secretariat.core.file_names import build_content_id
-from secretariat.core.i18n import _, get_language
+from secretariat.core.i18n import _, document_language, get_language
 from secretariat.pdf.canvas import to_link_url
 from secretariat.pdf.letter_content import (
     Letter,
@@ -51,6 +51,7 @@ _PAGE = """<!DOCTYPE html>
 """
 
 
+@document_language()
 def render_letter_text(letter: Letter) -> str:
     """Render a letter as ``format=flowed`` plain text, with each link on its own line."""
     body, coupons = letter.split_coupons()
@@ -148,6 +149,7 @@ def _strip_bold(text: str) -> str:
     return text.replace("<b>", "").replace("</b>", "")
 
 
+@document_language()
 def render_letter_html(letter: Letter) -> str:
     """Render a letter as e-mail HTML: simple tables, inline styles, and colours safe for dark themes."""
     above, coupons = letter.split_coupons()

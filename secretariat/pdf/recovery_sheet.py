@@ -6,7 +6,7 @@ from datetime import date
 from io import BytesIO
 
 from secretariat.core.encryption import EncryptionKey
-from secretariat.core.i18n import _
+from secretariat.core.i18n import _, document_language
 from secretariat.core.locale_formatting import format_long_date
 from secretariat.pdf.accessibility_tags import CHAPTER
 from secretariat.pdf.block_layout import Block, gap, paragraph
@@ -17,6 +17,7 @@ from secretariat.pdf.styles import TEXT_WIDTH
 from secretariat.pdf.writer import create_pdf
 
 
+@document_language()
 def build_recovery_sheet(association: str, day: date, key: EncryptionKey) -> bytes:
     """Return the one-page PDF that carries a key. It is built in memory, so that no file keeps the key."""
     title = _("Recovery sheet")

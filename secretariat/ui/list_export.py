@@ -11,7 +11,7 @@ from typing import TYPE_CHECKING, Any
 from PySide6.QtWidgets import QWidget
 
 from secretariat.core.file_names import safe_file_name
-from secretariat.core.i18n import _, ngettext
+from secretariat.core.i18n import _, document_language, for_document, ngettext
 from secretariat.core.locale_formatting import format_date
 from secretariat.core.progress import Progress
 from secretariat.pdf.printed_list import Align, PrintedList, write_listing
@@ -39,7 +39,7 @@ class ExportableList:
 
     def file_name(self, context: UiContext, extension: str) -> str:
         """Return a file name made of the list's title and today's date."""
-        return safe_file_name(f"{self.title} {context.today().isoformat()}{extension}")
+        return safe_file_name(f"{for_document(self.title)} {context.today().isoformat()}{extension}")
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -51,10 +51,11 @@ class ExtraExportFormat:
     write: Callable[[Path], int]
 
 
+@document_language()
 def build_exportable_list(view: RowTableView, rows: Sequence[Any] | None = None) -> ExportableList:
     """Capture a table's visible columns, with its visible rows or the given ones."""
     rows = view.shown_rows() if rows is None else rows
-    return ExportableList(title=view.accessibleName(), columns=view.shown_columns(), rows=rows, notes=view.notes(rows))
+    return ExportableList(title=view.title, columns=view.shown_columns(), rows=rows, notes=view.notes(rows))
 
 
 def export_list_to_file(
@@ -95,6 +96,7 @@ def preview_list_print(context: UiContext, owner: QWidget, table: ExportableList
         )
 
 
+@document_language()
 def write_list_spreadsheet(target: Path, table: ExportableList, progress: Progress) -> int:
     """Write a list to a spreadsheet with typed numbers and dates, and return the row count.
 
@@ -102,6 +104,7 @@ def write_list_spreadsheet(target: Path, table: ExportableList, progress: Progre
     """
     from secretariat.formats.table_writer import write_table
 
+    table = for_document(table)
     columns: dict[str, TableColumn] = {}
     export_columns = (column.written or (column,) for column in table.columns)
     for export_column in chain(*export_columns, *map(TableColumn.build_detail_columns, table.columns)):
@@ -109,12 +112,15 @@ def write_list_spreadsheet(target: Path, table: ExportableList, progress: Progre
             columns.setdefault(export_column.key, export_column)
     values = [column.value or column.text for column in columns.values()]
     cells = [[value(row) for value in values] for row in table.rows]
-    write_table(target, [column.title() for column in columns.values()], cells, title=table.title, progress=progress)
+    headers = [column.title() for column in columns.values()]
+    write_table(target, for_document(headers), for_document(cells), title=table.title, progress=progress)
     return len(cells)
 
 
+@document_language()
 def write_list_pdf(app: Application, target: Path, table: ExportableList, progress: Progress | None = None) -> int:
     """Write a list as a PDF with the screen's columns, and return the page count. Runs in a worker thread."""
+    table = for_document(table)
     listing = PrintedList(
         letterhead=app.association.letterhead(),
         title=table.title,
@@ -126,7 +132,7 @@ def write_list_pdf(app: Application, target: Path, table: ExportableList, progre
         rows=[[format_printed_cell(column, row) for column in table.columns] for row in table.rows],
         is_landscape=len(table.columns) >= _MIN_LANDSCAPE_COLUMNS,
     )
-    return write_listing(target, listing, progress=progress)
+    return write_listing(target, for_document(listing), progress=progress)
 
 
 def format_printed_cell(column: TableColumn, row: Any) -> str:

@@ -11,6 +11,7 @@ from io import BytesIO
 from sqlalchemy import select
 from sqlalchemy.orm import Session
 
+from secretariat.core.i18n import document_language
 from secretariat.core.text_normalization import name_key, normalize
 from secretariat.features.association.base_service import BaseService
 from secretariat.features.association.queries import load_locked_until
@@ -86,6 +87,7 @@ class FinancialReportService(BaseService):
                 warnings=find_balance_issues(session, report.period, today),
             )
 
+    @document_language()
     def attach_to_assembly(self, year: int, meeting_id: int) -> None:
         """Put a year's report among a meeting's documents, in the place of the one expected or attached earlier."""
         with self._store.read() as unit:
@@ -109,6 +111,7 @@ def _render(session: Session, report: FinancialReport) -> bytes:
     return pdf.getvalue()
 
 
+@document_language()
 def _find_document(session: Session, meeting_id: int, report: FinancialReport) -> MeetingDocument | None:
     """Find the meeting's copy of the report, or else the accounts that it still expects."""
     query = select(MeetingDocument).where(MeetingDocument.meeting_id == meeting_id).order_by(MeetingDocument.position)

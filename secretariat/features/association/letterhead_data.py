@@ -3,12 +3,13 @@
 from __future__ import annotations
 
 from secretariat.core.field_copying import copy_fields
-from secretariat.core.i18n import _
+from secretariat.core.i18n import _, document_language
 from secretariat.core.locale_formatting import NO_BREAK, format_phone, format_ridet, format_siret
 from secretariat.features.association.rows import AssociationDetail
 from secretariat.pdf.letterhead import Letterhead
 
 
+@document_language()
 def build_letterhead(detail: AssociationDetail, logo: bytes | None) -> Letterhead:
     """Build the header and footer of letters: name, address, legal form and identifiers (AG-6)."""
     town = f"{detail.postcode} {detail.city}".strip()

@@ -10,7 +10,7 @@ from itertools import accumulate
 from sqlalchemy import func, select
 from sqlalchemy.orm import Session
 
-from secretariat.core.i18n import _, ngettext
+from secretariat.core.i18n import _, ngettext, screen_language
 from secretariat.core.locale_formatting import format_money, format_short_date, join_details
 from secretariat.core.questions import ActionQuestion, chooses_alternative
 from secretariat.db.unit_of_work import WriteUnit
@@ -75,6 +75,7 @@ def _choose_payments(payments: Sequence[Transaction], missing: Decimal) -> Seque
     return payments[: sum(total < missing for total in counts)]
 
 
+@screen_language()
 def _confirm_move(unit: WriteUnit, payments: Sequence[Transaction], online: Account, missing: Decimal) -> bool:
     """Ask whether the payments were made online. Yes is proposed if they are what is missing, or known orders."""
     currency = load_currency(unit.session)

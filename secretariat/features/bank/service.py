@@ -11,7 +11,7 @@ from typing import TYPE_CHECKING
 from sqlalchemy import select
 
 from secretariat.core.errors import OperationCancelledError, UserError
-from secretariat.core.i18n import N_
+from secretariat.core.i18n import N_, for_screen
 from secretariat.core.locale_formatting import format_money, format_short_date
 from secretariat.core.progress import Progress
 from secretariat.db.change_journal import RowChange
@@ -277,13 +277,15 @@ class BankService(ReconciliationActions):
         except _DryRunRollbackError:
             pass
         last_on = max((result.last_on for result in results if result.last_on and result.added_count), default=date.max)
-        return BankImportResult(
-            file_name=name,
-            statements=results,
-            is_doubled=file.is_doubled,
-            is_written=not dry_run,
-            findings=findings,
-            order_notes=tuple(order_notes),
-            order_advice=tuple(order_advice),
-            stale_on=last_on if last_on < long_ago else None,
+        return for_screen(
+            BankImportResult(
+                file_name=name,
+                statements=results,
+                is_doubled=file.is_doubled,
+                is_written=not dry_run,
+                findings=findings,
+                order_notes=tuple(order_notes),
+                order_advice=tuple(order_advice),
+                stale_on=last_on if last_on < long_ago else None,
+            )
         )

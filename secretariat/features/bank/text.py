@@ -6,7 +6,7 @@ from collections.abc import Sequence
 from datetime import date
 from decimal import Decimal
 
-from secretariat.core.i18n import N_, _, ngettext, pgettext
+from secretariat.core.i18n import N_, _, ngettext, pgettext, screen_language
 from secretariat.core.locale_formatting import (
     format_date,
     format_list,
@@ -162,6 +162,7 @@ def _describe_reconciliation(reconciliation: BankReconciliation, currency: str) 
     return "ok", _("Your accounts agree with the bank.")
 
 
+@screen_language()
 def build_duplicates_question(pairs: Sequence[tuple[BankMovement, str]], currency: str) -> StatementQuestion:
     """Build the question whether new bank lines duplicate stored lines of the same date and amount.
 

@@ -9,7 +9,7 @@ from functools import cached_property, partial
 from typing import Any
 
 from secretariat.core.file_names import safe_file_name
-from secretariat.core.i18n import _
+from secretariat.core.i18n import _, document_language
 from secretariat.core.locale_formatting import format_date, format_short_date
 from secretariat.core.text_normalization import add_non_breaking_spaces
 from secretariat.features.charters.rows import CharterDetail, CharterRow, SignatoryLine
@@ -263,6 +263,7 @@ class CharterLetters(LetterCorrespondence):
             "signed_by": format_signer(line) if signed and signed.signer else "",
         }
 
+    @document_language()
     def build_enclosures(self, addressee: Addressee, keys: Collection[str]) -> tuple[MailAttachment, ...]:
         """Build the selected attachments, with the addressee's own PDF signing form if selected."""
         files = super().build_enclosures(addressee, keys)

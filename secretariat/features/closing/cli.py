@@ -16,7 +16,7 @@ from secretariat.cli.command_context import (
 from secretariat.cli.console import ConsoleProgress, echo, echo_error, echo_json, echo_json_rows, echo_table
 from secretariat.core.date_parsing import DateTense, add_months, parse_date
 from secretariat.core.errors import UserError
-from secretariat.core.i18n import N_, _, pgettext
+from secretariat.core.i18n import N_, _, document_language, pgettext
 from secretariat.core.locale_formatting import format_money, format_short_date
 from secretariat.features.closing.rows import AccountingDocumentKind
 from secretariat.features.ledger.report_tables import (
@@ -97,6 +97,7 @@ def show_accounts(context: CommandContext, arguments: Namespace) -> None:
         echo(text)
 
 
+@document_language()
 def show_journal(context: CommandContext, arguments: Namespace) -> None:
     """Print the FEC accounting entries of a period."""
     from secretariat.features.closing.documents.export_tables import iter_fec_lines

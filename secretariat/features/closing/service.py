@@ -12,7 +12,7 @@ from sqlalchemy.orm import Session
 
 from secretariat.core.atomic_write import make_folder_beside, write_atomically
 from secretariat.core.errors import InfrastructureError, NotFoundError, UserError
-from secretariat.core.i18n import N_
+from secretariat.core.i18n import N_, document_language
 from secretariat.core.locale_formatting import format_short_date, join_details
 from secretariat.core.progress import Progress
 from secretariat.core.roles import Permission
@@ -154,6 +154,7 @@ class ClosingService(PeriodLockActions):
                 elif number != account.value:
                     unit.add(AccountNumber(account=account, number=number))
 
+    @document_language()
     def export_archive(
         self,
         target: Path,

@@ -10,7 +10,7 @@ from pathlib import Path
 from sqlalchemy.orm import Session
 
 from secretariat.core.errors import UserError
-from secretariat.core.i18n import N_
+from secretariat.core.i18n import N_, document_language
 from secretariat.core.locale_formatting import format_short_date
 from secretariat.core.progress import Progress
 from secretariat.core.text_normalization import collapse_spaces
@@ -396,6 +396,7 @@ class CommitteesService(BaseService):
             row.receipt = collapse_spaces(command.receipt)
             return unit.add(row).id
 
+    @document_language()
     def print_officers(
         self, target: Path, changed_on: date, progress: Progress | None = None, *, invariant: bool = False
     ) -> int:

@@ -14,7 +14,7 @@ from urllib.parse import unquote, urlsplit
 from secretariat.core.atomic_write import write_atomically
 from secretariat.core.errors import SecretariatError, UserError
 from secretariat.core.file_names import ASSOCIATION_SUFFIX, ensure_folder, find_unused_path, safe_file_name
-from secretariat.core.i18n import N_, _, ngettext, pgettext
+from secretariat.core.i18n import N_, _, document_language, ngettext, pgettext
 from secretariat.core.locale_formatting import format_date, format_money, format_short_date, join_details
 from secretariat.core.roles import Role
 from secretariat.features.association.queries import load_currency
@@ -44,6 +44,7 @@ def is_shared(app: Application) -> bool:
     return app.store.is_server or app.shared_folder is not None
 
 
+@document_language()
 def prepare_handover(app: Application, parent: Path, message: str, successor: str = "") -> Path:
     """Write the note and a verified copy to a new folder in ``parent``, and return the note's path.
 

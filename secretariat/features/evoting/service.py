@@ -13,7 +13,7 @@ from zoneinfo import ZoneInfo
 from secretariat.core.atomic_write import write_atomically
 from secretariat.core.errors import NotFoundError, UserError
 from secretariat.core.field_copying import copy_fields
-from secretariat.core.i18n import N_, _
+from secretariat.core.i18n import N_, _, document_language, for_screen
 from secretariat.db import attachments
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.evoting.commands import ImportOnlineVotes
@@ -79,6 +79,7 @@ from secretariat.features.meetings.voting.text import format_late_count_note
 from secretariat.formats.table_writer import escape_csv_cell, write_table
 
 
+@document_language()
 def write_voters(target: Path, tool: VotingTool, rows: Sequence[InvitedVoter]) -> int:
     """Write the voter list for an e-voting tool and return the number of lines.
 
@@ -135,6 +136,7 @@ class EvotingService(ResolutionVotingActions, RoundActions):
             meeting = unit.get(Meeting, meeting_id)
             return load_vote_import_context(unit.session, meeting, now=self._store.clock.now(), today=self._today(unit))
 
+    @document_language()
     def write_voters(self, meeting_id: int, tool: VotingTool, target: Path) -> int:
         """Write the voter list for an e-voting tool, with current proxies, and return the number of lines."""
         return write_voters(target, tool, build_invited_voters(self.load_import_context(meeting_id)))
@@ -182,7 +184,7 @@ class EvotingService(ResolutionVotingActions, RoundActions):
                     self._decide_after_meeting(
                         unit, meeting, box.poll, preview.meanings.get(build_tie_key(box.poll), "")
                     )
-            return preview
+            return for_screen(preview)
 
     def _decide_after_meeting(self, unit: WriteUnit, meeting: Meeting, poll: Poll, settled: str) -> None:
         """Decide a poll of a closed meeting from imported votes only; ``settled`` is the user's tie-break."""

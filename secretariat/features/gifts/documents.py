@@ -7,7 +7,7 @@ from dataclasses import dataclass, replace
 from typing import Any
 
 from secretariat.core.amount_in_words import spell_amount
-from secretariat.core.i18n import _, pgettext
+from secretariat.core.i18n import _, document_language, pgettext
 from secretariat.core.locale_formatting import format_date, format_list, format_money, format_short_date
 from secretariat.core.money import EUR
 from secretariat.core.tones import OptionalTone
@@ -51,6 +51,7 @@ class TaxReceiptLetters(LetterCorrespondence):
             return _("Receipt for gifts by a company, article 238 bis of the tax code (cerfa 16216)")
         return _("Receipt for gifts by an individual, article 200 of the tax code (cerfa 11580)")
 
+    @document_language()
     def build_letter(self, addressee: Addressee, *, by_email: bool) -> Letter:
         """Build the letter, dated and signed as issued. An e-mail has only the thanks, since the PDF is the receipt."""
         receipt = self.receipts[addressee.party_id]

@@ -10,7 +10,7 @@ from sqlalchemy import select
 
 from secretariat.core.errors import NotFoundError, StaleRecordError, UserError, ValidationError
 from secretariat.core.field_copying import copy_fields
-from secretariat.core.i18n import N_, _
+from secretariat.core.i18n import N_, _, document_language
 from secretariat.core.locale_formatting import format_money, join_details
 from secretariat.core.postal_addresses import PostalAddress, format_address_lines
 from secretariat.core.progress import Progress
@@ -162,6 +162,7 @@ class GiftsService(LetterServiceBase):
             for entitlement in unit.session.scalars(select(TaxEntitlement)):
                 entitlement.declared_until = max(period.ends_on, entitlement.declared_until or date.min)
 
+    @document_language()
     def prepare_receipts(self, receipt_ids: Collection[int]) -> TaxReceiptLetters:
         """Prepare the letters of receipts, keeping the latest of each member. Raises ``NotFoundError``."""
         with self._store.read() as unit:
@@ -200,6 +201,7 @@ class GiftsService(LetterServiceBase):
                 addressees=tuple(map(to_addressee, people)),
             )
 
+    @document_language()
     def write_receipt(self, receipt_id: int, target: Target, progress: Progress | None = None) -> None:
         """Write a receipt as a PDF, marked as such if it is cancelled. Raises ``NotFoundError``."""
         letters = self.prepare_receipts((receipt_id,))

@@ -11,7 +11,7 @@ from pathlib import PurePosixPath
 from zipfile import ZIP_DEFLATED, ZipFile
 
 from secretariat.core import locale_formatting
-from secretariat.core.i18n import _, pgettext
+from secretariat.core.i18n import _, document_language, pgettext
 from secretariat.core.money import EUR
 from secretariat.core.text_normalization import normalize
 from secretariat.features.association.letterhead_data import build_letterhead, format_registered_address
@@ -373,6 +373,7 @@ def _slugify(text: str) -> str:
     return re.sub(r"[^a-z0-9]+", "-", normalize(text))[:_MAX_STEM_LENGTH].strip("-")
 
 
+@document_language()
 def build_dossier_file_name(dossier: GrantDossier, suffix: str) -> str:
     """Build the file name of a dossier, such as « demande-numerique-responsable-2027.zip »."""
     return f"{_build_file_stems(dossier)[GrantDocumentKind.FORM]}-{_slugify(dossier.detail.row.title)}{suffix}"

@@ -15,7 +15,7 @@ from sqlalchemy.orm import Session
 
 from secretariat.core.errors import UserError, ValidationError
 from secretariat.core.file_names import guess_media_type
-from secretariat.core.i18n import N_, _
+from secretariat.core.i18n import N_, _, document_language
 from secretariat.core.locale_formatting import format_money, format_short_date
 from secretariat.core.money import check_amount
 from secretariat.core.progress import Progress
@@ -491,6 +491,7 @@ class GrantDossierActions(GrantServiceBase):
             count_active_members(session, today),
         )
 
+    @document_language()
     def collect_dossier_files(self, dossier: GrantDossier, progress: Progress | None = None) -> tuple[DossierFile, ...]:
         """Load or generate the files of all available documents of a dossier, required or not.
 
@@ -528,6 +529,7 @@ class GrantDossierActions(GrantServiceBase):
             files.append(DossierFile(kind=document_kind, name=name, content=content, preview_pdf=safe, pages=pages))
         return tuple(files)
 
+    @document_language()
     def save_dossier(
         self, subsidy_id: int, target: Path, step: GrantStepKind | None = None, progress: Progress | None = None
     ) -> list[str]:

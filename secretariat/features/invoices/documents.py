@@ -8,7 +8,7 @@ from dataclasses import dataclass, replace
 from decimal import Decimal
 from typing import Any
 
-from secretariat.core.i18n import N_, _
+from secretariat.core.i18n import N_, _, document_language
 from secretariat.core.locale_formatting import format_date, format_money
 from secretariat.features.dues.documents.letter_blocks import build_payment_instructions
 from secretariat.features.dues.text.letter_template_types import PAYMENT_INSTRUCTIONS
@@ -56,6 +56,7 @@ class InvoiceLetters(LetterCorrespondence):
             "credit_reason": invoice.reason.rstrip(". "),
         }
 
+    @document_language()
     def build_letter(self, addressee: Addressee, *, by_email: bool) -> Letter:
         """Build the invoice letter, dated as issued and sent to the current address.
 
@@ -104,6 +105,7 @@ class InvoiceLetters(LetterCorrespondence):
             replace(bill, paid=debt.paid, paid_on=debt.last_paid_on, iban=self.stationery.association.iban)
         )
 
+    @document_language()
     def prerender_attachments(self, addressees: Sequence[Addressee], keys: Collection[str]) -> None:
         """Render the PDFs in advance; those that embed Factur-X data are rendered separately."""
         factur_x_ids = {

@@ -15,7 +15,7 @@ from sqlalchemy.orm import Session
 from secretariat.core import locale_formatting
 from secretariat.core.errors import NotFoundError, UserError, ValidationError
 from secretariat.core.field_copying import copy_fields
-from secretariat.core.i18n import N_, _
+from secretariat.core.i18n import N_, _, document_language
 from secretariat.core.locale_formatting import format_date, format_money
 from secretariat.core.money import get_currency
 from secretariat.core.postal_addresses import PostalAddress, get_address_country
@@ -291,6 +291,7 @@ class InvoicesService(LetterServiceBase):
             unit.is_undoable = False  # the credit note is numbered: issue a new invoice instead
             return note.id
 
+    @document_language()
     def prepare_invoices(self, invoice_ids: Collection[int]) -> InvoiceLetters:
         """Prepare the letters for invoices or credit notes, keeping the latest per member.
 
@@ -334,6 +335,7 @@ class InvoicesService(LetterServiceBase):
                 addressees=tuple(map(to_addressee, people)),
             )
 
+    @document_language()
     def write_invoice(self, invoice_id: int, target: Path, progress: Progress, *, is_updated: bool = False) -> None:
         """Write a copy of an invoice: the PDF that was sent, or else one showing the payments at issue.
 

@@ -16,7 +16,7 @@ from sqlalchemy.orm import Session
 from secretariat.core.date_parsing import add_months
 from secretariat.core.errors import UserError, ValidationError
 from secretariat.core.file_names import guess_media_type
-from secretariat.core.i18n import N_, _
+from secretariat.core.i18n import N_, _, document_language, for_document, for_screen
 from secretariat.core.locale_formatting import format_money, format_short_date
 from secretariat.core.money import check_amount
 from secretariat.core.text_normalization import name_key
@@ -171,7 +171,8 @@ class LedgerService(BaseService):
             )
             usual_number = category.ledger_number if category.kind is command.kind else free_number
             # A default category that keeps its label stores no name, so that it is still translated.
-            category.name = "" if category.key and _(category.key.label) == command.name else command.name
+            keeps_label = category.key is not None and for_screen(_(category.key.label)) == command.name
+            category.name = "" if keeps_label else command.name
             category.kind = command.kind
             category.is_hidden = command.is_hidden
             category.ledger_number = command.ledger_number or usual_number
@@ -328,15 +329,17 @@ class LedgerService(BaseService):
             year = load_book_years(unit.session, today)[0].first_on.year if year is None else year
             return load_financial_report(unit.session, year, today, basis)
 
+    @document_language()
     def write_report_pdf(self, report: FinancialReport, target: Target) -> int:
         """Write the financial report as a PDF and return the page count. Raises ``PdfWriteError``."""
         with self._store.read() as unit:
-            return render_financial_report(unit.session, report, target)
+            return render_financial_report(unit.session, for_document(report), target)
 
+    @document_language()
     def write_report_workbook(self, report: FinancialReport, target: Path) -> None:
         from secretariat.features.ledger.report_documents import write_financial_report_workbook
 
-        write_financial_report_workbook(target, report)
+        write_financial_report_workbook(target, for_document(report))
 
     def set_budget(self, category_id: int, year: int, amount: Decimal | None) -> None:
         """Set or, with None, remove a category's budget for the year that starts in ``year``. Raises ``UserError``."""
@@ -378,6 +381,7 @@ class LedgerService(BaseService):
                 note.is_read = True
 
 
+@document_language()
 def render_financial_report(
     session: Session, report: FinancialReport, target: Target, *, invariant: bool = False
 ) -> int:

@@ -14,7 +14,7 @@ from urllib.parse import quote
 from secretariat.core.clock import SystemClock
 from secretariat.core.credentials import get_password
 from secretariat.core.errors import UserError
-from secretariat.core.i18n import N_, TextChoices, _
+from secretariat.core.i18n import N_, TextChoices, _, document_language
 from secretariat.core.progress import Progress
 from secretariat.features.mail.rules.smtp import (
     BREVO,
@@ -348,6 +348,7 @@ def send_test(account: MailAccount, connection: SmtpConnection | GraphConnection
         raise _build_field_error("address", N_("The server rejected the test e-mail: {reply}"), reply=reply)
 
 
+@document_language()
 def _build_test_message(account: MailAccount) -> bytes:
     return build_eml_bytes(
         ComposedMail(

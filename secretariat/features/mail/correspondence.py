@@ -13,7 +13,7 @@ from itertools import chain
 from typing import Any, ClassVar, Self
 
 from secretariat.core.file_names import safe_file_name
-from secretariat.core.i18n import N_, _
+from secretariat.core.i18n import DOCUMENT_LANGUAGE, N_, _, document_language, for_document, for_screen, get_language
 from secretariat.core.locale_formatting import format_date, format_list
 from secretariat.core.progress import Progress
 from secretariat.core.tones import OptionalTone
@@ -135,7 +135,23 @@ class Correspondence(ABC):
     @property
     def mailing_title(self) -> str:
         """Return ``called``, else the subject if it has no merge fields, else the title."""
-        return self.called or ("" if "{" in self.subject else self.subject) or self.title
+        return self.called or ("" if "{" in self.subject else self.subject) or for_document(self.title)
+
+    def with_screen_labels(self) -> Self:
+        """Return a copy in which the texts that only the composer shows are in the screens' language."""
+        if get_language() == DOCUMENT_LANGUAGE:
+            return self
+        return replace(
+            self,
+            title=for_screen(self.title),
+            subtitle=for_screen(self.subtitle),
+            detail_title=for_screen(self.detail_title),
+            versions_title=for_screen(self.versions_title),
+            obstacle=for_screen(self.obstacle),
+            remark=for_screen(self.remark),
+            enclosures=for_screen(self.enclosures),
+            addressees=tuple(replace(addressee, detail=for_screen(addressee.detail)) for addressee in self.addressees),
+        )
 
     @property
     def signers(self) -> Sequence[SignatoryRow]:
@@ -206,6 +222,7 @@ class Correspondence(ABC):
         """Return the name of the text variant that the addressee gets, if passages are conditional."""
         return ""
 
+    @document_language()
     def build_attachments(self, addressee: Addressee, keys: Collection[str]) -> tuple[MailAttachment, ...]:
         """Build all files of an addressee's e-mail: enclosures, then files added in the composer.
 
@@ -230,6 +247,7 @@ class Correspondence(ABC):
         """Render the documents of the next few hundred addressees together, which is much faster."""
         return
 
+    @document_language()
     def build_email_letter(self, group: Sequence[Addressee]) -> Letter:
         """Build the one e-mail of a group from ``group_addressees``. Raises as ``build_letter`` does."""
         addressees = address_together(group)
@@ -253,6 +271,7 @@ class Correspondence(ABC):
         lines = address_together(group)[0].address_lines
         return [replace(addressee, address_lines=lines) for addressee in group] if len(group) > 1 else list(group)
 
+    @document_language()
     def format_printed_subject(self, addressee: Addressee) -> str:
         """Return the subject line of the addressee's paper letter."""
         return self.build_letter(addressee, by_email=False).subject
@@ -338,6 +357,7 @@ class LetterCorrespondence(Correspondence):
         compile_template(self.template, body)
         return replace(self, body=body)
 
+    @document_language()
     def build_merge_values(self, addressee: Addressee) -> Mapping[str, Any]:
         """Combine the merge values of the association, the recipient and this type of letter."""
         reader = self.readers[addressee.party_id]
@@ -358,6 +378,7 @@ class LetterCorrespondence(Correspondence):
             [(condition, evaluate_condition(condition, values)) for condition in self._varying_conditions]
         )
 
+    @document_language()
     def build_letter(self, addressee: Addressee, *, by_email: bool) -> Letter:
         """Render the template for one addressee, with subject, address, references and signatories."""
         stationery = self.stationery
@@ -398,6 +419,7 @@ class LetterCorrespondence(Correspondence):
                 return together[:1]
         return super().address_envelope(group)
 
+    @document_language()
     def build_enclosures(self, addressee: Addressee, keys: Collection[str]) -> tuple[MailAttachment, ...]:
         """Return the addressee's letter as a PDF attachment, if ``keys`` selects it."""
         if LETTER not in keys:
@@ -410,6 +432,7 @@ class LetterCorrespondence(Correspondence):
         name = safe_file_name(f"{title} - {addressee.name}")
         return (MailAttachment(name=f"{name}.pdf", content=self._prerendered.pop(addressee.party_id)),)
 
+    @document_language()
     def prerender_attachments(self, addressees: Sequence[Addressee], keys: Collection[str]) -> None:
         """Render and cache the addressees' letter PDFs in one batch, if ``keys`` selects the letter."""
         if LETTER in keys:
@@ -417,6 +440,7 @@ class LetterCorrespondence(Correspondence):
             pages = build_letter_pdfs(self.head, addressees, self._build_page, title=title)
             self._prerendered.update(zip((addressee.party_id for addressee in addressees), pages, strict=True))
 
+    @document_language()
     def write_pages(
         self, target: Target, addressees: Sequence[Addressee], keys: Collection[str], progress: Progress | None = None
     ) -> None:

@@ -10,7 +10,7 @@ from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
 from secretariat.core.errors import UserError
-from secretariat.core.i18n import N_, _
+from secretariat.core.i18n import N_, _, document_language
 from secretariat.core.progress import Progress
 from secretariat.features.association.letterhead_data import build_letterhead
 from secretariat.features.association.queries import load_stationery
@@ -27,6 +27,7 @@ if TYPE_CHECKING:
     from secretariat.application.facade import Application
 
 
+@document_language()
 def print_resent_letters(app: Application, mailing_id: int, target: Target, progress: Progress | None = None) -> int:
     """Print the resent letters of a mailing, each behind a cover page with the current address.
 
@@ -86,6 +87,7 @@ def _build_email_cover_paragraphs(message: OutgoingMessage) -> tuple[str, ...]:
     return (explanation,) if message.digest else (explanation, *filter(str.strip, lines))
 
 
+@document_language()
 def print_letters(app: Application, mailing_id: int, target: Path, progress: Progress | None = None) -> int:
     """Reprint the unposted letters of a mailing from their stored copies and return their number.
 

@@ -14,7 +14,7 @@ from typing import TYPE_CHECKING
 from secretariat.core.atomic_write import write_atomically
 from secretariat.core.errors import UserError
 from secretariat.core.file_names import guess_media_type
-from secretariat.core.i18n import N_, _
+from secretariat.core.i18n import N_, _, document_language
 from secretariat.core.locale_formatting import format_list
 from secretariat.core.lock_preserving_file_reads import read_user_file
 from secretariat.core.progress import Progress
@@ -191,6 +191,7 @@ def _compute_digest(files: Sequence[MailAttachment]) -> str:
     return sha256(files[0].content).hexdigest() if files else ""
 
 
+@document_language()
 def queue_mailing(
     app: Application,
     text: Correspondence,
@@ -230,6 +231,7 @@ def queue_mailing(
         return app.outbox.enqueue(command)
 
 
+@document_language()
 def send_test_email(
     app: Application, text: Correspondence, *group: Addressee, enclosures: Collection[str], sender: str
 ) -> str:

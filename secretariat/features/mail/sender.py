@@ -17,7 +17,7 @@ from secretariat.core.atomic_write import write_atomically
 from secretariat.core.clock import Clock
 from secretariat.core.errors import InfrastructureError
 from secretariat.core.file_names import ensure_folder
-from secretariat.core.i18n import _
+from secretariat.core.i18n import _, document_language
 from secretariat.core.progress import Progress
 from secretariat.core.user_dirs import sent_mail_log_file
 from secretariat.features.mail.accounts import MailAccount, build_account_error
@@ -339,6 +339,7 @@ def _name_limit(provider: str) -> str:
     return _("This limit is set by {name}.", name=provider)
 
 
+@document_language()
 def build_outbox_mail(
     due: ClaimedEmail, account: MailAccount | None = None, sent_at: datetime | None = None
 ) -> ComposedMail:

@@ -7,7 +7,7 @@ from dataclasses import dataclass, replace
 from functools import partial
 from typing import TYPE_CHECKING, Any
 
-from secretariat.core.i18n import N_, _
+from secretariat.core.i18n import N_, _, document_language
 from secretariat.core.postal_addresses import PostalAddress
 from secretariat.core.registry import get_features
 from secretariat.features.association.queries import load_stationery
@@ -98,6 +98,7 @@ def check_template_content(template: TemplateType, subject: str, body: str) -> N
         check_template(template, body, build_example_fields(template, f"{subject} {body}"), subject)
 
 
+@document_language()
 def load_correspondence(app: Application, route: ComposerRoute, added: Mapping[int, str]) -> Correspondence:
     """Load the text and recipients of a route, with the members ``added`` by hand as {party id: contact name}.
 
@@ -111,6 +112,7 @@ def load_correspondence(app: Application, route: ComposerRoute, added: Mapping[i
     raise LookupError(route)
 
 
+@document_language()
 def build_template_sample(app: Application, name: str, *, is_copy: bool = False) -> Correspondence:
     """Build sample letters for the template ``name``, to real recipients if possible, with none marked as excluded.
 
@@ -135,6 +137,7 @@ def build_template_sample(app: Application, name: str, *, is_copy: bool = False)
 class _FictionalLetters(LetterCorrespondence):
     """Show the label of each merge field that only a real letter could fill."""
 
+    @document_language()
     def build_merge_values(self, addressee: Addressee) -> Mapping[str, Any]:
         filled_values = {name: value for name, value in super().build_merge_values(addressee).items() if value != ""}
         return {**build_example_fields(self.template, f"{self.subject} {self.body}"), **filled_values}

@@ -6,7 +6,7 @@ from dataclasses import dataclass
 from pathlib import Path
 from typing import TYPE_CHECKING
 
-from secretariat.core.i18n import _
+from secretariat.core.i18n import _, document_language
 from secretariat.core.progress import Progress
 from secretariat.features.mail.mail_merge import queue_mailing
 from secretariat.features.members.rules.members import Channel
@@ -23,6 +23,7 @@ class PrintedConvocations:
     left_out: tuple[tuple[str, str], ...]
 
 
+@document_language()
 def print_convocations(
     app: Application, reference: str, target: Path, *, record: bool = False, progress: Progress | None = None
 ) -> PrintedConvocations:

@@ -15,7 +15,7 @@ from sqlalchemy import select
 from sqlalchemy.orm import Session
 
 from secretariat.core.errors import UserError
-from secretariat.core.i18n import N_, _, ngettext
+from secretariat.core.i18n import N_, _, ngettext, screen_language
 from secretariat.core.locale_formatting import format_list
 from secretariat.core.member_kind import MemberKind
 from secretariat.core.progress import Progress
@@ -738,6 +738,7 @@ class MemberImporter:
         if deceased := [index for index, values in written.items() if values.get("state") is State.DECEASED]:
             yield _("These memberships end with a death: {names}.", names=self._format_names(deceased))
 
+    @screen_language()
     def build_report(self, *, is_written: bool) -> ImportReport:
         """Build the import report: the status of each line, and notes on the whole file."""
         notes = [*self._source.table.warnings, *self._file_warnings, *(self._dues.notes if self._dues else ())]

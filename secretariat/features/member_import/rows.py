@@ -11,7 +11,7 @@ from decimal import Decimal
 from pathlib import Path
 from typing import overload
 
-from secretariat.core.i18n import N_, _
+from secretariat.core.i18n import N_, _, document_language, for_document
 from secretariat.core.member_kind import MemberKind
 from secretariat.features.member_import.column_mapping import MemberColumnMapping, detect_column_mapping
 from secretariat.formats.table_reader import ParsedTable
@@ -315,6 +315,7 @@ class ImportReport:
             count += is_rejected or (line.needs_choice and not line.is_written)
         return count
 
+    @document_language()
     def save(self, target: Path) -> Path:
         """Write each line's outcome to a CSV, XLSX or ODS file, and return its path.
 
@@ -323,7 +324,7 @@ class ImportReport:
         headers = (_("Line"), _("Name"), _("City"), _("Status"), _("Detail"))
         rows = [
             (line.line, line.name, line.place, line.done or _(STATUS_LABELS[line.status]), line.summary)
-            for line in self.lines
+            for line in for_document(self.lines)
         ]
         write_table(target, headers, rows, title=_("Import"))
         return target

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Sized
 from dataclasses import dataclass
 
-from secretariat.core.i18n import _
+from secretariat.core.i18n import _, document_language
 from secretariat.core.progress import Progress
 from secretariat.features.members.membership_card_pdf import draw_outlines
 from secretariat.pdf.accessibility_tags import PARAGRAPH
@@ -30,6 +30,7 @@ class AddressLabel:
     lines: tuple[str, ...]
 
 
+@document_language()
 def write_labels(
     target: Target,
     labels: Iterable[AddressLabel],

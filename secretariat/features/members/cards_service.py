@@ -10,7 +10,7 @@ from pathlib import Path
 from sqlalchemy import select
 
 from secretariat.core.field_copying import copy_fields
-from secretariat.core.i18n import N_, _
+from secretariat.core.i18n import N_, _, document_language
 from secretariat.core.locale_formatting import format_short_date
 from secretariat.core.progress import Progress
 from secretariat.core.signed_qr_codes import build_card_code
@@ -26,12 +26,14 @@ from secretariat.features.members.rows import CardRow, CardsDraft
 from secretariat.features.members.rules.members import get_category_title
 
 
+@document_language()
 def build_card_issuer(draft: CardsDraft) -> CardIssuer:
     """Build the association details printed on membership cards."""
     association = draft.association
     return copy_fields(CardIssuer, association, logo=draft.logo)
 
 
+@document_language()
 def build_membership_card(draft: CardsDraft, row: CardRow) -> MembershipCard:
     """Build one membership card, with the code that is scanned at check-in (CARD-2)."""
     member_kind = draft.association.member_kind
@@ -84,6 +86,7 @@ class CardsService(BaseService):
         with self._store.write(N_("Fields of the membership card changed")) as unit:
             unit.session.scalars(select(Association)).one().card_fields = list(dict.fromkeys(keys))[:MAX_CARD_FIELDS]
 
+    @document_language()
     def print_cards(
         self,
         draft: CardsDraft,

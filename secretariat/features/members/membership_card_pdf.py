@@ -7,7 +7,7 @@ from dataclasses import dataclass
 from itertools import pairwise
 from typing import TypeVar
 
-from secretariat.core.i18n import _
+from secretariat.core.i18n import _, document_language
 from secretariat.core.progress import Progress
 from secretariat.pdf.accessibility_tags import PARAGRAPH, StructureMark, picture_mark
 from secretariat.pdf.atomic_file_output import Target
@@ -58,6 +58,7 @@ class MembershipCard:
     photo: bytes | None = None
 
 
+@document_language()
 def write_cards(
     target: Target,
     issuer: CardIssuer,

@@ -10,7 +10,7 @@ from typing import Any, Self
 from urllib.parse import quote
 
 from secretariat.core import locale_formatting
-from secretariat.core.i18n import N_, Reason, _, ngettext, pgettext
+from secretariat.core.i18n import N_, Reason, _, document_language, ngettext, pgettext
 from secretariat.features.association.letterhead_data import format_registered_address
 from secretariat.features.mail.correspondence import LetterCorrespondence
 from secretariat.features.mail.rows import Addressee, MailAttachment
@@ -104,12 +104,14 @@ class NewsletterLetters(LetterCorrespondence):
             return ""
         return ngettext("{count} tender", "{count} tenders", count) if count else _("No tender")
 
+    @document_language()
     def build_attachments(self, addressee: Addressee, keys: Collection[str]) -> tuple[MailAttachment, ...]:
         """Return a reader's attachments. The issue's own files go by e-mail only, to keep paper to one page."""
         if addressee.channel is Channel.EMAIL:
             return super().build_attachments(addressee, keys)
         return self.build_enclosures(addressee, keys)
 
+    @document_language()
     def build_letter(self, addressee: Addressee, *, by_email: bool) -> Letter:
         """Build one reader's newsletter from the enabled blocks, followed by the unsubscribe notice."""
         values = {**self.build_merge_values(addressee), "by_email": by_email}

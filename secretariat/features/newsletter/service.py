@@ -12,7 +12,7 @@ from sqlalchemy.orm import Session
 from secretariat.core.errors import NotFoundError, StaleRecordError, UserError
 from secretariat.core.field_copying import UNCHANGED
 from secretariat.core.file_names import guess_media_type
-from secretariat.core.i18n import N_, _
+from secretariat.core.i18n import N_, _, document_language
 from secretariat.core.locale_formatting import format_list
 from secretariat.core.sandbox import WorkerDiedError
 from secretariat.core.text_normalization import normalize
@@ -63,6 +63,7 @@ class UnknownReaderError(NotFoundError):
 class NewsletterLettersActions(LetterServiceBase):
     """Build the letters of an issue and record unsubscriptions."""
 
+    @document_language()
     def letters(self, week: date | None = None) -> NewsletterLetters:
         """Load the personalised letters of a week's issue, by default the current one, in one read unit."""
         with self._store.read() as unit:

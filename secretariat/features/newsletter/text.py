@@ -5,7 +5,7 @@ from __future__ import annotations
 from datetime import date
 
 from secretariat.core import locale_formatting
-from secretariat.core.i18n import N_, _
+from secretariat.core.i18n import N_, _, document_language
 from secretariat.core.text_normalization import normalize
 from secretariat.features.mail.text.merge_fields import add_common_fields
 from secretariat.features.mail.text.template_engine import MergeField, TemplateType
@@ -25,6 +25,7 @@ UNSUBSCRIBED_MESSAGES = {
 """Journal messages for an unsubscription, by purpose."""
 
 
+@document_language()
 def parse_unsubscribe_subject(subject: str) -> Purpose | None:
     """Return the purpose that an e-mail with this subject unsubscribes from, or None."""
     return next(

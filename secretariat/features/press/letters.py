@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from dataclasses import replace
 
-from secretariat.core.i18n import N_, Reason, _
+from secretariat.core.i18n import N_, Reason, _, document_language
 from secretariat.core.locale_formatting import format_date, format_phone
 from secretariat.db.unit_of_work import ReadUnit
 from secretariat.features.association.letterhead_data import build_letterhead
@@ -67,6 +67,7 @@ class PressDocumentsService(LetterServiceBase):
                 ),
             )
 
+    @document_language()
     def write_release(self, release_id: int, target: Target) -> int:
         """Write a press release as a PDF and return the page count. Raises ``NotFoundError``."""
         with self._store.read() as unit:
@@ -78,6 +79,7 @@ class PressDocumentsService(LetterServiceBase):
             build_release_document(release, letter_stationery.association),
         )
 
+    @document_language()
     def build_letters(self, release_id: int) -> PressReleaseLetters:
         """Build the e-mails that send a press release to all contacts.
 

@@ -6,7 +6,7 @@ from collections.abc import Collection
 from datetime import datetime
 from zoneinfo import ZoneInfo
 
-from secretariat.core.i18n import N_, _, ngettext
+from secretariat.core.i18n import N_, _, document_language, ngettext
 from secretariat.core.locale_formatting import (
     format_date,
     format_date_and_time,
@@ -74,6 +74,7 @@ def format_coverage_counts(rows: Collection[CoverageRow]) -> str:
     return " · ".join((text, ngettext("{count} agency story", "{count} agency stories", dispatches)))
 
 
+@document_language()
 def format_press_figures(name: str, figures: PressFigures, *, is_caledonian: bool, is_past: bool = False) -> str:
     """Describe the association's key figures in dated sentences (NET-3), omitting zero counts."""
     members = ngettext("{number} member", "{number} members", figures.members, number=format_number(figures.members))

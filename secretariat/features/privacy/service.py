@@ -10,7 +10,7 @@ from sqlalchemy import exists, or_, select
 from sqlalchemy.orm import Session
 
 from secretariat.core.errors import UserError, ValidationError
-from secretariat.core.i18n import N_
+from secretariat.core.i18n import N_, document_language
 from secretariat.core.locale_formatting import format_date
 from secretariat.core.progress import Progress
 from secretariat.core.text_normalization import collapse_spaces
@@ -125,6 +125,7 @@ class PrivacyService(BaseService):
             today = self._today(unit)
             return load_dossier(unit.session, load_selected_subjects(unit.session, [person_id], today)[0], today)
 
+    @document_language()
     def write_dossier(self, person_id: int, target: Path) -> None:
         """Write all data held on a person as a PDF, or as JSON if the name ends in ``.json``.
 

@@ -8,7 +8,7 @@ from dataclasses import dataclass
 from datetime import date
 from typing import Any
 
-from secretariat.core.i18n import _
+from secretariat.core.i18n import _, document_language
 from secretariat.core.locale_formatting import format_date, format_list, format_money, join_details
 from secretariat.features.association.letterhead_data import build_letterhead
 from secretariat.features.association.rows import Stationery
@@ -245,6 +245,7 @@ class ProjectLeadLetters(LetterCorrespondence):
             "is_adjourned": current.opinion is Opinion.ADJOURNED,
         }
 
+    @document_language()
     def build_enclosures(self, addressee: Addressee, keys: Collection[str]) -> tuple[MailAttachment, ...]:
         """Add the label certificate to the enclosures, if requested and the label has a number."""
         files = super().build_enclosures(addressee, keys)

@@ -10,7 +10,7 @@ from datetime import date, timedelta
 from sqlalchemy import select
 
 from secretariat.core.errors import UserError, ValidationError
-from secretariat.core.i18n import N_, Reason, _
+from secretariat.core.i18n import N_, Reason, _, document_language
 from secretariat.core.locale_formatting import format_date
 from secretariat.core.money import check_amount, get_currency
 from secretariat.core.text_normalization import collapse_spaces, name_key
@@ -416,6 +416,7 @@ class ProjectsService(LetterServiceBase):
 
     # Letters and papers
 
+    @document_language()
     def build_notifications(self, meeting_id: int, project_id: int | None = None) -> ProjectLeadLetters:
         """Build the letters notifying carriers of a meeting's opinions, with label certificates.
 
@@ -442,6 +443,7 @@ class ProjectsService(LetterServiceBase):
                 enclosures=(*letters.enclosures, *attestations),
             )
 
+    @document_language()
     def build_news_requests(self, project_id: int | None = None) -> ProjectLeadLetters:
         """Build the yearly requests for progress reports due within a month, or for one project."""
         with self._store.read() as unit:
@@ -454,6 +456,7 @@ class ProjectsService(LetterServiceBase):
             ]
             return self._build_letters(unit, NEWS, projects, _assess_news_request, project_id)
 
+    @document_language()
     def print_attestation(self, project_id: int, target: Target) -> None:
         """Write the one-page certificate of a project's label as a PDF.
 
@@ -468,6 +471,7 @@ class ProjectsService(LetterServiceBase):
             letter_stationery = load_stationery(unit.session, self._today(unit), self._store.person)
         write_attestation(target, documents.build_label_attestation(letter_stationery, row))
 
+    @document_language()
     def print_grid(self, project_id: int, target: Target) -> int:
         """Write the committee's score sheet as a PDF, missing marks blank; return the page count."""
         with self._store.read() as unit:
@@ -475,6 +479,7 @@ class ProjectsService(LetterServiceBase):
             row = load_project(unit, project_id)
         return write_summary(target, documents.build_score_document(letter_stationery, row))
 
+    @document_language()
     def print_undertaking(self, meeting_id: int, target: Target) -> int:
         """Write the confidentiality form that a committee signs (NET-35); return the page count."""
         with self._store.read() as unit:

@@ -13,7 +13,7 @@ from sqlalchemy.orm import Session
 from secretariat.core import locale_formatting
 from secretariat.core.errors import UserError
 from secretariat.core.field_copying import copy_fields
-from secretariat.core.i18n import N_
+from secretariat.core.i18n import N_, document_language
 from secretariat.core.mail_domains import get_private_domain
 from secretariat.core.text_normalization import name_key, split_words
 from secretariat.db.statement_cache import alias
@@ -265,6 +265,7 @@ def _iter_payment_facts(session: Session, parties: dict[int, Party], on: date) -
             yield debtor_id, MemberRelationKind.PAYER, iban, _mask_iban(iban)
 
 
+@document_language()
 def write_findings(
     target: Target, head: Letterhead, title: str, *, caution: str, basis: str, chapters: Sequence[Any]
 ) -> int:
@@ -308,6 +309,7 @@ class RelatedMembersService(BaseService):
                 raise AssemblyRequiredError(N_("Links between voters apply to a general assembly. Choose one first."))
             return load_related_voters(unit.session, meeting, self._store.clock.now(), self._today(unit))
 
+    @document_language()
     def print_findings(self, target: Target, meeting_id: int) -> int:
         """Write the report for the executive committee as PDF and return its page count; no copy is kept."""
         findings = self.findings(meeting_id)

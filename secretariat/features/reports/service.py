@@ -11,7 +11,7 @@ from sqlalchemy import func, select
 from sqlalchemy.orm import Session
 
 from secretariat.core.errors import StaleRecordError, UserError
-from secretariat.core.i18n import N_, _
+from secretariat.core.i18n import N_, _, document_language, for_document
 from secretariat.core.progress import Progress
 from secretariat.core.sandbox import WorkerDiedError
 from secretariat.core.text_normalization import collapse_spaces
@@ -71,6 +71,7 @@ def load_frozen_headlines(session: Session, year: int) -> dict[str, int] | None:
     return {key: report.value(key) for key in HEADLINES if report.get(key)}
 
 
+@document_language()
 def render_frozen_report(session: Session, year: int) -> tuple[str, bytes] | None:
     """Return the file name and PDF of a year's frozen full-year report, or None without one."""
     version = report_versions.find_official_version(session, year)
@@ -90,7 +91,7 @@ def _build_document(session: Session, now: datetime, report: AnnualReport) -> An
 
     detail = association.load_association_detail(session)
     logo = association.load_logo(session)
-    return build_report_document(report, _load_chapters(session, now, report), detail, logo)
+    return build_report_document(for_document(report), _load_chapters(session, now, report), detail, logo)
 
 
 def _render_pdf(document: AnnualReportDocument) -> bytes:
@@ -249,6 +250,7 @@ class ReportsService(BaseService):
         with self._store.write(N_("Report of {year} frozen"), year=self._format_year(year)) as unit:
             mutations.freeze(unit, mutations.require_draft_version(unit, year), compared_year)
 
+    @document_language()
     def attach_to_assembly(self, year: int, meeting_id: int, *, compared_year: int | None = None) -> None:
         """Attach the PDF of the latest version to an assembly, freezing the version if needed.
 
@@ -307,6 +309,7 @@ class ReportsService(BaseService):
             unit.label(N_("Version {number} of the {year} report created"), number=last.number + 1, year=label)
             return mutations.add_next_version(unit, last).number
 
+    @document_language()
     def write_pdf(self, report: AnnualReport, target: Target) -> int:
         """Write the report as a PDF and return the page count. Raises ``PdfWriteError``."""
         from secretariat.features.reports.documents import write_report_pdf
@@ -315,6 +318,7 @@ class ReportsService(BaseService):
             document = _build_document(unit.session, self._store.clock.now(), report)
         return write_report_pdf(target, document)
 
+    @document_language()
     def write_docx(self, report: AnnualReport, target: Path) -> None:
         """Write the report as a Word document."""
         from secretariat.features.reports.documents import write_report_docx
@@ -323,6 +327,7 @@ class ReportsService(BaseService):
             document = _build_document(unit.session, self._store.clock.now(), report)
         write_report_docx(target, document)
 
+    @document_language()
     def write_workbook(self, report: AnnualReport, target: Path, progress: Progress | None = None) -> None:
         """Write a workbook with a sheet per card and a sheet of all participations as known today."""
         from secretariat.features.reports.queries.figure_builders import ReportContext, area_name
@@ -336,4 +341,4 @@ class ReportsService(BaseService):
                 id_: (context.parties[id_].name if id_ else "", area_name(context.get_member_area(id_)))
                 for id_ in {entry.member_id for entry in attendance}
             }
-        write_workbook(target, build_report_worksheets(report, attendance, members), progress=progress)
+        write_workbook(target, build_report_worksheets(for_document(report), attendance, members), progress=progress)

@@ -10,7 +10,7 @@ from fractions import Fraction
 from itertools import pairwise
 
 from secretariat.core import locale_formatting
-from secretariat.core.i18n import N_, _, ngettext
+from secretariat.core.i18n import N_, _, document_language, ngettext, retranslatable
 from secretariat.core.locale_formatting import MINUS, NO_BREAK, NOTHING, format_number
 from secretariat.features.events.rules.events import PLURALS, format_kind_plural
 from secretariat.features.meetings.minutes.rules.markdown_escaping import escape_markdown_inline
@@ -120,6 +120,7 @@ def format_card_title(report: AnnualReport, card: ReportCard) -> str:
     return translate_for_report(report, card.label)
 
 
+@retranslatable
 def format_figure_label(report: AnnualReport, figure: IndicatorFigure) -> str:
     """Return a figure's label, with provinces instead of départements where they apply."""
     return figure.name or translate_for_report(report, figure.indicator.label)
@@ -332,6 +333,7 @@ _NUMBER = re.compile(r"\d+(?:[ ,.]\d+)*(?: h(?: \d\d)?\b)?")
 _TOP_MEMBER_COUNT = 10
 
 
+@document_language()
 def suggest_card_sentence(report: AnnualReport, card: ReportCard) -> str:
     """Generate the comment for a report card, naming no person; empty if there is none."""
     figures = report.get_card_figures(card)

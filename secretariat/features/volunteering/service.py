@@ -7,7 +7,7 @@ from dataclasses import fields, replace
 from pathlib import Path
 
 from secretariat.core.errors import UserError, ValidationError
-from secretariat.core.i18n import N_
+from secretariat.core.i18n import N_, document_language
 from secretariat.core.locale_formatting import format_duration, format_short_date
 from secretariat.core.money import InvalidAmountError, check_amount
 from secretariat.core.progress import Progress
@@ -85,6 +85,7 @@ class VolunteeringService(BaseService):
             else:
                 unit.delete(row)
 
+    @document_language()
     def print_hours(
         self,
         target: Path,
@@ -111,6 +112,7 @@ class VolunteeringService(BaseService):
             raise NoHoursError(year_hours.period.label)
         return write_summaries(target, summaries, progress)
 
+    @document_language()
     def print_hours_annex(self, target: Path, year: int) -> int:
         """Write the volunteering annex to the accounts as a PDF and return the number of pages.
 

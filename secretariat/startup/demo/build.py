@@ -11,7 +11,7 @@ from random import Random
 from typing import TYPE_CHECKING
 
 from secretariat.core.errors import UserError
-from secretariat.core.i18n import N_, _
+from secretariat.core.i18n import N_, _, document_language
 from secretariat.core.progress import Progress
 from secretariat.demo.association_profiles import BOARD_RESERVE_COUNT, PROFILES, DemoProfile
 from secretariat.demo.context import DemoContext
@@ -81,6 +81,7 @@ def _inspect_file(file: Path) -> tuple[bool, str]:
     return row is None or bool(row[0]), last_meeting or ""
 
 
+@document_language()
 def build_demo(
     app: Application, progress: Progress | None = None, *, profile: str = CLUSTER_PROFILE, members: int | None = None
 ) -> None:

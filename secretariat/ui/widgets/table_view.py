@@ -33,7 +33,7 @@ from PySide6.QtGui import (
 )
 from PySide6.QtWidgets import QAbstractItemView, QCheckBox, QFrame, QHeaderView, QTableView, QToolTip, QWidget
 
-from secretariat.core.i18n import _, ngettext
+from secretariat.core.i18n import _, document_language, for_document, ngettext
 from secretariat.core.text_normalization import name_key
 from secretariat.ui import indicator_painting, theme
 from secretariat.ui.debounce import make_debounce_timer
@@ -527,7 +527,7 @@ class RowTableView(QTableView):
         self._ticked_alone: object = None  # the id of the only row whose box was ticked
         # Returns the lines printed under the title of the list.
         self.notes: Callable[[Sequence[Any]], tuple[str, ...]] = lambda _rows: ()
-        self.setAccessibleName(name)
+        self.set_title(name)
         self.setHorizontalHeader(TableHeader(self))
         self.setShowGrid(False)
         self.setWordWrap(False)
@@ -653,11 +653,17 @@ class RowTableView(QTableView):
         """Open the column chooser below a button."""
         ColumnChooser(self, anchor).open_at(anchor.mapToGlobal(QPoint(0, anchor.height() + 4)))
 
+    def set_title(self, title: str) -> None:
+        """Name the list for screen readers, exports and prints."""
+        self.title = title
+        self.setAccessibleName(title)
+
+    @document_language()
     def copy_selection(self) -> None:
         """Copy the titles and selected rows to the clipboard, with tabs and CR LF as Excel expects."""
         columns = self.shown_columns()
-        lines = ["\t".join(column.title() for column in columns)]
-        for row in self.selected_rows():
+        lines = ["\t".join(for_document(column.title()) for column in columns)]
+        for row in for_document(self.selected_rows()):
             cells = (" ".join(filter(None, (c.text(row), c.second(row) if c.second else ""))) for c in columns)
             lines.append("\t".join(" ".join(cell.split("\t")) for cell in cells))
         QGuiApplication.clipboard().setText("\r\n".join(lines) + "\r\n")

@@ -36,6 +36,7 @@ from secretariat.features.events.service.attendance import (
 from secretariat.features.events.service.registrations import ParticipantAlreadyPresentError, ParticipantNotPresentError
 from secretariat.features.members.membership_card_pdf import CARD_PADDING, CardIssuer
 from secretariat.pdf.label_sheet_geometry import LABEL_SHEETS, locate_cell
+from tests.helpers.document_text import english_screens, read_document_lines
 from tests.helpers.pdf.pdf_samples import find_printed_bounds, render_grey_page, texts
 from tests.helpers.pdf.tagged_pdf import read_tagged_elements
 from tests.helpers.services.events import PARIS, TODAY, draft, edited
@@ -194,7 +195,11 @@ def test_a_certificate_tells_the_hours_that_each_attended(
     with pytest.raises(CertificateUnavailableError, match="Cochez d’abord les présences"):
         service.write_certificates(training, file, only=zoe)
     service.record_attendance(training, [zoe], ALL, is_present=True)
+    with english_screens():
+        service.write_certificates(training, file)
+    from_english = read_document_lines(file)
     assert service.write_certificates(training, file) == 2
+    assert read_document_lines(file) == from_english
     of_zoe, of_paul = pages(file)
     assert read_tagged_elements(file.read_bytes())
     for phrase in ("Certificat de réalisation", "Zoé Aubert", "Quai Libre", "Le RGPD", "14 h (4 demi-journées)"):

@@ -47,6 +47,7 @@ from secretariat.features.ledger.rules.periods import AccountingPeriod
 from secretariat.features.mail.mail_merge import queue_mailing
 from secretariat.features.members.commands import NewGuardian
 from secretariat.features.members.rules.members import Channel
+from tests.helpers.document_text import english_screens
 from tests.helpers.pdf.pdf_samples import flat, texts
 from tests.helpers.services.accounting_sample import pay, set_clock_date
 from tests.helpers.services.dues_sample import prepare
@@ -161,6 +162,15 @@ def test_the_receipt_of_a_person_has_every_mention_as_issued(app: Application, g
         "Présidente Claire Aubert Signature",
     ):
         assert flat(mention) in text
+
+
+def test_a_receipt_is_the_same_with_english_screens(app: Application, gifts: GiftsService) -> None:
+    with english_screens():
+        receipt_id = issue(app, give(app, "1000"))
+        from_english = read_receipt(gifts, receipt_id)
+
+    assert from_english == read_receipt(gifts, receipt_id)
+    assert "mille euros" in from_english
 
 
 def test_the_receipt_of_a_company_is_the_other_form(app: Application, gifts: GiftsService) -> None:

@@ -15,6 +15,7 @@ import secretariat.features.events.ui.registration_forms
 import secretariat.features.meetings.ui.minutes.finishing
 import secretariat.features.members_tab.ui.contact_transfer_death_dialogs
 import secretariat.ui
+from secretariat.core.i18n import _, for_document, ngettext
 from secretariat.core.routes import CommitteesRoute, DuesRoute
 from secretariat.features.accounts_tab.transaction_routes import (
     AccountListRoute,
@@ -165,7 +166,9 @@ def in_settings(section: str, button: str) -> WindowAction:
         dialog = window.show_settings(section)
         settle(window)
         add = next(
-            widget for widget in dialog.findChildren(QPushButton) if widget.isVisible() and widget.text() == button
+            widget
+            for widget in dialog.findChildren(QPushButton)
+            if widget.isVisible() and for_document(_(widget.text())) == button
         )
         add.click()
 
@@ -212,7 +215,7 @@ def instalments(window: MainWindow) -> None:
     page = window.current_page()
     assert isinstance(page, DuesPage)
     menu = page.debts.build_row_menu(page.debts.list.table.current_row())
-    next(action for action in list_entries(menu) if action.text() == "Payer en plusieurs fois…").trigger()
+    next(action for action in list_entries(menu) if action.text() == _("Pay in instalments…")).trigger()
 
 
 def duplicate_a_training(window: MainWindow) -> None:
@@ -244,7 +247,11 @@ def an_invoice(window: MainWindow) -> None:
     page = window.current_page()
     assert isinstance(page, DuesPage)
     menu = page.season.build_row_menu((page.season.list.table.current_row(),))
-    next(action for action in list_entries(menu) if action.text() == "Émettre la facture…").trigger()
+    next(
+        action
+        for action in list_entries(menu)
+        if action.text() == ngettext("Issue the invoice…", "Issue the {count} invoices of this list…", 1)
+    ).trigger()
 
 
 def unlocking(window: MainWindow) -> None:

@@ -11,7 +11,7 @@ from PySide6.QtWidgets import QAbstractButton, QMenu, QWidget
 from secretariat.application import Application
 from secretariat.core.date_parsing import DateTense
 from secretariat.core.errors import UserError
-from secretariat.core.i18n import N_, _, ngettext, pgettext
+from secretariat.core.i18n import N_, _, document_language, ngettext, pgettext
 from secretariat.core.locale_formatting import format_short_date
 from secretariat.core.lock_preserving_file_reads import read_user_file
 from secretariat.core.progress import Progress
@@ -291,9 +291,10 @@ class AccountingExportView(Page):
         """Open a draft in the mail program with the archive attached and no recipient."""
         context = self.context
         name = accounts.association.name
-        period = format_accounting_period(accounts.span)
 
+        @document_language()
         def write(_progress: Progress) -> Path:
+            period = format_accounting_period(accounts.span)
             try:
                 content = read_user_file(archive, MAX_ATTACHMENT_SIZE)
             except OSError as error:
@@ -317,12 +318,16 @@ class AccountingExportView(Page):
         """Show a print preview of one document of the export, whatever its format in the archive."""
         accounts = self.accounts
         table = self._tables[piece]
-        association = self.context.opened.association
+        app = self.context.opened
         assert accounts is not None
 
+        @document_language()
         def write(target: Path, progress: Progress) -> int:
+            # The accounts on screen hold labels in the screens' language.
+            printed = app.closing.accounts(accounts.span)
+            letterhead = build_letterhead(printed.association, app.association.logo())
             return write_accounting_table(
-                target, accounts, table, build_letterhead(accounts.association, association.logo()), progress
+                target, printed, build_accounting_tables(printed)[piece], letterhead, progress
             )
 
         preview_print(self.context, self, write, title=table.title, file_name=f"{table.title}.pdf")

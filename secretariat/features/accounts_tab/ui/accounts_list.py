@@ -12,7 +12,7 @@ from PySide6.QtWidgets import QLineEdit
 from secretariat.application import Application
 from secretariat.core.date_parsing import DateTense
 from secretariat.core.errors import UserError, ValidationError
-from secretariat.core.i18n import N_, _, pgettext
+from secretariat.core.i18n import N_, _, for_document, pgettext
 from secretariat.core.locale_formatting import format_short_date
 from secretariat.features.accounts_tab.transaction_rows import BookLine
 from secretariat.features.accounts_tab.ui.book_list import BookList
@@ -161,7 +161,7 @@ def open_opening_balances_form(beside: BookList[BookLine], first_on: date) -> No
     accounts = [row for row in book.accounts if not row.is_closed and row.kind is not AccountKind.CHEQUES]
     commands = {f"balance_{row.id}": _build_account_command(row) for row in accounts if row.opened_on is None}
     if book.find_account(AccountKind.SAVINGS) is None:
-        commands["savings"] = SaveAccount(name=_(AccountKind.SAVINGS.label), kind=AccountKind.SAVINGS)
+        commands["savings"] = SaveAccount(name=for_document(_(AccountKind.SAVINGS.label)), kind=AccountKind.SAVINGS)
     for key, command in commands.items():
         hint = "" if command.id else _("Leave empty if you do not have this account.")
         form.add(key, command.name, MoneyEdit(currency=book.currency), help=hint)

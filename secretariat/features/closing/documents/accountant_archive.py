@@ -12,7 +12,7 @@ from decimal import Decimal
 from pathlib import Path
 
 from secretariat.core.file_names import safe_file_name
-from secretariat.core.i18n import N_, _, ngettext
+from secretariat.core.i18n import N_, _, document_language, ngettext
 from secretariat.core.locale_formatting import format_date, format_money, format_short_date
 from secretariat.core.money import get_currency
 from secretariat.core.progress import Progress
@@ -66,6 +66,7 @@ def get_export_file_name(accounts: PeriodAccounts, piece: AccountingDocumentKind
     return safe_file_name(table.title + extension)
 
 
+@document_language()
 def write_accounting_table(
     target: Target, accounts: PeriodAccounts, table: AccountingTable, head: Letterhead, progress: Progress | None = None
 ) -> int:

@@ -10,7 +10,7 @@ from typing import Any
 from sqlalchemy import select
 
 from secretariat.core.errors import UserError, ValidationError
-from secretariat.core.i18n import N_, _
+from secretariat.core.i18n import N_, _, document_language
 from secretariat.core.identifier_validation import are_ibans
 from secretariat.core.locale_formatting import format_money, format_short_date
 from secretariat.db.unit_of_work import WriteUnit
@@ -113,6 +113,7 @@ class DepositSlipActions(PaymentActions):
                 unit.session,
             )
 
+    @document_language()
     def write_deposit_slip(self, slip_id: int, target: Target, logo: bytes | None = None) -> int:
         """Write both copies of a deposit slip as a PDF and return the page count.
 

@@ -8,7 +8,7 @@ from sqlalchemy import select
 from sqlalchemy.orm import Session
 
 from secretariat.core.errors import NotFoundError, UserError
-from secretariat.core.i18n import N_, _
+from secretariat.core.i18n import N_, _, for_screen
 from secretariat.core.questions import ActionQuestion, chooses_alternative
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.base_service import BaseService
@@ -91,7 +91,7 @@ class EnrolmentActions(BaseService):
                 message = N_("There is nobody to enrol for {year}. Choose active members who are not enrolled yet.")
                 raise NobodyToEnrolError(message, year=terms.label)
             label_enrolments(unit, names, terms.label)
-            return plan
+            return for_screen(plan)
 
     def enrolment(self, party_id: int, year: int) -> Enrollee | None:
         """Load a member's rate, activities and discount for a season, or None if she is not enrolled."""

@@ -10,8 +10,8 @@ from sqlalchemy import select
 from sqlalchemy.orm import Session
 
 from secretariat.core.errors import UserError
-from secretariat.core.i18n import _, ngettext
-from secretariat.core.locale_formatting import format_list, format_money
+from secretariat.core.i18n import _, ngettext, screen_language
+from secretariat.core.locale_formatting import format_list, format_money, join_texts
 from secretariat.db.statement_cache import load_records_by
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.queries import has_automatic_dues, load_today
@@ -60,6 +60,7 @@ class DuesChange:
     needs_approval: bool  # it alters a protected due, or charges somebody for whom one counts
     is_invoiced: bool
 
+    @screen_language()
     def format(self) -> str:
         """Format the change, such as « Adam Chevalier : 101,00 € au lieu de 94,00 € »."""
         return _(
@@ -79,6 +80,7 @@ def keep_protected(_changes: Sequence[DuesChange]) -> bool:
     return False
 
 
+@screen_language()
 def format_changes(changes: Sequence[DuesChange], season: str) -> str:
     """Format, for a question, the amounts that protected dues would take in the season with this label."""
     heading = ngettext(
@@ -184,7 +186,9 @@ class Repricing:
             try:
                 self._price(groups)
             except UserError as problem:
-                self._unit.notices.append(_("The {season} due is unchanged.", season=self.terms.label) + f" {problem}")
+                self._unit.notices.append(
+                    join_texts(_("The {season} due is unchanged.", season=self.terms.label), str(problem))
+                )
             else:
                 planned.append((self._describe(party_ids, groups), groups))
         refused = [change for change, _groups in planned if change.needs_approval]

@@ -6,7 +6,7 @@ from collections.abc import Collection, Iterable, Sequence
 from datetime import date
 from decimal import Decimal
 
-from secretariat.core.i18n import N_, _, ngettext, pgettext
+from secretariat.core.i18n import N_, _, for_document, ngettext, pgettext
 from secretariat.core.locale_formatting import (
     format_date,
     format_list,
@@ -175,5 +175,5 @@ def describe_payment_cancellation(payment: PaymentRow) -> str:
     day = format_short_date(payment.reversed_on or payment.cancelled_on)
     is_bounced = payment.ending is PaymentReversal.BOUNCED
     text = _("Unpaid on {day}", day=day) if is_bounced else _("Refunded on {day}", day=day)
-    is_obvious = reason in ("", format_payment_reversal(payment.ending), _("Returned unpaid by the bank"))
+    is_obvious = reason in for_document(("", format_payment_reversal(payment.ending), _("Returned unpaid by the bank")))
     return text if is_obvious else f"{text} ({reason})"

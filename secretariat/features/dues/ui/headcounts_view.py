@@ -609,7 +609,7 @@ class HeadcountsView(QWidget):
             self._show_empty_state(detail)
             return
         self._update_title()
-        self.list.table.setAccessibleName(self.title.whole_text())
+        self.list.table.set_title(_("Headcounts on {day}", day=format_date(detail.counted_on)))
         self.entry.show_detail(detail)
         self.panel.show_detail(detail)
         self.review.setText(f"{format_correct_calls_label(len(detail.to_correct))}…")

@@ -13,7 +13,7 @@ from PySide6.QtWidgets import QButtonGroup, QLineEdit, QPushButton, QWidget
 
 from secretariat.core.date_parsing import DateTense
 from secretariat.core.errors import StaleRecordError, UserError, ValidationError
-from secretariat.core.i18n import _
+from secretariat.core.i18n import _, for_document
 from secretariat.core.locale_formatting import format_short_date
 from secretariat.core.roles import Permission
 from secretariat.core.routes import UndatedMembersRoute
@@ -388,7 +388,7 @@ class ScaleView(QWidget):
         self._current_scale = None
         year = self._detail.get_membership_year(day)
         self._show_list()
-        self._fill(_("Scale {year}", year=year.label), year.starts_on, prorata, amounts, is_used=False)
+        self._fill(for_document(_("Scale {year}", year=year.label)), year.starts_on, prorata, amounts, is_used=False)
         self._is_dirty = True
         next((bracket.amount for bracket in self.amounts.rows()), self.name).setFocus()
 

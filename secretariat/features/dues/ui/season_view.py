@@ -214,7 +214,7 @@ class SeasonView(QWidget):
         self.column_context.currency = season.currency
         self.column_context.today = season.on
         self.card.show_season(season)
-        self.list.table.setAccessibleName(self.card.title.text())
+        self.list.table.set_title(_("Dues {year}", year=season.label))
         self.list.set_rows(season.rows)
         self._show_what_is_used(season)
         is_empty = self._is_empty(season)

@@ -11,7 +11,7 @@ from PySide6.QtCore import Signal
 from PySide6.QtWidgets import QCheckBox
 
 from secretariat.core.date_parsing import DateTense
-from secretariat.core.i18n import N_, _, pgettext
+from secretariat.core.i18n import N_, _, for_document, pgettext
 from secretariat.core.locale_formatting import format_money
 from secretariat.core.money import get_currency
 from secretariat.core.roles import Permission
@@ -284,7 +284,7 @@ def build_bounce_form(payment: PaymentRow, currency_code: str, today: date, draf
         return CancelPayment(
             id=payment.id,
             version=payment.version,
-            reason=format_payment_reversal(PaymentReversal.BOUNCED),
+            reason=for_document(format_payment_reversal(PaymentReversal.BOUNCED)),
             ending=PaymentReversal.BOUNCED,
             ended_on=values["ended_on"],
             fee=values["fee"] or ZERO,

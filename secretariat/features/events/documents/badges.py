@@ -6,7 +6,7 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 
 from secretariat.core.field_copying import copy_fields
-from secretariat.core.i18n import _, pgettext
+from secretariat.core.i18n import _, document_language, pgettext
 from secretariat.core.locale_formatting import format_date
 from secretariat.core.progress import Progress
 from secretariat.core.signed_qr_codes import build_badge_code
@@ -55,6 +55,7 @@ class EventBadges:
     badges: Sequence[Badge]
 
 
+@document_language()
 def write_badges(
     target: Target,
     document: EventBadges,

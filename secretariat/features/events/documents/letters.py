@@ -6,7 +6,7 @@ from collections.abc import Collection, Mapping
 from dataclasses import dataclass
 from typing import Any
 
-from secretariat.core.i18n import _
+from secretariat.core.i18n import _, document_language
 from secretariat.core.locale_formatting import format_iban, format_money
 from secretariat.features.events.documents.event_phrases import (
     format_event_dates,
@@ -93,5 +93,6 @@ class EventLetters(LetterCorrespondence):
             return _("by transfer (IBAN {iban})", iban=format_iban(association.iban))
         return _("to the office of the association")
 
+    @document_language()
     def build_enclosures(self, addressee: Addressee, keys: Collection[str]) -> tuple[MailAttachment, ...]:
         return (*super().build_enclosures(addressee, keys), *((self.calendar,) if CALENDAR in keys else ()))

@@ -6,7 +6,7 @@ from collections.abc import Collection
 from pathlib import Path
 
 from secretariat.core.errors import NotFoundError, UserError, ValidationError
-from secretariat.core.i18n import N_
+from secretariat.core.i18n import N_, document_language
 from secretariat.core.locale_formatting import format_date, format_time_range
 from secretariat.core.progress import Progress
 from secretariat.features.association import queries as association_queries
@@ -141,6 +141,7 @@ class AttendanceService(BaseService):
                 )
                 unit.label(message, title=detail.event.title)
 
+    @document_language()
     def write_certificates(
         self, event_id: int, target: Path, *, only: int | None = None, progress: Progress | None = None
     ) -> int:
@@ -166,6 +167,7 @@ class AttendanceService(BaseService):
         write_certificates(target, build_completion_certificates(stationery, detail, people), progress=progress)
         return len(people)
 
+    @document_language()
     def build_badges(self, event_id: int, *, only: int | None = None, blank: int = 0) -> EventBadges:
         """Build the badge data for the participants who have a place, plus ``blank`` empty badges.
 

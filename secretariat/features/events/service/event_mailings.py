@@ -9,7 +9,7 @@ from sqlalchemy import select
 from sqlalchemy.orm import Session
 
 from secretariat.core.file_names import safe_file_name
-from secretariat.core.i18n import N_, Reason, _
+from secretariat.core.i18n import N_, Reason, _, document_language
 from secretariat.db.change_journal import load_journal_history
 from secretariat.features.events.calendar_export import build_calendar_event
 from secretariat.features.events.documents.letters import CALENDAR, CALLED_OFF_STATES, EventLetters
@@ -47,6 +47,7 @@ _RECIPIENT_STATES = {REGISTRATION.name: EXPECTED | {_WAITING}, CHANGE.name: OCCU
 class EventLettersService(LetterServiceBase):
     """Prepare the invitations and other messages about events."""
 
+    @document_language()
     def prepare_mailing(self, event_id: int, kind: str = INVITATION.name, only: Collection[int] = ()) -> EventLetters:
         """Prepare a mailing about an event: an invitation to members, or a message to participants.
 

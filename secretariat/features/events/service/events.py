@@ -14,7 +14,7 @@ from zoneinfo import ZoneInfo
 from sqlalchemy import select
 
 from secretariat.core.errors import NotFoundError, UserError, ValidationError
-from secretariat.core.i18n import N_, _
+from secretariat.core.i18n import N_, _, document_language, for_screen
 from secretariat.core.money import check_amount, get_currency
 from secretariat.core.progress import Progress
 from secretariat.core.text_normalization import group_key, name_key
@@ -156,7 +156,7 @@ class EventKindActions(BaseService):
 def _save_built_in_kind(unit: WriteUnit, kind: EventKind, command: SaveEventKind) -> None:
     row_id = unit.session.scalar(select(CustomEventKind.id).where(CustomEventKind.delivered == kind))
     # an empty name keeps the translated default
-    name = "" if command.name == _(kind.label) else command.name
+    name = "" if command.name == for_screen(_(kind.label)) else command.name
     unit.save(CustomEventKind, row_id, command, name=name, delivered=kind, family=get_event_group(kind))
 
 
@@ -399,6 +399,7 @@ class EventsService(EventKindActions, RegistrationActions):
             ledger.insert_money(paid, is_numbered=False)
             return ids
 
+    @document_language()
     def export_calendar(self, target: Path, starts: date, ends: date) -> int:
         """Write the events of a date range, except drafts, to an iCalendar file; return their number."""
         with self._store.read() as unit:
@@ -406,6 +407,7 @@ class EventsService(EventKindActions, RegistrationActions):
         calendar_export.write_events_calendar(target, events)
         return len(events)
 
+    @document_language()
     def write_attendance_sheet(self, event_id: int, target: Path, progress: Progress | None = None) -> int:
         """Write the PDF attendance sheet that participants sign, and return its page count."""
         with self._store.read() as unit:

@@ -191,7 +191,7 @@ class EventsPage(Page, ScanHandler):
 
     def get_exportable_list(self) -> ExportableList:
         """Return the displayed list for export; in month view, the month's entries with all columns."""
-        title = _("Events {month}", month=self.bar.month.text())
+        title = _("Events {month}", month=self.bar.period_name)
         if self.views.shows_month:
             return ExportableList(title=title, columns=self.model.columns, rows=self._get_filtered_entries())
         return replace(build_exportable_list(self.list), title=title)

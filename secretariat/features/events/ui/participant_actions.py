@@ -11,7 +11,7 @@ from PySide6.QtGui import QGuiApplication
 from PySide6.QtWidgets import QWidget
 
 from secretariat.core import locale_formatting
-from secretariat.core.i18n import _, ngettext, pgettext
+from secretariat.core.i18n import _, document_language, ngettext, pgettext
 from secretariat.core.roles import Permission
 from secretariat.features.dues.routes import SendReceivableReceiptsRoute, SendReceivableRemindersRoute
 from secretariat.features.events.rows.events import EventDetail, RegistrationRow
@@ -45,6 +45,7 @@ def _build_question_column(question: str) -> TableColumn:
     return TableColumn(key=f"asked:{question}", title=lambda: question, text=partial(_get_answer, question), width=160)
 
 
+@document_language()
 def build_participant_list(detail: EventDetail, *, has_organisations: bool = True) -> ExportableList:
     """Build the re-importable table of participants, with prices, payments and form answers."""
     form_questions = list_form_questions(detail.ticket_types, (dict(row.options) for row in detail.registrations))
@@ -75,6 +76,7 @@ def _format_channel(row: RegistrationRow) -> str:
     return _("At the door") if row.is_walk_in else _(row.channel.label)
 
 
+@document_language()
 def build_caterer_list(detail: EventDetail) -> ExportableList:
     """Build the caterer's list: head count, totals per request, and the people with requests.
 

@@ -45,6 +45,7 @@ class EventsBar(PageHeader):
         self.next = icon_button(
             "right", _("Next month"), on=lambda: self.month_moved.emit(1), repeatable=True, key="PgDn"
         )
+        self.period_name = ""
         self.month = label("", "sub")
         self.month.setAlignment(Qt.AlignmentFlag.AlignCenter)
         self.today = button(_("Today"), on=self.today_requested.emit, compact=True)
@@ -89,9 +90,10 @@ class EventsBar(PageHeader):
         if season is not None:
             self.span.set_text("season", _("Year") if season.starts_on.month == 1 else _("Season"))
         if not self.shows_season:
-            self.month.setText(locale_formatting.format_month_year(day))
+            self.period_name = locale_formatting.format_month_year(day)
         elif season is not None:
-            self.month.setText(season.label)
+            self.period_name = season.label
+        self.month.setText(self.period_name)
         names = (_("Previous year"), _("Next year")) if self.shows_season else (_("Previous month"), _("Next month"))
         for arrow, name in zip((self.previous, self.next), names, strict=True):
             arrow.setToolTip(arrow.toolTip().replace(arrow.accessibleName(), name))

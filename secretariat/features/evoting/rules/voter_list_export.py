@@ -8,7 +8,7 @@ import io
 from collections.abc import Sequence
 from dataclasses import dataclass
 
-from secretariat.core.i18n import N_, TextChoices, _, ngettext
+from secretariat.core.i18n import N_, TextChoices, _, document_language, ngettext
 from secretariat.features.evoting.rules.import_context import Poll, VoteImportContext, VoterContact
 from secretariat.features.meetings.voting.rules.election_winners import get_max_names_per_ballot
 from secretariat.features.meetings.voting.rules.imported_ballots import ABSTENTION
@@ -114,6 +114,7 @@ def build_voters_table(
     ]
 
 
+@document_language()
 def format_voter_list(tool: VotingTool, rows: Sequence[InvitedVoter]) -> str:
     """Format the voter list for an e-voting tool: delimited rows, or one line of e-mails for a form."""
     headers, lines = build_voters_table(tool, rows)
@@ -127,6 +128,7 @@ def format_voter_list(tool: VotingTool, rows: Sequence[InvitedVoter]) -> str:
     return text.getvalue()
 
 
+@document_language()
 def format_poll_questions(polls: Sequence[Poll]) -> str:
     """Format the questions and answers for an e-voting tool, worded so that the import recognises them."""
     blocks = []

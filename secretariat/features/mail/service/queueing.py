@@ -12,7 +12,7 @@ from zoneinfo import ZoneInfo
 from sqlalchemy import ColumnElement, case, func, select, update
 
 from secretariat.core.errors import NotFoundError, UserError
-from secretariat.core.i18n import N_, _
+from secretariat.core.i18n import N_, _, document_language
 from secretariat.core.identifier_validation import InvalidIdentifierError, check_email
 from secretariat.core.locale_formatting import format_date, format_time
 from secretariat.core.progress import Progress
@@ -160,6 +160,7 @@ class EnqueueActions(OutboxBase):
                 message.reply = StaleReason.GIVEN_UP
             unit.is_undoable = False  # if new messages follow, an undo would produce duplicates
 
+    @document_language()
     def send_copy(self, message_id: int, sender: str) -> int:
         """Queue a copy of an e-mail to the recipient's current address; return the new mailing's id.
 

@@ -12,7 +12,7 @@ from typing import Any, ClassVar, Self
 
 from secretariat.core.date_parsing import compute_end_datetime
 from secretariat.core.file_names import safe_file_name
-from secretariat.core.i18n import N_, Reason, _, ngettext
+from secretariat.core.i18n import N_, Reason, _, document_language, for_document, ngettext
 from secretariat.core.locale_formatting import format_date, format_long_date, format_short_date
 from secretariat.core.progress import Progress
 from secretariat.core.tones import OptionalTone
@@ -153,12 +153,15 @@ class ConvocationLetters(Correspondence):
             return ""
         return _("Voters") if self._rows[addressee.party_id].may_vote else _("Not entitled to vote")
 
+    @document_language()
     def build_merge_values(self, addressee: Addressee) -> Mapping[str, Any]:
         return self._get_builder(by_email=False).build_values(self._rows[addressee.party_id])
 
+    @document_language()
     def format_printed_subject(self, addressee: Addressee) -> str:
         return self._get_builder(by_email=False).shared_content.title
 
+    @document_language()
     def build_letter(self, addressee: Addressee, *, by_email: bool) -> Letter:
         """Build one convocation; the e-mail version gets its own subject and any video link."""
         letters = self._get_builder(by_email=by_email)
@@ -178,6 +181,7 @@ class ConvocationLetters(Correspondence):
         sender_lines = (shared.letterhead.name, *shared.letterhead.address_lines)
         return replace(letter, subject=subject, parts=(opening, *link, *others), sender_lines=sender_lines)
 
+    @document_language()
     def build_enclosures(self, addressee: Addressee, keys: Collection[str]) -> tuple[MailAttachment, ...]:
         """Return the selected attachments: the personal convocation PDF, then the meeting's documents."""
         personal_files: tuple[MailAttachment, ...] = ()
@@ -185,12 +189,13 @@ class ConvocationLetters(Correspondence):
             if addressee.party_id not in self._prerendered:
                 self.prerender_attachments((addressee,), keys)
             # A short convocation is not offered as an enclosure, but a letter on paper still needs its PDF.
-            labels = {enclosure.key: enclosure.label for enclosure in self.enclosures}
+            labels = {enclosure.key: for_document(enclosure.label) for enclosure in self.enclosures}
             label = labels.get(_CONVOCATION_KEY, _("Convocation"))
             name = safe_file_name(f"{label} - {addressee.name}")
             personal_files = (MailAttachment(name=f"{name}.pdf", content=self._prerendered.pop(addressee.party_id)),)
         return (*personal_files, *(file for key, file in self.documents.items() if key in keys))
 
+    @document_language()
     def prerender_attachments(self, addressees: Sequence[Addressee], keys: Collection[str]) -> None:
         """Render and cache the convocation PDFs in one batch, if ``keys`` selects the convocation."""
         if _CONVOCATION_KEY in keys:
@@ -202,6 +207,7 @@ class ConvocationLetters(Correspondence):
             pages = build_convocation_pdfs(letters.shared_content, recipients)
             self._prerendered.update(zip((addressee.party_id for addressee in addressees), pages, strict=True))
 
+    @document_language()
     def write_pages(
         self, target: Target, addressees: Sequence[Addressee], keys: Collection[str], progress: Progress | None = None
     ) -> None:
@@ -222,7 +228,7 @@ class ConvocationLetters(Correspondence):
         posted = [row for row in rows if not (by_hand[row.id] or mentions[row.id])]
         # Each recipient signs for their own letter.
         registered = [(row,) for row in rows if mentions[row.id]]
-        titles = {enclosure.key: enclosure.label for enclosure in self.enclosures}
+        titles = {enclosure.key: for_document(enclosure.label) for enclosure in self.enclosures}
         files = {**self.documents, **{file.name: file for file in self.attached_files}}
         attachments = [
             (titles.get(key, key), file.content) for key, file in files.items() if key in keys and is_pdf(file.content)

@@ -7,7 +7,7 @@ from dataclasses import dataclass
 from typing import Any
 from zoneinfo import ZoneInfo
 
-from secretariat.core.i18n import _
+from secretariat.core.i18n import _, document_language
 from secretariat.core.locale_formatting import format_date, format_long_date, format_short_date
 from secretariat.features.association.letterhead_data import build_letterhead
 from secretariat.features.association.rows import AssociationDetail
@@ -93,6 +93,7 @@ class MinutesLetters(LetterCorrespondence):
     def build_placeholder_part(self, placeholder: Placeholder, addressee: Addressee) -> LetterPart | None:
         return LetterParagraphs(paragraphs=self.marks, is_boxed=True) if self.marks else None
 
+    @document_language()
     def build_enclosures(self, addressee: Addressee, keys: Collection[str]) -> tuple[MailAttachment, ...]:
         """Return the cover letter PDF and the accompanying documents that ``keys`` selects."""
         return (

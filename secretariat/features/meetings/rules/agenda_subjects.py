@@ -7,7 +7,7 @@ from collections.abc import Iterable
 from dataclasses import replace
 from datetime import date
 
-from secretariat.core.i18n import N_, TextChoices, _
+from secretariat.core.i18n import N_, TextChoices, _, document_language
 from secretariat.core.text_normalization import normalize
 from secretariat.features.association.rules import ASSEMBLIES, MeetingKind, Statutes
 from secretariat.features.meetings.rules.states import Ballot
@@ -132,6 +132,7 @@ def names_both_reports(title: str) -> bool:
     return "activit" in folded and ("moral" in folded or "president's" in folded)
 
 
+@document_language()
 def get_standard_resolution_text(subject: AgendaSubject, kind: MeetingKind, title: str = "") -> str:
     """Return the usual resolution text for a subject and kind of meeting; empty if there is none.
 
@@ -142,6 +143,7 @@ def get_standard_resolution_text(subject: AgendaSubject, kind: MeetingKind, titl
     return _(_TEXTS[subject], body=_(_COMMITTEE_LABELS[kind])) if subject in _TEXTS else ""
 
 
+@document_language()
 def omit_standard_text(details: str) -> str:
     """Return the details of an agenda item, or an empty string if they are a standard resolution.
 

@@ -12,7 +12,7 @@ from sqlalchemy import bindparam, select
 from secretariat.core.errors import StaleRecordError, UserError
 from secretariat.core.field_copying import copy_fields
 from secretariat.core.file_names import guess_media_type, safe_file_name
-from secretariat.core.i18n import N_, Reason, _
+from secretariat.core.i18n import N_, Reason, _, document_language
 from secretariat.db.attachments import load_attachment_content
 from secretariat.db.change_journal import load_insertion_times
 from secretariat.db.unit_of_work import ReadUnit, WriteUnit
@@ -116,6 +116,7 @@ class ConvocationActions(MeetingsServiceBase, LetterServiceBase):
                 elections=load_announced_elections(unit.session, meeting_id),
             )
 
+    @document_language()
     def convocation_letters(
         self, meeting_id: int, *, is_erratum: bool = False, with_candidates: bool = True
     ) -> ConvocationLetters | CancellationLetters:

@@ -13,7 +13,7 @@ from sqlalchemy import select
 
 from secretariat.core.errors import NotFoundError, StaleRecordError, UserError
 from secretariat.core.field_copying import copy_fields
-from secretariat.core.i18n import N_, Reason, _
+from secretariat.core.i18n import N_, Reason, _, document_language
 from secretariat.core.questions import ActionQuestion, chooses_alternative
 from secretariat.core.text_normalization import collapse_spaces
 from secretariat.db.unit_of_work import WriteUnit
@@ -373,6 +373,7 @@ _ENDING_LABELS = {
 }
 
 
+@document_language()
 def format_default_meeting_title(kind: MeetingKind, held_on: date) -> str:
     """Return the default title of a meeting, e.g. « Assemblée générale ordinaire 2027 »."""
     label = _(kind.label)

@@ -6,7 +6,7 @@ from collections.abc import Iterator
 from dataclasses import replace
 from datetime import date
 
-from secretariat.core.i18n import _, ngettext
+from secretariat.core.i18n import _, document_language, ngettext
 from secretariat.core.locale_formatting import format_date, format_short_date, join_details
 from secretariat.core.text_normalization import capitalise_first
 from secretariat.features.association.letterhead_data import build_letterhead
@@ -77,6 +77,7 @@ def format_document_title(page: ShortMinutesPage) -> str:
     return _("Meeting notes: {name}", name=page.title)
 
 
+@document_language()
 def format_file_stem(page: ShortMinutesPage) -> str:
     return f"{page.content.held_on.isoformat()} {format_document_title(page)}"
 

@@ -10,7 +10,7 @@ from typing import Any
 from sqlalchemy import select
 from sqlalchemy.orm import Session
 
-from secretariat.core.i18n import _
+from secretariat.core.i18n import _, document_language
 from secretariat.features.association.queries import load_association_detail, load_logo
 from secretariat.features.association.rules import ASSEMBLIES, MeetingKind
 from secretariat.features.committees.models import Committee
@@ -173,6 +173,7 @@ def _is_board_of_officers(meeting: Meeting, seats: Iterable[MandateRow]) -> bool
     return meeting.kind is MeetingKind.BOARD and {seat.body_kind for seat in seats} == {CommitteeKind.BUREAU}
 
 
+@document_language()
 def load_short_minutes_document(
     session: Session, page: ShortMinutesPage, signed_on: date | None = None
 ) -> MinutesContent:

@@ -8,7 +8,7 @@ from datetime import date, time
 from secretariat.core.errors import StaleRecordError, UserError
 from secretariat.core.field_copying import copy_fields
 from secretariat.core.file_names import safe_file_name
-from secretariat.core.i18n import N_, _
+from secretariat.core.i18n import N_, _, document_language
 from secretariat.db.statement_cache import load_records_by
 from secretariat.db.unit_of_work import ReadUnit, WriteUnit
 from secretariat.features.association.rows import SignatoryRow
@@ -206,6 +206,7 @@ class ShortMinutesService(MinutesOutputActions):
                     unit.delete(minutes)
                     meeting.minutes_state = MinutesState.NONE
 
+    @document_language()
     def build_letters(self, meeting_id: int) -> MinutesLetters:
         """Build the e-mail to the committee with the PDF: a request to read a draft, or the finished minutes."""
         with self._store.read() as unit:

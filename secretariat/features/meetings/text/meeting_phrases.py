@@ -7,7 +7,7 @@ from collections.abc import Iterable, Mapping, Sequence
 from datetime import date, time
 from fractions import Fraction
 
-from secretariat.core.i18n import N_, Reason, _, get_language, ngettext, pgettext
+from secretariat.core.i18n import N_, Reason, _, document_language, get_language, ngettext, pgettext
 from secretariat.core.locale_formatting import NO_BREAK, format_date, format_fraction, format_long_date, format_time
 from secretariat.core.text_normalization import capitalise_first
 from secretariat.features.association.rules import (
@@ -115,6 +115,7 @@ def format_meeting_time(held_on: date, starts: time | None) -> str:
     return _("{day} at {hour}", day=format_long_date(held_on), hour=format_time(starts))
 
 
+@document_language()
 def has_usual_title(title: str) -> bool:
     """Return whether an assembly's title is a proposed one, even if its kind or date has changed since."""
     return _YEAR.sub("", title) in {"", *(label for kind in ASSEMBLIES for label in (kind.label, _(kind.label)))}

@@ -7,7 +7,7 @@ from collections.abc import Mapping, Sequence
 from functools import cache
 from typing import TypeVar
 
-from secretariat.core.i18n import _
+from secretariat.core.i18n import _, document_language
 from secretariat.core.text_normalization import NO_WORDS, normalize, split_words
 from secretariat.features.members.rules.members import (
     CHANNEL_LABELS,
@@ -283,6 +283,7 @@ def is_country(cell: str) -> bool:
     return len(cell) > 2 and len(parse_country(cell)) == 2
 
 
+@document_language()
 def _parse_choice(text: str, labels: Mapping[W, str], synonyms: Mapping[str, W]) -> W | None:
     typed = normalize(text)
     for choice, label in labels.items():

@@ -10,7 +10,7 @@ from typing import Any
 
 from secretariat.core import locale_formatting
 from secretariat.core.date_parsing import DateTense
-from secretariat.core.i18n import N_, _
+from secretariat.core.i18n import N_, _, document_language
 from secretariat.core.identifier_validation import check_ape, check_iban, check_ridet, check_siret, check_vat
 from secretariat.core.name_recognition import is_civility
 from secretariat.core.text_normalization import collapse_spaces
@@ -797,11 +797,13 @@ def get_export_header(key: str) -> str:
     return BY_KEY[key].label
 
 
+@document_language()
 def get_mail_merge_headers() -> tuple[str, str]:
     """Return the headers of the two derived mail merge columns of exports, which are never imported."""
     return _("Mail merge salutation"), _("Mail merge address")
 
 
+@document_language()
 def format_extra_header(title: str) -> str:
     """Return the header under which an extra field is exported."""
     return _("Field: {title}", title=title)

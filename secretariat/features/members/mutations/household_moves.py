@@ -5,7 +5,7 @@ from __future__ import annotations
 from datetime import date
 
 from secretariat.core.i18n import _
-from secretariat.core.locale_formatting import format_list
+from secretariat.core.locale_formatting import format_list, join_texts
 from secretariat.core.questions import ActionQuestion, chooses_alternative
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.members.models import Party
@@ -37,7 +37,7 @@ def move_household(unit: WriteUnit, party: Party, old: dict[str, str], today: da
     text = _("The new address can also be saved for {names}.", names=format_list([one.name for one in others]))
     leaves_household = any(one in others for one in housemates)
     if leaves_household:
-        text += " " + _("Otherwise, {name} leaves the household.", name=party.name)
+        text = join_texts(text, _("Otherwise, {name} leaves the household.", name=party.name))
     question = ActionQuestion(
         title=_("Is the whole household moving?"),
         text=text,

@@ -7,7 +7,7 @@ from collections.abc import Collection, Mapping
 from sqlalchemy import select
 from sqlalchemy.orm import Session
 
-from secretariat.core.i18n import _
+from secretariat.core.i18n import _, document_language
 from secretariat.features.association.models import Association
 from secretariat.features.members.models import CustomField
 from secretariat.features.members.queries.custom_fields import load_extra_values
@@ -31,6 +31,7 @@ def load_chosen_card_fields(session: Session) -> dict[str, str]:
     return {key: titles[key] for key in session.scalars(select(Association.card_fields)).one() if key in titles}
 
 
+@document_language()
 def load_card_details(session: Session, enrolments: Mapping[int, Collection[int]]) -> dict[int, list[str]]:
     """Load by party id one line for each chosen field that has a value.
 

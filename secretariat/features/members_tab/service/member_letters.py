@@ -10,7 +10,7 @@ from typing import Any, Self
 
 from sqlalchemy.orm import Session
 
-from secretariat.core.i18n import _
+from secretariat.core.i18n import _, document_language
 from secretariat.core.locale_formatting import format_date, format_list
 from secretariat.core.text_normalization import name_key
 from secretariat.features.association.queries import load_customised_template_names
@@ -131,6 +131,7 @@ class MemberLetters(LetterCorrespondence):
             signers = [build_signatory(self.stationery.actor)]
         return self.with_signers(tuple(signers))
 
+    @document_language()
     def with_body(self, body: str) -> Self:
         """Return a copy with this body, blocked while it still contains the template's hint."""
         letters = super().with_body(body)
@@ -158,6 +159,7 @@ class MemberLetters(LetterCorrespondence):
         used_fields = find_custom_merge_fields(" ".join((*self.template.fields, self.subject, self.body)))
         return {name: merge_field.label for name, merge_field in used_fields.items()}
 
+    @document_language()
     def build_enclosures(self, addressee: Addressee, keys: Collection[str]) -> tuple[MailAttachment, ...]:
         """Add the member's personal data export, as PDF or JSON, to the enclosures if requested."""
         builders = (
@@ -172,6 +174,7 @@ class MemberLetters(LetterCorrespondence):
 class MemberLettersService(LetterServiceBase):
     """Prepare the letters that can be sent to any member."""
 
+    @document_language()
     def build_letters(
         self, party_ids: Collection[int], kind: str = LETTER.name, people: Mapping[int, str] | None = None
     ) -> MemberLetters:

@@ -7,6 +7,7 @@ from datetime import date
 from pathlib import Path
 from typing import TYPE_CHECKING, TypeVar
 
+from secretariat.core.i18n import document_language
 from secretariat.core.progress import Progress
 from secretariat.features.association.base_service import BaseService, query_method
 from secretariat.features.dues.queries.rates import load_activities
@@ -60,6 +61,7 @@ class MemberOverviewService(BaseService):
         with self._store.read() as unit:
             return load_totals_calculator(unit.session, self._today(unit))
 
+    @document_language()
     def export_members(
         self,
         target: Path,
@@ -87,6 +89,7 @@ class MemberOverviewService(BaseService):
                 with_former=with_former,
             )
 
+    @document_language()
     def export_rows(
         self,
         target: Path,

@@ -9,7 +9,7 @@ from pathlib import Path
 from typing import BinaryIO
 
 from secretariat.application import Application
-from secretariat.core.i18n import N_, ngettext
+from secretariat.core.i18n import N_, document_language, ngettext
 from secretariat.core.progress import Progress
 from secretariat.features.members.address_label_pdf import AddressLabel, write_labels
 from secretariat.features.members.rules.family_mail import FamilyMail, join_family_mail
@@ -85,6 +85,7 @@ class AddressLabelsDialog(LabelSheetDialog):
         )
 
 
+@document_language()
 def load_address_labels(app: Application, party_ids: Sequence[int], progress: Progress) -> AddressLabelsDraft:
     """Load the members' address labels, one for each household. Do not call from the GUI thread."""
     association = app.association.detail()

@@ -7,7 +7,7 @@ from datetime import date
 from typing import Any
 
 from secretariat.core.errors import ValidationError
-from secretariat.core.i18n import _
+from secretariat.core.i18n import _, for_document
 from secretariat.features.members.commands import (
     AddMember,
     EditMember,
@@ -87,7 +87,7 @@ def build_add_member_command(data: MemberEditorData, values: Mapping[str, Any]) 
     addresses = tuple(address for address in _build_addresses(values) if address.street or address.city or address.name)
     today = data.setting.today
     consents = tuple(
-        NewConsent(purpose=purpose, given_on=today, wording=_(consent_text))
+        NewConsent(purpose=purpose, given_on=today, wording=for_document(_(consent_text)))
         for purpose, consent_text in DEFAULT_CONSENT_TEXTS.items()
         if values.get(purpose)
     )

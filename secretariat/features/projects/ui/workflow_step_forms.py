@@ -11,7 +11,7 @@ from PySide6.QtWidgets import QLineEdit, QPlainTextEdit
 
 from secretariat.core.date_parsing import DateTense
 from secretariat.core.errors import UserError, ValidationError
-from secretariat.core.i18n import N_, _, get_choice_labels
+from secretariat.core.i18n import N_, _, for_document, get_choice_labels
 from secretariat.core.locale_formatting import format_date, format_long_date, format_number, format_short_date
 from secretariat.core.money import get_currency
 from secretariat.core.name_matching import NameChoice
@@ -278,7 +278,7 @@ class ProjectForms:
             ]
         )
         groups = [(committee.id, committee.name) for committee in committees if committee.kind in JOINABLE_KINDS]
-        if last_id is None and _("Labelling committee") not in dict(groups).values():
+        if last_id is None and for_document(_("Labelling committee")) not in dict(groups).values():
             groups.insert(0, (None, _("Labelling committee, to be created")))  # type: ignore[arg-type]
         hint = ""
         if project.closes_on is not None and latest is not None:

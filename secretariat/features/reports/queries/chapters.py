@@ -14,7 +14,7 @@ from typing import Any
 from sqlalchemy import select
 from sqlalchemy.orm import Session
 
-from secretariat.core.i18n import N_, _, ngettext, pgettext
+from secretariat.core.i18n import N_, _, document_language, ngettext, pgettext
 from secretariat.core.locale_formatting import NO_BREAK, format_date, format_day_month, format_list, format_number
 from secretariat.core.text_normalization import normalize
 from secretariat.db.attachments import load_attachment_content
@@ -264,6 +264,7 @@ def load_chapter_photos(session: Session, chapter: ReportChapter) -> Sequence[Re
     ).all()
 
 
+@document_language()
 def load_chapters(
     session: Session, now: datetime, version: ReportVersion | None, span: AccountingPeriod
 ) -> tuple[ReportChapterRow, ...]:

@@ -11,8 +11,8 @@ from zoneinfo import ZoneInfo
 from sqlalchemy import func, select
 
 from secretariat.core.date_parsing import add_months
-from secretariat.core.i18n import _
-from secretariat.core.locale_formatting import format_month_year
+from secretariat.core.i18n import _, retranslatable
+from secretariat.core.locale_formatting import format_month_number
 from secretariat.core.text_normalization import name_key, normalize
 from secretariat.features.association.queries import load_time_zone
 from secretariat.features.association.rules import MeetingKind
@@ -242,7 +242,7 @@ def count_events(context: ReportContext, span: AccountingPeriod) -> Iterator[Cou
     for first_on in (add_months(span.first_on, months) for months in range(12)):
         if first_on <= span.last_on:
             of_month = [lines[event.id] for event in events if event.held_on.month == first_on.month]
-            name = format_month_year(first_on).rpartition(" ")[0].capitalize()
+            name = _format_month_title(first_on.month)
             yield build_sum_figure(f"month:{first_on.month}", of_month, name=name, aside=len(of_month))
     yield from _count_by_member(context, members, by_member)
     people = group_by_key(attendance, lambda entry: entry.who).values()
@@ -252,6 +252,11 @@ def count_events(context: ReportContext, span: AccountingPeriod) -> Iterator[Cou
     yield build_count_figure("organisations", sort_by_amount(_iter_organisation_lines(context, attendance)))
     yield build_sum_figure("presence", (lines[event.id]._replace(whole=event.expected) for event in events))
     yield build_count_figure("trainings", (lines[event.id] for event in events if event.kind == EventKind.TRAINING))
+
+
+@retranslatable
+def _format_month_title(month: int) -> str:
+    return format_month_number(month).capitalize()
 
 
 def _count_by_member(

@@ -11,7 +11,7 @@ from sqlalchemy.orm import Session
 
 from secretariat.core.date_parsing import add_months
 from secretariat.core.errors import NotFoundError, UserError
-from secretariat.core.i18n import N_, _
+from secretariat.core.i18n import N_, _, for_document
 from secretariat.features.association.queries import (
     load_association,
     load_enabled_features,
@@ -103,8 +103,9 @@ def compute_report(
     figures, lines = compute_report_figures(context, span, _shift_years_back(span, year - compared_year))
     persons = {f"firm:{id_}" for id_ in context.parties if context.is_person(id_) or id_ in context.unpublished_ids}
     report = _build_report(session, year, span, compared_year, figures, version, persons & lines.keys())
+    printed_report = for_document(report)
     sentences = {
-        card: CardSentence(suggest_card_sentence(report, card))
+        card: CardSentence(suggest_card_sentence(printed_report, card))
         for card in ReportCard
         if card in CARDS_WITH_SENTENCE and report.get_card_figures(card)
     }

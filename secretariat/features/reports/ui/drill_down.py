@@ -12,7 +12,7 @@ from PySide6.QtGui import QFontMetrics
 from PySide6.QtWidgets import QStackedWidget
 
 from secretariat.core.i18n import N_, _
-from secretariat.core.locale_formatting import NOTHING, format_short_day_month
+from secretariat.core.locale_formatting import NOTHING, format_short_day_month, join_texts
 from secretariat.core.routes import AllTasksRoute, EventRoute, MemberRoute, Route
 from secretariat.features.dues.routes import MemberDuesRoute
 from secretariat.features.mail.routes import MailingRoute
@@ -201,7 +201,7 @@ class DrillDownPanel(Panel):
             (_(title), width) if any(item.amount is not None for item in lines) else None,
             (_("Out of"), whole_width) if any(item.whole for item in lines) else None,
         )
-        name = f"{reports_text.format_figure_label(report, figure)} {report.label}"
+        name = join_texts(reports_text.format_figure_label(report, figure), report.label)
         if get_indicator_key(figure.key) not in detail.counted_keys:
             self.empty.set_texts(_("The details are no longer available"), "")
         self._show_rows(
@@ -227,7 +227,7 @@ class DrillDownPanel(Panel):
             for item in figures
         ]
         shape = _ColumnLayout(False, (report.label, 72), (_("Change (%)"), 92) if is_compared else None)
-        self._show_rows(shape, f"{title} {report.label}", rows)
+        self._show_rows(shape, join_texts(title, report.label), rows)
 
     def _show_changed(self, detail: ReportDetail) -> None:
         report = detail.report
@@ -279,7 +279,7 @@ class DrillDownPanel(Panel):
             self._stack.addWidget(new_table)
         table = self.table = self._tables[shape]
         is_other = table.accessibleName() != name
-        table.setAccessibleName(name)
+        table.set_title(name)
         table.rows_model().replace(rows)
         if is_other or table.current_row() is None:
             table.selectRow(0)

@@ -11,7 +11,7 @@ from PySide6.QtCore import Qt, Signal
 from PySide6.QtWidgets import QWidget
 
 from secretariat.core.i18n import _, ngettext, pgettext
-from secretariat.core.locale_formatting import format_short_date
+from secretariat.core.locale_formatting import format_short_date, join_details
 from secretariat.core.roles import Permission
 from secretariat.core.routes import EventRoute, NewEventRoute
 from secretariat.features.committees.rows import CommitteeRow, CommitteeWarning
@@ -206,7 +206,7 @@ class ClubPage(QWidget):
         """Return the current table for export or printing, titled with the club's name."""
         table_list = build_exportable_list(self.tables[self.parts.current()])
         if self._group.body:
-            return replace(table_list, title=f"{self._group.body.name} · {table_list.title}")
+            return replace(table_list, title=join_details(self._group.body.name, table_list.title))
         return table_list
 
     def _show(self, group: ClubPageData) -> None:

@@ -9,6 +9,7 @@ from zoneinfo import ZoneInfo
 
 from secretariat.core import locale_formatting
 from secretariat.core.i18n import _
+from secretariat.core.locale_formatting import join_texts
 from secretariat.core.roles import Permission
 from secretariat.ui import theme
 from secretariat.ui.context import UiContext
@@ -116,7 +117,7 @@ def _load_history(app: Application) -> tuple[ActionHistoryLine, ...]:
             at=row.at.astimezone(zone),
             actor=row.actor,
             label=row.label,
-            changes=" ; ".join(changes.get(row.id, ())),
+            changes=join_texts(*changes.get(row.id, ()), separator=" ; "),
             state=_format_state(row.kind, row.is_undone, row.is_undoable),
             is_undoable=row.kind == "do" and row.is_undoable and not row.is_undone,
         )

@@ -223,7 +223,7 @@ class MailComposerPage(BaseComposerPage):
         self.validation = None
         self.refresh_summary()
         self.query.set_query(
-            lambda app: ComposerData.load(app, loader(app, route, added)),
+            lambda app: ComposerData.load(app, loader(app, route, added).with_screen_labels()),
             self._on_loaded,
             on_refused=self._on_load_failed,
         )

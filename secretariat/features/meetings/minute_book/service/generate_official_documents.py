@@ -11,7 +11,7 @@ from pathlib import Path
 from secretariat.core.errors import UserError
 from secretariat.core.field_copying import copy_fields
 from secretariat.core.file_names import ensure_folder, find_unused_path, guess_media_type, safe_file_name
-from secretariat.core.i18n import N_, _, ngettext
+from secretariat.core.i18n import N_, _, document_language, ngettext
 from secretariat.core.locale_formatting import format_list
 from secretariat.core.progress import Progress
 from secretariat.core.untrusted_files import write_untrusted_file
@@ -87,6 +87,7 @@ class MinutesOutputActions(MeetingsServiceBase, LetterServiceBase):
         with self._store.read() as unit:
             return load_attachment_content(unit.session, document.pdf_digest)
 
+    @document_language()
     def print_minutes(self, meeting_id: int, target: Target, progress: Progress | None = None) -> int:
         """Write the minutes as PDF, using the archived file once finished; return the page count."""
         with self._store.read() as unit:
@@ -95,6 +96,7 @@ class MinutesOutputActions(MeetingsServiceBase, LetterServiceBase):
             file.write(content)
         return count_pdf_pages(content)
 
+    @document_language()
     def export_minutes_docx(self, meeting_id: int, target: Target) -> None:
         """Write the minutes as a Word document that says on every page that it is a draft, or a copy.
 
@@ -120,6 +122,7 @@ class MinutesOutputActions(MeetingsServiceBase, LetterServiceBase):
             )
         write_minutes_docx(target, replace(document, state=state, mark=state))
 
+    @document_language()
     def print_extract(
         self,
         meeting_id: int,
@@ -142,6 +145,7 @@ class MinutesOutputActions(MeetingsServiceBase, LetterServiceBase):
             raise NoSuchResolutionError(N_("Choose at least one resolution for the extract."))
         return write_minutes(target, document, progress=progress)
 
+    @document_language()
     def build_filing_pack(self, meeting_id: int) -> FilingPack:
         """Build the documents that the prefecture and the bank need after a meeting, with a guide.
 
@@ -197,6 +201,7 @@ class MinutesOutputActions(MeetingsServiceBase, LetterServiceBase):
             write_untrusted_file(folder / name, content)
         return folder
 
+    @document_language()
     def build_minutes_letters(self, meeting_id: int) -> MinutesLetters:
         """Build the mailing of finished minutes, annexes and errata to the convened members.
 
@@ -237,6 +242,7 @@ class MinutesOutputActions(MeetingsServiceBase, LetterServiceBase):
                 documents={key: file for key, (_label, file) in files.items()},
             )
 
+    @document_language()
     def build_review_letters(self, meeting_id: int) -> MinutesLetters:
         """Build the mailing of draft minutes to be read over. Those of an assembly go to the board, if it is known."""
         with self._store.read() as unit:

@@ -11,7 +11,7 @@ from zoneinfo import ZoneInfo
 from sqlalchemy.orm import Session
 
 from secretariat.core.errors import UserError
-from secretariat.core.i18n import N_, _
+from secretariat.core.i18n import N_, _, document_language
 from secretariat.core.locale_formatting import format_date, format_list
 from secretariat.core.text_normalization import collapse_spaces
 from secretariat.db.attachments import load_attachment_content
@@ -185,6 +185,7 @@ class MinuteBookService(MinutesOutputActions, MinuteBookVerificationActions):
         with self._store.read() as unit:
             return load_attachment_content(unit.session, unit.get(Seal, seal_id).pdf_digest)
 
+    @document_language()
     def print_minute_book(self, target: Target) -> int:
         """Write the index of the minute book, with fingerprints, as PDF; return the page count."""
         with self._store.read() as unit:

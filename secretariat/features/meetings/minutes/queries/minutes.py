@@ -11,7 +11,7 @@ from sqlalchemy.orm import Session
 
 from secretariat.core.date_parsing import add_months
 from secretariat.core.field_copying import copy_fields
-from secretariat.core.i18n import _
+from secretariat.core.i18n import _, document_language
 from secretariat.core.text_normalization import list_name_rotations, name_key
 from secretariat.db.statement_cache import load_records_by
 from secretariat.features.association import queries as association_queries
@@ -93,6 +93,7 @@ from secretariat.features.members.rules.members import Channel
 from secretariat.features.members.rules.name_parsing import build_name_sort_key
 
 
+@document_language()
 def load_meeting_facts(session: Session, meeting: Meeting, *, now: datetime, today: date) -> MeetingFacts:
     """Load all the data for a meeting's minutes. Proclaimed votes use their stored figures."""
     association = association_queries.load_association_detail(session)

@@ -10,7 +10,7 @@ from datetime import date
 from functools import partial
 from textwrap import shorten
 
-from secretariat.core.i18n import N_, Reason, _
+from secretariat.core.i18n import N_, Reason, _, for_document
 from secretariat.core.locale_formatting import format_date, format_time
 from secretariat.core.text_normalization import capitalise_first, normalize
 from secretariat.features.association.rules import ASSEMBLIES
@@ -215,7 +215,7 @@ def _iter_meeting_checks(facts: MeetingFacts, text: str) -> Iterator[MinutesChec
     has_channel = (
         facts.channels
         or facts.is_convened_verbally
-        or any(_normalize_for_search(_(phrase)) in text for phrase in CONVOCATION_WAYS.values())
+        or any(_normalize_for_search(for_document(_(phrase))) in text for phrase in CONVOCATION_WAYS.values())
         or "par courriel" in text  # the catalogue only has « par e-mail »
     )
     yield _build_check(N_("how the convocation was sent"), has_channel, MinutesFixTarget.CONVOCATION, hint=opening)

@@ -8,7 +8,7 @@ from dataclasses import replace
 from datetime import datetime
 from zoneinfo import ZoneInfo
 
-from secretariat.core.i18n import N_, _, pgettext
+from secretariat.core.i18n import N_, _, document_language, pgettext
 from secretariat.core.locale_formatting import format_date, format_list
 from secretariat.features.association.rules import MeetingKind
 from secretariat.features.meetings.minutes.rules.attendance_text import (
@@ -66,6 +66,7 @@ def is_linked_to_facts(facts: MeetingFacts, body: str) -> bool:
     return has_references(body) or (bool(facts.opened_at or facts.online) and not body.strip())
 
 
+@document_language()
 def render_minutes(facts: MeetingFacts, body: str, entries: Sequence[MinutesEntry] | None = None) -> str:
     """Return the minutes as printed and signed, with references expanded; free text is unchanged."""
     if is_linked_to_facts(facts, body):
@@ -73,6 +74,7 @@ def render_minutes(facts: MeetingFacts, body: str, entries: Sequence[MinutesEntr
     return body
 
 
+@document_language()
 def build_minutes_entries(facts: MeetingFacts) -> tuple[MinutesEntry, ...]:
     """Build an entry with a unique key for each recorded fact, in time order under its agenda item."""
     escaped = escape_fact(replace(facts, items=(), off_agenda_item=None, notes=(), last_movements=()))

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 
 from secretariat.core.errors import UserError
-from secretariat.core.i18n import N_, Reason, _
+from secretariat.core.i18n import N_, Reason, _, document_language
 from secretariat.core.progress import Progress
 from secretariat.core.text_normalization import build_full_text_key
 from secretariat.db.unit_of_work import ReadUnit
@@ -103,15 +103,18 @@ class MinutesService(ProceedingsCorrectionActions, VoteCorrectionActions, Recoun
             timeline = AttendanceTimeline(detail, ParticipantNames(unit.session, detail))
             return build_attendance_sheet(draft, detail, self._load_facts(unit, meeting_id), timeline)
 
+    @document_language()
     def print_attendance_sheet(self, meeting_id: int, target: Target, progress: Progress | None = None) -> int:
         """Print a meeting's attendance sheet and return the number of pages."""
         return write_attendance_sheet(target, self.attendance_sheet(meeting_id), progress=progress)
 
+    @document_language()
     def print_decisions(self, meeting_id: int, target: Target, progress: Progress | None = None) -> int:
         """Print a meeting's list of decisions (CA-7) and return the number of pages."""
         draft, facts = self._load_draft_and_facts(meeting_id)
         return write_listing(target, build_decisions_listing(draft, facts), progress=progress)
 
+    @document_language()
     def print_resolution_ballots(
         self, meeting_id: int, target: Target, numbers: Sequence[int] = (), progress: Progress | None = None
     ) -> int:
@@ -125,6 +128,7 @@ class MinutesService(ProceedingsCorrectionActions, VoteCorrectionActions, Recoun
             target, documents, title=_("Voting papers"), author=draft.association.name, progress=progress
         )
 
+    @document_language()
     def print_ballots(self, election_id: int, target: Target, progress: Progress | None = None) -> int:
         """Print one ballot per voter for an election's next round and return the number of pages."""
         with self._store.read() as unit:

@@ -11,7 +11,7 @@ from sqlalchemy.orm import Session
 
 from secretariat.core.errors import UserError
 from secretariat.core.field_copying import copy_fields
-from secretariat.core.i18n import N_, _, ngettext
+from secretariat.core.i18n import N_, _, document_language, ngettext
 from secretariat.core.locale_formatting import format_date, format_long_date
 from secretariat.db.unit_of_work import ReadUnit, WriteUnit
 from secretariat.features.association import queries as association_queries
@@ -260,6 +260,7 @@ class MeetingPlanningService(BaseService):
             meetings = queries.load_upcoming_meetings(unit.session, today, _MAX_UPCOMING_MEETINGS)
             return tuple(queries.load_meeting_plan(unit.session, meeting, today) for meeting in meetings)
 
+    @document_language()
     def export_calendar(self, target: Path, meeting_ids: Sequence[int] | None = None) -> int:
         """Write meetings and their deadlines to an ``.ics`` file and return the number of entries.
 

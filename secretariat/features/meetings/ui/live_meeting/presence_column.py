@@ -6,7 +6,7 @@ from PySide6.QtCore import QTimer, Signal
 from PySide6.QtWidgets import QCheckBox, QLineEdit, QWidget
 from shiboken6 import isValid
 
-from secretariat.core.i18n import _, ngettext
+from secretariat.core.i18n import _, for_document, ngettext
 from secretariat.core.locale_formatting import format_list
 from secretariat.core.tones import Tone
 from secretariat.features.association.rules import ASSEMBLIES
@@ -79,7 +79,7 @@ class RollCorrectionPanel(QWidget):
             self.explanation.setText(_("{name}: remember to record the payment under “Dues”.", name=self._elector.name))
         self.start_button.hide()
         self._form.show()
-        self.reason.setText(_("Dues paid at the door"))
+        self.reason.setText(for_document(_("Dues paid at the door")))
         self.votes.setText("1")
         self.begun.emit()
         self.reason.setFocus()

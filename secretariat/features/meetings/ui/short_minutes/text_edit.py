@@ -8,7 +8,7 @@ from collections.abc import Iterator
 from PySide6.QtCore import QMimeData
 from PySide6.QtGui import QKeyEvent, QTextBlock, QTextCursor
 
-from secretariat.core.i18n import _
+from secretariat.core.i18n import _, document_language
 from secretariat.core.rich_text import MarkdownRun
 from secretariat.features.meetings.short_minutes.rules import DECISION_MARK, find_line_mark, read_topic_number
 from secretariat.ui.widgets.rich_text_blocks import get_block_format, get_char_format, get_list_depth, get_list_number
@@ -27,6 +27,7 @@ class ShortMinutesEdit(RichTextEdit):
         self._make_topic(self.textCursor().block(), self._find_topic_above(self.textCursor().block()) + 1)
         self.setFocus()
 
+    @document_language()
     def add_marked_line(self, mark: str) -> None:
         """Make the selected paragraph a decision or a to-do, or else start one."""
         if not self.textCursor().hasSelection() or self.textCursor().blockFormat().headingLevel():

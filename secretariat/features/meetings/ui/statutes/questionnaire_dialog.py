@@ -15,7 +15,7 @@ from PySide6.QtWidgets import QApplication, QWidget
 
 from secretariat.core.date_parsing import DateTense
 from secretariat.core.errors import UserError
-from secretariat.core.i18n import N_, _, ngettext
+from secretariat.core.i18n import N_, _, document_language, ngettext
 from secretariat.core.locale_formatting import format_date
 from secretariat.core.roles import Permission
 from secretariat.core.routes import StatutesRoute
@@ -297,6 +297,11 @@ def open_statutes_page(context: UiContext, owner: QWidget, file_name: str, page:
 
 def print_rules(context: UiContext, owner: QWidget, interview: StatutesInterview) -> None:
     """Print each question with the rule in force and its source, the statutes or the default."""
+    preview_list_print(context, owner, _build_rule_list(context, interview))
+
+
+@document_language()
+def _build_rule_list(context: UiContext, interview: StatutesInterview) -> ExportableList:
     rows = []
     for question in list_questions(context.member_kind).values():
         answer = interview.answers[question.key]
@@ -310,7 +315,7 @@ def print_rules(context: UiContext, owner: QWidget, interview: StatutesInterview
         TableColumn(key="rule", title=lambda: _("Rule"), text=lambda row: row[1], width=420),
         TableColumn(key="source", title=lambda: _("Source"), text=lambda row: row[2], width=80),
     )
-    preview_list_print(context, owner, ExportableList(title=_("Rules of the statutes"), columns=columns, rows=rows))
+    return ExportableList(title=_("Rules of the statutes"), columns=columns, rows=rows)
 
 
 _DOUBLE_PRESS_MS = 300  # A double press of Enter must not confirm a question that was not seen.

@@ -11,7 +11,7 @@ from PySide6.QtWidgets import QWidget
 
 from secretariat.core import locale_formatting
 from secretariat.core.date_parsing import DateTense
-from secretariat.core.i18n import _
+from secretariat.core.i18n import _, for_document
 from secretariat.core.member_kind import MemberKind
 from secretariat.core.roles import Permission
 from secretariat.features.members.commands import AddConsent
@@ -95,7 +95,7 @@ def open_consent_dialog(
         form.add_paragraphs(
             "wording",
             _("Text shown to the person"),
-            _(DEFAULT_CONSENT_TEXTS[Purpose(purpose)]) if purpose in PURPOSES else "",
+            for_document(_(DEFAULT_CONSENT_TEXTS[Purpose(purpose)])) if purpose in PURPOSES else "",
             required=True,
             help=_("Copy the sentence that the person ticked, signed or heard. It serves as proof."),
         )
