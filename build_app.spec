@@ -15,6 +15,9 @@ from PyInstaller.utils.hooks import collect_data_files, collect_submodules
 from secretariat import __version__
 from secretariat.core.catalogues import compile_beside
 
+if find_spec("sqlcipher3") is None:
+    sys.exit("A built program must open protected files. Build it with a Python for which sqlcipher3 has a wheel.")
+
 root = Path(SPECPATH)
 is_windows = sys.platform == "win32"
 # Strip comments and source locations from the catalogues; only translators need them.

@@ -146,7 +146,10 @@ CommandHandler = Callable[[CommandContext, argparse.Namespace], None]
 def unlock_on_terminal(error: KeyRequiredError) -> bool:
     """Take a missing key from the keyring or ask for its password, and return True; False without a terminal."""
     from secretariat.core import key_storage
+    from secretariat.core.encryption import is_encryption_available
 
+    if not is_encryption_available():
+        return False
     if sys.stdin is None or not sys.stdin.isatty() or not key_storage.has_password(error.identifier):
         return False
     if not key_storage.unlock_with_keyring(error.identifier):

@@ -8,6 +8,7 @@ from __future__ import annotations
 
 import hashlib
 import hmac
+import importlib.util
 import os
 import re
 from dataclasses import dataclass, field
@@ -27,12 +28,30 @@ _KEY_LENGTH = 28
 _ALPHABET = "0123456789ABCDEFGHJKMNPQRSTVWXYZ"  # Crockford's base 32, without the letters that look like digits
 _LOOKALIKES = str.maketrans("OIL", "011")
 
+ENCRYPTION_UNAVAILABLE = N_(
+    "Password protection is not available in this installation. To protect a file or open a protected one, install"
+    " Secrétariat with Python 3.11 to 3.14."
+)
+
+
+def is_encryption_available() -> bool:
+    """Return whether SQLCipher is installed; it has no wheel for the newest Python."""
+    return importlib.util.find_spec("sqlcipher3") is not None
+
+
+def check_encryption_available() -> None:
+    """Raise ``UserError`` if no file can be protected here."""
+    if not is_encryption_available():
+        raise UserError(ENCRYPTION_UNAVAILABLE)
+
 
 class KeyRequiredError(UserError):
-    """Raised when something is encrypted with a key that this process was not given."""
+    """Raised when something is encrypted with a key that this process was not given, or has no SQLCipher to use."""
 
     def __init__(self, identifier: bytes) -> None:
-        if os.environ.get(KEY_VARIABLE):
+        if not is_encryption_available():
+            message = ENCRYPTION_UNAVAILABLE
+        elif os.environ.get(KEY_VARIABLE):
             message = N_(
                 "This key does not open this association. Open it in the window with your password, or put the key of"
                 " its recovery sheet in SECRETARIAT_KEY."

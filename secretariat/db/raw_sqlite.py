@@ -11,7 +11,7 @@ from contextlib import contextmanager
 from pathlib import Path
 from typing import Any
 
-from secretariat.core.encryption import EncryptionKey, find_key
+from secretariat.core.encryption import EncryptionKey, KeyRequiredError, find_key, is_encryption_available
 from secretariat.core.lock_preserving_file_reads import (
     PROBE_LOCK,
     build_sqlite_uri,
@@ -25,7 +25,16 @@ BUSY_MS = 8_000
 def read_file_key(file: Path) -> EncryptionKey | None:
     """Return the key of a database, even an open one; None if it is plain or missing. Raises ``KeyRequiredError``."""
     header = read_encrypted_header(file)
-    return None if header is None else find_key(header)
+    if header is None:
+        return None
+    _check_driver(header)
+    return find_key(header)
+
+
+def _check_driver(header: bytes) -> None:
+    """Treat every key as unknown without SQLCipher, so that callers neither replace the file nor call it damaged."""
+    if not is_encryption_available():
+        raise KeyRequiredError(header)
 
 
 def connect_to_file(
@@ -38,6 +47,8 @@ def connect_to_file(
         header = read_encrypted_header(file) if new_key is None else new_key.identifier
         if header is None:
             return sqlite3.connect(uri, **options)
+
+        _check_driver(header)
         key = new_key or find_key(header)
         from secretariat.db.sqlcipher_connection import EncryptedConnection
 

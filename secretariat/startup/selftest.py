@@ -147,17 +147,26 @@ def _is_windows_program() -> bool:
     return sys.platform == "win32" and getattr(sys, "frozen", False)
 
 
+def _expects_sqlcipher() -> bool:
+    """Return whether SQLCipher must work: always in a built program, elsewhere only if it is installed."""
+    from secretariat.core.encryption import is_encryption_available
+
+    return getattr(sys, "frozen", False) or is_encryption_available()
+
+
 def _check_versions(_state: dict[str, Any]) -> str:
     """Check the Python and the SQLite that the Windows program ships; elsewhere they are the system's."""
     import sqlite3
 
-    from sqlcipher3 import dbapi2 as sqlcipher
-
-    versions = (
+    versions = [
         ("Python", sys.version_info[:3], OLDEST_PYTHON),
         ("SQLite", sqlite3.sqlite_version_info, OLDEST_SQLITE),
-        ("SQLCipher's SQLite", sqlcipher.sqlite_version_info, OLDEST_SQLITE),
-    )
+    ]
+    if _expects_sqlcipher():
+        from sqlcipher3 import dbapi2 as sqlcipher
+
+        versions.append(("SQLCipher's SQLite", sqlcipher.sqlite_version_info, OLDEST_SQLITE))
+
     summary = ", ".join(f"{name} {'.'.join(map(str, version))}" for name, version, _oldest in versions)
     if not _is_windows_program():
         return f"{summary} (not checked outside the Windows program)"
@@ -252,11 +261,14 @@ def _check_encryption(state: dict[str, Any]) -> str:
     """Encrypt the file of the migration check, then open and copy it; this loads SQLCipher and ``cryptography``."""
     from datetime import UTC, datetime
 
-    from secretariat.core.encryption import EncryptionKey, decrypt_bytes, encrypt_bytes
+    from secretariat.core.encryption import ENCRYPTION_UNAVAILABLE, EncryptionKey, decrypt_bytes, encrypt_bytes
     from secretariat.db.file_encryption import change_file_key
     from secretariat.db.raw_sqlite import raw_connection
     from secretariat.db.store import Store
     from secretariat.db.verified_copy import copy_database
+
+    if not _expects_sqlcipher():
+        return f"not checked. {ENCRYPTION_UNAVAILABLE}"
 
     key = EncryptionKey.generate()
     file = state["folder"] / "ancien.secretariat"

@@ -9,7 +9,7 @@ from pathlib import Path
 
 import pytest
 
-from secretariat.core.encryption import forget_keys, register_key
+from secretariat.core.encryption import KeyRequiredError, forget_keys, register_key
 from secretariat.core.questions import ActionQuestion, answering
 from secretariat.core.workstation_settings import Settings
 from secretariat.db.backup_restore import restore_backup
@@ -18,7 +18,7 @@ from secretariat.db.kept_versions import list_version_files
 from secretariat.db.raw_sqlite import read_file_key
 from secretariat.db.shared_folder import announce_move, get_notes_folder
 from tests.helpers.cli.runner import Run
-from tests.helpers.encrypted_files import encrypt_file
+from tests.helpers.encrypted_files import encrypt_file, protect_then_hide_sqlcipher
 from tests.helpers.protection import find_readable_files
 from tests.helpers.shared_association import Volunteer, create_club, list_amounts, pay
 
@@ -159,3 +159,17 @@ def test_an_old_plain_copy_is_replaced_without_waiting_for_a_change(marie: Volun
     shared_file.write_bytes(plain)
     folder.refresh()
     assert read_file_key(shared_file) == key
+
+
+def test_without_sqlcipher_a_protected_shared_copy_is_not_replaced_by_the_plain_one(
+    marie: Volunteer, paul: Volunteer, shared_file: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    visit(marie)
+    protect_then_hide_sqlcipher(shared_file, monkeypatch)
+    before = shared_file.read_bytes()
+
+    for volunteer in (marie, paul):  # she has a plain local file, and he is joining
+        with pytest.raises(KeyRequiredError, match=r"Python 3\.11 à 3\.14"):
+            volunteer.open()
+
+    assert shared_file.read_bytes() == before

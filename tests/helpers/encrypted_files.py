@@ -2,25 +2,43 @@
 
 from __future__ import annotations
 
+import os
 import shutil
+import sys
 from datetime import UTC, datetime
 from pathlib import Path
 
+import pytest
 from cryptography.hazmat.primitives.ciphers import Cipher, algorithms, modes
 
-from secretariat.core.encryption import EncryptionKey
+from secretariat.core.encryption import EncryptionKey, is_encryption_available
 from secretariat.db.file_encryption import change_file_key
 from secretariat.db.raw_sqlite import read_file_key
 
 PAGE_SIZE = 4_096
 _RESERVED = 80
 FILE_KINDS = ("plain", "encrypted")
+needs_sqlcipher = pytest.mark.skipif(not is_encryption_available(), reason="sqlcipher3 has no wheel for this Python")
 
 
 def encrypt_file(file: Path) -> EncryptionKey:
-    """Put a closed file under a new key, which this process then knows."""
+    """Put a closed file under a new key, which this process then knows. Skips the test without SQLCipher."""
+    pytest.importorskip("sqlcipher3")
     key = EncryptionKey.generate()
     change_file_key(file, key, now=datetime(2027, 1, 1, tzinfo=UTC), actor="Marie", workstation="PC")
+    return key
+
+
+def protect_then_hide_sqlcipher(file: Path, monkeypatch: pytest.MonkeyPatch) -> EncryptionKey:
+    """Encrypt a closed file, then make SQLCipher impossible to import."""
+    if is_encryption_available():
+        key = encrypt_file(file)
+    else:  # without the library, nothing tells an encrypted file from noise after the name of its key
+        key = EncryptionKey.generate()
+        file.write_bytes(key.identifier + os.urandom(file.stat().st_size - len(key.identifier)))
+
+    monkeypatch.setitem(sys.modules, "sqlcipher3", None)
+    monkeypatch.delitem(sys.modules, "secretariat.db.sqlcipher_connection", raising=False)
     return key
 
 

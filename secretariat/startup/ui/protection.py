@@ -13,7 +13,13 @@ from PySide6.QtWidgets import QLineEdit
 from secretariat.application.leftovers import convert_leftovers, forget_signers
 from secretariat.core import key_storage
 from secretariat.core.atomic_write import write_atomically
-from secretariat.core.encryption import EncryptionKey, KeyRequiredError, normalize_key_text
+from secretariat.core.encryption import (
+    ENCRYPTION_UNAVAILABLE,
+    EncryptionKey,
+    KeyRequiredError,
+    is_encryption_available,
+    normalize_key_text,
+)
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_, _
 from secretariat.core.progress import Progress
@@ -38,6 +44,8 @@ def show_protection(window: Any) -> None:
     if store.file is None:
         message = _("This association is on a server, where each person already has a password.")
         window.context.notify(message, kind="warning")
+    elif not is_encryption_available():
+        window.context.notify(_(ENCRYPTION_UNAVAILABLE), kind="warning")
     elif store.key is not None:
         ProtectionDialog(window, store.key).open()
     elif refusal := store.find_refusal(Permission.ADMINISTRATION):

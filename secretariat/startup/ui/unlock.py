@@ -10,7 +10,14 @@ from PySide6.QtCore import QSize
 from PySide6.QtWidgets import QCheckBox, QLineEdit, QPushButton, QWidget
 
 from secretariat.core import key_storage
-from secretariat.core.encryption import EncryptionKey, KeyRequiredError, find_key, has_keys, normalize_key_text
+from secretariat.core.encryption import (
+    EncryptionKey,
+    KeyRequiredError,
+    find_key,
+    has_keys,
+    is_encryption_available,
+    normalize_key_text,
+)
 from secretariat.core.errors import SecretariatError, UserError
 from secretariat.core.i18n import N_, _
 from secretariat.core.password_strength import is_trivial_password
@@ -243,6 +250,9 @@ def ask_key(window: Any, error: KeyRequiredError, name: str = "") -> bool:
 
     Shows no dialog if the system keyring has the key. ``name`` is that of the file, if known.
     """
+    if not is_encryption_available():
+        window.context.notify(str(error), kind="warning")
+        return False
     return key_storage.unlock_with_keyring(error.identifier) or UnlockDialog(window, error.identifier, name).run()
 
 

@@ -1,0 +1,45 @@
+"""Test that, without SQLCipher, the window asks for no password and names the Python that offers one."""
+
+from __future__ import annotations
+
+import shutil
+from collections.abc import Callable
+from pathlib import Path
+
+import pytest
+from PySide6.QtWidgets import QDialog
+
+from secretariat.startup.ui.database_recovery import offer_repair
+from secretariat.startup.ui.main_window import MainWindow
+from secretariat.startup.ui.unlock import KeyStepsDialog
+from tests.helpers.encrypted_files import protect_then_hide_sqlcipher
+from tests.helpers.ui.windows import settle
+
+ACTIONS: dict[str, Callable[[MainWindow, Path], object]] = {
+    "protect": lambda window, _file: window.menus.actions["show_protection"].trigger(),
+    "open": lambda window, file: window.open_target(str(file)),
+    "view": lambda window, file: window.opening.open_read_only_copy(file, ""),
+    "restore": lambda window, file: window.opening.restore(file),
+    "repair": offer_repair,
+}
+
+
+@pytest.mark.parametrize("action", ACTIONS)
+def test_an_action_names_the_python_and_keeps_the_file(
+    opened: MainWindow, empty_file: Path, tmp_path: Path, monkeypatch: pytest.MonkeyPatch, action: str
+) -> None:
+    file = Path(shutil.copy(empty_file, tmp_path / "protected.secretariat"))
+    protect_then_hide_sqlcipher(file, monkeypatch)
+    before = file.read_bytes()
+    notices: list[str] = []
+    monkeypatch.setattr(opened.context, "notify", lambda text, **_options: notices.append(text))
+    monkeypatch.setattr(opened.context, "ask", lambda *_question, **_options: True)
+    monkeypatch.setattr(QDialog, "exec", lambda dialog: pytest.fail(dialog.windowTitle()))
+
+    ACTIONS[action](opened, file)
+    settle(opened)
+
+    assert notices
+    assert all("Python 3.11 à 3.14" in notice for notice in notices)
+    assert not opened.findChildren(KeyStepsDialog)
+    assert file.read_bytes() == before
