@@ -8,6 +8,7 @@ from dataclasses import dataclass
 from typing import TypeAlias
 
 from secretariat.core.registry import Hook
+from secretariat.hookspecs.window import Tab
 
 # Quoted because the class is generic only for type checkers. argparse gives it no public name.
 Subparsers: TypeAlias = "argparse._SubParsersAction[argparse.ArgumentParser]"
@@ -19,6 +20,7 @@ class CliCommands:
 
     names: tuple[str, ...]
     add: Callable[[Subparsers], None]
+    tab: Tab | None = None  # the heading in ``--help``; by default, that of the file and its settings
 
 
 CLI_COMMANDS: Hook[CliCommands] = Hook()

@@ -11,6 +11,7 @@ from collections.abc import Callable, Collection, Iterable
 from dataclasses import dataclass
 from typing import TYPE_CHECKING, Any, Generic, Protocol, TypeVar
 
+from secretariat.core.i18n import N_, TextChoices
 from secretariat.core.registry import Hook
 from secretariat.core.routes import Route
 
@@ -28,17 +29,17 @@ if TYPE_CHECKING:
 R = TypeVar("R", bound=Route)
 
 
-class Tab(enum.StrEnum):
+class Tab(TextChoices):
     """List the window's tabs, in order. A tab without pages is hidden."""
 
-    HOME = "home"
-    MEMBERS = "members"
-    DUES = "dues"
-    ACCOUNTS = "accounts"
-    EVENTS = "events"
-    MEETINGS = "meetings"
-    MAIL = "mail"
-    NETWORK = "network"
+    HOME = "home", N_("Home")
+    MEMBERS = "members", N_("Members")
+    DUES = "dues", N_("Dues")
+    ACCOUNTS = "accounts", N_("Accounts")
+    EVENTS = "events", N_("Events")
+    MEETINGS = "meetings", N_("Meetings")
+    MAIL = "mail", N_("Mail")
+    NETWORK = "network", N_("Network")
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

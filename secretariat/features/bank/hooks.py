@@ -57,7 +57,7 @@ def _add_commands(commands: Subparsers) -> None:
     cli.add_commands(commands)
 
 
-CLI_COMMANDS.add(FEATURE, CliCommands(("bank",), _add_commands))
+CLI_COMMANDS.add(FEATURE, CliCommands(("bank",), _add_commands, Tab.ACCOUNTS))
 
 
 def _count_unmatched_lines(app: Application) -> int:

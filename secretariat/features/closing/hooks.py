@@ -7,6 +7,7 @@ from typing import TYPE_CHECKING
 from secretariat.features.closing import FEATURE
 from secretariat.hookspecs.cli import CLI_COMMANDS, CliCommands, Subparsers
 from secretariat.hookspecs.database import COMMIT_VALIDATORS
+from secretariat.hookspecs.window import Tab
 
 if TYPE_CHECKING:
     from secretariat.db.unit_of_work import WriteUnit
@@ -31,5 +32,7 @@ def _add_report_command(commands: Subparsers) -> None:
     cli.add_report_command(commands)
 
 
-CLI_COMMANDS.add(FEATURE, CliCommands(("accounts",), _add_commands))
-CLI_COMMANDS.add(FEATURE, CliCommands(("finance",), _add_report_command), order=110)  # after those of ledger
+CLI_COMMANDS.add(FEATURE, CliCommands(("accounts",), _add_commands, Tab.ACCOUNTS))
+CLI_COMMANDS.add(
+    FEATURE, CliCommands(("finance",), _add_report_command, Tab.ACCOUNTS), order=110
+)  # after those of ledger

@@ -11,6 +11,7 @@ from secretariat.features.meetings.routes import MeetingStep
 from secretariat.features.meetings.ui.shared.hookspecs import MEETING_TOOLS, MeetingTool, MeetingToolRequest
 from secretariat.hookspecs.cli import CLI_COMMANDS, CliCommands, Subparsers
 from secretariat.hookspecs.palette import PALETTE_COMMANDS, PaletteCommand
+from secretariat.hookspecs.window import Tab
 
 if TYPE_CHECKING:
     from secretariat.features.evoting.ui.export_import_dialog import EvotingDialog
@@ -24,7 +25,7 @@ def _add_commands(commands: Subparsers) -> None:
     cli.add_commands(commands)
 
 
-CLI_COMMANDS.add(FEATURE, CliCommands(("votes",), _add_commands))
+CLI_COMMANDS.add(FEATURE, CliCommands(("votes",), _add_commands, Tab.MEETINGS))
 
 
 def _accepts_online_votes(meeting: MeetingDetail) -> bool:

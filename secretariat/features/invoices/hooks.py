@@ -34,7 +34,7 @@ def _add_commands(commands: Subparsers) -> None:
     cli.add_commands(commands)
 
 
-CLI_COMMANDS.add(FEATURE, CliCommands(("invoices",), _add_commands))
+CLI_COMMANDS.add(FEATURE, CliCommands(("invoices",), _add_commands, Tab.ACCOUNTS))
 
 
 def _load_page() -> Callable[[UiContext], Page]:

@@ -57,8 +57,8 @@ def _add_journal_command(commands: Subparsers) -> None:
     cli.add_journal_command(commands)
 
 
-CLI_COMMANDS.add(FEATURE, CliCommands(("members",), _add_commands), order=10)
-CLI_COMMANDS.add(FEATURE, CliCommands(("notes",), _add_journal_command), order=110)  # after those of tasks
+CLI_COMMANDS.add(FEATURE, CliCommands(("members",), _add_commands, Tab.MEMBERS), order=10)
+CLI_COMMANDS.add(FEATURE, CliCommands(("notes",), _add_journal_command, Tab.MEMBERS), order=110)  # after those of tasks
 
 
 def _load_page() -> Callable[[UiContext], Page]:

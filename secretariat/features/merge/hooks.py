@@ -7,6 +7,7 @@ from typing import TYPE_CHECKING
 from secretariat.features.merge import FEATURE
 from secretariat.hookspecs.cli import CLI_COMMANDS, CliCommands, Subparsers
 from secretariat.hookspecs.database import COMMIT_VALIDATORS, UNDO_HANDLERS
+from secretariat.hookspecs.window import Tab
 
 if TYPE_CHECKING:
     from secretariat.db.undo import UndoHandler
@@ -33,4 +34,4 @@ def _add_commands(commands: Subparsers) -> None:
     cli.add_commands(commands)
 
 
-CLI_COMMANDS.add(FEATURE, CliCommands(("merge",), _add_commands))
+CLI_COMMANDS.add(FEATURE, CliCommands(("merge",), _add_commands, Tab.MEMBERS))

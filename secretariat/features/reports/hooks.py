@@ -33,7 +33,7 @@ def _add_commands(commands: Subparsers) -> None:
     cli.add_commands(commands)
 
 
-CLI_COMMANDS.add(FEATURE, CliCommands(("report",), _add_commands))
+CLI_COMMANDS.add(FEATURE, CliCommands(("report",), _add_commands, Tab.MEETINGS))
 
 
 def _load_page() -> Callable[[UiContext], Page]:

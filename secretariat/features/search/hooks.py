@@ -6,7 +6,7 @@ from typing import TYPE_CHECKING
 
 from secretariat.features.search import FEATURE
 from secretariat.hookspecs.cli import CLI_COMMANDS, CliCommands, Subparsers
-from secretariat.hookspecs.window import GLOBAL_SEARCH, GlobalSearch, SearchHost
+from secretariat.hookspecs.window import GLOBAL_SEARCH, GlobalSearch, SearchHost, Tab
 
 if TYPE_CHECKING:
     from secretariat.ui.context import UiContext
@@ -18,7 +18,7 @@ def _add_commands(commands: Subparsers) -> None:
     cli.add_commands(commands)
 
 
-CLI_COMMANDS.add(FEATURE, CliCommands(("search",), _add_commands))
+CLI_COMMANDS.add(FEATURE, CliCommands(("search",), _add_commands, Tab.HOME))
 
 
 @GLOBAL_SEARCH.implement(FEATURE)

@@ -19,7 +19,8 @@ from secretariat.core.errors import OperationCancelledError, SecretariatError, U
 from secretariat.core.i18n import N_, _
 from secretariat.core.registry import find_feature
 from secretariat.core.workstation_settings import Settings
-from secretariat.hookspecs.cli import CLI_COMMANDS
+from secretariat.hookspecs.cli import CLI_COMMANDS, Subparsers
+from secretariat.hookspecs.window import Tab
 from secretariat.startup.cli import database_commands
 
 if TYPE_CHECKING:
@@ -78,13 +79,26 @@ def build_parser(command_name: str = "") -> argparse.ArgumentParser:
         "--self-test", metavar="FILE", nargs="?", const="", default=None, help=_("check the program’s installation")
     )
     parser.add_argument("--quit", action="store_true", help=_("close the window that is open, keeping what is typed"))
-    commands = parser.add_subparsers(dest="command", metavar=_("COMMAND"))
+
+    commands = parser.add_subparsers(dest="command", metavar=_("COMMAND"), help=_("one of the commands below"))
+    opening = commands.add_parser("open", help=_("open the window"))
+    opening.add_argument("file", nargs="?", metavar="FILE|URL")
     database_commands.add_commands(commands)
     if command_name not in commands.choices:
         declared = CLI_COMMANDS.all()
         for group in [group for group in declared if command_name in group.names] or declared:
             group.add(commands)
+        _group_help_by_tab(parser, commands)
     return parser
+
+
+def _group_help_by_tab(parser: argparse.ArgumentParser, commands: Subparsers) -> None:
+    """Move each command's line of help under the name of its tab. argparse has no public way to do so."""
+    tabs = {name: group.tab for group in CLI_COMMANDS.all() for name in group.names}
+    for tab in (None, *Tab):
+        section = parser.add_argument_group(_(tab.label) if tab else _("File and settings"))
+        section._group_actions.extend(line for line in commands._choices_actions if tabs.get(line.dest) is tab)
+    commands._choices_actions.clear()
 
 
 def run(
@@ -112,9 +126,15 @@ def run(
         has_screen=has_screen,
         user=arguments.present_user,
     )
-    if not hasattr(arguments, "run"):
+
+    if not hasattr(arguments, "run"):  # ``open``, or no command
+        target = getattr(arguments, "file", None) or arguments.db
+        # The window would ignore ``--user``, and work under another name.
+        if target and not arguments.present_user and has_screen():
+            return CommandResult(code=0, open_target=target)
         parser.print_usage(sys.stderr)
         return CommandResult(code=2)
+
     try:
         _run_command(context, arguments)
     except NoDatabaseGivenError as error:

@@ -11,7 +11,7 @@ from PySide6.QtCore import QTimer
 from PySide6.QtWidgets import QWidget
 
 from secretariat.core.gc_control import freeze_loaded_objects
-from secretariat.core.i18n import N_, _
+from secretariat.core.i18n import _
 from secretariat.core.member_kind import MemberKind
 from secretariat.core.postcode_lookup import find_communes
 from secretariat.hookspecs.window import PAGES, PageSpec, Tab
@@ -24,15 +24,15 @@ from secretariat.ui.widgets.subtabs import SubTabs
 if TYPE_CHECKING:
     from secretariat.application import Application
 
-TAB_LABELS_AND_ICONS = {
-    Tab.HOME: (N_("Home"), "home"),
-    Tab.MEMBERS: (N_("Members"), "people"),
-    Tab.DUES: (N_("Dues"), "euro"),
-    Tab.ACCOUNTS: (N_("Accounts"), "bank"),
-    Tab.EVENTS: (N_("Events"), "calendar"),
-    Tab.MEETINGS: (N_("Meetings"), "meeting"),
-    Tab.MAIL: (N_("Mail"), "mail"),
-    Tab.NETWORK: (N_("Network"), "compass"),
+TAB_ICONS = {
+    Tab.HOME: "home",
+    Tab.MEMBERS: "people",
+    Tab.DUES: "euro",
+    Tab.ACCOUNTS: "bank",
+    Tab.EVENTS: "calendar",
+    Tab.MEETINGS: "meeting",
+    Tab.MAIL: "mail",
+    Tab.NETWORK: "compass",
 }
 # These modules must not use Qt, whose types must first be loaded in the GUI thread.
 _PRELOADED_MODULES = (
@@ -46,7 +46,7 @@ _PRELOADED_MODULES = (
 def get_tab_label(tab: Tab, member_kind: MemberKind) -> str:
     """Return a tab's translated name. A club has activities where a cluster has a network."""
     is_activities = tab is Tab.NETWORK and not member_kind.has_organisations
-    return _("Activities") if is_activities else _(TAB_LABELS_AND_ICONS[tab][0])
+    return _("Activities") if is_activities else _(tab.label)
 
 
 def list_tabs(features: Collection[str]) -> list[Tab]:

@@ -12,7 +12,7 @@ from secretariat.core.i18n import _
 from secretariat.core.member_kind import MemberKind
 from secretariat.hookspecs.window import Tab
 from secretariat.startup.ui.loading_page import HEADER_HEIGHT, draw_app_logo
-from secretariat.startup.ui.tabs import TAB_LABELS_AND_ICONS, get_tab_label
+from secretariat.startup.ui.tabs import TAB_ICONS, get_tab_label
 from secretariat.ui import theme
 from secretariat.ui.icons import set_icon
 from secretariat.ui.theme import set_prop
@@ -90,7 +90,7 @@ class WindowHeader(QFrame):
         fill_layout(layout, self._demonstration, 12)
         self._group = QButtonGroup(self)
         self._tabs: dict[str, QPushButton] = {}
-        for tab in TAB_LABELS_AND_ICONS:
+        for tab in TAB_ICONS:
             button = QPushButton()
             set_prop(button, kind="tab")
             button.setCheckable(True)
@@ -220,7 +220,7 @@ class WindowHeader(QFrame):
         button = self._tabs[tab]
         button.setText("")  # with a text, set_icon() widens the icon by a gap for which eight tabs have no room
         button.setIcon(QIcon())
-        set_icon(button, TAB_LABELS_AND_ICONS[tab][1] if has_icon else "", "text2", 18, on_token="accent_text")
+        set_icon(button, TAB_ICONS[tab] if has_icon else "", "text2", 18, on_token="accent_text")
         if has_name:
             button.setText(button.accessibleName().replace("&", "&&"))
 
