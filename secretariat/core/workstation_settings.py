@@ -19,7 +19,7 @@ RECENT_FILES = 8
 class Settings:
     """Hold the workstation's settings; ``seat`` is its id, and ``ui`` holds widget states by name."""
 
-    language: str = "fr"
+    language: str = ""  # empty until the user chooses: the screens then follow the system
     theme: str = "system"  # system, light, dark
     text_size: int = 100  # per cent: 100, 112, 125
     actor: str = ""

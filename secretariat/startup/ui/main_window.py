@@ -13,7 +13,7 @@ from PySide6.QtGui import QCloseEvent, QDragEnterEvent, QDropEvent, QKeyEvent, Q
 from PySide6.QtWidgets import QApplication, QMainWindow, QStackedWidget, QTextEdit, QVBoxLayout, QWidget
 from shiboken6 import isValid
 
-from secretariat.core.i18n import N_, _, list_languages, set_language
+from secretariat.core.i18n import N_, _, get_language, list_languages, set_language
 from secretariat.core.roles import Permission, Role
 from secretariat.core.workstation_settings import Settings
 from secretariat.db.change_feed import Changes
@@ -486,7 +486,7 @@ class MainWindow(QMainWindow, WindowPagesMixin, ScanHandler):
             None,
             MenuChoice(_("&Theme"), schemes, self.settings.theme, self.choose_theme),
             MenuChoice(_("Te&xt size"), sizes, self.settings.text_size, self.choose_text_size),
-            MenuChoice(_("Lan&guage"), languages, self.settings.language, self.choose_language),
+            MenuChoice(_("Lan&guage"), languages, get_language(), self.choose_language),
         )
         association_menu = (
             *self._list_feature_actions(Menu.ASSOCIATION),
