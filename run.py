@@ -1,12 +1,14 @@
 """Open the demo club (``python run.py``) or run the tests (``python run.py test``), installing dependencies first.
 
 ``python run.py test --all`` adds the slow tests, with PostgreSQL and Chromium. ``python run.py test dues`` runs every
-test about the features that it names. Other arguments go to pytest.
+test about the features that it names. Other arguments go to pytest. ``--language en`` or ``--language fr`` sets the
+language of this run.
 
 The environment is in ``.run``, which may be deleted at any time. This file runs before anything is installed, so it
-uses only the standard library, must parse on unsupported Python versions, and hard-codes its French messages.
+uses only the standard library, must parse on unsupported Python versions, and hard-codes its messages.
 """
 
+import argparse
 import contextlib
 import ctypes
 import hashlib
@@ -21,14 +23,12 @@ import sys
 from collections.abc import Iterator
 from pathlib import Path
 
+from secretariat.core.system_language import detect_default_language
+
 ROOT = Path(__file__).resolve().parent
 PROJECT = ROOT / "pyproject.toml"
 TRIED = ROOT / "constraints.txt"
 OLDEST = tuple(int(part) for part in re.findall(r'\nrequires-python = ">=(\d+)\.(\d+)"', PROJECT.read_text("utf-8"))[0])
-if sys.version_info < OLDEST:
-    wanted, installed = (".".join(map(str, version[:2])) for version in (OLDEST, sys.version_info))
-    sys.exit(f"Secrétariat demande Python {wanted} ou plus récent ; celui-ci est Python {installed}.")
-
 FOLDER = ROOT / ".run"
 VENV = FOLDER / "venv"
 READY = FOLDER / "ready"
@@ -41,14 +41,25 @@ QT_LIBRARIES = (
 BROWSERS = ("chromium", "chromium-browser", "google-chrome")
 
 
-def main(words: list[str]) -> None:
+def main(words: "list[str]") -> None:
     """Set up the environment, then run the program or the tests."""
+    words = take_language(words)
+    check_python()
     if words[:1] not in ([], ["test"]):
-        sys.exit("« python run.py » ouvre la démonstration ; « python run.py test » passe les tests.")
+        sys.exit(
+            translate(
+                "“python run.py” opens the demonstration; “python run.py test” runs the tests. "
+                "Add “--language fr” for French.",
+                "« python run.py » ouvre la démonstration ; « python run.py test » passe les tests. "
+                "Ajoutez « --language en » pour l’anglais.",
+            )
+        )
+
     signal.signal(signal.SIGTERM, lambda *_: sys.exit(143))  # also stops child processes
     os.chdir(ROOT)
     os.environ["PYTHONPATH"] = str(ROOT)  # ignore any inherited path
     os.environ.pop("PYTHONDONTWRITEBYTECODE", None)  # cache bytecode on first import
+
     if words:
         prepare("[dev]")
         need_qt("offscreen")
@@ -56,10 +67,39 @@ def main(words: list[str]) -> None:
             need_server()
             need_browser()
         hand_over("-m", "pytest", *words[1:])
+
     prepare("")
     if os.environ.get("DISPLAY") or os.environ.get("WAYLAND_DISPLAY"):
         need_qt("xcb")
     hand_over("-m", "secretariat", "demo", "--club", "--keep")
+
+
+def take_language(words: "list[str]") -> "list[str]":
+    """Apply ``--language`` to this script and to the program, and return the other arguments."""
+    parser = argparse.ArgumentParser(add_help=False, allow_abbrev=False)
+    parser.add_argument("--language", choices=("en", "fr"))
+    options, others = parser.parse_known_args(words)
+    if options.language:
+        os.environ["SECRETARIAT_LANGUAGE"] = options.language
+    return others
+
+
+def translate(english: str, french: str) -> str:
+    """Return the wording in the language of this run."""
+    language = os.environ.get("SECRETARIAT_LANGUAGE") or detect_default_language()
+    return french if language == "fr" else english
+
+
+def check_python() -> None:
+    """Exit if this Python is too old."""
+    if sys.version_info < OLDEST:
+        wanted, installed = (".".join(map(str, version[:2])) for version in (OLDEST, sys.version_info))
+        sys.exit(
+            translate(
+                f"Secrétariat needs Python {wanted} or later; this is Python {installed}.",
+                f"Secrétariat demande Python {wanted} ou plus récent ; celui-ci est Python {installed}.",
+            )
+        )
 
 
 def prepare(extra: str) -> None:
@@ -70,21 +110,48 @@ def prepare(extra: str) -> None:
         there = READY.read_text("utf-8") if READY.exists() else ""
         if there in (stamp + extra, stamp + "[dev]"):
             return
-        say("Préparation, une seule fois ; quelques minutes selon la connexion.")
+
+        say(
+            translate(
+                "Setting up, only once; this takes a few minutes, depending on the connection.",
+                "Préparation, une seule fois ; quelques minutes selon la connexion.",
+            )
+        )
         READY.unlink(missing_ok=True)  # an interrupted setup restarts from scratch
         if there != stamp:
             if importlib.util.find_spec("ensurepip") is None:
                 add_to_system(
-                    "Python est installé sans ses environnements", "python{}.{}-venv".format(*sys.version_info)
+                    translate(
+                        "Python is installed without its venv module", "Python est installé sans ses environnements"
+                    ),
+                    "python{}.{}-venv".format(*sys.version_info),
                 )
+            say(translate("  Creating the environment in .run…", "  Création de l’environnement dans .run…"))
             step(sys.executable, "-m", "venv", "--clear", str(VENV))
+
+        say(
+            translate(
+                "  Downloading and installing the libraries…", "  Téléchargement et installation des bibliothèques…"
+            )
+        )
         quickly = ("--disable-pip-version-check", "--no-compile")  # most library modules are never imported
-        step(str(PYTHON), "-m", "pip", "install", *quickly, "--editable", f".{extra}")
+        step(
+            str(PYTHON),
+            "-m",
+            "pip",
+            "install",
+            *quickly,
+            "--no-input",
+            "--only-binary=:all:",
+            "--editable",
+            f".{extra}",
+        )
         READY.write_text(stamp + extra, "utf-8")
+        say(translate("Setup is complete.", "La préparation est terminée."))
 
 
 @contextlib.contextmanager
-def alone() -> Iterator[None]:
+def alone() -> "Iterator[None]":
     """Hold the setup lock. An SQLite lock is portable and is released when its process exits."""
     FOLDER.mkdir(exist_ok=True)
     with contextlib.closing(sqlite3.connect(str(FOLDER / "lock"), timeout=0.2, isolation_level=None)) as lock:
@@ -96,18 +163,31 @@ def alone() -> Iterator[None]:
                 if error.sqlite_errorcode != sqlite3.SQLITE_BUSY:
                     raise
                 if not is_waiting:
-                    say("Une préparation est déjà en cours ailleurs : la suite vient après elle.")
+                    say(
+                        translate(
+                            "Another setup is running: waiting for it to finish.",
+                            "Une préparation est déjà en cours ailleurs : la suite vient après elle.",
+                        )
+                    )
                 is_waiting = True
         yield
 
 
 def step(*command: str) -> None:
-    """Run a setup command with pinned install and build versions; exit on failure."""
+    """Run a setup command with pinned install and build versions; on failure, show its output and exit."""
     tried = dict.fromkeys(("PIP_CONSTRAINT", "PIP_BUILD_CONSTRAINT"), TRIED.name)  # pip splits paths on spaces
-    if subprocess.run(command, env={**os.environ, **tried}).returncode:
+    result = subprocess.run(
+        command, env={**os.environ, **tried}, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, errors="replace"
+    )
+    if result.returncode:
+        say(result.stdout)
         sys.exit(
-            "La préparation s’est arrêtée ; la raison est ci-dessus. "
-            "Vérifiez la connexion, fermez Secrétariat s’il est ouvert, puis recommencez."
+            translate(
+                "Setup stopped; the reason is above. "
+                "Check the connection, close Secrétariat if it is open, then try again.",
+                "La préparation s’est arrêtée ; la raison est ci-dessus. "
+                "Vérifiez la connexion, fermez Secrétariat s’il est ouvert, puis recommencez.",
+            )
         )
 
 
@@ -117,34 +197,62 @@ def need_qt(platform: str) -> None:
         try:
             ctypes.CDLL(str(plugin))
         except OSError as missing:
-            add_to_system(f"Il manque à Qt des bibliothèques du système ({missing})", QT_LIBRARIES)
+            add_to_system(
+                translate(
+                    f"Qt lacks some system libraries ({missing})",
+                    f"Il manque à Qt des bibliothèques du système ({missing})",
+                ),
+                QT_LIBRARIES,
+            )
 
 
 def need_server() -> None:
     """Install PostgreSQL for the multi-workstation tests if it is missing, or print how to."""
     is_there = shutil.which("initdb") or any(Path("/usr/lib/postgresql").glob("*/bin/initdb"))
     if not is_there:
-        add_for_tests("PostgreSQL manque pour les essais à plusieurs postes", "postgresql")
+        add_for_tests(
+            translate(
+                "The tests with several computers need PostgreSQL",
+                "PostgreSQL manque pour les essais à plusieurs postes",
+            ),
+            "postgresql",
+        )
 
 
 def need_browser() -> None:
     """Install Chromium for the mobile check-in tests if it is missing, or print how to."""
     if not any(map(shutil.which, BROWSERS)):
-        add_for_tests("Chromium manque pour les essais de la porte sur téléphone", "chromium")
+        add_for_tests(
+            translate(
+                "The tests of check-in by phone need Chromium",
+                "Chromium manque pour les essais de la porte sur téléphone",
+            ),
+            "chromium",
+        )
 
 
 def add_for_tests(reason: str, packages: str) -> None:
     """Install optional test packages on Linux, or print the install command and continue."""
     line = line_to_add(reason, packages) if sys.platform == "linux" else ""
     if line:
-        say(f"Ces essais sont laissés de côté. Sous Debian et Ubuntu, cette ligne l’installe :\n\n    {line}\n")
+        say(
+            translate(
+                f"These tests are skipped. On Debian and Ubuntu, this line installs it:\n\n    {line}\n",
+                f"Ces essais sont laissés de côté. Sous Debian et Ubuntu, cette ligne l’installe :\n\n    {line}\n",
+            )
+        )
 
 
 def add_to_system(reason: str, packages: str) -> None:
     """Install required packages, or exit with the install command."""
     line = line_to_add(reason, packages)
     if line:
-        sys.exit(f"Sous Debian et Ubuntu, tapez cette ligne, puis recommencez :\n\n    {line}\n")
+        sys.exit(
+            translate(
+                f"On Debian and Ubuntu, type this line, then try again:\n\n    {line}\n",
+                f"Sous Debian et Ubuntu, tapez cette ligne, puis recommencez :\n\n    {line}\n",
+            )
+        )
 
 
 def line_to_add(reason: str, packages: str) -> str:
@@ -178,4 +286,9 @@ if __name__ == "__main__":
     try:
         main(sys.argv[1:])
     except KeyboardInterrupt:
-        sys.exit("Interrompu : le prochain démarrage reprendra ce qui manque.")
+        sys.exit(
+            translate(
+                "Interrupted: the next start will finish the setup.",
+                "Interrompu : le prochain démarrage reprendra ce qui manque.",
+            )
+        )

@@ -108,7 +108,7 @@ def test_a_python_that_is_too_old_is_told_in_one_sentence(monkeypatch: pytest.Mo
     ast.parse((ROOT / "run.py").read_text("utf-8"), feature_version=(3, 6))
     monkeypatch.setattr(sys, "version_info", (3, 10, 13, "final", 0))
     with pytest.raises(SystemExit, match=r"demande Python 3\.11 ou plus récent ; celui-ci est Python 3\.10\.$"):
-        runpy.run_path(str(ROOT / "run.py"))
+        runpy.run_path(str(ROOT / "run.py"))["main"]([])
 
 
 def test_an_unknown_word_names_the_two_commands() -> None:
@@ -218,3 +218,34 @@ def test_without_arguments_the_club_is_opened(steps: Steps, monkeypatch: pytest.
     monkeypatch.setattr(run, "hand_over", lambda *command: steps.append(command))
     run.main([])
     assert steps[-1] == ("-m", "secretariat", "demo", "--club", "--keep")
+
+
+def test_no_library_is_compiled(steps: Steps) -> None:
+    run.prepare("")
+    assert "--only-binary=:all:" in steps[-1]
+
+
+def test_a_step_shows_its_output_only_on_failure(capfd: pytest.CaptureFixture[str]) -> None:
+    script = "import sys; print('Collecting', flush=True); print('Warning', file=sys.stderr)"
+    run.step(sys.executable, "-c", script)
+    assert capfd.readouterr() == ("", "")
+
+    with pytest.raises(SystemExit):
+        run.step(sys.executable, "-c", f"{script}; sys.exit(1)")
+    assert capfd.readouterr().err.split() == ["Collecting", "Warning"]
+
+
+@pytest.mark.parametrize("line", ["--language en test -k dues", "test -k dues --language=en"])
+def test_the_language_option_reaches_the_messages_and_the_program(
+    steps: Steps, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str], line: str
+) -> None:
+    monkeypatch.chdir(ROOT)
+    monkeypatch.setattr(os, "environ", {"SECRETARIAT_LANGUAGE": "fr"})
+    monkeypatch.setattr("signal.signal", lambda *_: None)
+    monkeypatch.setattr(run, "hand_over", lambda *command: sys.exit(" ".join(command)))
+
+    with pytest.raises(SystemExit, match=r"^-m pytest -k dues$"):
+        run.main(line.split())
+
+    assert os.environ["SECRETARIAT_LANGUAGE"] == "en"
+    assert capsys.readouterr().err.startswith("Setting up")
