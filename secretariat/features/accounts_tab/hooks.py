@@ -86,7 +86,7 @@ PAGES.add(
     PageSpec(
         key="accountant",
         tab=Tab.ACCOUNTS,
-        label=N_("Accountant"),
+        label=N_("Year end"),
         routes=(AccountingRoute,),
         load=_load_accountant_page,
     ),

@@ -164,7 +164,7 @@ PERSONAL_DATA_SPECS = (
         N_("Signatures of letters"),
         (
             pseudonym_column(AssociationSignatory.name, N_("Name")),
-            kept_column(AssociationSignatory.title, N_("Function")),
+            kept_column(AssociationSignatory.title, N_("Position")),
             kept_column(AssociationSignatory.signature_digest),
         ),
         known_by=(AssociationSignatory.name,),

@@ -78,7 +78,7 @@ PERSONAL_DATA_SPECS = (
         N_("Mandates"),
         (
             kept_column(Mandate.body_id, N_("Body")),
-            kept_column(Mandate.function, N_("Function")),
+            kept_column(Mandate.function, N_("Position")),
             kept_column(Mandate.starts_on, N_("Since")),
             kept_column(Mandate.ended_on, N_("Until")),
             kept_column(Mandate.title, N_("Title")),

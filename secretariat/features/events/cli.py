@@ -281,7 +281,7 @@ def list_events(context: CommandContext, arguments: argparse.Namespace) -> None:
         )
         return
     echo_table(
-        (_("No."), _("Date"), _("Hour"), _("Title"), _("Kind"), _("Registered"), _("Present")),
+        (_("No."), _("Date"), _("Time"), _("Title"), _("Kind"), _("Registered"), _("Present")),
         [
             (
                 row.id,
@@ -350,7 +350,7 @@ def copy_events(context: CommandContext, arguments: argparse.Namespace) -> None:
         )
         return
     echo_table(
-        (_("Date"), _("Hour"), _("Title")),
+        (_("Date"), _("Time"), _("Title")),
         [(format_short_date(day), format_time(hour), title) for day, hour, title in lines],
     )
     if warning := repetition.format_holiday_warning((line[0] for line in lines), defaults.territory, defaults.postcode):

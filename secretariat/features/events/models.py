@@ -187,7 +187,7 @@ PERSONAL_DATA_SPECS = (
         N_("Half-days signed"),
         (
             kept_column(Event.title, N_("Event")),
-            kept_column(HalfDay.starts, N_("Hour")),
+            kept_column(HalfDay.starts, N_("Time")),
         ),
         whose=(HalfDayAttendance.registration_id,),
     ),

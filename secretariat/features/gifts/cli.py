@@ -63,7 +63,7 @@ def list_receipts(context: CommandContext, arguments: Namespace) -> None:
         echo_json_rows(book.receipts[::-1], "number issued_on donor=donor.name amount cancelled_on must_be_cancelled")
         return
     echo_table(
-        (_("N°"), _("Date"), _("Donor"), _("Amount"), ""),
+        (_("No."), _("Date"), _("Donor"), _("Amount"), ""),
         [
             (
                 row.number,

@@ -69,7 +69,7 @@ class InvoicesPage(ListPage[ListedInvoice]):
         return app.service(InvoicesService).listed_invoices()
 
     def add_columns(self, columns: Columns[ListedInvoice]) -> None:
-        columns.add_text("number", _("N°"), lambda row: row.invoice.number, width=136, is_brief=True)
+        columns.add_text("number", _("No."), lambda row: row.invoice.number, width=136, is_brief=True)
         columns.add_date("issued_on", _("Date"), lambda row: row.invoice.issued_on)
         columns.add_name("name", _("Name"), lambda row: row.invoice.name)
         columns.add_text("reference", _("Reference"), lambda row: row.debt.reference, width=136, kind="muted")
@@ -286,7 +286,7 @@ def _add_debtor_fields(form: FormWidget, details: DebtorDetails, territory: Terr
         form.add("kind", _("Issued to"), ComboField(kinds))
     form.add_text("street", _("Address"), required=True)
     form.add_text("postcode", _("Postcode"), span=4)
-    form.add_text("city", _("City"), span=8, required=True)
+    form.add_text("city", _("Town"), span=8, required=True)
     form.add_text("country", _("Country"), help=_("Leave empty for France."))
     if territory is Territory.METROPOLE:
         form.add_text("siret", _("SIRET"), help=_("Optional"))

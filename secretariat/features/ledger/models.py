@@ -445,7 +445,7 @@ PERSONAL_DATA_SPECS = (
             kept_column(Transaction.paid_on, N_("Day")),
             kept_column(Transaction.number, N_("Number")),
             kept_column(Transaction.amount, N_("Sum")),
-            kept_column(Transaction.method, N_("Means")),
+            kept_column(Transaction.method, N_("Method")),
             kept_column(Transaction.description, N_("Text")),
             pseudonym_column(Transaction.payer, N_("Payer")),
             erased_column(Transaction.cheque_number, N_("Cheque")),

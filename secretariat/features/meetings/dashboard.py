@@ -391,7 +391,7 @@ def load_assembly_figure(app: Application, today: date) -> KeyFigure:
         tone = "warn"
     return KeyFigure(
         title=_("General meeting of {day}", day=locale_formatting.format_short_day_month(assembly.held_on)),
-        figure=_("D − {days}", days=days_left) if days_left else _("Today"),
+        figure=ngettext("{count} day to go", "{count} days to go", days_left) if days_left else _("Today"),
         sentence=sentence,
         tone=tone,
         chart=ShareChart(shares=shares, total=total, mark=needed, description=sentence),

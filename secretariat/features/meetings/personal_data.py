@@ -106,7 +106,7 @@ PERSONAL_DATA_SPECS = (
         N_("Arrivals and departures"),
         (
             *_MEETING,
-            kept_column(AttendeeMovement.at, N_("Hour")),
+            kept_column(AttendeeMovement.at, N_("Time")),
             kept_column(AttendeeMovement.person, N_("Person")),
         ),
         whose=(AttendeeMovement.party_id,),
@@ -163,7 +163,7 @@ PERSONAL_DATA_SPECS = (
             kept_column(Candidate.organisation, N_("Representation")),
             kept_column(Candidate.list_name),
             kept_column(Candidate.functions),
-            kept_column(Candidate.title, N_("Function")),
+            kept_column(Candidate.title, N_("Position")),
             erased_column(Candidate.born_on),
             erased_column(Candidate.statement, N_("Text")),
         ),

@@ -321,7 +321,7 @@ class ImportReport:
 
         Raises an error if the extension is unknown or the file cannot be written.
         """
-        headers = (_("Line"), _("Name"), _("City"), _("Status"), _("Detail"))
+        headers = (_("Line"), _("Name"), _("Town"), _("Status"), _("Detail"))
         rows = [
             (line.line, line.name, line.place, line.done or _(STATUS_LABELS[line.status]), line.summary)
             for line in for_document(self.lines)

@@ -127,7 +127,7 @@ PERSONAL_DATA_SPECS = (
     ),
     PersonalDataSpec(
         PartyDomain,
-        N_("Domains"),
+        N_("Expertise"),
         (kept_column(PartyDomain.domain_id, N_("Domain")),),
         whose=(PartyDomain.party_id,),
     ),
@@ -137,7 +137,7 @@ PERSONAL_DATA_SPECS = (
         (
             kept_column(Contact.organisation_id, N_("Organisation")),
             kept_column(Contact.person_id, N_("Person")),
-            erased_column(Contact.function, N_("Function")),
+            erased_column(Contact.function, N_("Position")),
             erased_column(Contact.email, N_("E-mail"), is_identifier=True),
             erased_column(Contact.phone, N_("Phone"), is_identifier=True),
             kept_column(Contact.since, N_("Since")),

@@ -197,7 +197,7 @@ def list_members(context: CommandContext, arguments: Namespace) -> None:
 def _echo_members(app: Application, rows: Sequence[MemberRow]) -> None:
     currency = app.association.detail().currency
     echo_table(
-        (_("No."), _("Name"), _("City"), _("Headcount"), _("Status"), _("Balance")),
+        (_("No."), _("Name"), _("Town"), _("Headcount"), _("Status"), _("Balance")),
         [
             (
                 row.number,

@@ -163,7 +163,7 @@ def build_filter_fields(
         MemberFilterField("called", _("Dues requested from members"), FilterFieldType.NUMBER, get("called")),
         MemberFilterField("paid", _("Dues paid"), FilterFieldType.NUMBER, get("paid")),
         MemberFilterField("kind", _("Kind"), FilterFieldType.WORD, get("kind")),
-        MemberFilterField("channel", _("Written to by"), FilterFieldType.WORD, get("channel")),
+        MemberFilterField("channel", _("Contact method"), FilterFieldType.WORD, get("channel")),
         MemberFilterField("missing", _("To complete"), FilterFieldType.WORD, find_missing_member_fields),
         MemberFilterField("representative", _("Representative"), FilterFieldType.TEXT, get("representative")),
         MemberFilterField(SEARCH, _("Any field"), FilterFieldType.WORDS, get("search_key")),

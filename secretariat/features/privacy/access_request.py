@@ -240,7 +240,7 @@ class _DossierBuilder:
         if column is get_mapped_column(Mandate.starts_on) and value == SINCE_ALWAYS:
             return ""
         if isinstance(value, datetime):
-            if fact.label == "Hour":
+            if fact.label == "Time":
                 return locale_formatting.format_time(value.astimezone(self._zone).time())
             return self._format_date(value)
         if value and column.name.endswith("phone"):

@@ -61,7 +61,7 @@ class MandateEditor(FormPanel):
         form = FormWidget()
         form.add("body_id", _("Member of"), self.body)
         form.add("person", _("Person"), self.person, required=True)
-        form.add("function", pgettext("mandate", "Function"), self.function, 6)
+        form.add("function", pgettext("mandate", "Position"), self.function, 6)
         form.add_text("title", _("Printed title"), span=6, help=_("For example “Co-president”"))
         signatures = ComboField(
             [(None, _("No signing authority")), *((power, _(SIGNATURE_LABELS[power])) for power in SignaturePower)]

@@ -237,7 +237,7 @@ def call_dues(context: CommandContext, arguments: Namespace) -> None:
         return
     draft = dues.campaign_draft(arguments.year)
     if draft.scale_id is None:
-        raise NoScaleError(N_("Save a scale first, in Dues › Fees."))
+        raise NoScaleError(N_("Save your rates first, in Dues › Rates."))
     command = copy_fields(
         CallDues,
         draft,

@@ -73,7 +73,7 @@ def list_payments(context: CommandContext, arguments: Namespace) -> None:
         return
     allocation_texts = (_("Cancelled") if row.cancelled_on else _format_parts(row, currency_code) for row in rows)
     echo_table(
-        (_("Receipt n°"), _("Date"), _("Member"), _("Amount"), _("Allocated to")),
+        (_("Receipt number"), _("Date"), _("Member"), _("Amount"), _("Allocated to")),
         [
             (
                 row.number,

@@ -106,10 +106,10 @@ def build_deposit_slip_document(
         )
     ]
     columns = (
-        PdfColumn(title=_("N°"), width=9, align=Align.RIGHT),
+        PdfColumn(title=_("No."), width=9, align=Align.RIGHT),
         PdfColumn(title=_("Drawer"), width=48),
         PdfColumn(title=_("Bank"), width=40),
-        PdfColumn(title=_("Cheque n°"), width=23),
+        PdfColumn(title=_("Cheque no."), width=23),
         PdfColumn(title=pgettext("payment", "Amount"), width=24, align=Align.RIGHT),
         PdfColumn(title=_("Running total"), width=26, align=Align.RIGHT),
     )

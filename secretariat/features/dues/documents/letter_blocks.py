@@ -91,7 +91,7 @@ def build_payments_table(payments: Sequence[PaymentRow], currency: str) -> Lette
             for refund in payment.refunds
         ]
     return LetterTable(
-        titles=(_("Receipt no."), _("Date"), _("Means"), _("For"), _("Amount")),
+        titles=(_("Receipt no."), _("Date"), _("Method"), _("For"), _("Amount")),
         rows=tuple(rows),
         total=(_("Total"), "", "", "", format_money(total, currency)) if len(rows) > 1 else (),
         figures=frozenset({4}),

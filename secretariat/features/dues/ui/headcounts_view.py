@@ -115,7 +115,7 @@ def build_headcount_columns(context: DuesColumnContext) -> tuple[TableColumn, ..
             min_width=130,
             stretch=1,
         ),
-        TableColumn(key="number", title=lambda: _("N°"), width=64, kind="muted", is_hidden=True),
+        TableColumn(key="number", title=lambda: _("No."), width=64, kind="muted", is_hidden=True),
         TableColumn(
             key="known",
             title=lambda: pgettext("headcount", "Known"),

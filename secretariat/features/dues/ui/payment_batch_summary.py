@@ -139,7 +139,7 @@ def batch_columns(context: DuesColumnContext) -> tuple[TableColumn, ...]:
     return (
         TableColumn(
             key="rank",
-            title=lambda: _("N°"),
+            title=lambda: _("No."),
             text=lambda row: str(row.rank),
             value=lambda row: row.rank,
             width=52,

@@ -63,12 +63,12 @@ def build_payment_columns(context: DuesColumnContext) -> tuple[TableColumn, ...]
     allocated = TableColumn(key="allocated", title=lambda: _("Allocated to"), text=format_parts)
     method = TableColumn(
         key="method",
-        title=lambda: pgettext("payment", "Means"),
+        title=lambda: pgettext("payment", "Method"),
         text=lambda row: format_means(row.method, row.means_name),
     )
     number = TableColumn(key="member_number", title=lambda: _("No."))
     name = TableColumn(key="name", title=lambda: _("Member"))
-    cheque = TableColumn(key="cheque_number", title=lambda: _("Cheque n°"))
+    cheque = TableColumn(key="cheque_number", title=lambda: _("Cheque no."))
     reference = TableColumn(key="reference", title=lambda: _("Reference"))
     received = TableColumn(key="amount", title=lambda: pgettext("payment", "Amount"), value=lambda row: row.received)
     return (
@@ -81,7 +81,7 @@ def build_payment_columns(context: DuesColumnContext) -> tuple[TableColumn, ...]
             tone=tone,
             is_brief=True,
         ),
-        TableColumn(key="number", title=lambda: _("Receipt n°"), width=122, kind="muted"),
+        TableColumn(key="number", title=lambda: _("Receipt number"), width=122, kind="muted"),
         TableColumn(
             key="name",
             title=lambda: _("Paid by"),

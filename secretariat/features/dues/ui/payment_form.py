@@ -108,7 +108,7 @@ class PaymentForm(CardPanel):
             for control, text in (
                 (self.name, _("Paid by")),
                 (self.amount, pgettext("payment", "Amount")),
-                (self.number, _("Cheque n°")),
+                (self.number, _("Cheque no.")),
                 (self.bank, _("Bank")),
                 (self.reference, _("Reference")),
             )

@@ -94,7 +94,7 @@ class ChequeLine(QWidget):
         self.day = DateEdit(DateTense.COMING, today=today)
         self.day.setPlaceholderText(_("With the next slip"))
         self.amount_field = FieldRow(_("Amount of cheque {rank}", rank=rank), self.amount)
-        self.number_field = FieldRow(_("Cheque n°"), self.number)
+        self.number_field = FieldRow(_("Cheque no."), self.number)
         self.day_field = FieldRow(_("To be banked from"), self.day)
         self.fields = (self.amount_field, self.number_field, self.day_field)
         self.remove = icon_button("x", _("Remove this line"))

@@ -123,7 +123,7 @@ class PaymentInspector(SidePanel):
             )
         ]
         if payment.cheque_number or payment.bank:
-            details.append(_("Cheque n° {number} {bank}", number=payment.cheque_number, bank=payment.bank).strip())
+            details.append(_("Cheque no. {number} {bank}", number=payment.cheque_number, bank=payment.bank).strip())
         if payment.reference:
             details.append(_("Reference: {reference}", reference=payment.reference))
         if payment.kept_until:
@@ -254,7 +254,7 @@ class PaymentsView(QWidget):
         self._years = {day: scale.get_membership_year(day) for day in {payment.paid_on for payment in rows}}
         years = sorted({(year.year, year.label) for year in self._years.values()}, reverse=True)
         choices = ((year, _("Paid in {year}", year=text)) for year, text in years)
-        self.year.set_options([(0, _("Every year")), *choices])
+        self.year.set_options([(0, _("All years")), *choices])
         self.year.set_value(self.year.value() or 0)
         self.year.setVisible(len(years) > 1)
         self._show_rows()

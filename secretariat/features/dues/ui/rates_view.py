@@ -57,7 +57,7 @@ class RatesView(QWidget):
         self._seasons: dict[int, SeasonDraft] = {}
         self._year = 0
         self._is_just_saved = False
-        self.header = PageHeader(_("Fees"))
+        self.header = PageHeader(_("Rates"))
         self.title = self.header.title
         self.season_choice = with_accessible_name(ComboField(), _("Season"), min_width=290)
         self.season_choice.hide()
@@ -225,7 +225,7 @@ class NewSeasonDialog(ModalDialog):
 
 
 def _describe_renewal(season: SeasonDraft) -> str:
-    sentences = [_("A member owes nothing for {year} until she is enrolled again.", year=season.period.label)]
+    sentences = [_("Members owe nothing for {year} until they renew.", year=season.period.label)]
     if count := season.lasting_discount_count:
         sentences.append(ngettext("{count} lasting discount continues.", "{count} lasting discounts continue.", count))
     if count := season.ending_discount_count:

@@ -117,7 +117,7 @@ class ScaleFrame(QWidget):
         self._short_save = button(
             _("Save"), "primary", icon="check", on=self.save_requested.emit, needs=Permission.MONEY
         )
-        header = PageHeader(_("Fees"))
+        header = PageHeader(_("Rates"))
         header.add_filters(self.choice)
         header.add_note(self.total)
         header.add_actions(self.new)

@@ -113,7 +113,7 @@ def build_season_columns(context: DuesColumnContext, *, has_calls: bool, has_inv
         ),
         build_amount_column("asked", pgettext("dues", "Requested")),
         build_amount_column("paid", pgettext("season", "Paid")),
-        build_amount_column("balance", pgettext("dues", "Left")),
+        build_amount_column("balance", pgettext("dues", "Left to pay")),
         TableColumn(
             key="state",
             title=lambda: pgettext("dues", "State"),
@@ -148,7 +148,7 @@ def _build_call_columns(*, has_invoices: bool) -> list[TableColumn]:
 
     get_headcount = partial(_read_due, "headcount")
     columns = [
-        build("number", _("N°"), 64, is_hidden=True),
+        build("number", _("No."), 64, is_hidden=True),
         build("reference", _("Reference"), 128, min_width=76, max_width=128, stretch=1),
         build("bracket", _("Bracket"), 66, format_bracket, sort=get_headcount),
         build("headcount", _("Headcount"), 76, value=get_headcount, align="right", is_hidden=True),

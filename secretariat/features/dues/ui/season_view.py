@@ -138,7 +138,7 @@ class SeasonView(QWidget):
         self.activity = with_accessible_name(ComboField(), _("Activity"))
         self.activity.setSizeAdjustPolicy(ComboField.SizeAdjustPolicy.AdjustToContents)
         self.has_left = button(_("Record the departure…"), compact=True, on=self.record_departures)
-        self.enrol = button(_("Enrol again"), on=self.enrol_selection)
+        self.enrol = button(_("Renew"), on=self.enrol_selection)
         self.has_paid = button(
             _("Has paid"), "secondary" if self._has_calls else "primary", icon="check", on=self.mark_selection_paid
         )
@@ -575,7 +575,7 @@ class SeasonView(QWidget):
         actions: list[DueMenuAction] = []
         if to_renew := [member for member in members if member.is_to_renew]:
             actions += [
-                (_("Enrol again"), partial(self._enrol, to_renew)),
+                (_("Renew"), partial(self._enrol, to_renew)),
                 (_("Invite to renew"), partial(self._invite_to_renew, to_renew)),
                 (_("Record the departure…"), self.record_departures),
             ]

@@ -228,7 +228,7 @@ def build_refund_form(payment: PaymentRow, currency_code: str, today: date, draf
     methods = (PaymentMethod.TRANSFER, PaymentMethod.CHEQUE, PaymentMethod.CARD, PaymentMethod.CASH)
     form.add(
         "method",
-        pgettext("payment", "Means"),
+        pgettext("payment", "Method"),
         ComboField([(method, _(PAYMENT_METHOD_LABELS[method])) for method in methods]),
     )
     sentence = _(

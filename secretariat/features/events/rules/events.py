@@ -209,7 +209,7 @@ PLURALS = {
     EventKind.BREAKFAST: N_("Breakfasts"),
     EventKind.AFTERWORK: N_("After-works"),
     EventKind.CONFERENCE: N_("Conferences"),
-    EventKind.TRAINING: N_("Trainings"),
+    EventKind.TRAINING: N_("Courses"),
     EventKind.WORKSHOP: N_("Workshops"),
     EventKind.CLUB: N_("Clubs"),
     EventKind.COMMISSION: N_("Commissions"),

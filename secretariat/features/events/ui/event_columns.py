@@ -21,7 +21,7 @@ def _parse_capacity(row: EventCalendarEntry) -> int | None:
 # Export columns: some cells of the screen are split in two for a spreadsheet.
 _DATE = (
     TableColumn(key="date", title=lambda: _("Date"), text=lambda row: "", value=lambda row: row.starts_at.date()),
-    TableColumn(key="hour", title=lambda: _("Hour")),
+    TableColumn(key="hour", title=lambda: _("Time")),
 )
 _KIND = (TableColumn(key="group", title=lambda: pgettext("event", "Kind"), text=lambda row: row.kind),)
 _REGISTERED = (

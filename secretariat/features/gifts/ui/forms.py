@@ -63,11 +63,11 @@ def build_entitlement_form(context: UiContext, entitlement: EntitlementRow) -> F
     if "city" in entitlement.missing:
         form.add_text("street", _("Address of the association"), required=True)
         form.add_text("postcode", _("Postcode"), span=4, required=True)
-        form.add_text("city", _("City"), span=8, required=True)
+        form.add_text("city", _("Town"), span=8, required=True)
     if "rna" in entitlement.missing:
         form.add_text("rna", _("RNA number"), required=True, help=_("W and nine digits"))
     form.add_text("signatory_name", _("Signed by"), span=6, required=True)
-    form.add_text("signatory_title", _("Function"), span=6, required=True)
+    form.add_text("signatory_title", _("Position"), span=6, required=True)
     current = _("Replace the image…") if entitlement.has_signature else ""
     signature = FileButton(context, _("Image of the signature"), current, [(_("Images"), "*.png *.jpg *.jpeg")])
     form.add(
@@ -123,7 +123,7 @@ def build_tax_receipt_form(context: UiContext, donor: DonorRow, gift: Gift, *, i
     form.add_text("siren", _("SIREN"))
     form.add_text("street", _("Address"), required=True)
     form.add_text("postcode", _("Postcode"), span=6)
-    form.add_text("city", _("City"), span=6, required=True)
+    form.add_text("city", _("Town"), span=6, required=True)
     country = QLineEdit()
     form.add("country", _("Country"), country, help=_("Leave empty for France."))
     if donor.party_id is None:

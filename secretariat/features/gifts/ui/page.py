@@ -223,7 +223,7 @@ class TaxReceiptList(_BookList[TaxReceiptRow]):
     empty_title = N_("No tax receipt this year")
 
     def add_columns(self, columns: Columns[TaxReceiptRow]) -> None:
-        columns.add_text("number", _("N°"), lambda row: row.number, width=130, is_brief=True)
+        columns.add_text("number", _("No."), lambda row: row.number, width=130, is_brief=True)
         columns.add_date("issued_on", _("Date"), lambda row: row.issued_on)
         columns.add_name("name", _("Donor"), lambda row: row.donor.name)
         columns.add_number(

@@ -164,7 +164,7 @@ class FailedDeliveryRow(QWidget):
             form.add_text("building", _("Building, floor"), detail.building)
             form.add_text("street", _("Street"), detail.street, required=True)
             form.add_text("postcode", _("Postcode"), detail.postcode, span=4, required=True)
-            form.add_text("city", _("City"), detail.city, span=8, required=True)
+            form.add_text("city", _("Town"), detail.city, span=8, required=True)
         form.set_values({})  # treat the prefilled values as unmodified
         form.submitted.connect(lambda: self._save_address(form, detail))
         footer = FormFooter()

@@ -85,7 +85,7 @@ def list_meetings(context: CommandContext, arguments: Namespace) -> None:
         )
         return
     echo_table(
-        (_("Reference"), _("Date"), _("Hour"), _("Title"), _("State"), _("Minutes")),
+        (_("Reference"), _("Date"), _("Time"), _("Title"), _("State"), _("Minutes")),
         [
             (
                 row.reference,

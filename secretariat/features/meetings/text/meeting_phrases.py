@@ -61,9 +61,9 @@ OF_MEETING: Mapping[MeetingKind, str] = {
     MeetingKind.COMMISSION: N_("of the meeting of the commission"),
 }
 SHORT_MEETING: Mapping[MeetingKind, str] = {
-    MeetingKind.ORDINARY: N_("Ordinary GM"),
-    MeetingKind.EXTRAORDINARY: N_("Extraordinary GM"),
-    MeetingKind.MIXED: N_("Mixed GM"),
+    MeetingKind.ORDINARY: N_("Ordinary meeting"),
+    MeetingKind.EXTRAORDINARY: N_("Extraordinary meeting"),
+    MeetingKind.MIXED: N_("Mixed meeting"),
     MeetingKind.BOARD: N_("Board meeting"),
     MeetingKind.BUREAU: N_("Bureau meeting"),
     MeetingKind.COMMISSION: N_("Commission meeting"),

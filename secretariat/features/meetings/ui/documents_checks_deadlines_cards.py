@@ -235,7 +235,7 @@ def _evaluate_rules(detail: MeetingDetail, plan: MeetingPlan | None) -> list[tup
         checks.append(("info", "text2", _("Agenda complete"), count))
     if detail.convened_by and (is_coming or detail.convened_on is not None):
         article = detail.statutes.articles.get("convening_organ", "")
-        checks.append(("info", "text2", _("Convened by {who}", who=detail.convened_by), article))
+        checks.append(("info", "text2", _("Convened by “{who}”", who=detail.convened_by), article))
     if detail.video_link and not detail.statutes.remote_allowed:
         if detail.statutes.allows_remote:
             reason = _("The chair decides whether members attending by video count towards the quorum.")

@@ -244,7 +244,7 @@ class _ElectionForm:
         )
 
     def _add_result_fields(self, line: str, results: list[tuple[_Result, str]]) -> None:
-        self._form.add(f"office_{line}", pgettext("mandate", "Function"), OfficeField(), 3)
+        self._form.add(f"office_{line}", pgettext("mandate", "Position"), OfficeField(), 3)
         self._form.add(f"result_{line}", _("Result"), SegmentedField(results), 4)
         self._move_down_on_enter(line, "office_{}")
         for round_, text in zip(_ROUNDS, (_("Votes"), _("2nd round")), strict=True):

@@ -80,11 +80,11 @@ class MeetingForm(FormWidget):
         self.add_time("video_opens", _("Opens at"), span=3)
         if not is_short:
             self.add_section(_("Convocation"))
-        self.add_text("convened_by", _("Convened by"), span=12, help=_("For example “the president”"))
+        self.add_text("convened_by", _("Convened by"), span=12, help=_("In French, for example “le président”"))
         self.assembly_fields = (
             rank,
             self.add("proxies_due_on", _("Deadline for proxies"), DateEdit(DateTense.COMING, today=self._today), 4),
-            self.add("proxies_due_at", _("Hour"), TimeEdit(), 3),
+            self.add("proxies_due_at", _("Time"), TimeEdit(), 3),
             self.add("roll_on", _("Roll drawn up on"), DateEdit(DateTense.COMING, today=self._today), 5),
             self.add(
                 "candidacies_due_on",

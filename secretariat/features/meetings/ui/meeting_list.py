@@ -212,7 +212,7 @@ class MeetingList(QFrame):
         self.search = SearchField(_("Meeting, resolution…"))
         self.chips = ChipBar()
         self.chips.add_state("all", pgettext("meetings", "All"), checked=True)
-        self.chips.add_state("assembly", _("GM"))
+        self.chips.add_state("assembly", _("General"))
         self.chips.add_state("board", pgettext("short", "Board"))
         self.others = self.chips.add_field("other", _("Others"))
         self._model = MeetingListModel()
@@ -386,7 +386,7 @@ def build_meeting_list_columns() -> tuple[TableColumn, ...]:
             value=lambda row: row.held_on,
             width=80,
         ),
-        TableColumn(key="hour", title=lambda: _("Hour"), text=lambda row: format_time(row.starts), width=70),
+        TableColumn(key="hour", title=lambda: _("Time"), text=lambda row: format_time(row.starts), width=70),
         TableColumn(key="place", title=lambda: _("Place"), width=200),
         TableColumn(
             key="minutes",

@@ -201,7 +201,7 @@ _SIMPLE = (
     ),
     _build_field(
         "civility",
-        N_("Civility"),
+        N_("Mr/Ms"),
         IDENTITY,
         "civilite, civ, titre adh, name prefix, politesse, salutation, anrede",
         vague="titre, title",
@@ -225,7 +225,7 @@ _SIMPLE = (
     ),
     _build_field(
         "function",
-        N_("Function"),
+        N_("Position"),
         IDENTITY,
         "fonction, poste, qualite, organization title, position, titre fonction, role,position title, job function",
         MultiColumnMode.FILLED,
@@ -399,7 +399,7 @@ _SIMPLE = (
     ),
     _build_field(
         "channel",
-        N_("Written to by"),
+        N_("Contact method"),
         REACH,
         "envois par, mode d envoi, ecrire par, canal, canal prefere, mode de contact, written to by",
         read=cell_parsers.build_choice_parser(parse_channel),
@@ -459,7 +459,7 @@ _SIMPLE = (
     ),
     _build_field(
         "city",
-        N_("City"),
+        N_("Town"),
         ADDRESS,
         "ville, commune, localite, ville adh, libelle commune etablissement,"
         "libelle commune etranger etablissement, libelle commune, adrs libcommune, adrg achemine, ville bureau,"
@@ -574,7 +574,7 @@ _SIMPLE = (
     ),
     _build_field(
         "domains",
-        N_("Domains"),
+        N_("Expertise"),
         MEMBERSHIP,
         "domaines, domaines de competence, domaines de competences, domaine, competences, domaines d activite,"
         "secteur d activite, secteurs d activite, tags, etiquettes, mots cles, labels, categories, domains",

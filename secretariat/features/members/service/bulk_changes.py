@@ -139,7 +139,7 @@ def summarize_bulk_change(unit: ReadUnit, command: BulkChange) -> BulkSummary:
         add_line("college_id", _("College"), college, differs)
     if not isinstance(command.channel, Unchanged):
         differs = [party.id for party, _membership in members if party.channel != command.channel]
-        add_line("channel", _("Written to by"), _(command.channel.label), differs)
+        add_line("channel", _("Contact method"), _(command.channel.label), differs)
     if not isinstance(command.departement, Unchanged):
         differs = [party.id for party, _membership in members if party.departement != command.departement]
         add_line("departement", _("Département"), command.departement or _("From the address"), differs)

@@ -154,7 +154,7 @@ class BulkEditDialog(BulkCommandDialog):
             form.add("college_id", _("College"), _build_combo(colleges), 6)
         form.add(
             "channel",
-            _("Written to by"),
+            _("Contact method"),
             _build_combo([no_change, *((channel, _(CHANNEL_LABELS[channel])) for channel in Channel)]),
             6,
         )

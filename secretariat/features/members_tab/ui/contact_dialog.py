@@ -76,10 +76,10 @@ def open_contact_dialog(
         return FormattedCodeEdit(lambda text: check_phone(text, territory.value), locale_formatting.format_phone)
 
     form = FormWidget()
-    form.add("civility", _("Civility"), OpenChoiceField(CIVILITIES), 2)
+    form.add("civility", _("Mr/Ms"), OpenChoiceField(CIVILITIES), 2)
     form.add_text("first_name", _("First name"), span=4)
     form.add_text("last_name", _("Family name"), span=6, required=True)
-    form.add_text("function", _("Function"), span=6)
+    form.add_text("function", _("Position"), span=6)
     form.add("email", _("E-mail"), FormattedCodeEdit(check_email), 6)
     form.add("phone", _("Phone"), build_phone_edit(), 6)
     form.add("mobile", _("Mobile"), build_phone_edit(), 6)
@@ -90,7 +90,7 @@ def open_contact_dialog(
     form.add_text("nationality", _("Nationality"), span=4)
     form.add_text("street", _("Domicile"), span=6)
     form.add_text("postcode", _("Postcode"), span=2)
-    form.add_text("city", _("City"), span=4)
+    form.add_text("city", _("Town"), span=4)
 
     def build_command(values: dict[str, Any]) -> AddContact | EditContact:
         if contact is not None:

@@ -365,7 +365,7 @@ def _add_new_employer_fields(
 
     field.textChanged.connect(lambda: show(field.known_value()))
     form.add("since", _("From"), DateEdit(DateTense.EITHER, today=lambda: page.setting.today), 3, required=True)
-    form.add_text("function", _("Function"), span=4)
+    form.add_text("function", _("Position"), span=4)
     form.add("email", _("New e-mail"), FormattedCodeEdit(check_email), 5)
 
 

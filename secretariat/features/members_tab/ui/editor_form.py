@@ -175,7 +175,7 @@ class MemberForm(FormWidget):
 
     def _add_everyday_person_fields(self, members: Sequence[MemberRow]) -> None:
         setting = self.data.setting
-        self.add("civility", _("Civility"), OpenChoiceField(CIVILITIES), 2)
+        self.add("civility", _("Mr/Ms"), OpenChoiceField(CIVILITIES), 2)
         self.add_text("first_name", _("First name"), span=3)
         self.add_text("last_name", _("Family name"), span=4, required=True)
         self.add("born_on", BY_KEY["born_on"].label, DateEdit(DateTense.ORIGIN, today=lambda: setting.today), 3)
@@ -257,12 +257,12 @@ class MemberForm(FormWidget):
         self._add_contact_fields("alt_")
 
     def _add_contact_fields(self, prefix: str, phone: str = "") -> None:
-        self.add(f"{prefix}civility", _("Civility"), OpenChoiceField(CIVILITIES), 2)
+        self.add(f"{prefix}civility", _("Mr/Ms"), OpenChoiceField(CIVILITIES), 2)
         self.add(f"{prefix}first_name", _("First name"), QLineEdit(), 3)
         self.add(f"{prefix}last_name", _("Family name"), QLineEdit(), 3)
         self.add(f"{prefix}email", _("E-mail"), FormattedCodeEdit(check_email), 4)
         self.add(f"{prefix}phone", phone or _("Phone"), self._build_phone_edit(), 4)
-        self.add(f"{prefix}function", _("Function"), QLineEdit(), 8)
+        self.add(f"{prefix}function", _("Position"), QLineEdit(), 8)
 
     def _add_membership_section(self) -> None:
         data = self.data
@@ -302,9 +302,9 @@ class MemberForm(FormWidget):
             self.add("former_names", _("Formerly called"), TagsEdit(name=_("Formerly called")), 12)
         self._add_extra_widget("states")
         if self._has_organisations:
-            self.add_section(_("Domains of competence"))
+            self.add_section(_("Areas of expertise"))
             domain_names = [domain.name for domain in data.setting.domains]
-            self.add("domains", _("Domains"), TagsEdit(suggestions=domain_names, name=_("Domains")), 12)
+            self.add("domains", _("Expertise"), TagsEdit(suggestions=domain_names, name=_("Expertise")), 12)
 
     def _add_category_field(self, span: int) -> None:
         setting = self.data.setting
@@ -348,7 +348,7 @@ class MemberForm(FormWidget):
 
     def _add_channel_and_iban(self) -> None:
         channels = [(channel, _(CHANNEL_LABELS[channel])) for channel in Channel]
-        self.add("channel", _("Written to by"), ComboField(channels), 4)
+        self.add("channel", _("Contact method"), ComboField(channels), 4)
         self.add("iban", "IBAN", FormattedCodeEdit(check_iban, locale_formatting.format_iban), 8)
         self.add(f"extra.{SECOND_EMAIL.name}", SECOND_EMAIL.title, FormattedCodeEdit(check_email), 6)
         self._add_declared_fields(REACH)
@@ -387,7 +387,7 @@ class MemberForm(FormWidget):
     def _add_street_and_town(self, prefix: str) -> None:
         self.add(f"{prefix}street", _("Address"), QLineEdit(), 6)
         self.add(f"{prefix}postcode", _("Postcode"), QLineEdit(), 2, check=self._build_postcode_check(prefix))
-        self.add(f"{prefix}city", _("City"), QLineEdit(), 4)
+        self.add(f"{prefix}city", _("Town"), QLineEdit(), 4)
 
     def _add_address_details(self, prefix: str) -> None:
         self.add(f"{prefix}building", _("Building"), QLineEdit(), 4)

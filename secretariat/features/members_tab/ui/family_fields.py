@@ -153,7 +153,7 @@ def open_guardian_dialog(page: BaseMembersPage, guardian: MemberDetail) -> FormD
     form.add("mobile" if guardian.mobile else "phone", _("Phone"), build_phone_edit(territory), 6)
     form.add_text("street", _("Address"), span=6)
     form.add_text("postcode", _("Postcode"), span=2)
-    form.add_text("city", _("City"), span=4)
+    form.add_text("city", _("Town"), span=4)
     dialog = FormDialog(
         page,
         form,

@@ -170,7 +170,7 @@ class MemberInspector(Inspector):
         self._under_band = divider_line()
         self._band.addWidget(self._under_band)
         self._under_band.hide()
-        with_accessible_name(self.panel, _("Record of the member")).setFocusPolicy(Qt.FocusPolicy.ClickFocus)
+        with_accessible_name(self.panel, _("Member’s record")).setFocusPolicy(Qt.FocusPolicy.ClickFocus)
         self.panel.installEventFilter(self)
 
     @cached_property
@@ -242,7 +242,7 @@ class MemberInspector(Inspector):
             self._fields_part = self._add_section(fields)
             self._narrow_only_sections.append(self._add_section(history))
         self._domains = PillFlow()
-        domains = SidePanelSection(_("Domains of competence"))
+        domains = SidePanelSection(_("Areas of expertise"))
         domains.add(self._domains)
         self._domains_section = self._add_section(domains)
 

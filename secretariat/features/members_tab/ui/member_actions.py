@@ -55,7 +55,7 @@ class MemberActions(QObject):
         if not self._has_organisations:
             return [
                 (_("Has paid"), "euro", self._bind_selection(self.mark_paid)),
-                (_("Enrol again"), "usercheck", self._bind_selection(self.enrol)),
+                (_("Renew"), "usercheck", self._bind_selection(self.enrol)),
                 (pgettext("mail", "Write"), "mail", self._bind_selection(self.write_to)),
                 (_("Cards"), "card", self._bind_selection(self.make_cards)),
                 (_("Labels"), "tag", self._bind_selection(self.make_labels)),
@@ -163,7 +163,7 @@ class MemberActions(QObject):
         if any(map(self._can_be_reminded, rows)):
             menu.addAction(pgettext("dues", "Remind"), partial(self.remind, rows))
         if any(row.state is State.ACTIVE for row in rows):
-            menu.addAction(_("Enrol again"), partial(self.enrol, rows))
+            menu.addAction(_("Renew"), partial(self.enrol, rows))
         if not all(row.has_left for row in rows):
             menu.addAction(_("Discount…"), partial(self.set_discount, rows))
 

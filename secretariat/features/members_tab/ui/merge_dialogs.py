@@ -517,7 +517,7 @@ class MergeTargetPicker(ModalDialog):
             TableColumn(key="name", title=lambda: _("Name"), kind="strong", width=220, stretch=3),
             TableColumn(
                 key="city",
-                title=lambda: _("City"),
+                title=lambda: _("Town"),
                 text=cell_values.format_city,
                 kind="muted",
                 width=150,

@@ -35,7 +35,7 @@ WIDE_COLUMNS = ("email", "college")
 
 # « Ville (dépt) » is two columns in a file, so that it can be read back.
 _CITY = (
-    TableColumn(key="city", title=lambda: _("City")),
+    TableColumn(key="city", title=lambda: _("Town")),
     TableColumn(key="departement", title=lambda: _("Département")),
 )
 
@@ -267,7 +267,7 @@ def _build_general_columns(setting: Callable[[], MemberPageSettings]) -> tuple[T
         TableColumn(key="category", title=lambda: _("Category"), kind="muted", width=140, is_hidden=True),
         TableColumn(
             key="domains",
-            title=lambda: _("Domains"),
+            title=lambda: _("Expertise"),
             text=lambda row: ", ".join(row.domains),
             kind="muted",
             width=200,
@@ -275,7 +275,7 @@ def _build_general_columns(setting: Callable[[], MemberPageSettings]) -> tuple[T
         ),
         TableColumn(
             key="channel",
-            title=lambda: _("Written to by"),
+            title=lambda: _("Contact method"),
             text=lambda row: _(CHANNEL_LABELS[row.channel]),
             kind="muted",
             width=100,

@@ -476,7 +476,7 @@ class TenderForm(QWidget):
         self._domains = TagsEdit(suggestions=domains)
         form.add(
             "domains",
-            _("Domains of competence"),
+            _("Areas of expertise"),
             self._domains,
             help=_("Leave it empty to announce it to all recipients."),
         )

@@ -70,7 +70,7 @@ def _build_columns() -> tuple[TableColumn, ...]:
     return (
         TableColumn(
             key="name",
-            title=lambda: pgettext("mail", "Reader"),
+            title=lambda: pgettext("mail", "Recipient"),
             text=lambda row: row.addressee.name,
             kind="two_lines",
             width=240,

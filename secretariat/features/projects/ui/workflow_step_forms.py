@@ -292,7 +292,7 @@ class ProjectForms:
         new_meeting_fields = (
             form.add("body_id", _("Body"), body, 6),
             form.add("held_on", _("Day"), self._build_date_edit(DateTense.COMING), 3),
-            form.add("starts", _("Hour"), TimeEdit(), 3),
+            form.add("starts", _("Time"), TimeEdit(), 3),
         )
         picker = build_person_picker(people, Outsiders.ADDED)
         members_field = form.add(

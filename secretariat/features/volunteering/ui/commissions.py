@@ -283,7 +283,7 @@ class ClubPage(QWidget):
                 stretch=2,
                 second=lambda person: person.organisation,
             ),
-            TableColumn(key="title", title=lambda: pgettext("mandate", "Function"), width=150, stretch=1),
+            TableColumn(key="title", title=lambda: pgettext("mandate", "Position"), width=150, stretch=1),
             TableColumn(
                 key="count",
                 title=lambda: _("Attendance in 12 months"),

@@ -76,7 +76,7 @@ def build_mandate_columns(on: Callable[[], date]) -> tuple[TableColumn, ...]:
             second=lambda row: row.organisation,
             sort=lambda row: row.sort_key,
         ),
-        TableColumn(key="title", title=lambda: pgettext("mandate", "Function"), width=170, stretch=1),
+        TableColumn(key="title", title=lambda: pgettext("mandate", "Position"), width=170, stretch=1),
         TableColumn(
             key="since",
             title=lambda: _("Since"),

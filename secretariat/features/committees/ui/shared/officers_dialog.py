@@ -59,7 +59,7 @@ class OfficersForm(FormWidget):
         self._row_count = len(others) + _SPARE_ROWS
         for index, (office, person) in enumerate((*others, *((MandateFunction.MEMBER, None),) * _SPARE_ROWS)):
             self._add_person(f"other_{index}", other_title or _("Other officer"), people, 7)
-            self.add(f"office_{index}", pgettext("mandate", "Function"), ComboField(offices), 5)
+            self.add(f"office_{index}", pgettext("mandate", "Position"), ComboField(offices), 5)
             self.initial_values |= {f"other_{index}": person, f"office_{index}": office}
             self.person_fields[f"other_{index}"].textChanged.connect(self._show_rows)
         self._show_rows()

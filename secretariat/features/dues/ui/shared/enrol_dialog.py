@@ -68,7 +68,7 @@ class EnrolDialog(ModalDialog):
         self, parent: QWidget, context: UiContext, party_ids: Collection[int], seasons: dict[int, str], year: int
     ) -> None:
         subtitle = _("The ticked members will owe these amounts, less any credit that they hold.")
-        super().__init__(parent, _("Enrol again for {year}", year=seasons[year]), subtitle, size=QSize(740, 520))
+        super().__init__(parent, _("Renew for {year}", year=seasons[year]), subtitle, size=QSize(740, 520))
         self._context = context
         self._party_ids = frozenset(party_ids)
         self._unticked_ids: set[int] = set()
@@ -90,7 +90,7 @@ class EnrolDialog(ModalDialog):
         fill_layout(self.body, season_row, (self.table, 1), self.strip)
         set_shown(season_row, len(seasons) > 1)
         self.footer.insertWidget(0, self.total)
-        self.save_button = self.add_form_buttons(_("Enrol again"), on=self.submit, is_default=True)
+        self.save_button = self.add_form_buttons(_("Renew"), on=self.submit, is_default=True)
         self.table.setFocus()
         self._live = LiveQuery(self, context)
         self.season.currentIndexChanged.connect(self._load)
@@ -145,7 +145,7 @@ class EnrolDialog(ModalDialog):
                 taken = [activity.name for activity in activities if activity.activity_id in member.activities]
                 candidates.append(_Candidate(member.party_id, member.name, " + ".join((due.category, *taken)), amount))
         self.model.replace(candidates)
-        self.title.setText(_("Enrol again for {year}", year=season))
+        self.title.setText(_("Renew for {year}", year=season))
         count = ngettext("{count} member", "{count} members", len(dues))
         self.total.setText(f"{count} · {format_money(ticked.build_preview().total, ticked.currency)}")
         self.save_button.setEnabled(bool(dues))

@@ -118,7 +118,7 @@ class MarkPaidDialog(ModalDialog):
         self.method.set_value(PaymentMethod.CHEQUE if context.member_kind.has_persons else PaymentMethod.TRANSFER)
         self.paid_on = DateEdit(DateTense.PAST, context.today(), today=context.today)
         self.form = FormWidget()
-        self.form.add("method", pgettext("payment", "Means"), self.method)
+        self.form.add("method", pgettext("payment", "Method"), self.method)
         self.form.add("paid_on", _("Received on"), self.paid_on, 6, missing=_("Enter the date it was received."))
         self.form.submitted.connect(self.submit)
         self.strip = ResultStrip("bad")

@@ -159,7 +159,7 @@ class PaymentDialog(ModalDialog):
         self.form.record_box.hide()
         self.sending = FormSubmission(self.form)
         self._debts_query = LiveQuery(self, context)
-        means = FieldRow(pgettext("payment", "Means"), self.form.method)
+        means = FieldRow(pgettext("payment", "Method"), self.form.method)
         day = FieldRow(_("Received on"), self.form.paid_on)
         self._content = Panel("surface", margins=(0,))
         self._content.add(row((means, ALIGN_TOP), (day, ALIGN_TOP), None, spacing=12), self.form, None)

@@ -62,9 +62,9 @@ def list_group_filters() -> tuple[tuple[str, str], ...]:
     """Return (key, plural label) for each event family that can be filtered on."""
     return (
         (EventGroup.GATHERING, pgettext("events", "Gatherings")),
-        (EventGroup.TRAINING, pgettext("events", "Trainings")),
+        (EventGroup.TRAINING, pgettext("events", "Courses")),
         (EventGroup.CLUB, pgettext("events", "Clubs")),
-        (EventGroup.BODY, pgettext("events", "Bodies")),
+        (EventGroup.BODY, pgettext("events", "Meetings")),
     )
 
 
@@ -73,8 +73,8 @@ def list_legend_items() -> tuple[tuple[str, str], ...]:
     return (
         (EventGroup.GATHERING, pgettext("events", "Gatherings")),
         (EventGroup.CLUB, pgettext("events", "Clubs and visits")),
-        (EventGroup.TRAINING, pgettext("events", "Trainings")),
-        (EventGroup.BODY, pgettext("events", "Bodies")),
+        (EventGroup.TRAINING, pgettext("events", "Courses")),
+        (EventGroup.BODY, pgettext("events", "Meetings")),
         (ASSEMBLY, pgettext("event", "Assembly")),
     )
 
@@ -86,7 +86,7 @@ def build_status_pill(status: EventStatus) -> PillSpec:
         EventStatus.OPEN: (pgettext("event", "Open"), "ok", "done"),
         EventStatus.FULL: (pgettext("event", "Full"), "warn", "part"),
         EventStatus.CLOSED: (pgettext("event", "Closed"), "neutral", "none"),
-        EventStatus.RUNNING: (pgettext("event", "Running"), "warn", "part"),
+        EventStatus.RUNNING: (pgettext("event", "In progress"), "warn", "part"),
         EventStatus.HELD: (pgettext("event", "Held"), "ok", "done"),
         EventStatus.POSTPONED: (pgettext("event", "Postponed"), "warn", "act"),
         EventStatus.CANCELLED: (pgettext("event", "Cancelled"), "bad", "none"),

@@ -44,7 +44,7 @@ class PaymentMeansPicker(QWidget):
                 (PaymentMethod.CASH, pgettext("means", "Cash")),
                 (PaymentMethod.VOUCHER, pgettext("means", "Other")),
             ],
-            name=pgettext("payment", "Means"),
+            name=pgettext("payment", "Method"),
             stretch=stretch,
         )
         self.methods.setProperty("tight", True)

@@ -74,7 +74,7 @@ def build_recipient_columns(recipients: RecipientSelection, detail_title: str) -
     """Build the checkbox, name and channel columns, and a detail column if it has a title."""
     name = TableColumn(
         key="name",
-        title=lambda: pgettext("mail", "Reader"),
+        title=lambda: pgettext("mail", "Recipient"),
         text=lambda row: row.addressee.name,
         kind="two_lines",
         width=150,

@@ -36,7 +36,7 @@ def ask_missing_sender(
         form.add_text("email", _("E-mail of the association"), senders.sender().address)
     if SenderDetail.SIGNER in missing:
         form.add_text("signatory", _("Signed by (first name and surname)"), span=8, required=True)
-        form.add_text("title", pgettext("mandate", "Function"), span=4, required=True)
+        form.add_text("title", pgettext("mandate", "Position"), span=4, required=True)
     dialog = FormDialog(
         page,
         form,

@@ -130,7 +130,7 @@ def open_movement_dialog(location: MinutesLocation, movement_id: int | None = No
     movement_field = ComboField([(key, _(step[2])) for key, step in _MOVEMENT_OPTIONS.items()])
     dialog.form.add("who", _("Who"), name_field, required=True)
     dialog.form.add("step", _("What happened"), movement_field, 7)
-    dialog.form.add_time("at", _("Hour"), span=5, required=True)
+    dialog.form.add_time("at", _("Time"), span=5, required=True)
 
     def preselect_movement() -> None:
         if existing is None and (party_id := name_field.known_value()) is not None:
@@ -300,7 +300,7 @@ def open_observer_dialog(location: MinutesLocation) -> FactDialog:
         340,
     )
     dialog.form.add_text("name", _("Name"), required=True)
-    dialog.form.add_text("title", _("Function"), span=6)
+    dialog.form.add_text("title", _("Position"), span=6)
     if location.context.member_kind.has_organisations:
         dialog.form.add_text("organisation", _("Organisation"), span=6)
 

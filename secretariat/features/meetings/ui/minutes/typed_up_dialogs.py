@@ -83,7 +83,7 @@ def open_movement_sentence_dialog(location: MinutesLocation, insert: Callable[[s
     options = [(index, _(label)) for index, (label, _sentence) in enumerate(_MOVEMENTS)]
     dialog.form.add("who", _("Who"), location.build_person_field(), required=True)
     dialog.form.add("step", _("What happened"), ComboField(options), 7)
-    dialog.form.add_time("at", _("Hour"), span=5)
+    dialog.form.add_time("at", _("Time"), span=5)
     dialog.form.add("holder", _("Gives a proxy to"), location.build_person_field(), help=_("Optional"))
 
     def build_sentence(typed: dict[str, Any]) -> str:

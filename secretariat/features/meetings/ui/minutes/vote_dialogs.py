@@ -194,7 +194,7 @@ def open_vote_count_dialog(location: MinutesLocation, fact: ResolutionFact | Non
     _add_majority_hint(dialog, location, fact)
     if not is_live:
         add_procedure_field(dialog, 8)
-    form.add_time("at", _("Hour"), span=4, required=is_live)
+    form.add_time("at", _("Time"), span=4, required=is_live)
     if meeting.statutes.casting_vote:
         options = [(None, "—"), *((choice.value, _(choice.label).capitalize()) for choice in tuple(BallotChoice)[:2])]
         form.add("casting", _("Chair’s vote in a tie"), ComboField(options), 8)

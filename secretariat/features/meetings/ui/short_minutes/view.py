@@ -90,8 +90,8 @@ class ShortMinutesView(Page):
     def _build_controls(self) -> None:
         self.body = with_accessible_name(ComboField(), _("Body"), min_width=170, max_width=280)
         self.day = with_accessible_name(DateEdit(DateTense.PAST, today=self.context.today), _("Date"), max_width=150)
-        self.hour = with_accessible_name(TimeEdit(), _("Hour"), width=84)
-        self.hour.setPlaceholderText(_("Hour"))
+        self.hour = with_accessible_name(TimeEdit(), _("Time"), width=84)
+        self.hour.setPlaceholderText(_("Time"))
         self.place = make_placeholder_edit(_("Place"))
         self.more = icon_button("more", _("Other actions"), on=self._open_menu, kind="secondary")
         self.question = ResultStrip("info")
