@@ -33,6 +33,5 @@ def _add_report_command(commands: Subparsers) -> None:
 
 
 CLI_COMMANDS.add(FEATURE, CliCommands(("accounts",), _add_commands, Tab.ACCOUNTS))
-CLI_COMMANDS.add(
-    FEATURE, CliCommands(("finance",), _add_report_command, Tab.ACCOUNTS), order=110
-)  # after those of ledger
+# After the commands of ledger.
+CLI_COMMANDS.add(FEATURE, CliCommands(("finance",), _add_report_command, Tab.ACCOUNTS), order=110)
