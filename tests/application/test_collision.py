@@ -16,6 +16,7 @@ from secretariat.db.kept_versions import keep_version, list_missing_actions
 from secretariat.features.members.models import Party
 from secretariat.features.tasks.models import Task
 from tests.helpers.cli.runner import Run
+from tests.helpers.encrypted_files import needs_sqlcipher
 from tests.helpers.versions import create_small_association, make_colleague_version, on_other_computer
 
 pytestmark = pytest.mark.slow  # damaged, encrypted or shared files
@@ -77,6 +78,7 @@ def test_the_list_gives_the_values_that_were_typed(file: Path, run: Run) -> None
     assert "Catégorie : Subventions" in warning
 
 
+@needs_sqlcipher
 def test_a_protection_is_listed_only_while_the_file_has_none(file: Path) -> None:
     theirs = make_colleague_version(file)
     key = EncryptionKey.generate()

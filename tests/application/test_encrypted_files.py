@@ -35,11 +35,11 @@ from secretariat.db.secure_erase import wipe_file
 from secretariat.db.store import Store
 from secretariat.db.verified_copy import DamagedSourceError, copy_database
 from secretariat.features.members.models import Category
-from tests.helpers.encrypted_files import PAGE_SIZE, encrypt_file, read_clear_pages
+from tests.helpers.encrypted_files import PAGE_SIZE, encrypt_file, needs_sqlcipher, read_clear_pages
 from tests.helpers.shared_association import create_club
 from tests.helpers.writer_process import PROCESSES
 
-pytestmark = pytest.mark.slow  # damaged, encrypted or shared files
+pytestmark = [needs_sqlcipher, pytest.mark.slow]  # damaged, encrypted or shared files
 
 NOW = datetime(2027, 6, 1, 12, tzinfo=UTC)
 SECRET = "Marguerite Dupuis"

@@ -57,6 +57,7 @@ def amounts(reports: list[MissingActionsReport]) -> list[int]:
 
 
 def protect(file: Path) -> None:
+    pytest.importorskip("sqlcipher3")
     change_file_key(file, EncryptionKey.generate(), now=datetime.now().astimezone(), actor="Marie", workstation="marie")
     reencrypt_copies(file)
 

@@ -18,6 +18,7 @@ from secretariat.db.errors import ReadOnlyError
 from secretariat.db.file_encryption import change_file_key
 from secretariat.db.writer_note import FileInUseError, get_note_file
 from tests.helpers.cli.runner import Run
+from tests.helpers.encrypted_files import needs_sqlcipher
 from tests.helpers.versions import create_small_association, on_other_computer, open_as, pay, pay_and_close
 
 pytestmark = pytest.mark.slow  # damaged, encrypted or shared files
@@ -108,6 +109,7 @@ def test_the_note_left_by_a_crash_never_blocks_this_computer(file: Path, is_unwr
     assert not get_note_file(moved).exists()
 
 
+@needs_sqlcipher
 def test_the_note_of_a_protected_file_hides_the_name(file: Path) -> None:
     change_file_key(file, EncryptionKey.generate(), now=datetime.now().astimezone(), actor="", workstation="")
     with closing(open_as("Marie", file)), on_other_computer(), closing(open_as("Paul", file)) as paul:

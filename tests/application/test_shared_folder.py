@@ -37,6 +37,7 @@ from secretariat.db.shared_folder import (
 )
 from secretariat.features.association.models import Association
 from secretariat.features.association.user_accounts import SaveUserAccount
+from tests.helpers.encrypted_files import needs_sqlcipher
 from tests.helpers.services.mail_sample import add_recipient, build_email, queue_messages, states
 from tests.helpers.shared_association import Volunteer, create_club, list_amounts, pay
 from tests.helpers.stress_rounds import long_timeout, rounds
@@ -191,6 +192,7 @@ def test_a_restored_backup_stays_restored_and_the_others_are_told(marie: Volunte
     assert [action.actor for action in report.actions] == ["Paul"]
 
 
+@needs_sqlcipher
 def test_a_password_set_by_one_volunteer_protects_the_folder_and_the_others_file(
     marie: Volunteer, paul: Volunteer, shared_file: Path
 ) -> None:
@@ -274,6 +276,7 @@ def test_a_repaired_file_is_never_published_over_a_sound_copy(marie: Volunteer, 
     assert list_amounts(paul.open()) == [11, 12]
 
 
+@needs_sqlcipher
 def test_a_fork_does_not_undo_the_password(marie: Volunteer, paul: Volunteer, shared_file: Path) -> None:
     pay(paul.open(), 1)
     marie.activate()
@@ -368,6 +371,7 @@ def test_two_computers_of_the_same_name_do_not_both_write_in_a_synchronised_fold
 @pytest.mark.slow
 @pytest.mark.skipif(not hasattr(os, "fork"), reason="the simulation forks the processes that it kills")
 @long_timeout
+@needs_sqlcipher
 def test_simulated_histories_lose_no_action_repeat_no_email_and_publish_nothing_in_clear() -> None:
     command = [sys.executable, "-m", "tests.helpers.sharing_simulation", str(rounds(12, 2_000))]
     result = subprocess.run(command, cwd=ROOT, capture_output=True, text=True)

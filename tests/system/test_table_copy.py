@@ -28,6 +28,7 @@ from secretariat.db.model_base import Base
 from secretariat.db.raw_sqlite import raw_connection, read_file_key
 from secretariat.db.store import Store
 from secretariat.db.table_copy import DestinationNotEmptyError, copy_tables
+from tests.helpers.encrypted_files import needs_sqlcipher
 from tests.helpers.postgresql import execute_on
 
 pytestmark = pytest.mark.postgresql
@@ -217,6 +218,7 @@ def test_a_login_that_may_not_create_the_database_is_told_so(server: str, small:
         copy_tables(str(small), url.replace("postgres@", f"{login}@"))
 
 
+@needs_sqlcipher
 def test_an_encrypted_file_keeps_its_key_in_a_file_and_warns_of_a_server(
     run: Any, small: Path, url: str, clock: FixedClock
 ) -> None:

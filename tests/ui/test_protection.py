@@ -37,13 +37,13 @@ from secretariat.startup.ui.unlock import KeyStepsDialog, UnlockDialog
 from secretariat.ui.dialogs import file_chooser
 from secretariat.ui.open_external import write_temporary_copy
 from tests.helpers.cli.runner import Run
-from tests.helpers.encrypted_files import encrypt_file
+from tests.helpers.encrypted_files import encrypt_file, needs_sqlcipher
 from tests.helpers.protection import PASSWORD, find_readable_files, quick_passwords  # noqa: F401
 from tests.helpers.shared_association import create_club
 from tests.helpers.ui.members_sample import type_in
 from tests.helpers.ui.windows import settle
 
-pytestmark = pytest.mark.usefixtures("quick_passwords")
+pytestmark = [needs_sqlcipher, pytest.mark.usefixtures("quick_passwords")]
 OTHER_PASSWORD = "un autre mot de passe"
 Script = Callable[[UnlockDialog], object]
 

@@ -20,6 +20,7 @@ from secretariat.features.association.user_accounts import SaveUserAccount
 from secretariat.features.dashboard.handover import prepare_handover
 from tests.helpers import shared_association
 from tests.helpers.club import create_club
+from tests.helpers.encrypted_files import needs_sqlcipher
 from tests.helpers.families import add_person
 from tests.helpers.pdf.pdf_samples import texts
 
@@ -54,6 +55,7 @@ def test_handover_holds_a_complete_copy_and_only_entered_facts(app: Application,
     assert prepare_handover(app, stick, "").parent != note.parent
 
 
+@needs_sqlcipher
 def test_note_of_a_large_protected_association_has_one_page_and_no_key(demo: Path, stick: Path) -> None:
     key = EncryptionKey.generate()
     register_key(key)
