@@ -15,6 +15,7 @@ def main(arguments: list[str] | None = None) -> int:
     pictures.add_argument("names", nargs="*", help="pictures, or modules of guide_builder/pictures (default: all)")
     pictures.add_argument("--cache", type=Path, help="folder that keeps the demonstrations between runs")
     pictures.add_argument("--output", type=Path, help="folder to write to (default: resources/guide/pictures)")
+    pictures.add_argument("--language", default="fr", help="language of the screens (default: fr)")
     commands.add_parser("site", help="build the web site").add_argument("folder", type=Path)
     commands.add_parser("pdf", help="build the PDF").add_argument("file", type=Path)
     options = parser.parse_args(arguments)
@@ -29,7 +30,7 @@ def main(arguments: list[str] | None = None) -> int:
     if options.command == "pictures":
         from guide_builder.screenshots import make_pictures
 
-        return 1 if make_pictures(options.names, options.output, options.cache) else 0
+        return 1 if make_pictures(options.names, options.output, options.cache, options.language) else 0
     if options.command == "site":
         from guide_builder.site import build_site
 

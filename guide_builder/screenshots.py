@@ -41,11 +41,14 @@ _PDF_MARGIN = 40
 _BORDER_COLOUR = "#C8CCD2"
 
 
-def make_pictures(names: list[str], output: Path | None = None, cache: Path | None = None) -> list[str]:
+def make_pictures(
+    names: list[str], output: Path | None = None, cache: Path | None = None, language: str = "fr"
+) -> list[str]:
     """Write the pictures with these names or of these modules, by default all. Return the names of those that failed.
 
     Args:
         cache: Folder in which the demonstrations are kept for the day.
+        language: That of the screens. The guide is in French, and the English README has one picture.
     """
     pictures = list_pictures()
     modules = {name: picture.stage.__module__.rpartition(".")[2] for name, picture in pictures.items()}
@@ -64,7 +67,7 @@ def make_pictures(names: list[str], output: Path | None = None, cache: Path | No
                 continue
             file = output / f"{name}.png"
             try:
-                image = _take_picture(picture, Path(temporary, name), cache or Path(temporary))
+                image = _take_picture(picture, Path(temporary, name), cache or Path(temporary), language)
             except Exception:
                 traceback.print_exc()
                 print(f"{name}: FAILED", flush=True)
@@ -88,11 +91,11 @@ def _start_qt(folder: Path) -> None:
         make_application().setCursorFlashTime(0)
 
 
-def _take_picture(picture: Picture, home: Path, cache: Path) -> Image.Image:
+def _take_picture(picture: Picture, home: Path, cache: Path, language: str) -> Image.Image:
     documents = home / "Documents"
     documents.mkdir(parents=True)
     os.environ.update(SECRETARIAT_HOME=str(home / "Secretariat"), XDG_DOCUMENTS_DIR=str(documents))
-    set_language("fr")
+    set_language(language)
     window = make_test_window(_make_settings())
     window.resize(*picture.size)
     try:
