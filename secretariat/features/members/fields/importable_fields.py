@@ -203,7 +203,7 @@ _SIMPLE = (
         "civility",
         N_("Mr/Ms"),
         IDENTITY,
-        "civilite, civ, titre adh, name prefix, politesse, salutation, anrede",
+        "civilite, civility, civ, titre adh, name prefix, politesse, salutation, anrede",
         vague="titre, title",
         shape=is_civility,
         proof=cells.is_written_civility,
@@ -227,7 +227,8 @@ _SIMPLE = (
         "function",
         N_("Position"),
         IDENTITY,
-        "fonction, poste, qualite, organization title, position, titre fonction, role,position title, job function",
+        "fonction, poste, qualite, organization title, position, titre fonction, role,position title, job function,"
+        "function",
         MultiColumnMode.FILLED,
         vague="titre, title, service, organization department",
         is_written=False,
