@@ -19,7 +19,7 @@ from copy import copy
 from dataclasses import fields, is_dataclass
 from functools import lru_cache, partial, wraps
 from pathlib import Path
-from typing import Any, ParamSpec, Self, TypeVar, cast
+from typing import Any, ParamSpec, Self, TypeVar
 
 Reason = tuple[str, Mapping[str, Any]]
 """An untranslated ``N_`` message and its values."""
@@ -130,20 +130,20 @@ def for_document(value: T) -> T:
         return _retranslate(value)
 
 
-def _retranslate(value: T) -> T:
+def _retranslate(value: Any) -> Any:
     if isinstance(value, _Translation):
-        return cast(T, value.rebuild())
+        return value.rebuild()
     if type(value) is tuple:
-        return cast(T, tuple(map(_retranslate, value)))
+        return tuple(map(_retranslate, value))
     if type(value) is list:
-        return cast(T, list(map(_retranslate, value)))
+        return list(map(_retranslate, value))
     if type(value) is dict:
-        return cast(T, {key: _retranslate(item) for key, item in value.items()})
+        return {key: _retranslate(item) for key, item in value.items()}
     if is_dataclass(value) and not isinstance(value, type):
         row = copy(value)
         for field in fields(value):
             object.__setattr__(row, field.name, _retranslate(getattr(value, field.name)))  # rows are frozen
-        return cast(T, row)
+        return row
     return value
 
 

@@ -6,7 +6,7 @@ from collections.abc import Sequence
 from dataclasses import replace
 from itertools import chain
 
-from secretariat.core.i18n import _
+from secretariat.core.i18n import _, document_language
 from secretariat.core.text_normalization import name_key
 from secretariat.features.members.fields.importable_fields import (
     BY_KEY,
@@ -110,6 +110,7 @@ def _extract_person_cells(card: VCard) -> dict[str, str]:
     }
 
 
+@document_language()
 def _format_leftovers(card: VCard) -> str:
     """Format as a note the vCard data for which members have no field."""
     taken = (_get_first_email(card), _get_first_phone(card.telephones), _get_first_phone(card.telephones, mobile=True))

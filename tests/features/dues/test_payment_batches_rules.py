@@ -9,7 +9,6 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from secretariat.core import amount_in_words
 from secretariat.core.amount_in_words import spell_amount
 from secretariat.core.money import EUR, XPF
 from secretariat.features.dues.rules.expected_payments import (
@@ -18,6 +17,7 @@ from secretariat.features.dues.rules.expected_payments import (
     compare_control_total,
     compute_expected_amounts,
 )
+from tests.helpers.document_text import english_screens
 from tests.helpers.rules.dues_allocation import charge
 
 TODAY = date(2027, 6, 1)
@@ -86,11 +86,11 @@ def test_an_amount_is_written_in_french_words(amount: str, words: str) -> None:
     assert spell_amount(Decimal(amount), EUR) == words
 
 
-def test_francs_have_their_words_and_english_has_its_own(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_francs_are_spelled_out_in_french_whatever_the_screens() -> None:
     assert spell_amount(Decimal(57_279), XPF) == "cinquante-sept mille deux cent soixante-dix-neuf francs CFP"
     assert spell_amount(Decimal(2_000_000), XPF) == "deux millions de francs CFP"
-    monkeypatch.setattr(amount_in_words, "get_language", lambda: "en")
-    assert spell_amount(Decimal("835.50"), EUR) == "eight hundred thirty-five euros and fifty cents"
+    with english_screens():
+        assert spell_amount(Decimal(35), XPF) == "trente-cinq francs CFP"
 
 
 @given(st.sets(st.integers(0, 10**12), min_size=2, max_size=20))

@@ -125,7 +125,7 @@ def test_the_checker_reads_what_is_saved(app: Application, clock: FixedClock) ->
 
 
 @pytest.mark.parametrize("language", ["fr", "en"])
-def test_the_minutes_are_written_in_either_language(app: Application, clock: FixedClock, language: str) -> None:
+def test_the_minutes_are_in_french_whatever_the_screens(app: Application, clock: FixedClock, language: str) -> None:
     from secretariat.core.i18n import set_language
 
     meeting = held(app, clock)
@@ -134,7 +134,7 @@ def test_the_minutes_are_written_in_either_language(app: Application, clock: Fix
         text = generate_minutes(app, meeting)
     finally:
         set_language("fr")
-    assert ("Résolution **adoptée**" in text) is (language == "fr")
+    assert "Résolution **adoptée**" in text
     assert "{" not in text
 
 

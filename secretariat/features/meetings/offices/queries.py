@@ -9,7 +9,7 @@ from datetime import date, timedelta
 from sqlalchemy import select
 from sqlalchemy.orm import Session
 
-from secretariat.core.i18n import _, ngettext
+from secretariat.core.i18n import _, document_language, ngettext
 from secretariat.core.locale_formatting import format_date, format_list
 from secretariat.db.statement_cache import load_records_by
 from secretariat.features.association.rules import ASSEMBLIES, MeetingKind
@@ -157,6 +157,7 @@ def build_election_key(election: Election) -> str:
     return build_entry_key(MinutesEntryKind.ELECTION, election.id)
 
 
+@document_language()
 def load_election_statements(session: Session, meeting_id: int) -> dict[int, str]:
     """State in plain text each election of a meeting that was entered as a result, by id."""
     return {
@@ -188,6 +189,7 @@ def _load_figures(session: Session, election: Election) -> Iterator[str]:
         )
 
 
+@document_language()
 def load_statement(session: Session, election: Election) -> str:
     """State who elects whom, and by what vote: « Le bureau élit Mme Allain comme présidente, à l’unanimité. »"""
     rejected_ids = ListVote.from_json(election.stated).rejected_ids
