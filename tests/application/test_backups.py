@@ -26,7 +26,7 @@ from secretariat.db.store import Store
 from secretariat.features.association.commands import CreateAssociation, SetTemplate, UpdateAssociation
 from secretariat.features.association.rules import Territory
 
-pytestmark = pytest.mark.slow  # damaged, encrypted or shared files
+pytestmark = pytest.mark.gate
 
 
 @pytest.fixture

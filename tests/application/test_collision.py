@@ -19,7 +19,7 @@ from tests.helpers.cli.runner import Run
 from tests.helpers.encrypted_files import needs_sqlcipher
 from tests.helpers.versions import create_small_association, make_colleague_version, on_other_computer
 
-pytestmark = pytest.mark.slow  # damaged, encrypted or shared files
+pytestmark = pytest.mark.release  # damaged, encrypted or shared files
 
 
 @pytest.fixture

@@ -85,7 +85,7 @@ from tests.helpers.stress_rounds import rounds
 from tests.helpers.tables import dump_tables
 
 COUNT = rounds(12, 2_000)
-pytestmark = [pytest.mark.slow, pytest.mark.timeout(120 + COUNT)]
+pytestmark = [pytest.mark.release, pytest.mark.timeout(120 + COUNT)]
 LONGEST = 60
 CSV = (
     "Raison sociale;SIRET;CP;Commune;Courriel;Effectif;Entrée le\r\n"

@@ -27,7 +27,7 @@ from secretariat.db.store import Store
 from secretariat.db.verified_copy import copy_database
 from secretariat.features.members.models import Category
 
-pytestmark = pytest.mark.slow  # damaged, encrypted or shared files
+pytestmark = pytest.mark.release  # damaged, encrypted or shared files
 
 
 def test_a_file_held_by_another_program_is_busy_and_not_damaged(

@@ -40,7 +40,7 @@ from tests.helpers.services.clock import NOON
 from tests.helpers.setup_cache import build_file_once
 from tests.helpers.shifted_clock import WINDOW_TESTS_START
 
-pytestmark = pytest.mark.slow
+pytestmark = pytest.mark.release
 
 
 def _opened(folders: pytest.TempPathFactory, now: datetime, profile: str = "metropole") -> Iterator[Application]:

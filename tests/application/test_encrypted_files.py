@@ -39,7 +39,7 @@ from tests.helpers.encrypted_files import PAGE_SIZE, encrypt_file, needs_sqlciph
 from tests.helpers.shared_association import create_club
 from tests.helpers.writer_process import PROCESSES
 
-pytestmark = [needs_sqlcipher, pytest.mark.slow]  # damaged, encrypted or shared files
+pytestmark = [needs_sqlcipher, pytest.mark.release]  # damaged, encrypted or shared files
 
 NOW = datetime(2027, 6, 1, 12, tzinfo=UTC)
 SECRET = "Marguerite Dupuis"
@@ -303,7 +303,7 @@ def _encrypt_and_die(file: Path, key: EncryptionKey, fatal_step: int) -> None:
     change_file_key(file, key, now=NOW, actor="Marie", workstation="PC")
 
 
-@pytest.mark.slow
+@pytest.mark.release
 def test_a_kill_at_any_step_of_encryption_leaves_one_usable_file(file: Path, tmp_path: Path) -> None:
     key = EncryptionKey.generate()
     outcomes = set()

@@ -16,7 +16,7 @@ from secretariat.db.verified_copy import DamagedSourceError, copy_database, is_i
 from secretariat.formats import table_reader
 from secretariat.formats.sandboxed_readers import open_table
 
-pytestmark = pytest.mark.slow
+pytestmark = pytest.mark.release
 
 SIZE = 20_000_000
 

@@ -23,7 +23,7 @@ from tests.helpers.services.board_sample import at
 from tests.helpers.services.meetings_sample import HONORARY, prepare
 from tests.helpers.services.voting_sample import board_in_session
 
-pytestmark = pytest.mark.slow  # scenarios across features
+pytestmark = pytest.mark.release  # scenarios across features
 
 MEMBERS = 400
 LONG = "Groupement des entreprises numériques, des écoles et des laboratoires du Massif central et de ses vallées"

@@ -34,7 +34,7 @@ from tests.helpers.versions import (
     pay_and_close,
 )
 
-pytestmark = pytest.mark.slow  # damaged, encrypted or shared files
+pytestmark = pytest.mark.release  # damaged, encrypted or shared files
 
 posix_only = pytest.mark.skipif(sys.platform == "win32", reason="Windows does not replace a file that is open")
 

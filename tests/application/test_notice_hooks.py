@@ -28,7 +28,7 @@ from tests.helpers.services.board_sample import prepare_board
 from tests.helpers.services.dues_sample import prepare_with_dues
 from tests.helpers.services.meetings_sample import HELD_ON, MeetingSample, build_assembly, prepare
 
-pytestmark = pytest.mark.slow  # scenarios across features
+pytestmark = pytest.mark.release  # scenarios across features
 
 DINNER = date(2027, 6, 15)
 

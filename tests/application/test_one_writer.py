@@ -21,7 +21,7 @@ from tests.helpers.cli.runner import Run
 from tests.helpers.encrypted_files import needs_sqlcipher
 from tests.helpers.versions import create_small_association, on_other_computer, open_as, pay, pay_and_close
 
-pytestmark = pytest.mark.slow  # damaged, encrypted or shared files
+pytestmark = pytest.mark.release  # damaged, encrypted or shared files
 
 
 @pytest.fixture

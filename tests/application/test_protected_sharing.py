@@ -22,7 +22,7 @@ from tests.helpers.encrypted_files import encrypt_file, protect_then_hide_sqlcip
 from tests.helpers.protection import find_readable_files
 from tests.helpers.shared_association import Volunteer, create_club, list_amounts, pay
 
-pytestmark = pytest.mark.slow  # damaged, encrypted or shared files
+pytestmark = pytest.mark.gate
 
 
 def visit(volunteer: Volunteer, *answers: bool) -> Path:

@@ -27,7 +27,7 @@ from secretariat.db.verified_copy import DamagedSourceError, copy_database
 from secretariat.features.members.models import Category
 from tests.helpers.encrypted_files import FILE_KINDS, copy_as, read_clear_pages
 
-pytestmark = pytest.mark.slow  # damaged, encrypted or shared files
+pytestmark = pytest.mark.release  # damaged, encrypted or shared files
 
 NOW = datetime(2027, 6, 1, 12)
 ROWS = 3_000

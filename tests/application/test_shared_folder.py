@@ -42,7 +42,7 @@ from tests.helpers.services.mail_sample import add_recipient, build_email, queue
 from tests.helpers.shared_association import Volunteer, create_club, list_amounts, pay
 from tests.helpers.stress_rounds import long_timeout, rounds
 
-pytestmark = pytest.mark.slow  # damaged, encrypted or shared files
+pytestmark = pytest.mark.release  # damaged, encrypted or shared files
 
 ROOT = Path(__file__).resolve().parents[2]
 
@@ -368,7 +368,7 @@ def test_two_computers_of_the_same_name_do_not_both_write_in_a_synchronised_fold
     assert "Marie travaille" in str(paul.open().store.read_only_error)
 
 
-@pytest.mark.slow
+@pytest.mark.release
 @pytest.mark.skipif(not hasattr(os, "fork"), reason="the simulation forks the processes that it kills")
 @long_timeout
 @needs_sqlcipher

@@ -25,7 +25,7 @@ from tests.helpers.services.mail_sample import add_association, add_recipient, b
 from tests.helpers.services.meetings_sample import prepare
 from tests.helpers.shared_association import Volunteer, pay
 
-pytestmark = pytest.mark.slow  # shared files
+pytestmark = pytest.mark.gate
 
 
 def _queue(app: Application, *names: str) -> int:

@@ -24,7 +24,7 @@ from tests.helpers.services.board_sample import at
 from tests.helpers.services.minutes_generation import flat
 from tests.helpers.services.voting_sample import set_rule
 
-pytestmark = pytest.mark.slow  # scenarios across features
+pytestmark = pytest.mark.release  # scenarios across features
 
 TYPED = (
     "Hauts de Seine <b>",

@@ -14,7 +14,7 @@ from tests.helpers.services.undo import add_category
 from tests.helpers.tables import assert_undoable, dump_tables
 from tests.helpers.workstations import other_workstation
 
-pytestmark = pytest.mark.both_databases
+pytestmark = [pytest.mark.gate(postgresql=True), pytest.mark.both_databases]
 
 
 def test_an_insert_an_update_and_a_delete_are_undone_and_redone(app: Application) -> None:

@@ -19,7 +19,7 @@ from secretariat.features.members.commands import AddContact, AddMember, NewCont
 from tests.helpers.services.undo_used import DAY, KINDS, make
 from tests.helpers.tables import dump_tables
 
-pytestmark = [pytest.mark.slow, pytest.mark.both_databases]  # scenarios across features
+pytestmark = [pytest.mark.release, pytest.mark.both_databases]  # scenarios across features
 LINKS = [
     (kind, column.name, next(iter(column.foreign_keys)).column.table.name)
     for kind in KINDS.values()

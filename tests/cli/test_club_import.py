@@ -9,7 +9,7 @@ import pytest
 
 from tests.helpers.cli.runner import Run
 
-pytestmark = pytest.mark.slow  # imports of whole files
+pytestmark = pytest.mark.gate
 
 LIST = """Nom;Prénom;Adresse;CP;Tarif;Payé
 BARBIER;Paul;4 impasse du Moulin;35830;couple;65

@@ -85,7 +85,7 @@ def test_a_demonstration_that_is_there_is_kept_when_asked(run: Run, demo: Path, 
     assert {"cartes.pdf", "convocations.pdf"} <= {path.name for path in tmp_path.iterdir()}
 
 
-@pytest.mark.slow
+@pytest.mark.release
 def test_after_an_interrupted_start_the_same_demonstration_is_made_anew_with_its_papers(
     run: Run, demo: Path, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
@@ -103,7 +103,6 @@ def test_after_an_interrupted_start_the_same_demonstration_is_made_anew_with_its
     assert lists[0] == lists[1]
 
 
-@pytest.mark.slow
 def test_the_caledonian_profile_counts_in_francs(run: Run, tmp_path: Path) -> None:
     file = tmp_path / "nc.secretariat"
     assert run("demo", file, "--profile", "caledonie", "--no-window").code == 0

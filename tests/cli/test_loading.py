@@ -54,7 +54,7 @@ assert "sqlalchemy" not in sys.modules
     subprocess.run([sys.executable, "-c", script, tmp_path / "club.secretariat"], check=True)
 
 
-@pytest.mark.slow
+@pytest.mark.release
 def test_convocations_encode_each_code_once_and_load_no_other_letters(club_demonstration: Path, tmp_path: Path) -> None:
     script = """
 import json, sys

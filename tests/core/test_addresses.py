@@ -17,6 +17,8 @@ from secretariat.core.postal_addresses import (
     parse_country_code,
 )
 
+pytestmark = pytest.mark.quick
+
 
 @pytest.mark.parametrize(
     ("typed", "line"),

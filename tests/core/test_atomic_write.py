@@ -28,6 +28,8 @@ from tests.helpers.discovery import (
     find_modules,
 )
 
+pytestmark = pytest.mark.quick
+
 _NOBODY = 65_534
 
 

@@ -10,6 +10,8 @@ from babel.messages.pofile import read_po
 
 from secretariat.core import catalogues, i18n, resources, user_dirs
 
+pytestmark = pytest.mark.quick
+
 PO = """msgid ""
 msgstr ""
 "Content-Type: text/plain; charset=UTF-8\\n"

@@ -8,6 +8,8 @@ import pytest
 
 from secretariat.core.clock import SystemClock
 
+pytestmark = pytest.mark.quick
+
 NOON = datetime(2027, 1, 15, 12, tzinfo=UTC)
 
 

@@ -13,6 +13,8 @@ import pytest
 from secretariat.core import credentials
 from secretariat.core.workstation_settings import load_settings
 
+pytestmark = pytest.mark.quick
+
 
 class MemoryKeyring:
     """A keyring for one test. It is no ``KeyringBackend``: each of those offers itself to all other tests."""

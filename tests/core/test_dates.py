@@ -31,6 +31,8 @@ from secretariat.core.working_days import (
     previous_working_day,
 )
 
+pytestmark = pytest.mark.quick
+
 TODAY = date(2026, 11, 21)
 days = st.dates(min_value=date(1900, 1, 1), max_value=date(2199, 12, 31))
 

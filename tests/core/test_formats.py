@@ -16,6 +16,8 @@ from hypothesis import strategies as st
 from secretariat.core import i18n, locale_formatting
 from secretariat.core.money import EUR, XPF
 
+pytestmark = pytest.mark.quick
+
 days = st.dates(min_value=date(1900, 1, 1), max_value=date(2199, 12, 31))
 
 

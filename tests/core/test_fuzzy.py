@@ -6,6 +6,8 @@ import pytest
 
 from secretariat.core.fuzzy import find_similar_names
 
+pytestmark = pytest.mark.quick
+
 NAMES = (
     "Abeille IA",
     "Alizé Studio",

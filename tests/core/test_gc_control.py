@@ -10,6 +10,8 @@ import pytest
 
 from secretariat.core.gc_control import collect_garbage_if_due, disable_automatic_gc, pause_gc
 
+pytestmark = pytest.mark.quick
+
 
 class Cycle:
     def __init__(self) -> None:

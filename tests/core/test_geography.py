@@ -20,6 +20,8 @@ from secretariat.core.postcode_lookup import (
 from secretariat.core.resources import resource_path
 from tests.helpers.relative_timing import measure_time_ratio
 
+pytestmark = pytest.mark.quick
+
 
 @pytest.mark.parametrize(
     ("postcode", "code"),

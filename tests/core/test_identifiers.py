@@ -22,6 +22,8 @@ from secretariat.core.identifier_validation import (
     check_vat,
 )
 
+pytestmark = pytest.mark.quick
+
 
 @pytest.mark.parametrize(
     "siret",

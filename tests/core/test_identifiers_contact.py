@@ -20,6 +20,8 @@ from secretariat.core.identifier_validation import (
 )
 from secretariat.core.postcode_lookup import Territory
 
+pytestmark = pytest.mark.quick
+
 _LETTERS = string.ascii_letters + string.digits
 _pieces = st.lists(st.text(_LETTERS, min_size=1, max_size=7), min_size=1, max_size=3)
 _plain_addresses = st.builds(

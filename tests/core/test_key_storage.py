@@ -17,7 +17,7 @@ from secretariat.core.user_dirs import keys_folder, logs_folder
 from secretariat.features.mail.message_spool import MessageSpool
 from tests.helpers.protection import PASSWORD, quick_passwords  # noqa: F401
 
-pytestmark = pytest.mark.usefixtures("quick_passwords")
+pytestmark = [pytest.mark.quick, pytest.mark.usefixtures("quick_passwords")]
 KEY = EncryptionKey.generate()
 NEWER = EncryptionKey.generate()
 

@@ -21,6 +21,8 @@ from secretariat.core.money import (
     round_half_up,
 )
 
+pytestmark = pytest.mark.quick
+
 cents = st.integers(-(10**12), 10**12)
 
 

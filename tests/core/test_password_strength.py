@@ -4,6 +4,8 @@ import pytest
 
 from secretariat.core.password_strength import is_trivial_password
 
+pytestmark = pytest.mark.quick
+
 
 @pytest.mark.parametrize(
     "password",

@@ -11,6 +11,8 @@ from hypothesis import strategies as st
 
 from secretariat.core.file_names import find_unused_path, safe_file_name, with_safe_name
 
+pytestmark = pytest.mark.quick
+
 RESERVED = re.compile(r"(con|prn|aux|nul|clock\$|conin\$|conout\$|com[0-9¹²³]|lpt[0-9¹²³])\s*(\..*)?$", re.IGNORECASE)
 # Also what chance seldom makes: device names, ends that Windows drops, signs that it refuses, long names.
 NAMES = st.one_of(

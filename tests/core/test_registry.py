@@ -1,7 +1,11 @@
 """Check what reading a hook imports, and the order of its contributions."""
 
+import pytest
+
 from secretariat.core import registry
 from secretariat.core.registry import Hook, get_features
+
+pytestmark = pytest.mark.quick
 
 
 def test_reading_a_hook_imports_only_from_the_requested_features(monkeypatch):

@@ -9,6 +9,8 @@ from secretariat.core.rich_text import MarkdownPart, format_markdown, format_pri
 from secretariat.core.search_excerpts import iter_plain_paragraphs
 from tests.helpers.rich_text import DOCUMENTS, describe_parts
 
+pytestmark = pytest.mark.quick
+
 
 @settings(max_examples=200)
 @given(DOCUMENTS)

@@ -16,6 +16,8 @@ from secretariat.core.errors import OperationCancelledError, UserError
 from secretariat.core.progress import Progress
 from secretariat.core.sandbox import SandboxProcess, WorkerDiedError, run_in_sandbox
 
+pytestmark = pytest.mark.quick
+
 HERE = "tests.core.test_sandbox:"
 
 

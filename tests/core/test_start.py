@@ -5,6 +5,10 @@ from __future__ import annotations
 import subprocess
 import sys
 
+import pytest
+
+pytestmark = pytest.mark.quick
+
 HEAVY = {"babel", "email_validator", "holidays", "phonenumbers", "schwifty", "sqlalchemy", "PySide6", "stdnum"}
 
 

@@ -12,6 +12,8 @@ import pytest
 from secretariat.core.tempfiles import register_temp_path, remove_stale_temp_files
 from secretariat.core.user_dirs import temp_registry_folder
 
+pytestmark = pytest.mark.quick
+
 _KILLED = """
 import os, sys
 from pathlib import Path

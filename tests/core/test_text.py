@@ -23,6 +23,8 @@ from secretariat.core.text_normalization import (
     split_words,
 )
 
+pytestmark = pytest.mark.quick
+
 
 @pytest.mark.parametrize(
     ("text", "folded"),

@@ -16,6 +16,8 @@ from secretariat.core.unsafe_locations import (
     is_synchronised,
 )
 
+pytestmark = pytest.mark.quick
+
 MOUNTS = r"""/dev/sda1 / ext4 rw,relatime 0 0
 proc /proc proc rw 0 0
 //serveur/asso /mnt/asso cifs rw,vers=3.0 0 0

@@ -9,6 +9,8 @@ import pytest
 from secretariat.core import untrusted_files
 from secretariat.ui.open_external import write_temporary_copy
 
+pytestmark = pytest.mark.quick
+
 
 @pytest.fixture(autouse=True)
 def _as_on_windows(monkeypatch: pytest.MonkeyPatch) -> None:

@@ -11,6 +11,8 @@ from secretariat.net.smtp_replies import BounceReason, classify_reply
 from tests.helpers import bounce_samples
 from tests.helpers.bounce_samples import build_raw_report
 
+pytestmark = pytest.mark.quick
+
 NUMBER = "<6f0c2d@asso.example>"
 
 

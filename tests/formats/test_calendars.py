@@ -11,6 +11,8 @@ from icalendar import Calendar
 from secretariat.core.errors import UserError
 from secretariat.formats.icalendar_writer import CalendarEvent, build_calendar_bytes, write_calendar
 
+pytestmark = pytest.mark.quick
+
 CHANGED_AT = datetime(2026, 11, 1, 8, tzinfo=UTC)
 AGM = CalendarEvent(
     uid="meeting-7@secretariat",

@@ -11,6 +11,8 @@ import pytest
 from secretariat.core.errors import InfrastructureError
 from secretariat.formats.eml_writer import Attachment, ComposedMail, build_eml_bytes, write_mail
 
+pytestmark = pytest.mark.quick
+
 DRAFT = ComposedMail(
     name="Ève Cœur, dite « la Présidente »",
     email="eve@example.org",

@@ -6,10 +6,13 @@ from dataclasses import replace
 from datetime import date
 from decimal import Decimal
 
+import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
 from secretariat.formats.fec_writer import ENCODING, FecLine, build_fec_bytes, build_fec_file_name
+
+pytestmark = pytest.mark.quick
 
 VECTOR = """\
 JournalCode→JournalLib→EcritureNum→EcritureDate→CompteNum→CompteLib→CompAuxNum→CompAuxLib→PieceRef→PieceDate→\

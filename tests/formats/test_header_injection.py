@@ -15,6 +15,8 @@ from hypothesis import strategies as st
 
 from secretariat.formats.eml_writer import Attachment, ComposedMail, InvalidMailAddressError, build_eml_bytes
 
+pytestmark = pytest.mark.quick
+
 ENCODED_BREAK = "=?utf-8?q?a=0D=0ABcc:_x@evil.example=0D=0AX:?="
 TEXTS = [
     ENCODED_BREAK,

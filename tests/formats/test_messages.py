@@ -21,6 +21,8 @@ from secretariat.formats.eml_writer import (
     write_mail,
 )
 
+pytestmark = pytest.mark.quick
+
 MAIL = ComposedMail(
     name="Ève Cœur, dite « la Présidente »",
     email="eve@example.org",

@@ -9,6 +9,8 @@ from hypothesis import strategies as st
 from secretariat.core.rich_text import format_markdown
 from secretariat.formats.pasted_rich_text import read_pasted_html, read_pasted_text
 
+pytestmark = pytest.mark.quick
+
 WORD = """<html xmlns:o="urn:schemas-microsoft-com:office:office"><head><meta name=Generator content=Word>
 <link rel=File-List href="file:///C:/Temp/clip_filelist.xml">
 <!--[if gte mso 9]><xml><w:WordDocument><w:View>Normal</w:View></w:WordDocument></xml><![endif]-->

@@ -23,6 +23,8 @@ from secretariat.features.members.fields.importable_fields import FIELDS
 from secretariat.formats.table_reader import read_table
 from tests.helpers.real_files import REAL_FILES, needs_real_files
 
+pytestmark = pytest.mark.quick
+
 TODAY = date(2026, 11, 24)
 NOTED = ("notes", "extra")
 # The words of the expected columns, where a member holds the same under another name.
@@ -142,6 +144,7 @@ def _cells(path: Path, columns: list[tuple[str, list[str]]]) -> Iterator[tuple[s
             yield header, cell, "wrong" if _is_wrong_field(key, wanted) else outcome
 
 
+@pytest.mark.gate
 @needs_real_files("real member lists with their expected columns")
 @pytest.mark.parametrize("folder", ["members", "more-members"])
 def test_the_cells_of_real_lists_arrive_in_their_fields(folder: str) -> None:

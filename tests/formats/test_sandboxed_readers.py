@@ -52,6 +52,8 @@ from tests.helpers.discovery import (
 )
 from tests.helpers.formats.workbook_samples import xlsx
 
+pytestmark = pytest.mark.quick
+
 STRAY = b'<row r="1048576"><c s="1" r="XFD1048576" t="inlineStr"><is><t>x</t></is></c></row></sheetData>'
 
 

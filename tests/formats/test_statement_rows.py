@@ -11,6 +11,8 @@ from secretariat.formats.table_types import UnreadableFileError
 from tests.helpers.formats.statement_samples import LISTS
 from tests.helpers.formats.statements import read
 
+pytestmark = pytest.mark.quick
+
 LCL = """02/03/2026;480;Virement;;;VIR SEPA ALIZE SAS;;
 13/03/2026;-12,9;Prélèvement;;FRAIS TENUE DE COMPTE;;;
 16/03/2026;-60;Chèque;7654321;;;;

@@ -20,6 +20,8 @@ from secretariat.formats.table_types import UnreadableFileError
 from tests.helpers.formats.statement_samples import CFONB, CFONB_FRANCS, HELLOASSO, LINES, LISTS, OFX, camt
 from tests.helpers.formats.statements import read
 
+pytestmark = pytest.mark.quick
+
 
 def moves(lines: list[Any]) -> list[tuple[str, int, str]]:
     return sorted((str(line[1]), line[2], line[3]) for line in lines)

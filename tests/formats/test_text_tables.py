@@ -12,6 +12,8 @@ from secretariat.formats.encoding_detection import guess_encoding
 from secretariat.formats.table_reader import UnreadableFileError, compute_header_signature, read_table
 from tests.helpers.relative_timing import measure_time_ratio
 
+pytestmark = pytest.mark.quick
+
 LINES = (
     "Raison sociale;Prénom;Nom;CP;Ville;Courriel\r\n"
     "Chaudronnerie Inventée;Zoé;Lefèvre;16000;Angoulême;zoe@exemple.test\r\n"

@@ -20,6 +20,8 @@ from secretariat.formats.vcards import (
     write_vcards,
 )
 
+pytestmark = pytest.mark.quick
+
 OUTLOOK = b"""BEGIN:VCARD\r
 VERSION:2.1\r
 N:Martin;Jeanne;;Mme;\r

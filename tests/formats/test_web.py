@@ -15,6 +15,8 @@ import pytest
 from secretariat.core.errors import InfrastructureError
 from secretariat.net.local_web_server import HttpLimits, HttpResponse, WebServer
 
+pytestmark = pytest.mark.quick
+
 JSON = "Content-Type: application/json\r\n"
 
 

@@ -11,6 +11,8 @@ from secretariat.formats import workbook_reader
 from secretariat.formats.table_reader import UnreadableFileError, read_table
 from tests.helpers.formats.workbook_samples import HTML, SPREADSHEETML, XLS, archive, xlsx
 
+pytestmark = pytest.mark.quick
+
 
 def _members(book: Any) -> None:
     book.add_worksheet("Vide")

@@ -7,6 +7,8 @@ import pytest
 from secretariat.formats.table_types import Row
 from secretariat.formats.workbook_reader import choose_worksheet
 
+pytestmark = pytest.mark.quick
+
 PEOPLE = [Row(1, ("Nom", "Prénom", "E-mail")), Row(2, ("Roy", "Léa", "lea@example.org"))]
 
 

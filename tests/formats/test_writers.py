@@ -21,6 +21,8 @@ from secretariat.formats.encoding_detection import fix_mojibake
 from secretariat.formats.table_reader import read_table
 from secretariat.formats.table_writer import Value, escape_csv_cell, write_table
 
+pytestmark = pytest.mark.quick
+
 HEADERS = ("Raison sociale", "CP", "Effectif", "Cotisation", "Entrée le", "À jour", "Téléphone")
 ROWS: list[list[Value]] = [
     ['=HYPERLINK("x")', "01000", 12, Decimal("-1234.50"), date(2026, 1, 9), True, "+33 5 45 00 00 00"],

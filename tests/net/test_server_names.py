@@ -7,7 +7,7 @@ from secretariat.db.store import Store
 from secretariat.net.imap_mailbox_reader import ImapMailbox
 from secretariat.net.smtp_client import MailConnectionError, MailConnectionFault, SmtpConnection
 
-pytestmark = pytest.mark.parametrize("host", ["serveur..example.org", "x" * 64])
+pytestmark = [pytest.mark.quick, pytest.mark.parametrize("host", ["serveur..example.org", "x" * 64])]
 
 
 def test_a_mail_server_with_a_malformed_name_is_unreachable(host: str) -> None:

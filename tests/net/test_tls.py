@@ -16,6 +16,8 @@ from secretariat.net.imap_mailbox_reader import ImapMailbox
 from secretariat.net.smtp_client import MailConnectionError, MailConnectionFault, SmtpConnection
 from tests.helpers.mail_server import PASSWORD, USER, MailServer, mail_server
 
+pytestmark = pytest.mark.quick
+
 PEM = serialization.Encoding.PEM
 
 

@@ -21,6 +21,8 @@ from tests.helpers.pdf.other_documents import _attendance_sheet, _listing, _minu
 from tests.helpers.pdf.pdf_samples import HEAD, card, convocation, fonts, picture, recipient
 from tests.helpers.pdf.tagged_pdf import read_tagged_elements
 
+pytestmark = pytest.mark.quick
+
 
 def _letters(count: int, **changes) -> bytes:  # type: ignore[no-untyped-def]
     file = io.BytesIO()

@@ -4,8 +4,12 @@ from __future__ import annotations
 
 import io
 
+import pytest
+
 from secretariat.pdf.writer import PdfWriter
 from tests.helpers.pdf.pdf_samples import texts
+
+pytestmark = pytest.mark.quick
 
 ALPHABETS = [
     chr(code) for first, last in ((0xC0, 0x17F), (0x391, 0x3A1), (0x410, 0x44F)) for code in range(first, last)

@@ -7,6 +7,8 @@ import pytest
 from secretariat.pdf.fonts import Face
 from secretariat.pdf.text_wrapping import FittedText, fit_line, fit_lines
 
+pytestmark = pytest.mark.quick
+
 TYPED = (
     "",
     " ",

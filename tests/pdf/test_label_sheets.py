@@ -17,6 +17,8 @@ from secretariat.pdf.label_sheet_geometry import (
 )
 from tests.helpers.real_files import REAL_FILES, needs_real_files
 
+pytestmark = pytest.mark.quick
+
 _TEMPLATES = REAL_FILES / "glabels_avery-iso-templates.xml"
 
 
@@ -68,6 +70,7 @@ def test_an_offset_beyond_five_millimetres_is_refused() -> None:
         check_label_placement(LABEL_SHEETS["C32011"], 1, (0.0, 5.1))
 
 
+@pytest.mark.gate
 @needs_real_files(f"the Avery templates of gLabels as {_TEMPLATES.name}", _TEMPLATES.name)
 @pytest.mark.parametrize(
     "reference", ["L7160", "L7163", "L7159", "L7161", "L7162", "L7164", "L7165", "L7173", "C32011"]

@@ -27,6 +27,8 @@ from secretariat.pdf.signature_blocks import DocumentSignatory
 from tests.helpers.pdf.pdf_samples import HEAD, find_printed_bounds, flat, render_grey_page, texts
 from tests.helpers.pdf.tagged_pdf import read_tagged_elements
 
+pytestmark = pytest.mark.quick
+
 CODE = "BCD\n002\n1\nSCT\nAAAAFRPPXXX\nArvenne Numérique\nFR7699999000010001234567809\nEUR300.00\n\n\nCOT-2027-0093\n"
 LONG = "Un mot de plus. " * 9
 ADDRESS = "https://visio.example/salon?cle=2q9d&nom=O'Brien"

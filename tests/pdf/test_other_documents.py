@@ -18,6 +18,8 @@ from secretariat.pdf.writer import NothingToPrintError
 from tests.helpers.pdf.other_documents import _attendance_sheet, _listing, _minutes
 from tests.helpers.pdf.pdf_samples import HEAD, find_printed_bounds, flat, fonts, render_grey_page, texts
 
+pytestmark = pytest.mark.quick
+
 
 def test_labels_stay_inside_their_cells() -> None:
     labels = [AddressLabel(lines=("ÉTABLISSEMENT PUBLIC DE COOPÉRATION " + "W" * 30, *("X" * 30,) * 6))] * 3

@@ -1,6 +1,10 @@
 """Where pages are cut."""
 
+import pytest
+
 from secretariat.pdf.block_layout import Block, Strip, paginate
+
+pytestmark = pytest.mark.quick
 
 
 def test_a_title_goes_to_the_next_page_with_a_table_whose_header_does_not_fit() -> None:

@@ -20,6 +20,8 @@ from secretariat.pdf.multipage_document import build_heading_strips, write_block
 from secretariat.pdf.writer import create_pdf
 from tests.helpers.pdf.tagged_pdf import read_tagged_elements
 
+pytestmark = pytest.mark.quick
+
 TEXT = """## Budget
 
 Voir la notification : [la *notification*](https://ville.example/a), 5\\*3.

@@ -10,6 +10,8 @@ import pytest
 
 from secretariat.pdf.atomic_file_output import PdfWriteError, open_pdf_output
 
+pytestmark = pytest.mark.quick
+
 
 def test_a_missing_folder_is_said(tmp_path: Path) -> None:
     with pytest.raises(PdfWriteError, match="n’existe pas"), open_pdf_output(tmp_path / "nowhere" / "a.pdf"):

@@ -317,7 +317,6 @@ def read_mandates(app: Application, club: Club) -> object:
     return sorted((row.person, row.starts_on, row.planned_end_on, row.ended_on, row.is_sitting) for row in mandates)
 
 
-@pytest.mark.slow
 # Shrinking would replay hundreds of files; the printed assembly is short enough to read.
 @settings(max_examples=20, derandomize=True, phases=[Phase.generate], suppress_health_check=list(HealthCheck))
 @given(assembly=assemblies())

@@ -58,6 +58,8 @@ from tests.helpers.services.privacy_sample import find_person, find_values_in_ta
 from tests.helpers.services.voting_sample import set_rule
 from tests.helpers.ui.assembly_driver import read_pdf_body
 
+pytestmark = pytest.mark.gate(postgresql=True)
+
 COMPANIES = """Entreprise;Adresse;CP;Ville;Effectif;Prénom contact;Nom contact;Fonction;E-mail
 Altéa;1 rue Haute;79000;Niort;5;Anne;Aubert;Gérante;anne.aubert@altea.example
 Borea;2 rue Basse;79000;Niort;8;Bastien;Blanc;Président;bastien.blanc@borea.example

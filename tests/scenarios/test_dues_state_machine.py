@@ -358,7 +358,6 @@ class SeasonMachine(RuleBasedStateMachine):
             assert read_report_figures(self.app, year) == figures
 
 
-@pytest.mark.slow
 def test_the_program_agrees_with_the_model_over_several_seasons(tmp_path_factory: pytest.TempPathFactory) -> None:
     # Shrinking would replay hundreds of files; the printed steps are short enough to read.
     options = settings(

@@ -49,6 +49,8 @@ from tests.helpers.services.season_screens import check_screens_agree, read_repo
 from tests.helpers.services.voting_sample import set_rule
 from tests.helpers.ui.assembly_driver import find_missing_facts, read_pdf_body
 
+pytestmark = pytest.mark.quick
+
 FIRST_LIST = """Prénom;Nom;Date de naissance;Foyer;Tarif;Activités;Réduction;E-mail
 Alice;Aubert;;Aubert;Adulte;Chorale;;aubert@example.org
 Léo;Aubert;03/04/2015;Aubert;Enfant;Piano;;

@@ -20,7 +20,7 @@ from secretariat.features.tasks.commands import SaveTask
 from secretariat.features.tasks.rules.tasks import TaskState, TaskTerm
 from tests.helpers.revisions import close_old_store, create_at_revision, open_old_store
 
-pytestmark = pytest.mark.slow  # upgrades of old files
+pytestmark = pytest.mark.gate
 
 _ANY = {bool: False, int: 1, str: "", date: date(2027, 1, 1)}
 _SALON = {"name": "Salon", "objective_id": 1, "person_id": 1, "horizon": "medium", "state": "in_progress"}

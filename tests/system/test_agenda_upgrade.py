@@ -11,7 +11,7 @@ from secretariat.db.store import Store
 from tests.helpers.revisions import create_at_revision
 from tests.helpers.whole.migrations import _insert
 
-pytestmark = pytest.mark.slow  # upgrades of old files
+pytestmark = pytest.mark.gate
 
 SUBJECTS = {
     "Approbation du procès-verbal de l’assemblée du 18 juin 2026": "minutes",

@@ -19,7 +19,7 @@ from secretariat.core.catalogues import compiled_name
 from secretariat.core.identifier_validation import check_iban, check_siret
 
 
-@pytest.mark.slow
+@pytest.mark.release
 def test_a_short_run_prints_our_time_divided_by_the_baseline(capsys: pytest.CaptureFixture[str]) -> None:
     assert main(["--short", "--json", "import"]) == 0
     (result,) = json.loads(capsys.readouterr().out)

@@ -26,7 +26,7 @@ from secretariat.features.ledger.rules.entries import PostingTarget, TargetKind
 from secretariat.features.ledger.rules.kinds import AccountingBasis
 from tests.helpers.revisions import create_at_revision
 
-pytestmark = pytest.mark.slow  # upgrades of old files
+pytestmark = pytest.mark.gate
 
 _NUMBERS = {
     PostingTarget(TargetKind.RECEIVABLE): "411000",

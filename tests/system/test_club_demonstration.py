@@ -16,7 +16,7 @@ from secretariat.features.members.queries.photos import load_photos
 from secretariat.startup.demo.build import build_demo
 
 
-@pytest.mark.slow
+@pytest.mark.release
 @pytest.mark.parametrize("day", ["2027-01-01", "2027-02-28", "2027-06-20", "2027-08-25", "2027-09-01", "2027-09-20"])
 def test_the_club_has_sixty_members_a_few_debts_and_a_coming_assembly(tmp_path: Path, day: str) -> None:
     now = datetime.fromisoformat(f"{day} 10:00").replace(tzinfo=UTC)

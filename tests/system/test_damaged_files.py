@@ -20,7 +20,7 @@ from tests.helpers.encrypted_files import FILE_KINDS, copy_as
 from tests.helpers.stress_rounds import long_timeout, rounds
 
 DAYS = rounds(20, 400)
-pytestmark = [pytest.mark.slow, long_timeout]
+pytestmark = [pytest.mark.release, long_timeout]
 
 
 @pytest.fixture(params=FILE_KINDS)

@@ -13,7 +13,7 @@ import sqlalchemy as sa
 from secretariat.application import Application
 from tests.helpers.old_rows import insert_row, open_upgraded
 
-pytestmark = pytest.mark.slow  # upgrades of old files
+pytestmark = pytest.mark.gate
 
 
 def _fill(connection: sa.Connection) -> None:

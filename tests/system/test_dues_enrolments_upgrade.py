@@ -15,7 +15,7 @@ from tests.helpers.club import create_club
 from tests.helpers.families import add_person
 from tests.helpers.revisions import copy_rows, create_at_revision
 
-pytestmark = pytest.mark.slow
+pytestmark = pytest.mark.gate
 
 
 def test_upgrading_enrols_every_member_and_changes_no_due(

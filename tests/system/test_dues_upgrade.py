@@ -21,7 +21,7 @@ from secretariat.features.dues.models import Due
 from secretariat.features.dues.queries.balance_sql import DuesBalanceSql, is_due_active
 from tests.helpers.revisions import FORMER_TABLES, create_at_revision
 
-pytestmark = pytest.mark.slow  # upgrades of old files
+pytestmark = pytest.mark.gate
 
 BEFORE = "0016"
 # What the program answered then: money that was cancelled since, and dues too, counted for no day.

@@ -11,7 +11,7 @@ from secretariat.features.meetings.models import Meeting
 from tests.helpers.revisions import create_at_revision
 from tests.helpers.whole.migrations import _insert
 
-pytestmark = pytest.mark.slow  # upgrades of old files
+pytestmark = pytest.mark.gate
 
 ELECTION = {"id": 7, "meeting_id": 1, "is_unanimous": True, "is_accepted": False, "for_count": 16}
 OFFICER = {"office_election_id": 7, "person_id": 1, "name": "Alice Zola", "is_newcomer": False}

@@ -15,7 +15,7 @@ from secretariat.db.model_base import Base
 from secretariat.db.permissions import SUPPORT_TABLES, find_needed_permission, get_declared_permission
 from tests.helpers.whole.role_trials import list_write_sites
 
-pytestmark = pytest.mark.slow  # scenarios across features
+pytestmark = pytest.mark.release  # scenarios across features
 
 _SCENARIOS = Path(__file__).with_name("role_scenarios.txt")
 _TRIED_OTHERWISE = {
@@ -38,7 +38,7 @@ def test_undeclared_table_is_only_for_the_full_role() -> None:
     assert find_needed_permission([RowChange("unknown", 1, 1, "block")]) is Permission.ADMINISTRATION
 
 
-@pytest.mark.slow
+@pytest.mark.release
 @pytest.mark.runs_first
 @pytest.mark.timeout(1200)
 def test_every_write_action_is_allowed_or_refused_as_each_role_expects(tmp_path: Path) -> None:

@@ -15,7 +15,7 @@ from secretariat.features.grants.service import GrantsService
 from secretariat.features.ledger.rows.book import ReceivableFilter, TransactionFilter
 from tests.helpers.old_rows import insert_row, open_upgraded
 
-pytestmark = pytest.mark.slow  # upgrades of old files
+pytestmark = pytest.mark.gate
 
 _GRANT = {"funder_id": 1, "action_id": 1, "aid": "money", "year_from": 2025, "gap_percent": 10, "asked": 100}
 

@@ -22,7 +22,7 @@ from secretariat.features.dues.models import Campaign, Due
 from secretariat.features.dues.rules.scale_brackets import ScaleLineRow
 from secretariat.features.members.models import Category, Membership, Party
 
-pytestmark = pytest.mark.slow
+pytestmark = pytest.mark.release
 
 MEMBERS = 6_000
 KILLER = Path(__file__).with_name("kill_campaign.py")

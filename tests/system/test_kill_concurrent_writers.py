@@ -16,7 +16,7 @@ from tests.helpers.stress_rounds import long_timeout, rounds
 from tests.helpers.writer_process import WriterProcess
 
 KILLED = rounds(3, 300)
-pytestmark = [pytest.mark.slow, long_timeout]
+pytestmark = [pytest.mark.release, long_timeout]
 
 
 @pytest.fixture

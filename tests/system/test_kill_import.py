@@ -20,7 +20,7 @@ from tests.helpers.services.bank_sample import BRUME, CAILLOU, import_bank_lines
 from tests.helpers.services.dues_sample import prepare_with_dues
 from tests.helpers.tables import dump_tables
 
-pytestmark = pytest.mark.slow
+pytestmark = pytest.mark.release
 
 MEMBERS = 1500
 # The child is killed when it reports its n-th step; the last ones are the writing and the commit.

@@ -19,7 +19,7 @@ from secretariat.features.meetings.voting.commands import SaveResolution
 from secretariat.features.meetings.voting.rules.enums import VoteProcedure
 from tests.helpers.services.board_sample import prepare_board
 
-pytestmark = pytest.mark.slow
+pytestmark = pytest.mark.release
 
 KILLER = Path(__file__).with_name("kill_live_meeting.py")
 TIMES = 50

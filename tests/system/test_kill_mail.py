@@ -34,7 +34,7 @@ KILLED = rounds(6, 200)
 READERS = 8
 STEPS = 5 + 4 * READERS  # what a server says while it takes them all
 BETWEEN_S = 0.02  # from one of them to the next
-pytestmark = [pytest.mark.slow, long_timeout]
+pytestmark = [pytest.mark.release, long_timeout]
 
 
 def _open_workstation(file: Path, mail_account: MailAccount, at: datetime) -> Application:

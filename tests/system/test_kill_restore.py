@@ -20,7 +20,7 @@ from tests.helpers.stress_rounds import long_timeout, rounds
 from tests.helpers.writer_process import PROCESSES
 
 BROKEN_OFF = rounds(8, 100)
-pytestmark = [pytest.mark.slow, long_timeout]
+pytestmark = [pytest.mark.release, long_timeout]
 
 
 def _write(file: Path, text: str) -> None:

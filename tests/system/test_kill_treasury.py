@@ -31,7 +31,7 @@ from tests.helpers.stress_rounds import long_timeout, rounds
 
 KILLED = rounds(2, 200)
 PAYERS = 20
-pytestmark = [pytest.mark.slow, long_timeout]
+pytestmark = [pytest.mark.release, long_timeout]
 
 
 def _cheque(app: Application, amount: int) -> None:

@@ -100,7 +100,7 @@ from tests.helpers.discovery import (
 )
 from tests.helpers.external_reader import count_entries_externally, holds_file_locks
 
-pytestmark = pytest.mark.slow  # damaged, encrypted or shared files
+pytestmark = pytest.mark.release  # damaged, encrypted or shared files
 
 # Who opens files by itself, and why none of them can be an association: all others use ``read_chosen``.
 OPENERS = {

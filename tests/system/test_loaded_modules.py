@@ -13,7 +13,7 @@ import pytest
 
 from secretariat.core.registry import find_feature, get_features
 
-pytestmark = pytest.mark.slow
+pytestmark = pytest.mark.release
 
 _VISIT_TABS = """
 import json, sys, threading

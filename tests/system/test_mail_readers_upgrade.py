@@ -10,7 +10,7 @@ from secretariat.db.change_journal import RowChange
 from secretariat.db.store import Store
 from tests.helpers.revisions import create_at_revision
 
-pytestmark = pytest.mark.slow  # upgrades of old files
+pytestmark = pytest.mark.gate
 
 _ANY = {bool: False, int: 1, str: ""}
 

@@ -21,7 +21,7 @@ def dump_new_database(run_migrations: Callable[[Connection, str], None], revisio
     return sorted(line.rstrip(", ") for line in dump.splitlines())
 
 
-@pytest.mark.slow
+@pytest.mark.release
 @pytest.mark.parametrize("revision", ["0010", "head"])
 def test_a_replayed_file_has_the_schema_and_rows_of_a_migrated_one(revision: str) -> None:
     dump_new_database(migrate.run_migrations, "0005")  # later revisions continue from its replay

@@ -35,6 +35,8 @@ from tests.helpers.revisions import FORMER_TABLES, close_old_store, create_at_re
 from tests.helpers.services.meetings_sample import list_convocations
 from tests.helpers.whole.migrations import _insert
 
+pytestmark = pytest.mark.gate(postgresql=True)
+
 # What made files is never edited: a change is a new script. Add a script here once it has made files.
 FROZEN = {
     "0001_initial_schema.py": "c8c00c331e989f32",

@@ -15,7 +15,7 @@ from secretariat.features.association.commands import CreateAssociation
 from secretariat.features.meetings.rules.states import MinutesState
 from tests.helpers.revisions import create_at_revision
 
-pytestmark = pytest.mark.slow  # upgrades of old files
+pytestmark = pytest.mark.gate
 
 _MEETING = """
     INSERT INTO meeting (id, version, reference, body_id, kind, title, held_on, starts, time_zone, room, street,

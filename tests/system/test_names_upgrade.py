@@ -11,7 +11,7 @@ from secretariat.db.store import Store
 from tests.helpers.revisions import create_at_revision
 from tests.helpers.whole.migrations import _insert
 
-pytestmark = pytest.mark.slow  # upgrades of old files
+pytestmark = pytest.mark.gate
 
 
 def test_the_former_names_of_an_older_file_are_kept_one_by_one(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:

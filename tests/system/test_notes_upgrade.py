@@ -14,7 +14,7 @@ from secretariat.db.change_journal import RowChange
 from secretariat.db.store import Store
 from tests.helpers.revisions import close_old_store, create_at_revision, open_old_store
 
-pytestmark = pytest.mark.slow  # upgrades of old files
+pytestmark = pytest.mark.gate
 
 EXCHANGES = [["2027-03-01", "Le comptable est absent", ""], ["2027-03-08", "Paiera le 15", "2027-03-15"]]
 _ANY = {bool: False, int: 1, str: "1", date: date(2027, 1, 1)}

@@ -14,7 +14,7 @@ from secretariat.core.errors import UserError
 from secretariat.db.store import Store
 from tests.helpers.revisions import create_at_revision
 
-pytestmark = pytest.mark.slow
+pytestmark = pytest.mark.gate
 
 CLOSURE = """
 PRAGMA user_version = 0;

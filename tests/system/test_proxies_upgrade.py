@@ -10,7 +10,7 @@ from secretariat.application import Application
 from secretariat.features.meetings.proxies.models import Proxy
 from tests.helpers.old_rows import insert_row, open_upgraded
 
-pytestmark = pytest.mark.slow  # upgrades of old files
+pytestmark = pytest.mark.gate
 
 
 def _fill(connection: sa.Connection) -> None:

@@ -14,7 +14,7 @@ from secretariat.features.bank.service import BankService
 from tests.helpers.real_files import REAL_FILES, needs_real_files
 
 pytestmark = [
-    pytest.mark.slow,
+    pytest.mark.release,
     needs_real_files("the real member lists and bank statements named in this module"),
 ]  # imports of whole files
 EXPECTED = {

@@ -15,7 +15,7 @@ import pytest
 from secretariat.startup import selftest
 from secretariat.startup.selftest import FAILED, PASSED, UNWRITABLE, run_self_test
 
-pytestmark = pytest.mark.slow  # scenarios across features
+pytestmark = pytest.mark.release  # scenarios across features
 
 
 def _ends(*arguments: str, **environment: str) -> int:
@@ -28,7 +28,7 @@ def _fine(_state: dict[str, Any]) -> str:
     return "as it should be"
 
 
-@pytest.mark.slow
+@pytest.mark.release
 def test_the_program_passes_its_own_test(tmp_path: Path) -> None:
     report = tmp_path / "é è" / "report.txt"
     report.parent.mkdir()

@@ -69,7 +69,7 @@ def run_guide(*arguments: object) -> str:
     return result.stderr
 
 
-@pytest.mark.slow
+@pytest.mark.release
 @pytest.mark.runs_first
 @pytest.mark.timeout(1800)
 @pytest.mark.skipif(sys.platform == "win32", reason="the guide is built on Linux")
@@ -85,7 +85,7 @@ def test_every_picture_can_be_made(
     assert max(sizes.values()) < 150_000
 
 
-@pytest.mark.slow
+@pytest.mark.release
 def test_the_site_builds_without_a_warning_and_loads_nothing_from_elsewhere(tmp_path: Path) -> None:
     pytest.importorskip("mkdocs")
     assert run_guide("site", tmp_path) == ""
@@ -94,7 +94,7 @@ def test_the_site_builds_without_a_warning_and_loads_nothing_from_elsewhere(tmp_
         assert not re.findall(r'<(?:script|link|img)[^>]*"(?:https?:)?//[^>]*', file.read_text("utf-8")), file.name
 
 
-@pytest.mark.slow
+@pytest.mark.release
 def test_the_pdf_has_a_bookmark_for_each_page_and_the_pictures(tmp_path: Path) -> None:
     pytest.importorskip("typst")
     assert run_guide("pdf", tmp_path / "guide.pdf") == ""

@@ -33,7 +33,7 @@ def club(window: MainWindow, home: Path) -> MainWindow:
     return window
 
 
-@pytest.mark.smoke
+@pytest.mark.quick
 def test_f1_and_the_question_mark_open_the_page_of_the_screen(club: MainWindow) -> None:
     club.menus.actions["show_help"].trigger()
     guide = club.help_window

@@ -42,7 +42,7 @@ def switch_all_off(window: MainWindow) -> None:
     settle(window)
 
 
-@pytest.mark.smoke
+@pytest.mark.quick
 def test_with_all_features_on_each_tab_has_its_sub_tabs_in_order(opened: MainWindow) -> None:
     assert read_tabs(opened) == {
         "Accueil": [],
@@ -56,7 +56,7 @@ def test_with_all_features_on_each_tab_has_its_sub_tabs_in_order(opened: MainWin
     }
 
 
-@pytest.mark.smoke
+@pytest.mark.quick
 def test_features_that_are_off_have_no_tab_and_their_routes_say_so(opened: MainWindow) -> None:
     switch_all_off(opened)
     tabs = read_tabs(opened)

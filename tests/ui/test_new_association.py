@@ -58,7 +58,7 @@ def _start_club(dialog: NewAssociationDialog) -> None:
     dialog.start_empty()
 
 
-@pytest.mark.smoke
+@pytest.mark.quick
 def test_a_club_is_created_with_the_keyboard_and_its_list_is_imported_next(
     window: MainWindow, create: Create, hands: SimulatedUser, home: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:

@@ -50,7 +50,7 @@ def test_a_loaded_text_is_read_back_unchanged(editor: RichTextEdit, parts: list[
     assert describe_parts(parse_markdown(editor.markdown())) == describe_parts(parts)
 
 
-@pytest.mark.smoke
+@pytest.mark.quick
 @pytest.mark.parametrize(
     ("keys", "markdown"),
     [

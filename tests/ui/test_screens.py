@@ -65,7 +65,7 @@ def test_every_screen_is_whole(
         walk(opened)
 
 
-@pytest.mark.smoke
+@pytest.mark.quick
 @pytest.mark.parametrize("name", SCREENS)
 def test_screen_opens_and_paints(opened: MainWindow, name: str) -> None:
     """The ``guards`` fixture also fails this test on any logged warning or any SQL in the GUI thread."""

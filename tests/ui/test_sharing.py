@@ -73,7 +73,7 @@ def _refresh(window: MainWindow, here: Volunteer) -> ReadOnlyBanner:
     return _get_banner(window)
 
 
-@pytest.mark.smoke
+@pytest.mark.quick
 def test_the_file_menu_shares_through_a_folder_and_says_what_the_others_open(
     window: MainWindow, home: Path, dialogs: list[str], monkeypatch: pytest.MonkeyPatch
 ) -> None:

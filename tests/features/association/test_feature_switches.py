@@ -11,7 +11,7 @@ import pytest
 
 from tests.helpers.cli.runner import Run
 
-pytestmark = pytest.mark.slow  # scenarios across features
+pytestmark = pytest.mark.gate
 
 
 @pytest.fixture

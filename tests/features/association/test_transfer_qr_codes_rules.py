@@ -9,6 +9,8 @@ import pytest
 
 from secretariat.features.association.rules.sepa_qr_code import build_sepa_qr_payload
 
+pytestmark = pytest.mark.quick
+
 IBAN = "FR7699999000010001234567809"
 
 

@@ -329,7 +329,6 @@ def test_neither_the_encoding_nor_the_name_of_a_file_changes_what_it_tells(bank:
     )
 
 
-@pytest.mark.slow
 def test_a_long_file_comes_in_block_by_block_and_a_longer_one_keeps_few_words_of_it(bank: Application) -> None:
     """What lets a million lines through."""
     text = "Date;Libellé;Débit;Crédit\n" + "".join(f"17/03/2026;VIR {number};;1,00\n" for number in range(4_100))

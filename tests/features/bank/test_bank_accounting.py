@@ -35,7 +35,7 @@ from tests.helpers.services.bank_sample import BRUME, accept_first_proposals, cl
 from tests.helpers.services.dues_sample import prepare_with_dues
 from tests.helpers.tables import assert_undoable
 
-pytestmark = pytest.mark.slow  # imports of whole files
+pytestmark = pytest.mark.gate
 
 LOCKED = AccountingPeriod(YEAR.first_on, date(2027, 5, 10))
 OPEN = AccountingPeriod(date(2027, 5, 11), YEAR.last_on)

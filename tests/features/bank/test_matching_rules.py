@@ -29,6 +29,8 @@ from secretariat.features.bank.text import format_match_clue, format_match_proof
 from secretariat.features.ledger.rules.kinds import AccountKind, CategoryKey
 from tests.helpers.bank_year import CATEGORIES, SimulatedBankYear, score_matching
 
+pytestmark = pytest.mark.quick
+
 MAY = date(2027, 5, 20)
 IBAN = "FR7630001007941234567890185"
 MEMBERS = (
@@ -234,7 +236,7 @@ def test_every_proposal_adds_up_to_its_line_and_gives_four_reasons_at_most() -> 
             assert 0 < len([format_match_clue(clue, "EUR") for clue in proposal.clues]) <= 4
 
 
-@pytest.mark.slow
+@pytest.mark.gate
 def test_nine_lines_in_ten_are_right_at_first_sight_and_none_is_certain_and_wrong() -> None:
     scores = score_matching(range(100 if os.environ.get("SECRETARIAT_PROOFS") else 10))
     assert scores["wrong"] == 0

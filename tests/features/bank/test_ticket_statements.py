@@ -31,7 +31,7 @@ from tests.helpers.services.tickets_sample import (
     ticket,
 )
 
-pytestmark = pytest.mark.slow  # imports of whole files
+pytestmark = pytest.mark.gate
 
 NADIA = "nadia@cobalt.example"
 ORDER = (

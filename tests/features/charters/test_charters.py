@@ -46,7 +46,6 @@ def printed(make: Callable[..., object], pledge_id: int, *more: Any) -> str:
     return plain(text_of(page))
 
 
-@pytest.mark.slow
 def test_a_charter_of_184_members_passes_to_its_second_version(app: Application) -> None:
     """Who signed which, who must be asked, and the letter leaves by the outbox."""
     add_newsletter_readers(app)

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from datetime import date, timedelta
 
+import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
@@ -12,6 +13,8 @@ from secretariat.features.charters.rules import (
     find_most_active_lobbyist,
     organisation_name_key,
 )
+
+pytestmark = pytest.mark.quick
 
 DAY = date(2027, 6, 1)
 

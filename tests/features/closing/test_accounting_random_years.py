@@ -52,7 +52,7 @@ from tests.helpers.services.events import draft
 from tests.helpers.stress_rounds import long_timeout, rounds
 from tests.helpers.tables import dump_tables
 
-pytestmark = [pytest.mark.slow, long_timeout]
+pytestmark = [pytest.mark.gate, long_timeout]
 
 DUES_OF_A_YEAR = Decimal(2100)
 CHEQUE = PaymentMethod.CHEQUE

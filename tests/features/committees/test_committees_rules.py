@@ -21,6 +21,8 @@ from secretariat.features.committees.rules import (
 )
 from secretariat.features.volunteering.rules import parse_duration_minutes
 
+pytestmark = pytest.mark.quick
+
 
 @pytest.mark.parametrize(
     ("seats", "expected"),

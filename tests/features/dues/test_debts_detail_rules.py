@@ -5,6 +5,7 @@ from __future__ import annotations
 from datetime import date
 from decimal import Decimal
 
+import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
@@ -12,6 +13,8 @@ from secretariat.core.money import EUR, XPF, Currency, check_amount
 from secretariat.features.dues.rows.debts import CollectionStatus, DebtRow, DebtsDetail
 from secretariat.features.dues.rules.expected_payments import build_monthly_instalments
 from secretariat.features.dues.rules.reminder_schedule import ReminderHold, ReminderHoldReason, ReminderLevel
+
+pytestmark = pytest.mark.quick
 
 DAY = date(2027, 1, 31)
 

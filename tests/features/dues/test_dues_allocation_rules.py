@@ -12,6 +12,8 @@ from hypothesis import strategies as st
 from secretariat.features.dues.rules.settlement import Charge, OverAllocationError, split_payment
 from tests.helpers.rules.dues_allocation import charge
 
+pytestmark = pytest.mark.quick
+
 charges = st.lists(st.tuples(st.integers(0, 200_000), st.integers(0, 200_000), st.integers(-900, 900)), max_size=6).map(
     lambda rows: [
         charge(index, amount, min(paid, amount), date(2027, 2, 28) + timedelta(days=days))

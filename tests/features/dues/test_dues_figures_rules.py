@@ -9,6 +9,8 @@ import pytest
 
 from secretariat.features.dues.rows.dues import CampaignFigures, DuesTotal
 
+pytestmark = pytest.mark.quick
+
 
 @pytest.mark.parametrize(("collected", "hundredths"), [("0", 0), ("889.90", 88), ("999.99", 99), ("1000", 100)])
 def test_the_part_that_came_in_is_one_figure_and_whole_only_at_the_end(collected: str, hundredths: int) -> None:

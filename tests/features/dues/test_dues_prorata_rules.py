@@ -13,6 +13,8 @@ from secretariat.core.money import EUR, XPF, Currency
 from secretariat.features.dues.rules.pricing import Enrollee, LateJoining, PriceFormula
 from secretariat.features.dues.rules.settlement import Prorata
 
+pytestmark = pytest.mark.quick
+
 START = date(2027, 1, 1)
 END = date(2027, 12, 31)
 TABLE = {

@@ -20,6 +20,8 @@ from secretariat.features.dues.rules.scale_brackets import (
     format_bracket,
 )
 
+pytestmark = pytest.mark.quick
+
 
 def line(first: int, last: int | None, amount: int = 100) -> ScaleLineRow:
     return ScaleLineRow(

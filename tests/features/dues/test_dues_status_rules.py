@@ -6,8 +6,12 @@ from dataclasses import replace
 from datetime import date
 from decimal import Decimal
 
+import pytest
+
 from secretariat.features.dues.rules.settlement import Charge, DuesStatus
 from tests.helpers.dues_status import Receipt, compute_status_on, reason_text
+
+pytestmark = pytest.mark.quick
 
 DUE = Charge(
     id=1,

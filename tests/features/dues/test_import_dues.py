@@ -19,7 +19,7 @@ from tests.helpers.services.dues_sample import prepare_with_dues
 from tests.helpers.services.import_files import create_association, csv_file
 from tests.helpers.tables import assert_undoable
 
-pytestmark = pytest.mark.slow  # imports of whole files
+pytestmark = pytest.mark.gate
 
 NAMES = ("Atelier Brume", "Caillou & Fils", "Nacelle")  # 600, 300 and 1 200 € are called from them
 

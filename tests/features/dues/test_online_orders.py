@@ -105,7 +105,6 @@ def club(app: Application) -> Club:
     return Club(app)
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("files", list(permutations(("members", "payments", "payout"))), ids="-".join)
 def test_three_files_in_any_order_and_twice_give_the_same_accounts(club: Club, files: tuple[str, ...]) -> None:
     orders = [
@@ -169,7 +168,6 @@ def test_each_list_is_one_undo_step(club: Club) -> None:
     assert_undoable(club.app, lambda: club.import_payments(SPREAD))
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(("is_locked", "ranks"), [(False, (0, 1, 2)), (True, (0, 1, 2)), (True, (2, 0, 1))])
 def test_monthly_lists_of_instalments_add_up_to_the_order(club: Club, is_locked: bool, ranks: tuple[int, ...]) -> None:
     club.import_members(SPREAD)
@@ -182,7 +180,6 @@ def test_monthly_lists_of_instalments_add_up_to_the_order(club: Club, is_locked:
     assert club.bank.unmatched_lines() == ()
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("steps", ["mM", "mMP", "mPM", "Pm", "mpMP", "mpPm", "pPm", "mMpP"])
 def test_refund_is_recorded_once_from_either_list(club: Club, steps: str) -> None:
     """The letters stand for the lists of members and of payments, in capitals once the order is refunded."""

@@ -20,6 +20,8 @@ from secretariat.features.dues.rules.expected_payments import (
 from tests.helpers.document_text import english_screens
 from tests.helpers.rules.dues_allocation import charge
 
+pytestmark = pytest.mark.quick
+
 TODAY = date(2027, 6, 1)
 
 

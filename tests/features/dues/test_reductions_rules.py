@@ -29,6 +29,8 @@ from secretariat.features.dues.rules.reductions import (
 from secretariat.features.dues.rules.scale_brackets import ScaleLineRow
 from secretariat.features.dues.rules.settlement import Prorata
 
+pytestmark = pytest.mark.quick
+
 START = date(2028, 1, 1)
 END = date(2028, 12, 31)
 YOUNG = Reduction(kind=ReductionKind.YOUNG, parameter=3, percent=50)

@@ -18,6 +18,8 @@ from secretariat.features.mail.rules.message_states import BILLING_MAILING_KINDS
 from tests.helpers.dues_status import reason_text
 from tests.helpers.services.invoices import BILLING_TEMPLATES
 
+pytestmark = pytest.mark.quick
+
 DUE_ON = date(2027, 2, 28)
 IN_TIME = date(2027, 3, 15)
 USUAL = ReminderSchedule(timedelta(15), timedelta(30), 3)

@@ -40,7 +40,7 @@ from tests.helpers.services.tickets_sample import (
 )
 from tests.helpers.tables import assert_undoable, dump_tables
 
-pytestmark = [pytest.mark.slow, pytest.mark.both_databases]  # imports of whole files
+pytestmark = [pytest.mark.gate, pytest.mark.both_databases]
 
 WAITING = RegistrationState.WAITING
 GONE = RegistrationState.CANCELLED

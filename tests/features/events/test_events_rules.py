@@ -24,6 +24,8 @@ from secretariat.features.events.rules.events import (
     local_time_to_utc,
 )
 
+pytestmark = pytest.mark.quick
+
 START = datetime(2027, 6, 1, 6, 30, tzinfo=UTC)
 END = START + timedelta(minutes=90)
 

@@ -28,6 +28,8 @@ from secretariat.features.events.rules.tickets import (
     count_catering_requests,
 )
 
+pytestmark = pytest.mark.quick
+
 TODAY = date(2027, 6, 1)
 DIRECTORY = DirectoryIndex(
     (

@@ -17,7 +17,7 @@ from secretariat.features.ledger.rules.entries import TargetKind
 from secretariat.features.ledger.rules.kinds import AccountingBasis
 from tests.helpers.revisions import create_at_revision
 
-pytestmark = pytest.mark.slow  # upgrades of old files
+pytestmark = pytest.mark.gate
 
 LOCKED_UNTIL = date(2026, 12, 31)
 LOCKED_DAY = date(2026, 11, 5)

@@ -28,7 +28,7 @@ from tests.helpers.meetings import vote_all_for
 from tests.helpers.services.evoting_sample import EvotingSample, build_vote_file, counts, prepare_evoting
 from tests.helpers.services.voting_sample import add_resolution
 
-pytestmark = pytest.mark.slow  # imports of whole files
+pytestmark = pytest.mark.release  # imports of whole files
 
 FIRST = "Numéro;Rapport moral"
 BOARD = "Numéro;Élection du conseil"

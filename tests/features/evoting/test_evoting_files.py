@@ -42,7 +42,7 @@ from tests.helpers.services.evoting_sample import (
 )
 from tests.helpers.services.voting_sample import add_resolution
 
-pytestmark = pytest.mark.slow  # imports of whole files
+pytestmark = pytest.mark.release  # imports of whole files
 
 RECORDS = "belenios-emargement.txt"
 # The files, the tool, what one choice is needed for, and the totals of the resolutions that they are about.

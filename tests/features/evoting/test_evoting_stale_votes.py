@@ -24,7 +24,7 @@ from secretariat.features.meetings.voting.service.service_base import VoteStateE
 from tests.helpers.meetings import generate_minutes
 from tests.helpers.services.evoting_sample import EVENING, EvotingSample, build_vote_file, prepare_evoting
 
-pytestmark = pytest.mark.slow  # imports of whole files
+pytestmark = pytest.mark.release  # imports of whole files
 
 FIRST = "Numéro;Rapport moral"
 

@@ -17,6 +17,8 @@ from secretariat.features.grants.rules import (
     compute_report_due_date,
 )
 
+pytestmark = pytest.mark.quick
+
 
 @pytest.mark.parametrize(
     ("closed_on", "due_on"),

@@ -110,7 +110,6 @@ def test_the_list_of_transactions_holds_an_advance_until_its_season_has_started(
     assert (listing.held_at_start, listing.held_at_end) == (300, 0)
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(("is_locked", "incomes", "note_count"), [(True, [300, 0], 0), (False, [0, 300], 1)])
 def test_upgrading_leaves_a_locked_advance_alone_and_announces_another(
     app: Application,

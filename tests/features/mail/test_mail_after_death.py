@@ -19,7 +19,7 @@ from secretariat.features.merge.commands import RecordDeath
 from tests.helpers.mail_server import USER
 from tests.helpers.services.mail_sample import add_association, build_email, queue_messages
 
-pytestmark = [pytest.mark.slow, pytest.mark.both_databases]  # mail delivery
+pytestmark = [pytest.mark.gate, pytest.mark.both_databases]
 
 ADDRESS = "marc@abeille.example"
 JOINED_ON = date(2020, 1, 1)

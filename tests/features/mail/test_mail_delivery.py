@@ -41,7 +41,7 @@ from tests.helpers.services.mail_sample import (
 )
 from tests.helpers.workstations import other_workstation
 
-pytestmark = [pytest.mark.slow, pytest.mark.both_databases]  # mail delivery
+pytestmark = [pytest.mark.gate, pytest.mark.both_databases]
 
 Serve = Callable[..., MailServer]
 

@@ -46,7 +46,7 @@ from tests.helpers.microsoft_servers import (
 )
 from tests.helpers.services.mail_sample import add_association, add_recipient, build_email, queue_messages, states
 
-pytestmark = pytest.mark.slow  # mail delivery
+pytestmark = pytest.mark.gate
 
 
 @pytest.fixture

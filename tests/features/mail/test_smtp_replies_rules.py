@@ -9,6 +9,8 @@ import pytest
 
 from secretariat.net.smtp_replies import BounceReason, RefusalScope, SmtpStep, classify_reply, fingerprint_reply
 
+pytestmark = pytest.mark.quick
+
 
 def read_real_replies() -> Iterator[tuple[str, ...]]:
     """Yield (source, step, scope, reason, reply) for each line of the table."""

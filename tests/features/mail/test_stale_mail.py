@@ -37,7 +37,7 @@ from tests.helpers.services.events import TODAY, draft, edited
 from tests.helpers.services.mail_sample import account, add_association, states
 from tests.helpers.services.meetings_sample import HELD_ON, MeetingSample, build_assembly, prepare
 
-pytestmark = [pytest.mark.slow, pytest.mark.both_databases]  # mail delivery
+pytestmark = [pytest.mark.gate, pytest.mark.both_databases]
 
 
 @pytest.fixture

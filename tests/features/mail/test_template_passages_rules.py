@@ -31,6 +31,8 @@ from secretariat.features.mail.text.template_parser import (
 )
 from tests.helpers.rules.template_passages import TEMPLATES, TEXTS
 
+pytestmark = pytest.mark.quick
+
 kinds = pytest.mark.parametrize("kind", TEMPLATES, ids=lambda kind: kind.name)
 _PIECES = [
     "a ",

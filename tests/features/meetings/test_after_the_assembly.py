@@ -32,7 +32,7 @@ from tests.helpers.services.minute_book import change
 from tests.helpers.services.voting_sample import set_rule
 from tests.helpers.tables import assert_undoable
 
-pytestmark = [pytest.mark.slow, pytest.mark.both_databases]  # whole meetings
+pytestmark = [pytest.mark.gate, pytest.mark.both_databases]
 
 
 def first_vote(app: Application, clock: FixedClock) -> tuple[int, int]:

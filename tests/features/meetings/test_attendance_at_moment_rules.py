@@ -30,6 +30,8 @@ from secretariat.features.meetings.rules.electoral_roll import RollEntry
 from secretariat.features.meetings.rules.quorum import compute_quorum_figures
 from tests.helpers.statutes import usual_statutes
 
+pytestmark = pytest.mark.quick
+
 OPENING = datetime(2027, 6, 17, 16, 30, tzinfo=UTC)
 EARLIER = OPENING - timedelta(hours=5)
 

@@ -31,7 +31,7 @@ from tests.helpers.families import SENDER, Families, add_families, add_person, s
 from tests.helpers.proofreading import extract_pdf_text
 from tests.helpers.services.meetings_sample import list_convocations
 
-pytestmark = pytest.mark.slow  # whole meetings
+pytestmark = pytest.mark.gate
 
 REPRESENTED = "représenté par son responsable légal, Sophie Martin"
 

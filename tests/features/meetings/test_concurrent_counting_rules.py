@@ -2,10 +2,14 @@
 
 from __future__ import annotations
 
+import pytest
+
 from secretariat.features.meetings.voting.rules.concurrent_count_merge import merge_edited_counts
 from secretariat.features.meetings.voting.rules.enums import VoteChannel
 from secretariat.features.meetings.voting.rules.for_against_majority import VoteTally
 from secretariat.features.meetings.voting.rules.result_snapshots import GroupTally
+
+pytestmark = pytest.mark.quick
 
 
 def counts(*, way: VoteChannel = VoteChannel.ALL, **votes: int) -> tuple[GroupTally, ...]:

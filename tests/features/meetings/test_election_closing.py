@@ -33,7 +33,7 @@ from tests.helpers.services.voting_elections import add_election, count, stand
 from tests.helpers.services.voting_sample import VotingSample, board_in_session
 from tests.helpers.tables import assert_undoable
 
-pytestmark = pytest.mark.slow  # whole meetings
+pytestmark = pytest.mark.gate
 
 
 def hold_round(board: VotingSample, clock: FixedClock, election: int, votes: dict[int, int]) -> None:

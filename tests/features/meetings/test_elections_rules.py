@@ -22,6 +22,8 @@ from secretariat.features.meetings.voting.rules.election_winners import (
 )
 from secretariat.features.meetings.voting.rules.enums import ElectionKind
 
+pytestmark = pytest.mark.quick
+
 ANNE = Contender(id=1, name="Anne", born_on=date(1960, 5, 2), joined_on=date(2019, 1, 1))
 BRUNO = Contender(id=2, name="Bruno", born_on=date(1975, 1, 9), joined_on=date(2012, 1, 1))
 CHLOE = Contender(id=3, name="Chloé", born_on=date(1988, 7, 3), joined_on=date(2015, 1, 1))

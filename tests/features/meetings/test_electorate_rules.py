@@ -4,12 +4,15 @@ from __future__ import annotations
 
 from datetime import UTC, datetime
 
+import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
 from secretariat.features.meetings.live_meeting.rules import Elector, ParticipationMode, PresenceSnapshot, QuorumCount
 from secretariat.features.meetings.voting.rules.electorate import ADVANCE_CHANNELS, build_electorate
 from secretariat.features.meetings.voting.rules.enums import VoteChannel
+
+pytestmark = pytest.mark.quick
 
 QUORUM = QuorumCount(base=0, threshold=None, room=0, remote=0, represented=0, counted=0)
 

@@ -15,7 +15,7 @@ from secretariat.db.store import Store
 from secretariat.features.meetings.voting.models import Resolution
 from tests.helpers.meetings import generate_minutes
 
-pytestmark = pytest.mark.slow  # upgrades of old files
+pytestmark = pytest.mark.gate
 
 MEETING = 1
 

@@ -42,6 +42,8 @@ from secretariat.features.meetings.voting.rules.for_against_majority import (
 from tests.helpers.real_statutes import SINCE, TEXTS, parse_answers
 from tests.helpers.statutes_pdf import PAGES
 
+pytestmark = pytest.mark.quick
+
 AGO = MeetingKind.ORDINARY
 AGE = MeetingKind.EXTRAORDINARY
 DAY = date(2027, 6, 17)

@@ -26,7 +26,7 @@ from tests.helpers.services.meetings_sample import (
 )
 from tests.helpers.services.voting_sample import add_resolution
 
-pytestmark = pytest.mark.slow  # whole meetings
+pytestmark = pytest.mark.gate
 
 LATE_ITEM_TEXT = "a été ajouté à l’ordre du jour après l’envoi des convocations"
 LAST_DAY = date(2027, 6, 1)

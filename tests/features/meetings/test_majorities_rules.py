@@ -23,6 +23,8 @@ from secretariat.features.meetings.voting.rules.for_against_majority import (
     decide_by_majority,
 )
 
+pytestmark = pytest.mark.quick
+
 HALF = Fraction(1, 2)
 TWO_THIRDS = Fraction(2, 3)
 # 184 on the roll, 120 present and represented of whom 104 present, 116 took part.

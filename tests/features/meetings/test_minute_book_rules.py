@@ -23,6 +23,8 @@ from secretariat.features.meetings.minute_book.rules import (
     to_canonical_json,
 )
 
+pytestmark = pytest.mark.quick
+
 
 @given(st.binary(min_size=32, max_size=32), st.sampled_from((" ", "\r\n", "\n> ", "\u00a0")))
 def test_a_fingerprint_is_found_again_however_its_lines_were_broken(digest: bytes, space: str) -> None:

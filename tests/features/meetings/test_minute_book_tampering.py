@@ -35,7 +35,7 @@ from tests.helpers.minute_book import finish_again, forge_minute_book, seal_in_l
 from tests.helpers.services.after_the_assembly import held
 from tests.helpers.services.minute_book import change
 
-pytestmark = pytest.mark.slow  # whole meetings
+pytestmark = pytest.mark.gate
 
 
 @pytest.fixture

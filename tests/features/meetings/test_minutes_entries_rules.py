@@ -5,6 +5,7 @@ from __future__ import annotations
 from datetime import UTC, datetime, time
 from zoneinfo import ZoneInfo
 
+import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
@@ -22,6 +23,8 @@ from secretariat.features.meetings.minutes.rules.minutes_generator import build_
 from secretariat.features.meetings.minutes.rules.paragraphs import join_paragraphs, split_paragraphs
 from secretariat.features.meetings.voting.rules.enums import ResolutionState
 from tests.helpers.rules.minutes_writing import meeting
+
+pytestmark = pytest.mark.quick
 
 
 def entries(*keys: str) -> list[MinutesEntry]:

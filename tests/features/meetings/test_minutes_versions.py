@@ -20,7 +20,7 @@ from secretariat.features.meetings.minutes.commands import StatedCandidate, Type
 from tests.helpers.pdf.pdf_samples import flat, texts
 from tests.helpers.services.minute_book import change
 
-pytestmark = pytest.mark.slow  # upgrades of old files
+pytestmark = pytest.mark.gate
 
 SIGNED = 1
 SEALED = 2

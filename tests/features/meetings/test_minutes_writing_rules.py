@@ -48,6 +48,8 @@ from secretariat.features.members.rules.members import Gender
 from tests.helpers.meetings import minutes_text
 from tests.helpers.rules.minutes_writing import MAN, QUORUM, WOMAN, meeting, vote
 
+pytestmark = pytest.mark.quick
+
 NBSP = "\u00a0"
 NARROW = "\u202f"
 

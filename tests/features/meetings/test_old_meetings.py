@@ -47,7 +47,7 @@ from tests.helpers.services.board_sample import prepare_board
 from tests.helpers.services.meetings_sample import COMPANIES, prepare
 from tests.helpers.setup_cache import cached_setup
 
-pytestmark = pytest.mark.slow  # upgrades of old files
+pytestmark = pytest.mark.gate
 
 PARIS = ZoneInfo("Europe/Paris")
 LONG_AGO = date(2019, 1, 1)

@@ -30,6 +30,8 @@ from secretariat.features.meetings.rules.states import AssemblyPart
 from secretariat.features.meetings.text.meeting_phrases import format_article
 from tests.helpers.statutes import usual_statutes
 
+pytestmark = pytest.mark.quick
+
 HELD_ON = date(2027, 6, 17)
 
 

@@ -20,6 +20,8 @@ from secretariat.features.meetings.proxies.rules import (
 )
 from tests.helpers.statutes import usual_statutes
 
+pytestmark = pytest.mark.quick
+
 NOON = datetime(2027, 6, 17, 12, tzinfo=UTC)
 OPENING = datetime(2027, 6, 17, 16, tzinfo=UTC)
 PRESIDENT = 1

@@ -28,7 +28,7 @@ from tests.helpers.revisions import create_at_revision
 from tests.helpers.services.meetings_sample import MeetingSample, build_assembly, convoke, prepare
 from tests.helpers.services.voting_sample import VotingSample, add_resolution, set_rule
 
-pytestmark = [pytest.mark.slow, pytest.mark.both_databases]  # whole meetings
+pytestmark = [pytest.mark.gate, pytest.mark.both_databases]
 
 VOTERS = ("Abeille", "Tramontane", "Perdue")
 

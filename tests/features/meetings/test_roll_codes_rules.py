@@ -24,6 +24,8 @@ from secretariat.core.signed_qr_codes import (
     is_scanned_code,
 )
 
+pytestmark = pytest.mark.quick
+
 KEY = "cle-de-test"
 READER = ScannedCodeVerifier(key=KEY, on=date(2027, 6, 1), meetings=frozenset({"2027-AGO-01"}), event_id=58)
 GIVEN = {"key": KEY, "number": "0042", "valid_until": date(2027, 12, 31), "meeting": "2027-AGO-01", "event_id": 58}

@@ -28,6 +28,8 @@ from secretariat.features.meetings.text.meeting_phrases import (
 from tests.helpers.rules.roll import DAY, voter
 from tests.helpers.statutes import usual_statutes
 
+pytestmark = pytest.mark.quick
+
 UNPAID: Reason = ("{year} dues unpaid", {"year": "2026"})
 
 

@@ -56,7 +56,7 @@ from tests.helpers.services.voting_sample import VotingSample, add_resolution
 from tests.helpers.statutes_pdf import statutes_pdf
 from tests.helpers.tables import assert_undoable
 
-pytestmark = pytest.mark.slow  # whole meetings
+pytestmark = pytest.mark.gate
 
 # How papers give a rule. That the statutes set no quorum is no rule, and neither is the law's majority.
 RULES = re.compile(

@@ -6,9 +6,13 @@ from dataclasses import replace
 from datetime import date
 from fractions import Fraction
 
+import pytest
+
 from secretariat.features.association.rules import MeetingKind, Territory, resolve_statutes
 from secretariat.features.meetings.rules.electoral_roll import RollEntry
 from secretariat.features.meetings.statutes.text import StatutesScenario, compute_statute_effects
+
+pytestmark = pytest.mark.quick
 
 
 def test_a_quarter_of_the_members_is_taken_of_all_of_them_and_not_of_those_who_vote() -> None:

@@ -28,6 +28,8 @@ from secretariat.features.association.rules import (
     resolve_statutes,
 )
 
+pytestmark = pytest.mark.quick
+
 DAYS = st.dates(date(2020, 1, 1), date(2040, 12, 31))
 
 

@@ -5,6 +5,7 @@ from __future__ import annotations
 from datetime import date
 from fractions import Fraction
 
+import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
@@ -12,6 +13,8 @@ from secretariat.core.i18n import Reason
 from secretariat.features.meetings.rules.electoral_roll import build_electoral_roll, find_takeover_warnings
 from tests.helpers.rules.roll import DAY, voter
 from tests.helpers.statutes import usual_statutes
+
+pytestmark = pytest.mark.quick
 
 LONG_AGO = date(2020, 1, 1)
 

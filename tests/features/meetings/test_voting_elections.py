@@ -43,7 +43,7 @@ from tests.helpers.services.voting_elections import add_bureau, add_election, co
 from tests.helpers.services.voting_sample import VotingSample, board_in_session, set_rule
 from tests.helpers.tables import assert_undoable
 
-pytestmark = [pytest.mark.slow, pytest.mark.both_databases]  # whole meetings
+pytestmark = [pytest.mark.gate, pytest.mark.both_databases]
 
 
 def test_two_rounds_elect_and_give_mandates_and_each_step_is_undone(app: Application, clock: FixedClock) -> None:

@@ -21,7 +21,7 @@ from tests.helpers.services.voting_elections import add_election, stand
 from tests.helpers.services.voting_sample import VotingSample, add_resolution, board_in_session
 from tests.helpers.tables import assert_undoable
 
-pytestmark = pytest.mark.slow  # whole meetings
+pytestmark = pytest.mark.gate
 
 
 def first_page(board: VotingSample, election: int = 0) -> str:

@@ -14,6 +14,8 @@ from secretariat.features.meetings.voting.rules.election_winners import (
 )
 from secretariat.features.meetings.voting.rules.enums import ElectionKind
 
+pytestmark = pytest.mark.quick
+
 
 def test_the_first_by_yes_among_those_approved_take_the_seats() -> None:
     yes = dict(enumerate((49, 46, 41, 33, 31, 22, 27)))

@@ -41,7 +41,7 @@ from tests.helpers.services.assembly_sample import AssemblySample, create_assemb
 from tests.helpers.services.meetings_sample import mark_convocations_sent
 from tests.helpers.services.whole_assembly import extract_pdf_text
 
-pytestmark = [pytest.mark.slow, pytest.mark.both_databases]  # whole meetings
+pytestmark = [pytest.mark.gate, pytest.mark.both_databases]
 
 HELD_ON = date(2027, 6, 17)
 ROOM = 110

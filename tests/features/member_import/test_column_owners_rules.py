@@ -7,6 +7,8 @@ import pytest
 from secretariat.features.member_import.column_mapping import detect_column_mapping
 from secretariat.formats.table_reader import read_table
 
+pytestmark = pytest.mark.quick
+
 CHILD = "Aubert;Léo;12/03/2015"
 FIRM = "73282932000074;12 rue Haute;16000;Angoulême"
 LISTS = {

@@ -26,7 +26,7 @@ from tests.helpers.club_lists import CHOIR, JUDO, JUDO_RATES, WALKING, WALKING_R
 from tests.helpers.services.import_files import names
 from tests.helpers.tables import assert_undoable
 
-pytestmark = pytest.mark.slow  # imports of whole files
+pytestmark = pytest.mark.release  # imports of whole files
 
 ALL = ImportAnswers(accepts_all=True)
 BABY_JUDO = ImportAnswers(accepts_all=True, rates={"baby judo": RateAnswer(name="Baby judo", amount=Decimal(80))})

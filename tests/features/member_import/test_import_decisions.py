@@ -24,7 +24,7 @@ from secretariat.formats.table_reader import read_table
 from tests.helpers.club import create_club
 from tests.helpers.services.duplicates_sample import merge
 
-pytestmark = pytest.mark.slow  # imports of whole files
+pytestmark = pytest.mark.release  # imports of whole files
 
 PEOPLE = "Nom;Prénom;E-mail\nAubert;Alice;alice@a.example\nBernard;Bruno;bruno@b.example\nCaron;Chloé;chloe@c.example"
 

@@ -15,7 +15,7 @@ from secretariat.features.members.rules.members import ContactRoleKind
 from tests.helpers.services.import_files import Rows, counts, create_association, csv_file, names
 from tests.helpers.tables import assert_undoable
 
-pytestmark = pytest.mark.slow  # imports of whole files
+pytestmark = pytest.mark.release  # imports of whole files
 
 
 def _import(app: Application, path: Path, rows: Rows) -> ImportReport:

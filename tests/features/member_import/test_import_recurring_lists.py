@@ -53,7 +53,7 @@ class Office:
         return next(row.state for row in self.app.overview.rows() if row.name == name)
 
 
-pytestmark = pytest.mark.slow  # imports of whole files
+pytestmark = pytest.mark.release  # imports of whole files
 
 
 @pytest.fixture

@@ -14,6 +14,8 @@ from secretariat.features.member_import.imported_line_draft import MemberImportD
 from secretariat.features.member_import.row_parser import MemberRowParser
 from secretariat.formats.table_reader import read_table
 
+pytestmark = pytest.mark.quick
+
 
 def _detect(*lines: str, kind: MemberKind = MemberKind.BOTH) -> MemberColumnMapping:
     return detect_column_mapping(read_table("\n".join(lines).encode()), member_kind=kind)

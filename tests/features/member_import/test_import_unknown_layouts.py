@@ -15,7 +15,7 @@ from secretariat.features.members.rows import MemberDetail
 from secretariat.features.members.rules.members import PartyKind, State
 from tests.helpers.services.import_files import counts, create_association, csv_file, names
 
-pytestmark = pytest.mark.slow  # imports of whole files
+pytestmark = pytest.mark.release  # imports of whole files
 
 
 def _imported(app: Application, folder: Path, *rows: tuple[str, ...], name: str = "liste.csv") -> ImportReport:

@@ -12,6 +12,8 @@ from secretariat.features.member_import.column_mapping import (
 from secretariat.features.members.fields.importable_fields import FIELDS
 from secretariat.formats.table_reader import ParsedTable, read_table
 
+pytestmark = pytest.mark.quick
+
 
 def _table(*lines: str, has_header: bool | None = None) -> ParsedTable:
     return read_table("\n".join(lines).encode(), has_header=has_header)

@@ -7,6 +7,8 @@ import pytest
 from secretariat.features.member_import.column_mapping import detect_column_mapping
 from secretariat.formats.table_reader import read_table
 
+pytestmark = pytest.mark.quick
+
 # Header, then two members; below, the fields expected in this order, « - » where a column is left out.
 LAYOUTS = {
     "hairdresser": (

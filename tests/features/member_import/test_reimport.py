@@ -17,7 +17,7 @@ from tests.helpers.tables import dump_tables
 
 LISTS = sorted(REAL_FILES.glob("members/*.csv"))
 pytestmark = [
-    pytest.mark.slow,
+    pytest.mark.release,
     needs_real_files("real member lists as members/*.csv", "members"),
 ]  # imports of whole files
 

@@ -19,6 +19,8 @@ from tests.helpers.discovery import (
     find_commands,
 )
 
+pytestmark = pytest.mark.quick
+
 _DAY = date(2027, 6, 1)
 _NEEDED: dict[str, Any] = {
     "name": "Arvenne",

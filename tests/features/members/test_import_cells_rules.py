@@ -13,6 +13,8 @@ from secretariat.core.errors import UserError
 from secretariat.features.members.fields.cell_parsers import parse_column
 from secretariat.features.members.fields.importable_fields import BY_KEY
 
+pytestmark = pytest.mark.quick
+
 _TEXTS = st.lists(st.text("aé’ \u00a0\t\u202f", max_size=6), max_size=8)
 
 

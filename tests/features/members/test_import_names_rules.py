@@ -6,6 +6,8 @@ import pytest
 
 from secretariat.features.members.rules.name_parsing import is_column_family_first, split_full_name
 
+pytestmark = pytest.mark.quick
+
 
 @pytest.mark.parametrize(
     ("text", "parts"),

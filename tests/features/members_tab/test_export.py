@@ -30,7 +30,7 @@ from secretariat.formats.vcards import read_vcards
 from tests.helpers.services.import_files import counts, create_association, csv_file
 from tests.helpers.tables import dump_tables
 
-pytestmark = pytest.mark.slow  # imports of whole files
+pytestmark = pytest.mark.gate
 
 
 @pytest.fixture

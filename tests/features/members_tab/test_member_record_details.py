@@ -84,7 +84,6 @@ def test_notes_and_contacts_are_found_by_the_search(app: Application, member: in
     assert search_members(app, typed) == [member]
 
 
-@pytest.mark.slow
 def test_the_history_names_every_field_that_was_changed(app: Application, member: int) -> None:
     """Each field of the record, found in the request that changes them."""
     group = app.members.add_member(AddMember(name="Groupe Azur", category_id=app.members.categories()[0].id))

@@ -25,7 +25,7 @@ from tests.helpers.services.events import draft
 from tests.helpers.services.privacy_sample import add_person_member, resign_member
 from tests.helpers.tables import dump_tables
 
-pytestmark = pytest.mark.slow  # scenarios across features
+pytestmark = pytest.mark.gate
 
 SENDER = "bureau@example.org"
 

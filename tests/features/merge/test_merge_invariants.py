@@ -25,7 +25,7 @@ from tests.helpers.services.undo_used import make
 from tests.helpers.stress_rounds import long_timeout, rounds
 from tests.helpers.tables import dump_tables
 
-pytestmark = [pytest.mark.both_databases, pytest.mark.slow]
+pytestmark = [pytest.mark.both_databases, pytest.mark.gate]
 
 
 def test_a_merge_knows_what_to_do_with_every_column_that_names_a_record() -> None:
@@ -58,6 +58,7 @@ def test_a_row_of_every_table_that_follows_goes_to_the_kept_record_and_back(app:
 
 
 @long_timeout
+@pytest.mark.release
 def test_any_members_of_a_generated_file_are_merged_and_separated(demonstration: Path, tmp_path: Path) -> None:
     """Two to four of any state, with any choices, separated in any order that is allowed; under a lock, beside sealed
     minutes and a frozen roll."""

@@ -11,6 +11,8 @@ from secretariat.core.errors import UserError
 from secretariat.features.press.records import article_key, clean_link, is_stale
 from secretariat.features.press.text import format_embargo, format_time_in_zone
 
+pytestmark = pytest.mark.quick
+
 DAY = date(2027, 6, 1)
 
 

@@ -21,7 +21,7 @@ from tests.helpers.services.grants import granted
 from tests.helpers.services.privacy_sample import GUEST, attach_file, find_person, zipped
 from tests.helpers.services.tickets_sample import HELLOASSO, build_list_import, prepare_workshop, ticket
 
-pytestmark = pytest.mark.slow  # scenarios across features
+pytestmark = pytest.mark.gate
 
 
 @pytest.fixture

@@ -33,7 +33,7 @@ from tests.helpers.services.privacy_sample import (
     zipped,
 )
 
-pytestmark = pytest.mark.slow  # scenarios across features
+pytestmark = pytest.mark.gate
 
 ADDRESS = "yq@kermesse.example"
 

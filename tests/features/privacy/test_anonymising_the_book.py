@@ -18,7 +18,7 @@ from tests.helpers.services.dues_sample import prepare
 from tests.helpers.services.other_money import add_claim, add_gift
 from tests.helpers.services.privacy_sample import add_person_member, find_values_in_tables, resign_member
 
-pytestmark = pytest.mark.slow  # scenarios across features
+pytestmark = pytest.mark.gate
 
 RECEIPT = ReceiptFile(name="note.txt", content=b"Note de frais de Ombeline Dratzkow")
 

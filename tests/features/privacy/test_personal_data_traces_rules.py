@@ -14,6 +14,8 @@ from secretariat.features.privacy.rules.personal_traces import (
     iter_value_traces,
 )
 
+pytestmark = pytest.mark.quick
+
 
 def anne() -> TraceMatcher:
     person_traces = TraceMatcher()

@@ -23,6 +23,8 @@ from secretariat.features.projects.rules import (
 )
 from secretariat.features.projects.text import format_score
 
+pytestmark = pytest.mark.quick
+
 USUAL = ScoringGrid.from_json(None)
 _SCORES = st.tuples(*[st.integers(0, 5)] * 6)
 

@@ -47,7 +47,7 @@ from tests.helpers.services.meetings_sample import build_assembly
 from tests.helpers.services.privacy_sample import find_person
 from tests.helpers.statutes import record_usual_statutes
 
-pytestmark = [pytest.mark.slow, pytest.mark.both_databases]  # scenarios across features
+pytestmark = [pytest.mark.release, pytest.mark.both_databases]  # scenarios across features
 
 LONG_AGO = date(2020, 3, 1)
 THEN = datetime(2025, 1, 1, tzinfo=UTC)

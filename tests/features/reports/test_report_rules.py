@@ -13,6 +13,8 @@ from secretariat.features.reports.rules import (
     find_bracket_bound,
 )
 
+pytestmark = pytest.mark.quick
+
 
 def test_shares_printed_together_add_up_to_a_hundred() -> None:
     assert compute_per_mille_shares([71, 52, 34, 27]) == [386, 282, 185, 147]

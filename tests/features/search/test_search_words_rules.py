@@ -11,6 +11,8 @@ from secretariat.core.search_excerpts import build_excerpt, highlight_matches, i
 from secretariat.core.search_query import parse_search_query
 from secretariat.core.search_words import generate_typos, generate_word_forms, tokenize
 
+pytestmark = pytest.mark.quick
+
 
 @pytest.fixture(autouse=True)
 def _french() -> None:

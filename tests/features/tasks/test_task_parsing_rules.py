@@ -13,6 +13,8 @@ from secretariat.features.tasks.rules.email_signature_phones import extract_sign
 from secretariat.features.tasks.rules.task_extraction_from_notes import extract_tasks, split_due_date
 from secretariat.features.tasks.rules.tasks import ParsedTask, find_colleague, format_task_due_date, format_task_preview
 
+pytestmark = pytest.mark.quick
+
 TODAY = date(2027, 6, 1)
 
 

@@ -42,7 +42,7 @@ def find_cell(page: FinancialReportPage, name: str) -> QWidget:
     return next(cell for cell in cells if cell.accessibleName().startswith(name))
 
 
-@pytest.mark.smoke
+@pytest.mark.quick
 def test_switching_the_basis_changes_the_result_and_the_explanation(
     window: MainWindow, page: FinancialReportPage
 ) -> None:

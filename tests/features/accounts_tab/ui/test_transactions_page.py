@@ -70,7 +70,7 @@ def add_alice(book: BookDriver) -> None:
     settle(book.window)
 
 
-@pytest.mark.smoke
+@pytest.mark.quick
 def test_an_expense_takes_five_fields_and_enter_then_is_corrected_deleted_and_undone(book: BookDriver) -> None:
     book.hands.press("Ctrl+N")
     for text in ("12/03", "600", "Location", "Loy", "B"):

@@ -6,6 +6,7 @@ from datetime import time
 from decimal import Decimal
 from pathlib import Path
 
+import pytest
 from PySide6.QtWidgets import QPushButton
 
 from secretariat.features.accounts_tab.transaction_routes import NewReceivableRoute, ReceivablesRoute
@@ -19,6 +20,8 @@ from tests.helpers.ui.forms import close_dialogs
 from tests.helpers.ui.money_received import save_payment
 from tests.helpers.ui.simulated_user import SimulatedUser
 from tests.helpers.ui.treasurer_driver import simplify_amounts
+
+pytestmark = pytest.mark.gate
 
 # Each member's rate, then what was paid and how.
 MEMBERS = {

@@ -76,7 +76,7 @@ def notices(opened: MainWindow) -> list[Notice]:
     return notices
 
 
-@pytest.mark.smoke
+@pytest.mark.quick
 def test_the_checks_the_file_and_the_lock_follow_each_other_and_each_button_leads_somewhere(
     opened: MainWindow, hands: SimulatedUser
 ) -> None:

@@ -14,7 +14,7 @@ from tests.helpers.pdf.pdf_samples import texts
 from tests.helpers.ui.windows import settle
 
 
-@pytest.mark.smoke
+@pytest.mark.quick
 def test_handover_keeps_a_refused_message_then_writes_the_folder(
     opened: MainWindow, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:

@@ -24,6 +24,8 @@ from tests.helpers.renewing_club import RenewingClub
 from tests.helpers.services.other_debts import add_sale
 from tests.helpers.ui.layout_checks import assert_accessible, assert_no_cut_text
 
+pytestmark = pytest.mark.gate
+
 
 class ClubWindow(RenewingClub):
     """Hold an empty window on a club whose next season is open."""

@@ -54,6 +54,8 @@ from tests.helpers.ui.dues_page import app  # noqa: F401
 from tests.helpers.ui.layout_checks import assert_accessible, assert_no_cut_text
 from tests.helpers.ui.menus import list_entries
 
+pytestmark = pytest.mark.gate
+
 RATES = {"Alice": "Normal", "Bruno": "Réduit", "Claire": "Couple", "Denis": "Couple", "Emma": "Gratuit"}
 
 
@@ -142,7 +144,7 @@ def club(qtbot: QtBot, app_theme: Theme, app: Application) -> Iterator[Club]:
     club.context.runner.close()
 
 
-@pytest.mark.smoke
+@pytest.mark.quick
 def test_has_paid_on_everybody_records_each_rate_and_a_household_once(club: Club) -> None:
     assert club.view.card.title.text() == "Cotisations 2026-2027"
     assert club.statuses() == dict.fromkeys(RATES, "Pas payé") | {"Emma": "Gratuit"}

@@ -65,7 +65,7 @@ def show_event(qtbot: QtBot, app_theme: Theme, app: Application, event_id: int) 
     return screen
 
 
-@pytest.mark.smoke
+@pytest.mark.quick
 def test_ticking_all_but_one_and_a_guest_is_one_undo_step(
     qtbot: QtBot, app_theme: Theme, app: Application, hands: SimulatedUser
 ) -> None:

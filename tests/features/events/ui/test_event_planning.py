@@ -67,7 +67,7 @@ def coming(app: Application, since: date = date(2027, 9, 1)) -> tuple[EventRow, 
     return app.events.rows(since, date(2028, 8, 31))
 
 
-@pytest.mark.smoke
+@pytest.mark.quick
 def test_a_weekly_rehearsal_is_created_from_the_form_of_an_empty_file(
     window: MainWindow, app: Application, hands: SimulatedUser
 ) -> None:

@@ -81,7 +81,7 @@ def scan(hands: SimulatedUser, text: str) -> None:
     hands.press("Return")
 
 
-@pytest.mark.smoke
+@pytest.mark.quick
 def test_the_card_that_the_program_prints_checks_its_bearer_in(
     screen: Screen, hands: SimulatedUser, app: Application
 ) -> None:

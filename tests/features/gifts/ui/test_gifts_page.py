@@ -37,7 +37,7 @@ def list_marked_fields(window: MainWindow) -> list[str]:
     ]
 
 
-@pytest.mark.smoke
+@pytest.mark.quick
 def test_a_gift_gets_its_receipt_once_the_association_has_confirmed(opened: MainWindow) -> None:
     opened.go_to(NewGiftRoute())
     save_payment(opened, "200", name=DONOR)

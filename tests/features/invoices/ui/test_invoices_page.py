@@ -27,7 +27,7 @@ from tests.helpers.ui.windows import settle
 pytestmark = pytest.mark.leaves_home
 
 
-@pytest.mark.smoke
+@pytest.mark.quick
 def test_an_invoice_is_paid_and_cancelled_from_its_list(opened: MainWindow) -> None:
     app = get_app(opened)
     due = next(row for row in app.dues.campaign_detail().rows if row.balance > 1 and not row.is_cancelled)

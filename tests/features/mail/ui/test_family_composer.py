@@ -20,7 +20,7 @@ from tests.helpers.families import add_families, add_person
 from tests.helpers.ui.simulated_user import SimulatedUser
 from tests.helpers.ui.windows import open_on_blank_page
 
-pytestmark = pytest.mark.leaves_home
+pytestmark = [pytest.mark.gate, pytest.mark.leaves_home]
 
 
 @pytest.fixture

@@ -36,7 +36,7 @@ def open_on_a_vote(held: Held) -> int:
     return resolution
 
 
-@pytest.mark.smoke
+@pytest.mark.quick
 def test_a_meeting_without_a_quorum_opens_once_the_reason_is_given(assembly: Held) -> None:
     set_rule(assembly.app, "quorum", "1/2", MeetingKind.ORDINARY)
     add_resolution(assembly.app, assembly.meeting)

@@ -33,7 +33,7 @@ from tests.helpers.ui.page_setup import new_file, recording_context
 from tests.helpers.ui.simulated_user import SimulatedUser
 from tests.helpers.ui.windows import home
 
-pytestmark = pytest.mark.leaves_home
+pytestmark = [pytest.mark.gate, pytest.mark.leaves_home]
 __all__ = ["home"]
 
 NOON = datetime(2027, 6, 1, 12, 0, tzinfo=ZoneInfo("Europe/Paris"))
@@ -138,7 +138,7 @@ def test_who_will_have_left_by_then_is_named(
     assert reasons(composer)["Abeille Data"] == "Quitte l’association le 16/06/2027"
 
 
-@pytest.mark.smoke
+@pytest.mark.quick
 def test_what_is_given_to_the_outbox_stands_in_the_register_and_convenes_once_it_left(
     composer: MailComposerPage, app: Application, sample: MeetingSample, hands: SimulatedUser
 ) -> None:

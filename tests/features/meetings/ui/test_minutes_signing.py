@@ -57,6 +57,7 @@ def shown(page: MeetingsPage, settle: Settle, meeting: int) -> tuple[MinutesHead
     return header_of(page), panel_of(page)
 
 
+@pytest.mark.quick
 def test_minutes_are_finished_then_approved_if_the_statutes_ask(
     page: MeetingsPage,
     app: Application,

@@ -94,6 +94,7 @@ def write_and_send(window: MainWindow, user: CountingUser) -> None:
     user.click(window.current_page().foot.send)
 
 
+@pytest.mark.quick
 def test_monthly_minutes_take_at_most_15_clicks_and_25_the_first_time(
     club: MainWindow, hands: SimulatedUser, home: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:

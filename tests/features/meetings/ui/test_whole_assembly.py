@@ -46,6 +46,8 @@ from tests.helpers.ui.minutes_editor_steps import name_officers, submit_fact_dia
 from tests.helpers.ui.signing_steps import record_as_approved, sign_minutes
 from tests.helpers.ui.windows import home, settle
 
+pytestmark = pytest.mark.gate
+
 __all__ = ["home"]
 
 PARIS = ZoneInfo("Europe/Paris")

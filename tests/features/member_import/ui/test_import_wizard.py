@@ -87,7 +87,7 @@ def _step(wizard: MemberImportWizard) -> int:
     return wizard.steps.currentIndex()
 
 
-@pytest.mark.smoke
+@pytest.mark.quick
 def test_a_list_is_imported_in_three_steps(
     qtbot: QtBot, window: QWidget, context: UiContext, app: Application, source: Path
 ) -> None:
@@ -623,7 +623,7 @@ def test_entree_presses_the_button_that_has_the_focus(
     assert names(app) == []
 
 
-@pytest.mark.smoke
+@pytest.mark.quick
 def test_a_club_answers_about_rates_households_and_the_date_on_one_page(
     qtbot: QtBot, window: QWidget, app_theme: Theme, tmp_path: Path
 ) -> None:

@@ -26,6 +26,8 @@ from tests.helpers.ui.members_sample import app, field_state, page, settle, type
 from tests.helpers.ui.simulated_user import SimulatedUser
 from tests.helpers.workstations import other_workstation
 
+pytestmark = pytest.mark.gate
+
 
 @pytest.fixture
 def editing(page: MembersPage, qtbot: Any) -> MembersPage:
@@ -125,7 +127,7 @@ def test_looking_at_a_record_keeps_no_draft(page: MembersPage, qtbot: Any) -> No
     assert page.context.drafts.names() == ()
 
 
-@pytest.mark.smoke
+@pytest.mark.quick
 def test_a_member_is_created_with_the_keyboard_alone(page: MembersPage, app: Application, qtbot: Any) -> None:
     number = app.members.next_number()
     page.new_record()

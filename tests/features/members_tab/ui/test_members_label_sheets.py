@@ -76,6 +76,7 @@ def choose_next_option(dialog: MembershipCardsDialog, key: str) -> None:
     QTest.keyClick(field.control, Qt.Key.Key_Down)
 
 
+@pytest.mark.quick
 def test_ticked_members_get_next_years_cards_on_a_new_sheet(
     page: MembersPage, qtbot: Any, monkeypatch: pytest.MonkeyPatch, tmp_path: Path
 ) -> None:

@@ -109,7 +109,7 @@ def find_dialog(page: MembersPage, kind: type) -> Any:
     return next(dialog for dialog in page.window().findChildren(kind) if dialog.isVisible())
 
 
-@pytest.mark.smoke
+@pytest.mark.quick
 def test_the_list_shows_persons_with_their_custom_fields_and_no_company_word(club: MembersPage) -> None:
     titles = [column.title() for column in club.view.shown_columns()]
     assert titles == ["Nom", "Prénom", "Téléphone", "E-mail", "Tarif", "Cotisation", "Pupitre"]

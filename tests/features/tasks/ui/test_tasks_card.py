@@ -12,7 +12,7 @@ from secretariat.ui.dialogs.form import FormDialog
 from tests.helpers.ui.windows import settle
 
 
-@pytest.mark.smoke
+@pytest.mark.quick
 def test_all_tasks_are_grouped_by_objective_or_by_term(opened: MainWindow) -> None:
     opened.go_to(AllTasksRoute())
     settle(opened)
