@@ -10,7 +10,6 @@ import sqlite3
 import tempfile
 import traceback
 from contextlib import chdir, closing
-from datetime import date
 from pathlib import Path
 from unittest.mock import patch
 
@@ -23,6 +22,7 @@ from guide_builder.scene import Picture, Scene, Start, Subject, list_pictures
 from secretariat import bootstrap
 from secretariat.application import Application
 from secretariat.application.initial_setup import InitialSetup
+from secretariat.core.clock import read_system_date
 from secretariat.core.i18n import set_language
 from secretariat.core.member_kind import MemberKind
 from secretariat.core.resources import resource_path
@@ -131,7 +131,7 @@ def _show_without_blocking(dialog: QDialog) -> int:
 def _get_association(start: Start, cache: Path) -> Path:
     """Return the file of an association, built at most once a day even if several processes share the cache."""
     cache.mkdir(parents=True, exist_ok=True)
-    file = cache / f"{start}-{date.today()}.secretariat"
+    file = cache / f"{start}-{read_system_date()}.secretariat"
     with closing(sqlite3.connect(cache / f"{start}.lock", timeout=600)) as lock:
         lock.execute("BEGIN EXCLUSIVE")
         if not file.exists():

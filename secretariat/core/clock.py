@@ -2,11 +2,24 @@
 
 from __future__ import annotations
 
+import os
 from datetime import UTC, date, datetime, timedelta
 from typing import Protocol
 from zoneinfo import ZoneInfo
 
+# Seconds to add to the system's time. The tests set it, and so give their date to every process that they start.
+OFFSET_VARIABLE = "SECRETARIAT_CLOCK_OFFSET"
 _MAX_CORRECTION = timedelta(hours=1)
+
+
+def read_system_time() -> datetime:
+    """Return the computer's time in UTC. Where an association is open, ask its clock instead."""
+    return datetime.now(UTC) + timedelta(seconds=int(os.environ.get(OFFSET_VARIABLE) or 0))
+
+
+def read_system_date() -> date:
+    """Return the date in the computer's time zone, which may not be the association's."""
+    return read_system_time().astimezone().date()
 
 
 class Clock(Protocol):
@@ -29,7 +42,7 @@ class SystemClock:
 
     def now(self) -> datetime:
         """Return the current UTC time, pausing if the system clock was set back by under an hour."""
-        now = datetime.now(UTC)
+        now = read_system_time()
         if not now < self._last < now + _MAX_CORRECTION:
             self._last = now
         return self._last

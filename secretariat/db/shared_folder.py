@@ -22,6 +22,7 @@ from typing import Any
 from uuid import uuid4
 
 from secretariat.core.atomic_write import build_write_error, replace_file, write_atomically
+from secretariat.core.clock import read_system_time
 from secretariat.core.encryption import EncryptionKey, KeyRequiredError, decrypt_bytes, encrypt_bytes
 from secretariat.core.errors import InfrastructureError
 from secretariat.core.file_names import ensure_folder, safe_file_name
@@ -247,7 +248,7 @@ def update_link(file: Path, **values: Any) -> None:
 def announce_move(file: Path, server: str) -> None:
     """If a local file is shared, leave a note that stops the others because the association is now on a server."""
     if link := find_local_link(file):
-        note = WorkNote(workstation=_SERVER, name=server, since=datetime.now(UTC), takeovers=_MANY_TAKEOVERS)
+        note = WorkNote(workstation=_SERVER, name=server, since=read_system_time(), takeovers=_MANY_TAKEOVERS)
         _write_note(get_notes_folder(Path(link.shared_file)), note, file)
 
 

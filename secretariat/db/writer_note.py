@@ -15,6 +15,7 @@ from contextlib import suppress
 from datetime import datetime, tzinfo
 from pathlib import Path
 
+from secretariat.core.clock import read_system_time
 from secretariat.core.encryption import KeyRequiredError, decrypt_bytes, encrypt_bytes
 from secretariat.core.errors import InfrastructureError
 from secretariat.core.i18n import N_, _
@@ -45,7 +46,7 @@ def build_busy_error(
     """Say who is working and since when, with the date unless it is today; ``zone`` defaults to the computer's."""
     since = since.astimezone(zone)
     hour = format_time(since.time())
-    if since.date() == (now or datetime.now()).astimezone(zone).date():
+    if since.date() == (now or read_system_time()).astimezone(zone).date():
         error = FileInUseError(N_("{name} has been working in this file since {time}."), name=name, time=hour)
     else:
         message = N_("{name} has been working in this file since {day} at {time}.")

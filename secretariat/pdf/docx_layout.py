@@ -5,7 +5,6 @@ from __future__ import annotations
 import io
 import re
 from collections.abc import Mapping, Sequence
-from datetime import UTC, datetime
 from itertools import groupby
 from typing import Any
 
@@ -19,6 +18,7 @@ from docx.shared import Mm, Pt, RGBColor
 from docx.text.paragraph import Paragraph
 from PIL import Image
 
+from secretariat.core.clock import read_system_time
 from secretariat.core.i18n import _
 from secretariat.core.rich_text import (
     BULLET,
@@ -202,7 +202,7 @@ class DocxLayout:
         properties.title, properties.author = (_NOT_XML.sub("", text)[:255] for text in (title, head.name))
         properties.comments = ""
         properties.language = "fr-FR"
-        properties.created = properties.modified = datetime.now(UTC)
+        properties.created = properties.modified = read_system_time()
         relations = self.file.part.package.rels
         for key in [key for key, relation in relations.items() if relation.reltype == RELATIONSHIP_TYPE.THUMBNAIL]:
             del relations[key]

@@ -16,6 +16,7 @@ from typing import Any, NoReturn, TextIO
 
 from secretariat import __version__
 from secretariat.application.integrity_checks import build_integrity_report
+from secretariat.core.clock import read_system_time
 
 PASSED = 0
 FAILED = 1
@@ -259,7 +260,6 @@ def _check_migration(state: dict[str, Any]) -> str:
 
 def _check_encryption(state: dict[str, Any]) -> str:
     """Encrypt the file of the migration check, then open and copy it; this loads SQLCipher and ``cryptography``."""
-    from datetime import UTC, datetime
 
     from secretariat.core.encryption import ENCRYPTION_UNAVAILABLE, EncryptionKey, decrypt_bytes, encrypt_bytes
     from secretariat.db.file_encryption import change_file_key
@@ -273,7 +273,7 @@ def _check_encryption(state: dict[str, Any]) -> str:
     key = EncryptionKey.generate()
     file = state["folder"] / "ancien.secretariat"
     copy = state["folder"] / "protégé"
-    change_file_key(file, key, now=datetime.now(UTC), actor="", workstation="")
+    change_file_key(file, key, now=read_system_time(), actor="", workstation="")
     store = Store.open(file)
     try:
         assert (store.key, store.check_integrity()) == (key, "ok")

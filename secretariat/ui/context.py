@@ -4,12 +4,13 @@ from __future__ import annotations
 
 from collections.abc import Callable
 from dataclasses import dataclass, field
-from datetime import UTC, date, datetime, tzinfo
+from datetime import date, datetime, tzinfo
 from pathlib import Path
 from typing import TYPE_CHECKING, Any, Literal, TypeVar
 
 from PySide6.QtCore import QObject, Qt, Signal
 
+from secretariat.core.clock import read_system_time
 from secretariat.core.i18n import _
 from secretariat.core.member_kind import MemberKind
 from secretariat.core.registry import get_features
@@ -161,7 +162,7 @@ class UiContext:
 
     def today(self) -> date:
         """Return the current date in the association's time zone."""
-        return self.to_local_time(self.app.clock.now() if self.app is not None else datetime.now(UTC)).date()
+        return self.to_local_time(self.app.clock.now() if self.app is not None else read_system_time()).date()
 
     def notify(
         self,

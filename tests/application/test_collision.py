@@ -3,12 +3,12 @@
 from __future__ import annotations
 
 import shutil
-from datetime import UTC, datetime
 from pathlib import Path
 
 import pytest
 
 from secretariat.bootstrap import open_association
+from secretariat.core.clock import read_system_time
 from secretariat.core.encryption import EncryptionKey
 from secretariat.core.workstation_settings import load_settings
 from secretariat.db.file_encryption import change_file_key
@@ -82,8 +82,8 @@ def test_the_list_gives_the_values_that_were_typed(file: Path, run: Run) -> None
 def test_a_protection_is_listed_only_while_the_file_has_none(file: Path) -> None:
     theirs = make_colleague_version(file)
     key = EncryptionKey.generate()
-    change_file_key(theirs, key, now=datetime.now(UTC), actor="Paul", workstation="paul")
+    change_file_key(theirs, key, now=read_system_time(), actor="Paul", workstation="paul")
     keep_version(theirs, file)
     assert len(list_missing_actions(file)) == 1
-    change_file_key(file, key, now=datetime.now(UTC), actor="Marie", workstation="marie")
+    change_file_key(file, key, now=read_system_time(), actor="Marie", workstation="marie")
     assert list_missing_actions(file) == []

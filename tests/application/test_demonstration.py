@@ -38,7 +38,7 @@ from secretariat.startup.demo.build import build_demo, check_demo_member_count
 from tests.helpers.proofreading import extract_pdf_text
 from tests.helpers.services.clock import NOON
 from tests.helpers.setup_cache import build_file_once
-from tests.helpers.shifted_clock import WINDOW_TESTS_START
+from tests.helpers.shifted_clock import TESTS_START
 
 pytestmark = pytest.mark.release
 
@@ -161,7 +161,7 @@ def test_its_bank_account_is_in_credit_and_ticked(any_day: Application) -> None:
 
 
 def test_a_small_one_ends_the_year_in_credit(small_demonstration: Path, tmp_path: Path) -> None:
-    app = Application(Store.open(shutil.copy(small_demonstration, tmp_path), clock=FixedClock(WINDOW_TESTS_START)))
+    app = Application(Store.open(shutil.copy(small_demonstration, tmp_path), clock=FixedClock(TESTS_START)))
     assert (app.today.month, app.today.day) == (12, 31)
     check_bank_account(app)
     app.close_without_backup()

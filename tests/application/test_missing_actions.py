@@ -6,11 +6,11 @@ import base64
 import os
 import shutil
 import sys
-from datetime import datetime
 from pathlib import Path
 
 import pytest
 
+from secretariat.core.clock import read_system_time
 from secretariat.core.encryption import EncryptionKey
 from secretariat.core.errors import ReopenRequiredError
 from secretariat.core.user_dirs import backups_root, versions_root
@@ -58,7 +58,9 @@ def amounts(reports: list[MissingActionsReport]) -> list[int]:
 
 def protect(file: Path) -> None:
     pytest.importorskip("sqlcipher3")
-    change_file_key(file, EncryptionKey.generate(), now=datetime.now().astimezone(), actor="Marie", workstation="marie")
+    change_file_key(
+        file, EncryptionKey.generate(), now=read_system_time().astimezone(), actor="Marie", workstation="marie"
+    )
     reencrypt_copies(file)
 
 

@@ -5,12 +5,12 @@ from __future__ import annotations
 import os
 import shutil
 from contextlib import closing
-from datetime import datetime
 from pathlib import Path
 
 import pytest
 
 from secretariat.application import Application
+from secretariat.core.clock import read_system_time
 from secretariat.core.encryption import EncryptionKey
 from secretariat.core.errors import ReopenRequiredError
 from secretariat.db import migrate
@@ -111,7 +111,7 @@ def test_the_note_left_by_a_crash_never_blocks_this_computer(file: Path, is_unwr
 
 @needs_sqlcipher
 def test_the_note_of_a_protected_file_hides_the_name(file: Path) -> None:
-    change_file_key(file, EncryptionKey.generate(), now=datetime.now().astimezone(), actor="", workstation="")
+    change_file_key(file, EncryptionKey.generate(), now=read_system_time().astimezone(), actor="", workstation="")
     with closing(open_as("Marie", file)), on_other_computer(), closing(open_as("Paul", file)) as paul:
         assert b"Marie" not in get_note_file(file).read_bytes()
         assert "Marie travaille" in str(paul.store.read_only_error)

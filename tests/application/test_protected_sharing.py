@@ -4,11 +4,11 @@ from __future__ import annotations
 
 import shutil
 import sys
-from datetime import UTC, datetime
 from pathlib import Path
 
 import pytest
 
+from secretariat.core.clock import read_system_time
 from secretariat.core.encryption import KeyRequiredError, forget_keys, register_key
 from secretariat.core.questions import ActionQuestion, answering
 from secretariat.core.workstation_settings import Settings
@@ -41,7 +41,7 @@ def visit(volunteer: Volunteer, *answers: bool) -> Path:
 
 
 def decrypt_file(file: Path) -> None:
-    change_file_key(file, None, now=datetime.now(UTC), actor="Paul", workstation="Paul")
+    change_file_key(file, None, now=read_system_time(), actor="Paul", workstation="Paul")
 
 
 @pytest.mark.parametrize("answers", [(False,), (True, False), (True, True)])
@@ -68,7 +68,7 @@ def test_a_former_key_never_comes_back_even_to_a_computer_that_joined_later(
     visit(marie)
     visit(paul)
     decrypt_file(forged)
-    change_file_key(forged, former, now=datetime.now(UTC), actor="Marie", workstation="Marie")
+    change_file_key(forged, former, now=read_system_time(), actor="Marie", workstation="Marie")
     shutil.copy(forged, shared_file)
     assert read_file_key(visit(paul, True)) == read_file_key(shared_file) == key
     shutil.copy(forged, shared_file)
@@ -126,7 +126,7 @@ def test_a_restored_plain_backup_is_published_under_the_key_of_the_folder(
     marie: Volunteer, paul: Volunteer, shared_file: Path, tmp_path: Path
 ) -> None:
     backup = Path(shutil.copy(shared_file, tmp_path / "backup.secretariat"))
-    restore_backup(backup, visit(paul), now=datetime.now())
+    restore_backup(backup, visit(paul), now=read_system_time().astimezone())
     key = encrypt_file(visit(marie))
     visit(marie)
     assert read_file_key(visit(paul)) == read_file_key(shared_file) == key

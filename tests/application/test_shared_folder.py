@@ -8,13 +8,14 @@ import shutil
 import sqlite3
 import subprocess
 import sys
-from datetime import UTC, datetime, timedelta
+from datetime import datetime, timedelta
 from pathlib import Path, PureWindowsPath
 
 import pytest
 from sqlalchemy import select
 
 from secretariat import bootstrap
+from secretariat.core.clock import read_system_time
 from secretariat.core.encryption import EncryptionKey, encrypt_bytes, register_key
 from secretariat.core.i18n import set_language
 from secretariat.core.lock_preserving_file_reads import build_sqlite_uri
@@ -184,7 +185,7 @@ def test_a_restored_backup_stays_restored_and_the_others_are_told(marie: Volunte
     paul.close()
     marie.open()
     marie.close()
-    restore_backup(backup.path, marie.file, now=datetime.now())
+    restore_backup(backup.path, marie.file, now=read_system_time().astimezone())
     assert list_amounts(marie.open()) == [1]
     marie.close()
     assert list_amounts(paul.open()) == [1]
@@ -202,7 +203,7 @@ def test_a_password_set_by_one_volunteer_protects_the_folder_and_the_others_file
     marie.close()
     key = EncryptionKey.generate()
     register_key(key)
-    change_file_key(marie.file, key, now=datetime.now(UTC), actor="Marie", workstation="Marie")
+    change_file_key(marie.file, key, now=read_system_time(), actor="Marie", workstation="Marie")
     marie.open()
     content = b"".join(file.read_bytes() for file in shared_file.parent.rglob("*") if file.is_file())
     assert [name for name in (b"Marie", b"Paul", b"Durand") if name in content] == []
@@ -270,7 +271,7 @@ def test_a_repaired_file_is_never_published_over_a_sound_copy(marie: Volunteer, 
         stream.seek((page - 1) * 4096)
         stream.write(bytes(4096))
     marie.activate()
-    repair_file(marie.file, now=datetime.now())
+    repair_file(marie.file, now=read_system_time().astimezone())
     pay(marie.open(), 12)
     marie.close()
     assert list_amounts(paul.open()) == [11, 12]
@@ -282,7 +283,7 @@ def test_a_fork_does_not_undo_the_password(marie: Volunteer, paul: Volunteer, sh
     marie.activate()
     key = EncryptionKey.generate()
     register_key(key)
-    change_file_key(marie.file, key, now=datetime.now(UTC), actor="Marie", workstation="Marie")
+    change_file_key(marie.file, key, now=read_system_time(), actor="Marie", workstation="Marie")
     paul.close()
     with answering(lambda _question: True):
         assert list_amounts(marie.open()) == [1]
@@ -303,7 +304,7 @@ def test_sharing_a_file_where_it_lies_does_not_undo_an_earlier_restore(paul: Vol
     pay(paul.app, 99)
     paul.close()
     shutil.copyfile(paul.file, paul.file.with_stem("Judo - copie"))
-    restore_backup(backup, paul.file, now=datetime.now())
+    restore_backup(backup, paul.file, now=read_system_time().astimezone())
     start_sharing(paul.file, paul.file.parent)
     assert list_amounts(paul.open()) == []
 
@@ -314,7 +315,7 @@ def test_restoring_over_work_that_she_has_not_seen_lists_it(marie: Volunteer, pa
     pay(paul.open(), 2)
     paul.close()
     marie.activate()
-    restore_backup(backup.path, marie.file, now=datetime.now())
+    restore_backup(backup.path, marie.file, now=read_system_time().astimezone())
     assert not marie.open().store.is_read_only
     assert [action.actor for report in list_missing_actions(marie.file) for action in report.actions] == ["Paul"]
 

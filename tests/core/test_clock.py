@@ -6,7 +6,7 @@ from datetime import UTC, datetime, timedelta, tzinfo
 
 import pytest
 
-from secretariat.core.clock import SystemClock
+from secretariat.core.clock import OFFSET_VARIABLE, SystemClock
 
 pytestmark = pytest.mark.quick
 
@@ -23,6 +23,7 @@ def test_time_never_runs_backwards_while_the_clock_is_corrected(monkeypatch: pyt
             return shown
 
     monkeypatch.setattr("secretariat.core.clock.datetime", Shown)
+    monkeypatch.delenv(OFFSET_VARIABLE)
     clock = SystemClock()
     assert clock.now() == NOON
     shown = NOON - timedelta(minutes=2)

@@ -2,23 +2,29 @@
 
 from __future__ import annotations
 
+import re
+import subprocess
+import sys
+
 import secretariat.application.backup_manager
+import secretariat.core.clock
 import secretariat.db.backup
 import secretariat.db.backup_mirror
 import secretariat.db.server_backup
-import secretariat.db.writer_note
 import secretariat.startup.cli.database_commands
 from tests.helpers.discovery import (
     find_modules,
 )
+from tests.helpers.project_files import ROOT
+from tests.helpers.shifted_clock import TESTS_START
 
 WITHOUT_ONE = {
+    secretariat.core.clock: "gives forms a date until they have loaded the association's",
     secretariat.startup.cli.database_commands: (
         "names a file beside a damaged or replaced one, while no association is open"
     ),
     secretariat.application.backup_manager: "only the file of a kept version says when it was kept",
     secretariat.db.server_backup: "names the backup of a server whose schema is too old to give its time zone",
-    secretariat.db.writer_note: "speaks before the file is open; the window says it again in the association's zone",
     secretariat.db.backup: "reads what the first versions wrote",
     secretariat.db.backup_mirror: "reads what the first versions wrote",
 }
@@ -27,3 +33,22 @@ WITHOUT_ONE = {
 def test_nothing_is_told_by_the_clock_of_the_computer() -> None:
     modules = find_modules(r"datetime\.now\(\)|\.astimezone\(\)|fromtimestamp|QDateTime|QTime\.")
     assert modules == set(WITHOUT_ONE)
+
+
+def test_only_the_clock_reads_the_real_date() -> None:
+    call = re.compile(r"\b(date|datetime)\.(today|now|utcnow)\b|\btime\.time\(|\.current(Date|DateTime)\(")
+    files = [file for folder in ("secretariat", "guide_builder", "tests") for file in (ROOT / folder).rglob("*.py")]
+
+    readers = {file.relative_to(ROOT).as_posix() for file in files if call.search(file.read_text(encoding="utf-8"))}
+
+    assert readers == {
+        "secretariat/core/clock.py",
+        "secretariat/db/migrations/versions/0034_tickets_in_the_book.py",  # a released migration never changes
+        "tests/helpers/shifted_clock.py",
+    }
+
+
+def test_a_child_process_runs_on_the_date_of_the_tests() -> None:
+    script = "from secretariat.core.clock import SystemClock; print(SystemClock().today('Europe/Paris'))"
+    printed = subprocess.check_output([sys.executable, "-c", script], cwd=ROOT, text=True)
+    assert printed.strip() == TESTS_START.date().isoformat()

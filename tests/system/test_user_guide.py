@@ -8,13 +8,13 @@ import subprocess
 import sys
 from collections.abc import Callable, Iterator
 from dataclasses import replace
-from datetime import date
 from pathlib import Path
 
 import pytest
 from pypdf import PdfReader
 
 from guide_builder import checks
+from secretariat.core.clock import read_system_date
 from secretariat.core.i18n import set_language
 from secretariat.core.resources import resource_path
 from secretariat.core.search_query import parse_search_query
@@ -77,7 +77,7 @@ def test_every_picture_can_be_made(
     demonstration: Path, tmp_path: Path, tmp_path_factory: pytest.TempPathFactory
 ) -> None:
     cache = tmp_path_factory.mktemp("guide-cache")
-    shutil.copy(demonstration, cache / f"cluster-{date.today()}.secretariat")  # the longest one to build
+    shutil.copy(demonstration, cache / f"cluster-{read_system_date()}.secretariat")  # the longest one to build
     run_guide("pictures", "--output", tmp_path, "--cache", cache)
     sizes = {file.name: file.stat().st_size for file in tmp_path.iterdir()}
     assert sizes.keys() == {file.name for file in resource_path("guide", "pictures").iterdir()}

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from datetime import UTC, datetime
 from functools import partial
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
@@ -10,6 +9,7 @@ from typing import TYPE_CHECKING, Any
 from PySide6.QtCore import QObject
 
 from secretariat.core import locale_formatting
+from secretariat.core.clock import read_system_time
 from secretariat.core.encryption import KeyRequiredError
 from secretariat.core.errors import SecretariatError
 from secretariat.core.file_names import find_unused_path
@@ -43,7 +43,7 @@ def offer_repair(window: Any, file: Path) -> None:
         if is_open and not is_retry:
             app.close_without_backup()
         try:
-            return repair_file(file, now=window.context.to_local_time(datetime.now(UTC)))
+            return repair_file(file, now=window.context.to_local_time(read_system_time()))
         except SecretariatError as error:
             return error
 

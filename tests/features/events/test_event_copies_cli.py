@@ -9,13 +9,14 @@ from pathlib import Path
 import pytest
 
 from secretariat import bootstrap
+from secretariat.core.clock import read_system_date
 from secretariat.core.workstation_settings import Settings
 from secretariat.features.association.commands import CreateAssociation
 from secretariat.features.events.rules.events import EventKind
 from tests.helpers.cli.runner import Run
 from tests.helpers.season_sample import add_events, build_event
 
-YEAR = date.today().year + 2
+YEAR = read_system_date().year + 2
 
 
 @pytest.fixture

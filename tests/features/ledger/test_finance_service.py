@@ -12,6 +12,7 @@ import pytest
 from sqlalchemy import text
 
 from secretariat.application import Application
+from secretariat.core.clock import read_system_date
 from secretariat.core.errors import UserError, ValidationError
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.commands import CreateAssociation
@@ -136,7 +137,7 @@ def test_the_second_user_who_pays_a_bill_waits_and_is_refused(
 
 def test_the_commands_record_a_year_under_the_users_own_names(run, tmp_path: Path) -> None:
     file = tmp_path / "club.secretariat"
-    year = date.today().year - 1
+    year = read_system_date().year - 1
     run("new", file, "--name", "Club")
     finance = ("--db", file, "finance")
     on = ("--on", f"{year}-03-12")

@@ -13,6 +13,7 @@ import pytest
 
 from secretariat.application import Application
 from secretariat.application.initial_setup import InitialSetup
+from secretariat.core.clock import read_system_date
 from secretariat.core.errors import UserError
 from secretariat.features.association.commands import CreateAssociation
 from secretariat.features.association.rules import Territory
@@ -215,7 +216,7 @@ def test_the_command_prints_the_report_and_writes_its_workbook(run, tmp_path: Pa
     workbook = tmp_path / "comptes.xlsx"
     run("new", file, "--name", "Club")
     finance = ("--db", file, "finance")
-    day = date(date.today().year - 1, 3, 2)
+    day = date(read_system_date().year - 1, 3, 2)
     run(*finance, "account", "add", "Banque", "--opening", "100", "--on", f"01/01/{day.year}")
     run(*finance, "expense", "12,50", "--account", "Banque", "--category", "Assurance", "--on", f"{day:%d/%m/%Y}")
     printed = json.loads(run(*finance, "report", "--year", day.year, "--json", "--xlsx", workbook).out)

@@ -12,6 +12,7 @@ from dataclasses import asdict, dataclass, field
 from pathlib import Path
 from typing import Any
 
+from secretariat.core.clock import OFFSET_VARIABLE
 from tests.helpers.ram_disk import find_ram_disk
 
 ASSOCIATION_FILE = "association.secretariat"
@@ -100,6 +101,7 @@ def run_python(home: Path, *arguments: str) -> subprocess.CompletedProcess[str]:
         folder.mkdir(exist_ok=True)
         environment[name] = str(folder)
     environment |= {
+        OFFSET_VARIABLE: os.environ.get(OFFSET_VARIABLE, "0"),
         "PYTHONPATH": str(_PROJECT),
         "PYTHONHASHSEED": "0",
         "PYTHONUTF8": "1",

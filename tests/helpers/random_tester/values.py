@@ -3,11 +3,12 @@
 from __future__ import annotations
 
 import re
-from datetime import date, timedelta
+from datetime import timedelta
 from random import Random
 
 from PySide6.QtWidgets import QComboBox, QLineEdit, QWidget
 
+from secretariat.core.clock import read_system_date
 from secretariat.ui.widgets.date_time_fields import DateEdit, TimeEdit
 from secretariat.ui.widgets.labelled_search_combo_fields import SearchField
 from secretariat.ui.widgets.name_picker import NamePicker
@@ -80,7 +81,7 @@ def invent_valid_value(control: QWidget, random: Random) -> str | int:
         return random.randrange(max(1, control.count()))
     if isinstance(control, DateEdit):
         days = random.choice((0, 0, 0, -1, -20, -400, 1, 30))
-        return f"{date.today() + timedelta(days):%d/%m/%Y}"
+        return f"{read_system_date() + timedelta(days):%d/%m/%Y}"
     if texts := _list_expected_texts(control):
         return random.choice(texts)
     return "".join(random.choices(_SYLLABLES, k=3)).capitalize()

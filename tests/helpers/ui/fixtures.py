@@ -22,10 +22,9 @@ from secretariat.ui import theme
 from secretariat.ui.background_jobs import Job, JobRunner
 from secretariat.ui.barcode_scanner import install_scan_filter
 from secretariat.ui.theme import Theme
-from tests.helpers.shifted_clock import shift_system_clock
 from tests.helpers.ui.guards import gui_thread_statements
 from tests.helpers.ui.simulated_user import SimulatedUser, track_timers
-from tests.helpers.ui.windows import club_demonstration, demonstration, home, opened, window  # noqa: F401  (fixtures)
+from tests.helpers.ui.windows import demonstration, home, opened, window  # noqa: F401  (fixtures)
 
 _SCREENS = re.compile(rf"{re.escape(secretariat.__path__[0])}.*[/\\]ui[/\\]")
 _WINDOWS = (QDialog, QMainWindow, QMenu)
@@ -92,13 +91,6 @@ def no_stray_windows(monkeypatch: pytest.MonkeyPatch) -> Iterator[None]:
     patch_method("setHidden", False)
     yield
     assert not stray_windows, f"shown without a parent: {sorted(set(stray_windows))}"
-
-
-@pytest.fixture(autouse=True, scope="module")
-def shifted_clock() -> Iterator[None]:
-    """Give the program the date for which the demonstrations of the window tests are built."""
-    with shift_system_clock():
-        yield
 
 
 @pytest.fixture(autouse=True, scope="module")

@@ -12,7 +12,6 @@ from PySide6.QtWidgets import QApplication
 from pytestqt.qtbot import QtBot
 
 from secretariat import bootstrap
-from secretariat.__main__ import main
 from secretariat.application import Application
 from secretariat.core.i18n import set_language
 from secretariat.core.registry import get_features
@@ -25,25 +24,13 @@ from secretariat.startup.ui.main_window import MainWindow
 from secretariat.startup.ui.settings.dialog import SettingsDialog
 from secretariat.ui.page_base import Page
 from secretariat.ui.pdf_output import PrintPreview
-from tests.helpers.setup_cache import build_file_once, skip_file_checks
-from tests.helpers.shifted_clock import shift_system_clock
+from tests.helpers.setup_cache import skip_file_checks
 
 
 @pytest.fixture(scope="session")
 def demonstration(small_demonstration: Path) -> Path:
     """Give window tests the small demo file instead of the full one."""
     return small_demonstration
-
-
-@pytest.fixture(scope="session")
-def club_demonstration(tmp_path_factory: pytest.TempPathFactory) -> Path:
-    """Return the demo club's file, built once for the date of the window tests."""
-
-    def build(file: Path) -> None:
-        assert main(["demo", str(file), "--club", "--no-window"]) == 0
-
-    with shift_system_clock():
-        return build_file_once(tmp_path_factory, "window-club", build)
 
 
 def another_association(demonstration: Path, file: Path) -> Path:

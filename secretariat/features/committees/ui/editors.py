@@ -9,6 +9,7 @@ from typing import Any
 from PySide6.QtCore import Signal
 from PySide6.QtWidgets import QCheckBox, QWidget
 
+from secretariat.core.clock import read_system_date
 from secretariat.core.date_parsing import DateTense
 from secretariat.core.i18n import N_, _, pgettext
 from secretariat.core.locale_formatting import format_short_date
@@ -52,7 +53,7 @@ class MandateEditor(FormPanel):
 
     def __init__(self, drafts: FormDrafts, parent: QWidget | None = None) -> None:
         self._mandate: MandateRow | None = None
-        self._today = date.today()
+        self._today = read_system_date()
         self._dated_body_ids: set[int] = set()
         self.person = build_person_picker()
         self._kinds: dict[int, CommitteeKind] = {}

@@ -12,6 +12,7 @@ from PySide6.QtCore import QEvent, QObject, QSize, Qt
 from PySide6.QtWidgets import QCheckBox, QLineEdit, QPlainTextEdit, QWidget
 
 from secretariat.core import locale_formatting
+from secretariat.core.clock import read_system_date
 from secretariat.core.date_parsing import DateTense
 from secretariat.core.errors import UserError, ValidationError
 from secretariat.core.i18n import N_, _, pgettext
@@ -132,7 +133,7 @@ class EventForm(FormWidget):
 
     def __init__(self, *, has_groups: bool) -> None:
         super().__init__()
-        self.defaults = EventDefaults(time_zone="Europe/Paris", currency="EUR", today=date.today())
+        self.defaults = EventDefaults(time_zone="Europe/Paris", currency="EUR", today=read_system_date())
         self._start: datetime | None = None
         self.saved_start_date: date | None = None
         self._others: list[EventCalendarEntry] = []

@@ -9,6 +9,7 @@ from typing import Any
 from PySide6.QtCore import QSize
 from PySide6.QtWidgets import QCheckBox, QLineEdit, QPlainTextEdit, QWidget
 
+from secretariat.core.clock import read_system_date
 from secretariat.core.date_parsing import DateTense
 from secretariat.core.i18n import _, pgettext
 from secretariat.features.association.date_warnings import check_upcoming_date
@@ -54,7 +55,7 @@ class MeetingForm(FormWidget):
         self._folded: set[str] = set()
         self._last_venues: Mapping[int, Mapping[str, Any]] = {}
         self._proposed: Mapping[str, Any] = {}
-        self.today = date.today()
+        self.today = read_system_date()
         self.saved_date: date | None = None
         self._committees: tuple[CommitteeRow, ...] = ()
         candidacy = QPlainTextEdit()

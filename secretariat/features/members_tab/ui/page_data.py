@@ -7,6 +7,7 @@ from dataclasses import dataclass, field, replace
 from datetime import date
 
 from secretariat.application import Application
+from secretariat.core.clock import read_system_date
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import _
 from secretariat.core.locale_formatting import format_money
@@ -61,7 +62,7 @@ class MembersPageData:
 
 def build_default_page_settings(member_kind: MemberKind = MemberKind.BOTH) -> MemberPageSettings:
     """Return placeholder settings, used until the members page has loaded."""
-    today = date.today()
+    today = read_system_date()
     season = compute_membership_period(MembershipYearKind.CIVIL, 1, today)
     return MemberPageSettings(member_kind=member_kind, season=season, today=today)
 

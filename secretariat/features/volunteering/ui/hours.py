@@ -13,6 +13,7 @@ from PySide6.QtCore import QPoint, Signal
 from PySide6.QtGui import QResizeEvent
 from PySide6.QtWidgets import QLineEdit, QWidget
 
+from secretariat.core.clock import read_system_date
 from secretariat.core.date_parsing import DateTense
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_, _, ngettext, pgettext
@@ -411,7 +412,7 @@ class HoursEditor(FormPanel):
 
     def __init__(self, drafts: FormDrafts, parent: QWidget | None = None) -> None:
         self._entry: HoursRow | None = None
-        self._today = date.today()
+        self._today = read_system_date()
         self._events: dict[int, EventRow] = {}
         self.person = build_person_picker()
         self.body_field = ComboField([(None, "—")])

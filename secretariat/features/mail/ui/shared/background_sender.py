@@ -3,12 +3,13 @@
 from __future__ import annotations
 
 import sys
-from datetime import UTC, datetime, timedelta
+from datetime import datetime, timedelta
 from functools import partial
 from typing import TYPE_CHECKING
 
 from PySide6.QtCore import QObject, Signal
 
+from secretariat.core.clock import read_system_time
 from secretariat.core.errors import InfrastructureError, UserError
 from secretariat.core.i18n import _, ngettext
 from secretariat.core.progress import Progress
@@ -63,7 +64,7 @@ class BackgroundMailSender(QObject):
     def now(self) -> datetime:
         """Return the time of the application's clock, or the system's if no association is open."""
         app = self._context.app
-        return app.clock.now() if app is not None else datetime.now(UTC)
+        return app.clock.now() if app is not None else read_system_time()
 
     def to_local_time(self, at: datetime) -> datetime:
         return self._context.to_local_time(at)
