@@ -35,6 +35,13 @@ def test_a_surge_of_admissions_is_shown_from_the_share_of_the_statutes_on() -> N
     assert watched(100, recent=100, admissions_watch=None) == []
 
 
+@pytest.mark.parametrize(("joined_on", "is_recent"), [(date(2027, 3, 17), False), (date(2027, 3, 18), True)])
+def test_a_voter_is_recent_under_three_months_before_the_meeting(joined_on: date, is_recent: bool) -> None:
+    roll = build_electoral_roll([voter(1)], reference_on=DAY, requires_up_to_date=True)
+    warnings = find_takeover_warnings(roll, usual_statutes(), held_on=DAY, joined={1: joined_on}, proxies={})
+    assert bool(warnings) == is_recent
+
+
 def test_proxies_in_one_hand_are_shown_with_the_name_and_the_votes() -> None:
     proxies = dict.fromkeys(range(2, 6), 1)
     assert watched(100, proxies=proxies) == []
