@@ -8,8 +8,10 @@ from pathlib import Path
 import pytest
 
 from secretariat.features.member_import.ui.shared.import_wizard import open_member_import
+from secretariat.hookspecs.window import PAGES
 from secretariat.startup.ui.main_window import MainWindow
 from secretariat.startup.ui.new_association_dialog import NewAssociationDialog
+from secretariat.startup.ui.settings.dialog import list_sections
 from secretariat.ui.theme import Theme
 from tests.helpers.ui.layout_checks import assert_no_cut_text
 from tests.helpers.ui.screens import SCREENS, show
@@ -18,7 +20,7 @@ from tests.helpers.ui.screens_steps import (
     put_away,
     walk,
 )
-from tests.helpers.ui.windows import settle
+from tests.helpers.ui.windows import find_settings, settle
 
 pytestmark = pytest.mark.leaves_home
 # What the title bar and a task bar leave of 1366×768, of 1280×720 and of 1920×1080 at 150 % (in logical pixels, the
@@ -76,6 +78,35 @@ def test_screen_opens_and_paints(opened: MainWindow, name: str) -> None:
     screen.repaint()
     put_away()
     settle(opened)
+
+
+@pytest.mark.quick
+def test_every_page_of_a_tab_opens_and_paints(opened: MainWindow) -> None:
+    """Take the pages from the program, so that one that ``SCREENS`` lacks is opened too."""
+    for spec in PAGES.all():
+        if spec.tab is None:
+            continue
+        opened.show_page(spec.key)
+        settle(opened)
+
+        page = opened.current_page()
+        assert isinstance(page, spec.load()), spec.key
+        assert page.isVisible(), spec.key
+        page.repaint()
+
+
+@pytest.mark.quick
+def test_every_section_of_the_settings_opens_and_paints(opened: MainWindow) -> None:
+    opened.show_settings("seat")
+    settle(opened)
+    settings = find_settings(opened)
+
+    for spec in list_sections(opened, opened.context):
+        settings.choose(spec.key)
+        settle(opened)
+        assert settings.section(spec.key).isVisible(), spec.key
+        settings.repaint()
+    put_away()
 
 
 def test_the_import_is_whole_at_each_step(looked: MainWindow, opened: MainWindow, home: Path) -> None:
