@@ -40,9 +40,9 @@ from secretariat.features.related_members.service import RelatedMembersService
 from secretariat.features.volunteering.service import VolunteeringService
 from secretariat.pdf.letter_to_email import render_letter_html, render_letter_text
 from tests.helpers.document_text import english_screens, extract_lines, read_document_lines
-from tests.helpers.shifted_clock import WINDOW_TESTS_START
+from tests.helpers.shifted_clock import TESTS_START
 
-YEAR = WINDOW_TESTS_START.year
+YEAR = TESTS_START.year
 FIRST_DAY = date(YEAR, 1, 1)
 LAST_DAY = date(YEAR, 12, 31)
 
@@ -134,7 +134,7 @@ def assert_same_in_both_languages(source: Path, folder: Path, build_lines: Calla
     for language in ("en", "fr"):
         set_language(language)
         file = shutil.copy(source, folder / f"{language}.secretariat")
-        app = Application(Store.open(file, clock=FixedClock(WINDOW_TESTS_START)))
+        app = Application(Store.open(file, clock=FixedClock(TESTS_START)))
         try:
             lines[language] = build_lines(app)
         finally:
