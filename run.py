@@ -1,6 +1,6 @@
 """Open the demo club (``python run.py``) or run the tests (``python run.py test``), installing dependencies first.
 
-``python run.py test --all`` adds the slow tests, with PostgreSQL and Chromium. ``python run.py test dues`` runs every
+``python run.py test --all`` adds every other test, with PostgreSQL and Chromium. ``python run.py test dues`` runs every
 test about the features that it names. Other arguments go to pytest. ``--language en`` or ``--language fr`` sets the
 language of this run.
 
