@@ -9,7 +9,7 @@ from typing import TypeVar
 from PySide6.QtCore import QObject
 from PySide6.QtWidgets import QWidget
 
-from secretariat.core.i18n import _
+from secretariat.core.i18n import _, for_document
 from secretariat.core.progress import Progress
 from secretariat.ui.actions import act
 from secretariat.ui.context import UiContext
@@ -35,7 +35,7 @@ def get_pdf_file_types() -> tuple[tuple[str, str], ...]:
 def save_word_document(context: UiContext, owner: QWidget, name: str, write: Callable[[Path], object]) -> None:
     """Ask where to save « name.docx », call ``write`` after the pending changes, then offer to open the file."""
     title = _("Save for Word")
-    target = context.ask_save(owner, title, f"{name}.docx", ((_("Word document"), "*.docx"),))
+    target = context.ask_save(owner, title, f"{for_document(name)}.docx", ((_("Word document"), "*.docx"),))
     if target is not None:
         act(
             context,

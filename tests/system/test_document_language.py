@@ -153,6 +153,7 @@ def test_a_paper_is_the_same_with_english_screens(demonstration: Path, tmp_path:
     assert_same_in_both_languages(demonstration, tmp_path, write_paper)
 
 
+@pytest.mark.gate
 @pytest.mark.parametrize("source", ["small_demonstration", "club_demonstration"])
 def test_every_letter_and_email_is_the_same_with_english_screens(
     request: pytest.FixtureRequest, tmp_path: Path, source: str

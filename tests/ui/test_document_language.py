@@ -4,16 +4,19 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 from concurrent.futures import ThreadPoolExecutor
+from decimal import Decimal
 from pathlib import Path
 
 import pytest
 from PySide6.QtCore import QCoreApplication, QEvent
+from PySide6.QtTest import QTest
 
 from secretariat.core.progress import Progress
 from secretariat.startup.ui.main_window import MainWindow
 from secretariat.ui.list_export import build_exportable_list, write_list_pdf, write_list_spreadsheet
 from secretariat.ui.page_base import Page
 from secretariat.ui.widgets.table_view import RowTableView
+from secretariat.ui.widgets.value_edits import MoneyEdit
 from tests.helpers.document_text import read_document_lines
 from tests.helpers.ui.every_form import OPENERS
 from tests.helpers.ui.forms import close_dialogs, find_open_form
@@ -83,3 +86,12 @@ def test_english_forms_propose_french_texts(opened: MainWindow, demonstration: P
     settle(opened)
 
     assert read_proposed_texts(opened, tab) == from_french
+
+
+def test_an_amount_can_be_typed_as_english_screens_show_it(opened: MainWindow) -> None:
+    opened.choose_language("en")
+    field = MoneyEdit(parent=opened)
+
+    QTest.keyClicks(field, "1,200.50")
+
+    assert field.value() == Decimal("1200.50")

@@ -8,7 +8,7 @@ from PySide6.QtCore import QSize, Qt
 from PySide6.QtWidgets import QWidget
 
 from secretariat.core.errors import UserError
-from secretariat.core.i18n import _
+from secretariat.core.i18n import _, for_document
 from secretariat.core.roles import Permission
 from secretariat.features.related_members import text as related_members_text
 from secretariat.features.related_members.commands import SetRelatedMembersLimits
@@ -85,7 +85,7 @@ class RelatedVotersDialog(ModalDialog):
             self._page,
             lambda target, _progress: service.print_findings(target, meeting_id),
             title=title,
-            file_name=_("Confidential - {title}.pdf", title=title),
+            file_name=for_document(_("Confidential - {title}.pdf", title=title)),
             progress_title=title,
         )
         self.accept()

@@ -298,6 +298,7 @@ def format_figures_note(report: AnnualReport) -> str:
     return " ".join(filter(None, (f"{format_report_period(report)}.", same_days, format_report_status(report))))
 
 
+@document_language()
 def format_report_file_name(report: AnnualReport, suffix: str = ".pdf") -> str:
     """Return a report's file name: « Rapport d'activité 2026.pdf »."""
     return format_report_version_name(report.span.first_on, report.number) + suffix

@@ -21,7 +21,7 @@ from secretariat.core.encryption import (
     normalize_key_text,
 )
 from secretariat.core.errors import UserError
-from secretariat.core.i18n import N_, _
+from secretariat.core.i18n import N_, _, for_document
 from secretariat.core.progress import Progress
 from secretariat.core.roles import Permission
 from secretariat.core.tempfiles import ensure_private_temp_folder
@@ -133,7 +133,7 @@ class NewKeyDialog(KeyStepsDialog):
         app = self.context.opened
         documents = file_chooser.find_start_folder(documents_folder())
         folder = Path.home() if _is_shared_place(app, documents) else documents
-        name = _("Recovery sheet") + ".pdf"
+        name = for_document(_("Recovery sheet")) + ".pdf"
         file_types = [(_("PDF document"), "*.pdf")]
         if (target := file_chooser.ask_save_file(self, _("Save as"), name, file_types, folder)) is None:
             return

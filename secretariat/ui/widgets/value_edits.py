@@ -11,7 +11,7 @@ from PySide6.QtWidgets import QLineEdit, QWidget
 
 from secretariat.core import locale_formatting
 from secretariat.core.errors import UserError
-from secretariat.core.i18n import N_, _
+from secretariat.core.i18n import N_, _, get_language
 from secretariat.core.money import EUR, Currency, parse_amount
 
 T = TypeVar("T")
@@ -113,8 +113,9 @@ class MoneyEdit(ValueEdit[Decimal]):
         self.set_value(amount)
 
     def keyPressEvent(self, event: QKeyEvent) -> None:
-        """Insert a decimal comma when a full stop is typed."""
-        if event.text() == "." and not event.modifiers() & ~Qt.KeyboardModifier.KeypadModifier:
+        """Insert a decimal comma when a full stop is typed, unless the screens write amounts with a point."""
+        is_full_stop = event.text() == "." and not event.modifiers() & ~Qt.KeyboardModifier.KeypadModifier
+        if is_full_stop and get_language() != "en":
             self.insert(",")
             self.textEdited.emit(self.text())
             return

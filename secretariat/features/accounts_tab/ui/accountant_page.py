@@ -11,7 +11,7 @@ from PySide6.QtWidgets import QAbstractButton, QMenu, QWidget
 from secretariat.application import Application
 from secretariat.core.date_parsing import DateTense
 from secretariat.core.errors import UserError
-from secretariat.core.i18n import N_, _, document_language, ngettext, pgettext
+from secretariat.core.i18n import N_, _, document_language, for_document, ngettext, pgettext
 from secretariat.core.locale_formatting import format_short_date
 from secretariat.core.lock_preserving_file_reads import read_user_file
 from secretariat.core.progress import Progress
@@ -330,7 +330,7 @@ class AccountingExportView(Page):
                 target, printed, build_accounting_tables(printed)[piece], letterhead, progress
             )
 
-        preview_print(self.context, self, write, title=table.title, file_name=f"{table.title}.pdf")
+        preview_print(self.context, self, write, title=table.title, file_name=f"{for_document(table.title)}.pdf")
 
     @needs(Permission.MONEY)
     def lock_period(self) -> None:

@@ -13,7 +13,7 @@ from PySide6.QtWidgets import QGridLayout, QLabel, QPlainTextEdit, QPushButton, 
 
 from secretariat.application import Application
 from secretariat.core.errors import UserError
-from secretariat.core.i18n import _
+from secretariat.core.i18n import _, for_document
 from secretariat.core.locale_formatting import format_money, format_short_day_month
 from secretariat.core.money import get_currency
 from secretariat.core.roles import Permission
@@ -375,7 +375,7 @@ class FinancialReportPage(Page):
             )
         ):
             return
-        if assembly.file_name not in ("", f"{format_report_title(report)}.pdf") and not context.ask(
+        if assembly.file_name not in ("", f"{for_document(format_report_title(report))}.pdf") and not context.ask(
             self,
             _("Replace “{name}”?", name=assembly.file_name),
             _("That file is the financial report of this assembly for now."),
@@ -415,13 +415,13 @@ class FinancialReportPage(Page):
             self,
             lambda target, _progress: service.write_report_pdf(report, target),
             title=title,
-            file_name=f"{title}.pdf",
+            file_name=f"{for_document(title)}.pdf",
             progress_title=_("Creating the report"),
         )
 
     def _save_workbook(self, report: FinancialReport) -> None:
         context = self.context
-        name = f"{format_report_title(report)}.xlsx"
+        name = f"{for_document(format_report_title(report))}.xlsx"
         if (target := context.ask_save(self, _("Save as"), name, [(_("Excel workbook"), "*.xlsx")])) is not None:
             service = context.opened.ledger
             write_file(

@@ -12,7 +12,7 @@ from PySide6.QtWidgets import QMenu, QWidget
 
 from secretariat.application import Application
 from secretariat.core.file_names import safe_file_name
-from secretariat.core.i18n import _, ngettext, pgettext
+from secretariat.core.i18n import _, for_document, ngettext, pgettext
 from secretariat.core.locale_formatting import NOTHING, format_number
 from secretariat.core.progress import Progress
 from secretariat.core.roles import Permission
@@ -577,7 +577,7 @@ class ChartersPage(Page):
             self,
             lambda target, _progress: write(charter.id, target),
             title=title,
-            file_name=safe_file_name(f"{title} - {charter.title}.pdf"),
+            file_name=safe_file_name(f"{for_document(title)} - {charter.title}.pdf"),
         )
 
     def print_poster(self) -> None:

@@ -12,7 +12,7 @@ from PySide6.QtWidgets import QGridLayout, QWidget
 
 from secretariat.application import Application
 from secretariat.core.date_parsing import DateTense
-from secretariat.core.i18n import _, ngettext
+from secretariat.core.i18n import _, for_document, ngettext
 from secretariat.core.locale_formatting import format_list, format_short_date
 from secretariat.core.roles import Permission
 from secretariat.core.routes import CommitteesRoute, Route
@@ -406,6 +406,6 @@ class CommitteesPage(MandatesPage):
             self,
             lambda target, progress: service.print_officers(target, changed_on, progress),
             title=_("Persons in charge of the administration"),
-            file_name=_("officers {date}.pdf", date=changed_on.isoformat()),
+            file_name=for_document(_("officers {date}.pdf", date=changed_on.isoformat())),
             progress_title=_("Creating the list"),
         )

@@ -11,7 +11,7 @@ from PySide6.QtCore import QObject, Qt, Signal
 from PySide6.QtWidgets import QMenu, QWidget
 
 from secretariat.application import Application
-from secretariat.core.i18n import _, ngettext, pgettext
+from secretariat.core.i18n import _, for_document, ngettext, pgettext
 from secretariat.core.roles import Permission
 from secretariat.features.events.commands.events import PostponeEvent
 from secretariat.features.events.rows.events import EventDetail
@@ -200,6 +200,6 @@ class EventActions(QObject):
             self,
             lambda target, progress: app.events.write_attendance_sheet(event_id, target, progress),
             title=_("Print the attendance sheet"),
-            file_name=f"{name}.pdf",
+            file_name=f"{for_document(name)}.pdf",
             progress_title=_("Preparing the attendance sheet"),
         )

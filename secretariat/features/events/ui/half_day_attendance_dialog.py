@@ -13,7 +13,7 @@ from PySide6.QtWidgets import QHeaderView, QStyledItemDelegate, QStyleOptionView
 
 from secretariat.core.date_parsing import DateTense
 from secretariat.core.errors import UserError
-from secretariat.core.i18n import _, ngettext, pgettext
+from secretariat.core.i18n import _, for_document, ngettext, pgettext
 from secretariat.core.locale_formatting import format_short_day_month, format_time_range, format_weekday
 from secretariat.core.progress import Progress
 from secretariat.core.roles import Permission
@@ -375,7 +375,9 @@ class HalfDaysDialog(ModalDialog):
         def write(target: Path, progress: Progress) -> int:
             return self._service.write_certificates(self._event_id, target, only=only, progress=progress)
 
-        preview_print(self.context, self, write, title=title, file_name=f"{name}.pdf", progress_title=title)
+        preview_print(
+            self.context, self, write, title=title, file_name=f"{for_document(name)}.pdf", progress_title=title
+        )
 
 
 def open_half_day_form(

@@ -7,7 +7,7 @@ from collections.abc import Iterable, Mapping, Sequence
 from datetime import date, time
 from fractions import Fraction
 
-from secretariat.core.i18n import N_, Reason, _, document_language, get_language, ngettext, pgettext
+from secretariat.core.i18n import N_, Reason, _, document_language, get_language, ngettext, pgettext, retranslatable
 from secretariat.core.locale_formatting import NO_BREAK, format_date, format_fraction, format_long_date, format_time
 from secretariat.core.text_normalization import capitalise_first
 from secretariat.features.association.rules import (
@@ -98,6 +98,7 @@ def format_no_vote(reasons: Sequence[Reason]) -> str:
     return _("does not vote: {reason}", reason=format_reasons(reasons))
 
 
+@retranslatable
 def format_convocation_gaps(gaps: Sequence[Reason]) -> str:
     """List the information missing from a convocation, separated by semicolons."""
     return format_reasons(gaps)

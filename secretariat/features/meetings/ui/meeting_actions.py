@@ -12,7 +12,7 @@ from PySide6.QtWidgets import QMenu, QWidget
 
 from secretariat.core.errors import UserError
 from secretariat.core.file_names import guess_media_type
-from secretariat.core.i18n import _
+from secretariat.core.i18n import _, for_document
 from secretariat.core.locale_formatting import format_date, format_time
 from secretariat.core.progress import Progress
 from secretariat.core.roles import Permission
@@ -441,7 +441,7 @@ class MeetingActions(QObject):
         detail = self._detail
         if detail is None:
             return
-        name = _("Deadlines") + f" {detail.reference}.ics"
+        name = for_document(_("Deadlines")) + f" {detail.reference}.ics"
         target = self._context.ask_save(
             self._page, _("Add the deadlines to my calendar"), name, ((_("Calendar"), "*.ics"),)
         )
@@ -473,7 +473,7 @@ class MeetingActions(QObject):
             self._page,
             work,
             title=name,
-            file_name=f"{detail.today.isoformat()} {name}.pdf",
+            file_name=f"{detail.today.isoformat()} {for_document(name)}.pdf",
             progress_title=_("Attendance sheet"),
         )
 
@@ -501,7 +501,7 @@ class MeetingActions(QObject):
     def _choose_pdf_path(self, name: str) -> Path | None:
         detail = self._detail
         day = detail.today.isoformat() if detail is not None else ""
-        return self._context.ask_save(self._page, name, f"{day} {name}.pdf", get_pdf_file_types())
+        return self._context.ask_save(self._page, name, f"{day} {for_document(name)}.pdf", get_pdf_file_types())
 
     def _on_saved(self, target: Path) -> None:
         notify_file_saved(self._context, self._page, _("“{name}” saved", name=target.name), target)

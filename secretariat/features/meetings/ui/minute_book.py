@@ -12,7 +12,7 @@ from PySide6.QtGui import QGuiApplication, QResizeEvent
 from PySide6.QtWidgets import QWidget
 
 from secretariat.core.errors import UserError
-from secretariat.core.i18n import _, ngettext, pgettext
+from secretariat.core.i18n import _, for_document, ngettext, pgettext
 from secretariat.core.locale_formatting import format_short_date
 from secretariat.core.progress import Progress
 from secretariat.core.text_normalization import search_key
@@ -185,7 +185,7 @@ class MinuteBookView(MeetingSubview):
             self,
             work,
             title=_("Register of minutes"),
-            file_name=f"{self._context.today().isoformat()} " + _("Register of minutes") + ".pdf",
+            file_name=f"{self._context.today().isoformat()} " + for_document(_("Register of minutes")) + ".pdf",
             progress_title=_("Creating the list"),
         )
 

@@ -10,7 +10,7 @@ from typing import Any
 from PySide6.QtCore import QSize, Signal
 from PySide6.QtWidgets import QCheckBox, QLineEdit, QMenu, QWidget
 
-from secretariat.core.i18n import _, ngettext, pgettext
+from secretariat.core.i18n import _, for_document, ngettext, pgettext
 from secretariat.core.locale_formatting import format_list
 from secretariat.core.roles import Permission
 from secretariat.features.association.rows import SignatoryRow
@@ -142,7 +142,7 @@ class MeetingPrintActions:
             self._owner,
             work,
             title=name,
-            file_name=f"{detail.today.isoformat()} {name}.pdf",
+            file_name=f"{detail.today.isoformat()} {for_document(name)}.pdf",
             progress_title=title,
         )
 

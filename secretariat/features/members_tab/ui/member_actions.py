@@ -10,7 +10,7 @@ from PySide6.QtCore import QObject, QPoint
 from PySide6.QtWidgets import QMenu
 
 from secretariat.core.file_names import safe_file_name
-from secretariat.core.i18n import _, ngettext, pgettext
+from secretariat.core.i18n import _, for_document, ngettext, pgettext
 from secretariat.core.roles import Permission
 from secretariat.core.routes import NewPaymentRoute, Route, SavedListRoute
 from secretariat.core.text_normalization import tidy_name_case
@@ -463,7 +463,7 @@ class MemberActions(QObject):
         context = self.page.context
         directory = self.page.app.overview
         ids = {row.id for row in rows}
-        name = safe_file_name(_("Members") + f" {context.today().isoformat()}.xlsx")
+        name = safe_file_name(for_document(_("Members")) + f" {context.today().isoformat()}.xlsx")
         kinds = (*get_spreadsheet_file_types(), (_("vCard contacts"), "*.vcf"))
         target = context.ask_save(self.page, _("Export full records"), name, kinds)
         if target is not None:

@@ -9,7 +9,7 @@ from typing import Any
 from PySide6.QtCore import Qt
 from PySide6.QtWidgets import QGridLayout, QWidget
 
-from secretariat.core.i18n import _, ngettext
+from secretariat.core.i18n import _, for_document, ngettext
 from secretariat.core.progress import Progress
 from secretariat.core.roles import Permission
 from secretariat.core.routes import Route
@@ -258,7 +258,7 @@ class PersonalDataBrowserSection(PrivacySection):
             self,
             self._build_export_callback(),
             title=title,
-            file_name=f"{title}.pdf",
+            file_name=f"{for_document(title)}.pdf",
             progress_title=title,
         )
 

@@ -9,7 +9,7 @@ from typing import Any
 from PySide6.QtWidgets import QMenu, QWidget
 
 from secretariat.application import Application
-from secretariat.core.i18n import _
+from secretariat.core.i18n import _, for_document
 from secretariat.core.roles import Permission
 from secretariat.core.routes import MemberRoute, Route
 from secretariat.features.mail.routes import MailingRoute
@@ -317,7 +317,7 @@ class ProjectsPage(MasterDetailPage):
                     self,
                     lambda target, _progress: write(target),
                     title=title,
-                    file_name=f"{title} - {name}.pdf",
+                    file_name=f"{for_document(title)} - {name}.pdf",
                     progress_title=title,
                 ),
             ).setVisible(bool(is_available))

@@ -16,7 +16,7 @@ from PySide6.QtWidgets import QLineEdit, QWidget
 from secretariat.core.clock import read_system_date
 from secretariat.core.date_parsing import DateTense
 from secretariat.core.errors import UserError
-from secretariat.core.i18n import N_, _, ngettext, pgettext
+from secretariat.core.i18n import N_, _, for_document, ngettext, pgettext
 from secretariat.core.locale_formatting import format_duration, format_number, format_short_date, format_year_containing
 from secretariat.core.money import get_currency
 from secretariat.core.progress import Progress
@@ -202,7 +202,12 @@ def build_hours_documents_menu(
         menu.addAction(
             title,
             lambda: preview_print(
-                context, owner, write, title=title, progress_title=title, file_name=f"{title} {period.label}.pdf"
+                context,
+                owner,
+                write,
+                title=title,
+                progress_title=title,
+                file_name=f"{for_document(title)} {period.label}.pdf",
             ),
         )
 

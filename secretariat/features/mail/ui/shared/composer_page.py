@@ -17,7 +17,7 @@ from shiboken6 import isValid
 from secretariat.application import Application
 from secretariat.core.errors import UserError
 from secretariat.core.file_names import safe_file_name
-from secretariat.core.i18n import Reason, _, ngettext
+from secretariat.core.i18n import Reason, _, for_document, ngettext
 from secretariat.core.locale_formatting import format_time
 from secretariat.core.progress import Progress
 from secretariat.core.tempfiles import ensure_private_temp_folder, register_temp_path
@@ -522,7 +522,7 @@ class ComposerSendActions(QObject):
                 title=ngettext(
                     "Preview of {count} letter", "Preview of {count} letters", len(group_addressees(addressees))
                 ),
-                file_name=_("Preview") + f" {text.mailing_title}.pdf",
+                file_name=for_document(_("Preview")) + f" {text.mailing_title}.pdf",
                 progress_title=_("Preparing the messages"),
             )
 

@@ -6,7 +6,7 @@ from collections.abc import Callable
 from functools import cached_property
 
 from secretariat.core.errors import UserError
-from secretariat.core.i18n import _
+from secretariat.core.i18n import _, for_document
 from secretariat.core.progress import Progress
 from secretariat.features.meetings.offices.text import is_office_election_title
 from secretariat.features.meetings.rules.agenda_subjects import AgendaSubject
@@ -130,7 +130,9 @@ class LiveVotingMethodActions:
 
         title = _("Voting papers") if election is None else _("Ballots")
         name = f"{title} {meeting.reference}"
-        preview_print(self._context, page, write, title=name, file_name=f"{name}.pdf", progress_title=title)
+        preview_print(
+            self._context, page, write, title=name, file_name=f"{for_document(name)}.pdf", progress_title=title
+        )
 
     def _go_to_election(self, point: AgendaPoint) -> None:
         page = self._page

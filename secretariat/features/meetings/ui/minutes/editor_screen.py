@@ -9,7 +9,7 @@ from PySide6.QtCore import QObject, Qt, Signal
 from PySide6.QtGui import QHideEvent, QKeyEvent, QKeySequence, QResizeEvent, QShortcut, QShowEvent
 from PySide6.QtWidgets import QBoxLayout, QMainWindow, QWidget
 
-from secretariat.core.i18n import _
+from secretariat.core.i18n import _, for_document
 from secretariat.core.locale_formatting import format_long_date, format_time
 from secretariat.core.progress import Progress
 from secretariat.core.roles import Permission
@@ -188,7 +188,7 @@ class MinutesView(Panel):
         self.save_now()
         name = _("Minutes {reference}", reference=detail.reference)
         target = self._context.ask_save(
-            self, _("Export as PDF"), f"{detail.today.isoformat()} {name}.pdf", get_pdf_file_types()
+            self, _("Export as PDF"), f"{detail.today.isoformat()} {for_document(name)}.pdf", get_pdf_file_types()
         )
         if target is None:
             return

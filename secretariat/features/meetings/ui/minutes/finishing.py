@@ -14,7 +14,7 @@ from PySide6.QtWidgets import QHBoxLayout, QLineEdit, QWidget
 from secretariat.application import Application
 from secretariat.core.date_parsing import DateTense
 from secretariat.core.errors import UserError
-from secretariat.core.i18n import _, ngettext
+from secretariat.core.i18n import _, for_document, ngettext
 from secretariat.core.locale_formatting import format_short_date
 from secretariat.core.roles import Permission
 from secretariat.features.meetings.minute_book.rows import SignedDocumentRow
@@ -325,7 +325,7 @@ class MinutesWorkflow(QObject):
                 self._view,
                 lambda target, progress: register.print_minutes(detail.id, target, progress),
                 title=name,
-                file_name=f"{name}.pdf",
+                file_name=f"{for_document(name)}.pdf",
                 progress_title=_("Minutes"),
             )
 
@@ -355,7 +355,7 @@ class MinutesWorkflow(QObject):
             self._context,
             lambda _p: self._app.minute_book.signed_document_pdf(document),
             owner=self._view,
-            on_done=lambda content: show_pdf(self._context, window, name, f"{name}.pdf", content),
+            on_done=lambda content: show_pdf(self._context, window, name, f"{for_document(name)}.pdf", content),
         )
 
     def _ask_to_finish(self, detail: MeetingDetail, loaded: Any) -> None:

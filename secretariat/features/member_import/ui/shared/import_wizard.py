@@ -12,7 +12,7 @@ from PySide6.QtGui import QDragEnterEvent, QDropEvent, QGuiApplication, QKeySequ
 from PySide6.QtWidgets import QPushButton, QStackedWidget, QWidget
 
 from secretariat.core.errors import UserError
-from secretariat.core.i18n import _, ngettext
+from secretariat.core.i18n import _, for_document, ngettext
 from secretariat.core.progress import Progress
 from secretariat.core.routes import BankLinesRoute, MembersRoute
 from secretariat.features.member_import.errors import NotMemberListError, TicketListError
@@ -357,7 +357,7 @@ class MemberImportWizard(ModalDialog):
             return
         name = _("Import report – {file}", file=Path(report.file_name).stem)
         target = self.context.ask_save(
-            self, _("Save the report"), f"{name}.csv", build_import_file_filters(only_tables=True)
+            self, _("Save the report"), f"{for_document(name)}.csv", build_import_file_filters(only_tables=True)
         )
         if target is not None:
             act(

@@ -14,7 +14,7 @@ from PySide6.QtWidgets import QHBoxLayout, QLineEdit, QWidget
 
 from secretariat.core.errors import UserError
 from secretariat.core.file_names import safe_file_name
-from secretariat.core.i18n import N_, _, ngettext
+from secretariat.core.i18n import N_, _, for_document, ngettext
 from secretariat.core.progress import Progress
 from secretariat.pdf.label_sheet_geometry import LABEL_SHEETS
 from secretariat.ui.actions import act
@@ -262,7 +262,7 @@ class LabelSheetDialog(ModalDialog):
         placement = self.build_placement()
         if placement is None:
             return
-        name = safe_file_name(_(self.file_name, date=self._today) + ".pdf")
+        name = safe_file_name(for_document(_(self.file_name, date=self._today)) + ".pdf")
         target = self.context.ask_save(self, _("Save as PDF…").rstrip("…"), name, get_pdf_file_types())
         if target is None:
             return
