@@ -12,6 +12,7 @@ if TYPE_CHECKING:
     from sqlalchemy.orm import Session
 
     from secretariat.db.unit_of_work import WriteUnit
+    from secretariat.features.members.season_rows import SeasonEnrolments
 
 
 WRITE_OFF_DEBTS: Hook[Callable[[WriteUnit, int, date, str], None]] = Hook()
@@ -19,6 +20,9 @@ WRITE_OFF_DEBTS: Hook[Callable[[WriteUnit, int, date, str], None]] = Hook()
 
 BEFORE_DELETION: Hook[Callable[[WriteUnit, Sequence[int]], None]] = Hook()
 """Remove the rows that the program created by itself for the parties with these ids, which are about to be deleted."""
+
+ENROLMENTS: Hook[Callable[[Session, int, date | None, Collection[int] | None], SeasonEnrolments]] = Hook()
+"""Load the enrolments of the season that starts in a year, on a day or else at its end, for some parties or all."""
 
 LATER_JOINERS: Hook[Callable[[Session, int], Collection[int]]] = Hook()
 """Return the party ids of the members who joined for a later season than the one that starts in this year."""

@@ -19,6 +19,7 @@ from secretariat.features.dues.queries.enrolments import (
     load_later_joiner_ids,
     load_members,
 )
+from secretariat.features.dues.queries.renewal_choices import load_renewal_choices
 from secretariat.features.dues.queries.season_prices import SeasonPrices, load_season_terms
 from secretariat.features.dues.rows.dues import UncallableMember
 from secretariat.features.dues.rows.enrolment_plans import EnrolmentPlan, PlannedDue, SeasonTerms
@@ -26,7 +27,6 @@ from secretariat.features.dues.rules.pricing import Enrollee, put_holder_first
 from secretariat.features.dues.rules.settlement import DuesOrigin
 from secretariat.features.ledger.rules.kinds import ZERO
 from secretariat.features.members.models import HouseholdMember, Membership, Party
-from secretariat.features.members.queries.dues_options import load_discounts, load_member_activity_ids
 from secretariat.features.members.rules.members import State
 
 
@@ -142,14 +142,13 @@ def group_by_due(session: Session, prices: SeasonPrices, members: Iterable[Enrol
 
 
 def _add_options(session: Session, prices: SeasonPrices, members: Iterable[Enrollee]) -> Iterator[Enrollee]:
-    """Yield the members with the activities and the discount that their records give for the season."""
-    activity_ids = load_member_activity_ids(session) if prices.activities else {}
-    year = prices.terms.year
-    discounts = {id_: discount for id_, discount in load_discounts(session).items() if discount.applies_to(year)}
+    """Yield the members with the activities and the discount that they would renew with."""
+    members = list(members)
+    choices = load_renewal_choices(session, prices.terms.year, [member.party_id for member in members])
     for member in members:
-        if member.party_id in activity_ids or member.party_id in discounts:
-            activities = prices.price_activities(activity_ids.get(member.party_id, ()))
-            yield replace(member, activities=activities, discount=discounts.get(member.party_id))
+        choice = choices.get(member.party_id)
+        if choice is not None and (choice.activity_ids or choice.discount):
+            yield replace(member, activities=prices.price_activities(choice.activity_ids), discount=choice.discount)
         else:
             yield member
 

@@ -1,0 +1,60 @@
+"""Define what a member was on a day or in a season, and what the dues feature knows of it."""
+
+from collections.abc import Collection, Mapping
+from dataclasses import dataclass
+from datetime import date
+from typing import NamedTuple
+
+from secretariat.features.members.rules.discounts import Discount
+from secretariat.features.members.rules.members import State
+
+
+class SeasonChoice(NamedTuple):
+    """Hold the rate, the activities and the discount of an enrolment, or those that a renewal would have."""
+
+    category_id: int
+    activity_ids: frozenset[int] = frozenset()
+    discount: Discount | None = None
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class SeasonEnrolments:
+    """Hold, by party id, who is enrolled for a season and with what.
+
+    Attributes:
+        choices: The enrolment of each member, or else what she would renew with.
+        cancelled_ids: Those whose due was cancelled. They are neither enrolled nor to renew.
+        later_joiner_ids: Those who joined a club for a later season.
+        has_prices: Whether the season has a price list, without which nobody is to renew.
+        is_called: Whether the season's dues are called, rather than owed at once as in a club.
+    """
+
+    choices: Mapping[int, SeasonChoice]
+    enrolled_ids: Collection[int]
+    cancelled_ids: Collection[int]
+    later_joiner_ids: Collection[int] = ()
+    has_prices: bool = False
+    is_called: bool = False
+
+
+class SeasonMember(NamedTuple):
+    """Hold what somebody was on a day or in a season.
+
+    Attributes:
+        state: That of the day, or of the season's last day. Before she joined, it is her first state.
+        is_member: Whether she had joined, was active or suspended, and was not archived.
+        is_enrolled: Whether she has the season's enrolment, even if she has left since. If not, the rate, the
+            activities and the discount are those that she would renew with.
+    """
+
+    membership_id: int
+    state: State
+    is_member: bool
+    is_archived: bool
+    joined_on: date | None
+    left_on: date | None
+    is_enrolled: bool
+    is_to_renew: bool
+    category_id: int
+    activity_ids: frozenset[int]
+    discount: Discount | None
