@@ -44,6 +44,11 @@ from secretariat.importing.cells import is_building, is_street
 
 _SEVERAL_PHONES = re.compile(r":::|[;|\n]| / | ou |(?<=\d\d)\s?[,/-] ?(?=0\d(?:\W?\d\d){4}$)")
 _DIALLED = re.compile(r"\+?\d[\d\s./()-]{4,}\d")
+_SEX_TITLES = frozenset({"sexe", "genre", "sex", "gender"})
+_CIVILITY_BY_SEX = {
+    **dict.fromkeys(("f", "femme", "feminin", "fille", "female"), "Mme"),
+    **dict.fromkeys(("m", "h", "g", "homme", "masculin", "garcon", "male"), "M."),
+}
 _REMARK = re.compile(r"(.{1,80}?) ?\((.+)\)")
 MOBILE_PREFIXES = ("+336", "+337")
 _WITHOUT_LEADING_ZERO = re.compile(r"[1-9](?: ?\d){8}")  # a spreadsheet read it as a number
@@ -166,6 +171,8 @@ def assemble_member_draft(
     if columns.has_siren:
         _combine_siren_and_nic(draft)
     _assign_name(draft, columns)
+    if "extra" in values:
+        _infer_civility(draft)
     if columns.has_country or not is_normalized_postcode(values.get("postcode", ""), territory):
         normalize_draft_address(draft, "", territory, splits=not columns.has_postcode)
     if "building" in values and is_street(values["building"]) and _is_address_complement(values.get("street", "")):
@@ -225,6 +232,18 @@ def _combine_siren_and_nic(draft: MemberImportDraft) -> None:
         if digits.strip("0"):
             values["siren"] = digits  # not a member field; only used to distinguish namesakes
         draft.keep_in_notes("siren", siren)
+
+
+def _infer_civility(draft: MemberImportDraft) -> None:
+    """Give a person without a civility that of her « Sexe » cell, which is also kept as it was written."""
+    if draft.kind is not PartyKind.PERSON or draft.values.get("civility"):
+        return
+    for title, cell in draft.values["extra"].items():
+        # HelloAsso puts « Champ additionnel: » before the title.
+        if normalize(title.rpartition(":")[2].strip()) not in _SEX_TITLES:
+            continue
+        if civility := _CIVILITY_BY_SEX.get(normalize(str(cell))):
+            draft.values["civility"] = civility
 
 
 def _clean_family_names(draft: MemberImportDraft) -> str:
