@@ -48,6 +48,7 @@ class Job(QObject):
     cancelled = Signal()
     progressed = Signal(int, int, str)
     slow = Signal()
+    paused = Signal()  # it waits for the answer to a question
     ended = Signal()
 
     def __init__(self, work: Work, *, lane: Lane = "database", title: str = "", parent: QObject | None = None) -> None:
@@ -103,6 +104,7 @@ class Job(QObject):
     def _end(self, result: object, error: BaseException | None) -> None:
         self._slow_timer.stop()
         if isinstance(error, UnansweredQuestionError) and self.obtain_answer is not None:
+            self.paused.emit()
             # The same job runs again, so that the forms and buttons that wait for it see only one end.
             if not self._progress.is_cancelled and self.obtain_answer(error.question):
                 self.start(self._pool)

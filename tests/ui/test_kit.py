@@ -16,6 +16,7 @@ from pytestqt.qtbot import QtBot
 import secretariat.ui
 from secretariat.core.errors import InfrastructureError, UserError
 from secretariat.core.progress import Progress
+from secretariat.core.questions import ActionQuestion, UnansweredQuestionError
 from secretariat.startup.ui.qt_translations import install_translator
 from secretariat.ui.actions import act
 from secretariat.ui.background_jobs import Job, JobRunner
@@ -462,3 +463,24 @@ def test_sql_that_a_screen_runs_in_the_window_thread_is_noticed(app_theme: Theme
     exec(screen, {"read": read})
     assert len(guards.gui_thread_statements) == 1
     guards.gui_thread_statements.clear()
+
+
+def test_progress_is_hidden_while_a_question_waits(runner: JobRunner, qtbot: QtBot) -> None:
+    bar = JobProgressBar()
+    qtbot.addWidget(bar)
+    bar.watch(runner)
+    was_visible = []
+
+    def work(_progress: Progress) -> None:
+        raise UnansweredQuestionError(ActionQuestion(title="", text="", proposed="", alternative=""))
+
+    def give_up(_question: ActionQuestion) -> bool:
+        was_visible.append(bar.isVisible())
+        return False
+
+    job = runner.submit(work)
+    job.obtain_answer = give_up
+    job.slow.emit()
+    runner.wait_idle()
+
+    assert was_visible == [False]

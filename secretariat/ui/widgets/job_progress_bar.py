@@ -43,6 +43,7 @@ class JobProgressBar(QWidget):
         self.stop.setEnabled(True)
         job.progressed.connect(self._on_progressed)
         job.slow.connect(self._on_slow)
+        job.paused.connect(self.hide)
         job.ended.connect(self._on_ended)
 
     def cancel_job(self) -> None:

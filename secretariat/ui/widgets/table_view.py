@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Sequence
 from functools import partial
+from math import ceil
 from typing import Any
 
 from PySide6.QtCore import (
@@ -31,7 +32,16 @@ from PySide6.QtGui import (
     QPaintEvent,
     QResizeEvent,
 )
-from PySide6.QtWidgets import QAbstractItemView, QCheckBox, QFrame, QHeaderView, QTableView, QToolTip, QWidget
+from PySide6.QtWidgets import (
+    QAbstractItemView,
+    QCheckBox,
+    QFrame,
+    QGridLayout,
+    QHeaderView,
+    QTableView,
+    QToolTip,
+    QWidget,
+)
 
 from secretariat.core.i18n import _, document_language, for_document, ngettext
 from secretariat.core.text_normalization import name_key
@@ -45,6 +55,9 @@ from secretariat.ui.widgets.layout_containers import Panel, ScrollColumn
 from secretariat.ui.widgets.table_column import TableColumn
 from secretariat.ui.widgets.table_delegate import PADDING, CellPainter
 from secretariat.ui.widgets.table_model import RowTableModel
+
+_CHOOSER_ROWS = 10
+_CHOOSER_COLUMNS = 4
 
 
 class TableSelectionState:
@@ -384,17 +397,29 @@ class ColumnChooser(QFrame):
             if table_column.kind != "tick":
                 box = self.boxes[table_column.key] = QCheckBox(table_column.title().replace("&", "&&"))
                 box.toggled.connect(partial(self._on_toggled, table_column.key))
-                self._body.add(box)
+        self._body.add(self._arrange_boxes())
         self._scroller = ScrollColumn(self._body)
         self.restore_button = button(_("Restore the columns"), "link", on=self._restore)
         self.setLayout(column((self._scroller, 1), divider_line(), self.restore_button, spacing=0, margins=(1,)))
         self._show_columns()
 
+    def _arrange_boxes(self) -> QWidget:
+        """Spread a long list over several columns, so that it is seen without scrolling."""
+        holder = QWidget()
+        grid = QGridLayout(holder)
+        grid.setContentsMargins(0, 0, 0, 0)
+        grid.setVerticalSpacing(0)
+        row_count = max(_CHOOSER_ROWS, ceil(len(self.boxes) / _CHOOSER_COLUMNS))
+        for index, box in enumerate(self.boxes.values()):
+            grid.addWidget(box, index % row_count, index // row_count)
+        return holder
+
     def open_at(self, position: QPoint) -> None:
         """Open the popup at a screen position, keeping it inside the window."""
         parent = self.parentWidget()
         assert parent is not None
-        window = parent.window().geometry()
+        window = parent.window().geometry().intersected(parent.screen().availableGeometry())
+        self.ensurePolished()  # the theme changes the size of the boxes
         bar = self._scroller.verticalScrollBar().sizeHint().width()
         full_height = self._body.sizeHint().height() + self.restore_button.sizeHint().height() + 4
         self.resize(self._body.sizeHint().width() + bar + 4, min(full_height, window.height() * 55 // 100))
