@@ -23,6 +23,7 @@ from secretariat.features.committees.queries.mandates import load_mandate_rows
 from secretariat.features.committees.queries.officers import load_officers
 from secretariat.features.committees.rules import GOVERNING_KINDS, MandateFunction
 from secretariat.features.dashboard.todos import sort_todos
+from secretariat.features.ledger.queries.allocations import load_held_amounts
 from secretariat.features.ledger.queries.receivables import load_unsettled_rows
 from secretariat.features.ledger.rules.kinds import ZERO, ReceivableKind
 from secretariat.features.meetings.dashboard import iter_minutes_todos
@@ -215,10 +216,14 @@ def _iter_amounts(app: Application, today: date) -> Iterator[str]:
     with app.store.read() as unit:
         rows = load_unsettled_rows(unit.session, today)
         currency = load_currency(unit.session)
-    owed = [row for row in rows if row.balance > 0]
+        held = load_held_amounts(unit.session)
+
+    # As on the dashboard, a cheque that was handed in is no longer owed.
+    owed = [(row.kind, row.balance - held.get(row.id, ZERO)) for row in rows if row.balance > held.get(row.id, ZERO)]
     for sentence, balances in (
-        (_("{amount} of dues to receive"), [row.balance for row in owed if row.kind is ReceivableKind.DUE]),
-        (_("{amount} of other sums to receive"), [row.balance for row in owed if row.kind is not ReceivableKind.DUE]),
+        (_("{amount} of dues to receive"), [amount for kind, amount in owed if kind is ReceivableKind.DUE]),
+        (_("{amount} of other sums to receive"), [amount for kind, amount in owed if kind is not ReceivableKind.DUE]),
+        (_("{amount} in cheques to deposit later"), list(held.values())),
         (_("{amount} that the association has to pay"), [-row.balance for row in rows if row.balance < 0]),
     ):
         if balances:

@@ -3,6 +3,8 @@
 from __future__ import annotations
 
 from contextlib import closing
+from datetime import timedelta
+from decimal import Decimal
 from pathlib import Path
 
 import pytest
@@ -18,6 +20,8 @@ from secretariat.db.shared_folder import start_sharing
 from secretariat.db.store import Store
 from secretariat.features.association.user_accounts import SaveUserAccount
 from secretariat.features.dashboard.handover import prepare_handover
+from secretariat.features.dues.commands import RecordPayment
+from secretariat.features.ledger.rules.kinds import PaymentMethod
 from tests.helpers import shared_association
 from tests.helpers.club import create_club
 from tests.helpers.encrypted_files import needs_sqlcipher
@@ -111,3 +115,21 @@ def test_association_shared_through_a_folder_gives_only_the_note(tmp_path: Path,
         note = prepare_handover(app, stick, "")
     assert list(note.parent.iterdir()) == [note]
     assert "« bureau »" in read_note(note)
+
+
+def test_handover_gives_held_cheques_apart_from_what_is_owed(app: Application, stick: Path) -> None:
+    create_club(app)
+    anne = add_person(app, "Anne Roy", joined_on=app.today)
+    cheque = RecordPayment(
+        party_id=anne,
+        paid_on=app.today,
+        amount=Decimal(15),
+        method=PaymentMethod.CHEQUE,
+        deposit_from=app.today + timedelta(days=30),
+    )
+    app.dues.record_payment(cheque)
+
+    text = read_note(prepare_handover(app, stick, ""))
+
+    assert "25,00 € de cotisations" in text
+    assert "15,00 € de chèques" in text

@@ -104,8 +104,8 @@ def test_frozen_roll_ignores_a_later_voting_age(app: Application, families: Fami
     assert load_entries(app, meeting_id) == before
 
 
-def test_the_voting_age_is_called_a_custom_until_the_statutes_set_it(app: Application, families: Families) -> None:
-    assert "relève de l’usage" in read_convocation(app, plan_assembly(app), families.hugo)
+def test_a_convocation_does_not_comment_on_the_voting_age(app: Application, families: Families) -> None:
+    assert "relève de l’usage" not in read_convocation(app, plan_assembly(app), families.hugo)
     set_voting_age(app, 16, guardian_votes=True)
     assert "relève de l’usage" not in read_convocation(app, plan_assembly(app), families.hugo)
 
@@ -124,7 +124,7 @@ def test_child_without_a_vote_is_invited_without_a_proxy_form(app: Application, 
 def test_guardian_signs_the_proxy_form_of_a_child(app: Application, families: Families) -> None:
     text = read_convocation(app, plan_assembly(app), families.hugo)
     assert "son responsable légal, Sophie Martin, vote en son nom" in text
-    assert "relève de l’usage" in text
+    assert "relève de l’usage" not in text
     assert "ne sert que si le responsable légal ne peut pas venir" in text
     assert "Sophie Martin, responsable légal de Hugo Chevalier" in text
 

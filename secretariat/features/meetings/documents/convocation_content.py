@@ -243,8 +243,6 @@ class ConvocationBuilder:
                     age=self.draft.meeting.statutes.voting_age,
                     guardian=_("the legal guardian, {name},", name=name) if name else _("the legal guardian"),
                 )
-                if not self.draft.meeting.statutes.specifies("voting_age"):
-                    sentence += " " + _("This age is a custom, not a rule.")
                 if self._allows_proxies:
                     sentence += " " + _("The proxy form is only for a guardian who cannot come.")
                 closing = (sentence, *closing)

@@ -17,6 +17,9 @@ from secretariat.features.members_tab.ui.filter_definitions import build_state_p
 
 def format_visible_member_count(rows: Sequence[MemberRow], visible_rows: Sequence[MemberRow]) -> str:
     """Format the number of visible members, followed by « of N » if it differs from the total."""
+    if visible_rows and all(row.has_left for row in visible_rows):  # they are no part of the total
+        return ngettext("{count} former member", "{count} former members", len(visible_rows))
+
     is_counted = build_state_predicate(ALL)
     total = sum(1 for row in rows if is_counted(row))
     if len(visible_rows) == total:
