@@ -22,7 +22,13 @@ from secretariat.features.dues.rules.settlement import DuesOrigin, Prorata, form
 from secretariat.features.ledger.models import Receivable
 from secretariat.features.ledger.rules.kinds import ZERO, PaymentMethod, ReceivableKind
 from secretariat.features.mail.models import Message
-from secretariat.features.members.models import FOLLOWS_MERGE, MERGED_BY_OWN_RULE, Membership, MembershipState
+from secretariat.features.members.models import (
+    DELETE_WITH_PARTY,
+    FOLLOWS_MERGE,
+    MERGED_BY_OWN_RULE,
+    Membership,
+    MembershipState,
+)
 from secretariat.features.members.rules.discounts import Discount
 from secretariat.hookspecs.people import PERSONAL_DATA
 
@@ -54,6 +60,7 @@ class ScaleLine(Record):
     from_headcount: Mapped[int] = mapped_column(default=0)
     to_headcount: Mapped[int | None] = mapped_column(default=None)
     amount: Mapped[Decimal] = mapped_column(Cents)
+    is_never_reduced: Mapped[bool] = mapped_column(default=False)
 
 
 class ScaleReduction(Record):
@@ -77,6 +84,7 @@ class ActivityPrice(Record):
     activity_id: Mapped[int] = mapped_column(ForeignKey("activity.id"))
     year: Mapped[int]
     amount: Mapped[Decimal | None] = mapped_column(Cents)
+    is_never_reduced: Mapped[bool] = mapped_column(default=False)
 
 
 class Campaign(Record):
@@ -171,6 +179,23 @@ class EnrolmentActivity(Record):
     amount: Mapped[Decimal] = mapped_column(Cents)
 
 
+class StoredShare(Record):
+    """Store what a due charges for a person's activity or, without a party and an activity, for its rate.
+
+    Rows are replaced whenever the due is priced, except those with ``is_by_hand``, which add to the others. A due that
+    is only a rate needs none. Read them with ``load_due_shares``.
+    """
+
+    __tablename__ = "due_share"
+    __caused_by__ = (Membership, MembershipState)
+
+    due_id: Mapped[int] = mapped_column(ForeignKey("due.id"), index=True)
+    party_id: Mapped[int | None] = mapped_column(ForeignKey("party.id"), index=True, info=DELETE_WITH_PARTY)
+    activity_id: Mapped[int | None] = mapped_column(ForeignKey("activity.id"), index=True)
+    amount: Mapped[Decimal] = mapped_column(Cents)
+    is_by_hand: Mapped[bool] = mapped_column(default=False)
+
+
 class Instalment(Record):
     """Store one instalment of a due's balance, in force from ``agreed_on`` until ``ended_on``."""
 
@@ -261,6 +286,15 @@ PERSONAL_DATA_SPECS = (
             kept_column(EnrolmentActivity.amount, N_("Sum")),
         ),
         whose=(EnrolmentActivity.enrolment_id,),
+    ),
+    PersonalDataSpec(
+        StoredShare,
+        N_("Breakdown of dues"),
+        (
+            kept_column(StoredShare.activity_id, N_("Activity")),
+            kept_column(StoredShare.amount, N_("Sum")),
+        ),
+        whose=(StoredShare.party_id,),
     ),
     *ownerless_tables(N_("Dues"), Scale, ScaleLine, ScaleReduction, ActivityPrice, Campaign, OrderRefund),
 )

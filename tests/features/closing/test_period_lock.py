@@ -62,6 +62,7 @@ NO_FIGURES = {
     "activity_price",
     "enrolment",
     "enrolment_activity",
+    "due_share",
     "member_discount",
     "order_item",
     "order_refund",

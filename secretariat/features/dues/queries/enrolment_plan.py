@@ -25,6 +25,7 @@ from secretariat.features.dues.rows.dues import UncallableMember
 from secretariat.features.dues.rows.enrolment_plans import EnrolmentPlan, PlannedDue, SeasonTerms
 from secretariat.features.dues.rules.pricing import Enrollee, put_holder_first
 from secretariat.features.dues.rules.settlement import DuesOrigin
+from secretariat.features.dues.rules.shares import build_shares, list_priced_amounts
 from secretariat.features.ledger.rules.kinds import ZERO
 from secretariat.features.members.models import HouseholdMember, Membership, Party
 from secretariat.features.members.rules.members import State
@@ -178,8 +179,14 @@ def _plan_joining(prices: SeasonPrices, state: DueState, joiners: Sequence[Enrol
     if not state.is_protected:
         together = put_holder_first(together, state.due.party_id)
     after = prices.plan_due(together, charged=state.due)
-    added = after.owed - prices.plan_due(state.enrollees, charged=state.due).owed
-    return replace(after, enrollees=tuple(joiners), amount=added, taken_off=ZERO, due_id=state.due.id)
+    before = prices.plan_due(state.enrollees, charged=state.due)
+    added = after.owed - before.owed
+
+    differences = list_priced_amounts(after.shares) + list_priced_amounts(before.shares, sign=-1)
+    joiner_ids = {member.party_id for member in joiners}
+    changes = build_shares(after.party_id, differences, added)
+    shares = tuple(share for share in changes if share.amount or share.party_id in joiner_ids)
+    return replace(after, enrollees=tuple(joiners), amount=added, taken_off=ZERO, shares=shares, due_id=state.due.id)
 
 
 def _plan_brackets(prices: SeasonPrices, group: Sequence[Enrollee]) -> dict[tuple[int, Decimal], PlannedDue]:

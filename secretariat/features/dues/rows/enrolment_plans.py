@@ -9,6 +9,7 @@ from secretariat.core.field_copying import copy_fields
 from secretariat.features.dues.rows.dues import CampaignPreview, DuesTotal, UncallableMember
 from secretariat.features.dues.rules.pricing import Enrollee
 from secretariat.features.dues.rules.settlement import Charge, DuesOrigin, Prorata
+from secretariat.features.dues.rules.shares import DueShare
 from secretariat.features.ledger.rules.kinds import ZERO
 
 
@@ -40,7 +41,7 @@ class PlannedDue:
     """Hold what enrolling one member, or those who share a household rate, would cost.
 
     The scale's rule named ``reduction`` deducts ``taken_off`` from ``amount``. With ``due_id``, the enrollees join
-    their household's existing due and ``amount`` is what they add to it.
+    their household's existing due and ``amount`` is what they add to it. ``shares`` add up to ``owed``.
     """
 
     enrollees: tuple[Enrollee, ...]
@@ -55,6 +56,7 @@ class PlannedDue:
     starts_on: date
     ends_on: date
     due_on: date
+    shares: tuple[DueShare, ...]
     reduction: str = ""
     reduction_percent: int | None = None
     taken_off: Decimal = ZERO

@@ -35,6 +35,11 @@ def fit_to_amount(
     def with_percent(percent: int) -> list[Enrollee]:
         return [replace(member, discount=Discount(percent=percent)) for member in plain]
 
+    # No discount touches a price that is never reduced, so only a negative surcharge can go below it.
+    lowest = with_percent(100)
+    if amount < price(lowest):
+        return [replace(lowest[0], surcharge=amount - price(lowest)), *lowest[1:]]
+
     fitted = with_percent(bisect_left(range(101), True, key=lambda percent: price(with_percent(percent)) <= amount))
     if price(fitted) == amount:
         return fitted

@@ -10,8 +10,11 @@ from secretariat.core.date_parsing import add_months
 from secretariat.core.money import Currency, round_half_up
 from secretariat.features.dues.rules.reductions import apply_discount
 from secretariat.features.dues.rules.settlement import Prorata
+from secretariat.features.dues.rules.shares import DueShare, ShareKey, ShareKind, build_shares, round_to_total
 from secretariat.features.ledger.rules.kinds import ZERO
 from secretariat.features.members.rules.discounts import Discount
+
+_DIVISION_PRECISION = Decimal("1e-12")
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -76,6 +79,20 @@ class LateJoining:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
+class NeverReduced:
+    """Hold the rates and the activities of a season that discounts and late joining leave whole."""
+
+    category_ids: frozenset[int] = frozenset()
+    activity_ids: frozenset[int] = frozenset()
+
+    def covers(self, member: Enrollee, activity_id: int | None) -> bool:
+        """Return whether an activity, or the member's rate if it is None, is never reduced."""
+        if activity_id is None:
+            return member.category_id in self.category_ids
+        return activity_id in self.activity_ids
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
 class PriceFormula:
     """Hold what a price depends on besides the members: the period paid for, its rule and the currency."""
 
@@ -83,29 +100,56 @@ class PriceFormula:
     starts_on: date
     ends_on: date
     currency: Currency
+    never_reduced: NeverReduced = NeverReduced()
 
     def compute(self, rate: Decimal, enrollees: Sequence[Enrollee], reduction_percent: int | None = None) -> Decimal:
         """Return the amount of one due, rounded once, half up, to the cent or franc.
 
         The first enrollee holds the due, so her discount applies to the rate. ``reduction_percent`` is the scale's.
         """
-        shares = [
+        total = sum(self.compute_exact_lines(rate, enrollees, reduction_percent).values(), ZERO)
+        total += sum(member.surcharge for member in enrollees)
+        # Thirds that add up to half a cent must not fall just short of it.
+        return round_half_up(total.quantize(_DIVISION_PRECISION), self.currency)
+
+    def split(
+        self, total: Decimal, rate: Decimal, enrollees: Sequence[Enrollee], reduction_percent: int | None = None
+    ) -> tuple[DueShare, ...]:
+        """Split into lines the total that :meth:`compute` gave for the same arguments."""
+        holder_id = enrollees[0].party_id
+        if not any(member.activities or member.surcharge for member in enrollees):
+            return (DueShare(party_id=holder_id, kind=ShareKind.RATE, amount=total),)
+
+        exact = self.compute_exact_lines(rate, enrollees, reduction_percent)
+        surcharge = sum(member.surcharge for member in enrollees)
+        return build_shares(holder_id, round_to_total(exact, total - surcharge, self.currency).items(), total)
+
+    def compute_exact_lines(
+        self, rate: Decimal, enrollees: Sequence[Enrollee], reduction_percent: int | None = None
+    ) -> dict[ShareKey, Decimal]:
+        """Return the unrounded amounts of the rate and the activities. A sum off is spread in proportion to prices."""
+        parts = [
             self.late_joining.compute_share(member.joined_on, self.starts_on, self.ends_on) for member in enrollees
         ]
-        total = ZERO
-        for member, share in zip(enrollees, shares, strict=True):
-            own_rate = rate if member is enrollees[0] else ZERO
-            activities = sum(member.activities.values(), ZERO)
-            full = own_rate + activities
+        lines = {}
+        for member, own_part in zip(enrollees, parts, strict=True):
+            prices: dict[int | None, Decimal] = {None: rate} if member is enrollees[0] else {}
+            prices.update(member.activities.items())
+            reducible = {id_: price for id_, price in prices.items() if not self.never_reduced.covers(member, id_)}
+
+            full = sum(reducible.values(), ZERO)
             reduced = apply_discount(full, reduction_percent)
             if member.discount is not None:
                 reduced = min(reduced, member.discount.deduct_from(full))
-            if share != 1 and full:
-                # A household owes its rate from the day on which its first member joined.
-                part = (Fraction(own_rate) * max(shares) + Fraction(activities) * share) / Fraction(full)
-                reduced = reduced * part.numerator / part.denominator
-            total += reduced + member.surcharge
-        return round_half_up(total, self.currency)
+
+            for activity_id, price in prices.items():
+                amount = price
+                if full and activity_id in reducible:
+                    # A household owes its rate from the day on which its first member joined.
+                    part = max(parts) if activity_id is None else own_part
+                    amount = price * reduced * part.numerator / (full * part.denominator)
+                lines[ShareKey(member.party_id, activity_id)] = amount
+        return lines
 
 
 def put_holder_first(enrollees: Iterable[Enrollee], holder_id: int | None = None) -> tuple[Enrollee, ...]:

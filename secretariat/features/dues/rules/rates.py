@@ -13,6 +13,7 @@ class Rate:
     name: str
     amount: Decimal
     is_per_household: bool = False
+    is_never_reduced: bool = False
     category_id: int | None = None
 
 
@@ -22,4 +23,5 @@ class PricedActivity:
 
     name: str
     amount: Decimal
+    is_never_reduced: bool = False
     activity_id: int | None = None

@@ -35,6 +35,7 @@ class ScaleLineRow:
     from_headcount: int = 0
     to_headcount: int | None = None
     amount: Decimal
+    is_never_reduced: bool = False
 
     @property
     def is_flat(self) -> bool:

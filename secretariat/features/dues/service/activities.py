@@ -14,7 +14,7 @@ from secretariat.core.text_normalization import normalize
 from secretariat.db.statement_cache import load_records_by
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.queries import load_currency
-from secretariat.features.dues.models import ActivityPrice, Enrolment, EnrolmentActivity
+from secretariat.features.dues.models import ActivityPrice, Enrolment, EnrolmentActivity, StoredShare
 from secretariat.features.dues.queries.rates import load_activity_prices
 from secretariat.features.dues.rules.rates import PricedActivity
 from secretariat.features.members.models import Activity, MemberActivity
@@ -45,7 +45,7 @@ def write_activities(unit: WriteUnit, activities: Sequence[PricedActivity], year
             position += 1
             activity_id = unit.add(Activity(name=activity.name, position=position)).id
         listed_ids.add(activity_id)
-        _set_price(unit, activity_id, year, activity.amount)
+        _set_price(unit, activity_id, year, activity.amount, is_never_reduced=activity.is_never_reduced)
     for activity_id in sorted(former_prices.keys() - listed_ids):
         _end_activity(unit, unit.get(Activity, activity_id), year)
 
@@ -73,10 +73,13 @@ def _check_activities(session: Session, activities: Sequence[PricedActivity], id
         raise ValidationError(errors)
 
 
-def _set_price(unit: WriteUnit, activity_id: int, year: int, amount: Decimal | None) -> None:
+def _set_price(
+    unit: WriteUnit, activity_id: int, year: int, amount: Decimal | None, *, is_never_reduced: bool = False
+) -> None:
     price = unit.session.scalar(select(ActivityPrice).filter_by(activity_id=activity_id, year=year))
     price = price or ActivityPrice(activity_id=activity_id, year=year)
     price.amount = amount
+    price.is_never_reduced = is_never_reduced
     unit.add(price)
 
 
@@ -90,7 +93,9 @@ def _end_activity(unit: WriteUnit, activity: Activity, year: int) -> None:
     for price in prices:
         if price.year >= year:
             unit.delete(price)
-    if any(price.year < year for price in prices):
+    # A due may still charge for an activity that was stopped.
+    is_charged = bool(load_records_by(session, StoredShare.activity_id, activity.id))
+    if is_charged or any(price.year < year for price in prices):
         _set_price(unit, activity.id, year, None)
         return
     for link in load_records_by(session, MemberActivity.activity_id, activity.id):

@@ -27,8 +27,10 @@ from secretariat.features.dues.queries.declared_headcounts import (
 from secretariat.features.dues.rows.headcounts import DueHeadcountRow, HeadcountAnswers, HeadcountDetail, HeadcountTally
 from secretariat.features.dues.rules.headcount_corrections import INDIVIDUALLY_CORRECTABLE, get_headcount_date
 from secretariat.features.dues.rules.settlement import MIN_PAYMENT_TERM
+from secretariat.features.dues.rules.shares import DueShare, ShareKind
 from secretariat.features.dues.service.allocations import cover_increase_with_credit, keep_as_credit
 from secretariat.features.dues.service.campaigns import YearClosedError
+from secretariat.features.dues.service.stored_shares import add_shares
 from secretariat.features.dues.text.dues_phrases import HEADCOUNT_RECORDED, HEADCOUNTS_RECORDED, format_signed_money
 from secretariat.features.ledger.models import ReceivableAdjustment
 from secretariat.features.ledger.rules.kinds import LATEST, ZERO, AdjustmentKind
@@ -142,6 +144,8 @@ def _correct_due(unit: WriteUnit, row: DueHeadcountRow, detail: HeadcountDetail,
     if former is None:  # the bracket was inferred from the price paid
         reason = _("Headcount of {declared}", declared=row.declared)
         former = next(line.from_headcount for line in detail.lines[row.category_id] if line.bracket == due.bracket)
+
+    add_shares(unit, due.id, [DueShare(party_id=due.party_id, kind=ShareKind.RATE, amount=row.change - row.tax)])
     kind = AdjustmentKind.COMPLEMENT if row.change > 0 else AdjustmentKind.REDUCTION
     for line_kind, amount in ((kind, row.change - row.tax), (AdjustmentKind.VAT, row.tax)):
         if amount:

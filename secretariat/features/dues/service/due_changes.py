@@ -9,19 +9,21 @@ from sqlalchemy.orm import Session
 
 from secretariat.core.i18n import _
 from secretariat.core.locale_formatting import format_money
-from secretariat.core.money import Currency
+from secretariat.core.money import Currency, round_half_up
 from secretariat.core.progress import Progress
 from secretariat.db.statement_cache import load_records_by
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.models import Association
 from secretariat.features.association.queries import load_currency, load_first_unlocked_date, load_today
-from secretariat.features.dues.models import Campaign, Due, Enrolment, EnrolmentActivity, Instalment
-from secretariat.features.dues.queries.enrolments import DueState
+from secretariat.features.dues.models import Campaign, Due, Enrolment, EnrolmentActivity, Instalment, StoredShare
+from secretariat.features.dues.queries.enrolments import DueState, load_due_states
 from secretariat.features.dues.rows.enrolment_plans import PlannedDue, SeasonTerms
 from secretariat.features.dues.rules.headcount_corrections import compute_tax_change
 from secretariat.features.dues.rules.pricing import Enrollee
 from secretariat.features.dues.rules.settlement import DuesOrigin
+from secretariat.features.dues.rules.shares import ShareKey
 from secretariat.features.dues.service.allocations import apply_credit
+from secretariat.features.dues.service.stored_shares import add_share_by_hand, insert_shares
 from secretariat.features.ledger.invoicing import credit_active_invoice
 from secretariat.features.ledger.models import InvoiceItem, ReceivableAdjustment, Split
 from secretariat.features.ledger.mutations import reallocate, reassign_to_party
@@ -91,6 +93,7 @@ def insert_dues(
         if due.taken_off
     ]
     unit.insert_rows(ReceivableAdjustment, reductions)
+    insert_shares(unit, {due_id: due.shares for due, due_id in zip(dues, ids, strict=True)})
     if progress is not None:
         progress.update(len(ids), len(ids))
     return ids
@@ -158,6 +161,39 @@ def change_price(unit: WriteUnit, state: DueState, change: Decimal) -> None:
     _release_excess(unit, due, total, today)
 
 
+def set_amount_by_hand(
+    unit: WriteUnit, due: Due, total: Decimal, on: date, changed_line: ShareKey | None = None
+) -> None:
+    """Give an uncancelled due another total, tax included, from a date on.
+
+    The difference goes on ``changed_line``, which may be a stopped activity, or else on « Ajustement ». The invoice
+    gets a credit note, and what was paid beyond the total becomes credit. No credit is used for an increase.
+    """
+    unit.session.flush()
+    state = load_due_states(unit.session, on, Due.id == due.id)[due.id]
+    if total == state.total:
+        return
+
+    tax_change = ZERO
+    if state.tax and state.total:
+        tax_change = round_half_up(state.tax * total / state.total, load_currency(unit.session)) - state.tax
+    change = total - state.total - tax_change
+
+    reason = _("Enrolment changed")
+    credit_active_invoice(unit, due, reason, load_today(unit))
+    kind = AdjustmentKind.COMPLEMENT if change > 0 else AdjustmentKind.REDUCTION
+    for line_kind, amount in ((kind, change), (AdjustmentKind.VAT, tax_change)):
+        if amount:
+            unit.add(
+                ReceivableAdjustment(receivable_id=due.id, kind=line_kind, amount=amount, reason=reason, noted_on=on)
+            )
+    if changed_line is not None:
+        add_share_by_hand(unit, due.id, changed_line, change)
+
+    unit.touch(due)
+    _release_excess(unit, due, total, on)
+
+
 def set_holder(unit: WriteUnit, due: Due, holder: Enrollee) -> None:
     """Make one of a due's enrollees the person who is asked to pay it."""
     if due.party_id != holder.party_id:
@@ -180,7 +216,7 @@ def withdraw_due(unit: WriteUnit, due: Due, reason: str) -> None:
     for enrolment in load_records_by(unit.session, Enrolment.due_id, due.id):
         delete_enrolment(unit, enrolment)
     if can_delete_due(unit.session, due):
-        for key in (ReceivableAdjustment.receivable_id, Instalment.due_id):
+        for key in (ReceivableAdjustment.receivable_id, Instalment.due_id, StoredShare.due_id):
             for row in load_records_by(unit.session, key, due.id):
                 unit.delete(row)
         unit.delete(due)

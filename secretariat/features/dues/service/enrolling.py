@@ -27,6 +27,7 @@ from secretariat.features.dues.service.due_changes import (
     set_holder,
     use_credits,
 )
+from secretariat.features.dues.service.stored_shares import add_shares
 from secretariat.features.members.rules.discounts import Discount
 
 
@@ -65,6 +66,7 @@ def enrol(
         state = load_due_states(unit.session, terms.today, Due.id == due.due_id)[due.due_id]
         unit.touch(state.due)
         if is_announced:
+            add_shares(unit, due.due_id, due.shares)
             set_holder(unit, state.due, due.holder)
             change_price(unit, state, due.owed)
             by_id[due.due_id] = due

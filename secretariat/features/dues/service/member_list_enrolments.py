@@ -147,6 +147,8 @@ class ListedEnrolments:
         if len(due.members) > 1:
             text = _("{amount} asked of the household", amount=self._format(due.total))
         holder = due.members[0]
+        if holder.surcharge < 0:
+            return text
         if holder.surcharge:
             return _("{asked} ({amount} above the price)", asked=text, amount=self._format(holder.surcharge))
         if holder.discount is not None:

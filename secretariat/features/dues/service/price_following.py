@@ -43,7 +43,8 @@ def _follow_season(unit: WriteUnit, former: SeasonPrices) -> None:
     activities = dict(prices.activities.items() - former.activities.items())
     has_new_rules = (prices.late_joining, prices.reductions) != (former.late_joining, former.reductions)
     regrouped_ids = prices.household_rate_ids ^ former.household_rate_ids
-    if not (repriced_ids or activities or has_new_rules or regrouped_ids):
+    has_new_marks = prices.never_reduced != former.never_reduced
+    if not (repriced_ids or activities or has_new_rules or regrouped_ids or has_new_marks):
         return
     repricing = Repricing(unit, terms.year)
     for party_id, member in list(repricing.members.items()):
@@ -53,6 +54,9 @@ def _follow_season(unit: WriteUnit, former: SeasonPrices) -> None:
         follows_rules = has_new_rules and state is not None and not state.is_protected
         if member.category_id in repriced_ids or follows_rules:
             repricing.recompute(party_id, with_new_rate=True)
+        for activity_id in (None, *member.activities):
+            if prices.never_reduced.covers(member, activity_id) != former.never_reduced.covers(member, activity_id):
+                repricing.recompute(party_id)
         if member.category_id in regrouped_ids:
             repricing.regroup(party_id)
         charged = {id_: activities.get(id_, price) for id_, price in member.activities.items()}

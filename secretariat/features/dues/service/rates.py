@@ -74,7 +74,14 @@ class RateActions(BaseService):
             if scale_id is not None:
                 effective_on = unit.load(Scale, scale_id).effective_on
                 for scale in session.scalars(select(Scale).where(Scale.effective_on >= effective_on)).all():
-                    unit.add(ScaleLine(scale_id=scale.id, category_id=category.id, amount=rate.amount))
+                    unit.add(
+                        ScaleLine(
+                            scale_id=scale.id,
+                            category_id=category.id,
+                            amount=rate.amount,
+                            is_never_reduced=rate.is_never_reduced,
+                        )
+                    )
                     unit.touch(scale)
             return category.id
 
@@ -206,9 +213,17 @@ def write_rates(unit: WriteUnit, rates: Sequence[Rate], period: MembershipPeriod
         category.is_honorary = category.is_honorary and (is_future or not rate.amount)
         if (existing := lines.get((scale.id, category.id))) is not None:
             existing.amount = rate.amount
+            existing.is_never_reduced = rate.is_never_reduced
             continue
         for scale_id in (id_ for id_ in (scale.id, *later_ids) if (id_, category.id) not in lines):
-            unit.add(ScaleLine(scale_id=scale_id, category_id=category.id, amount=rate.amount))
+            unit.add(
+                ScaleLine(
+                    scale_id=scale_id,
+                    category_id=category.id,
+                    amount=rate.amount,
+                    is_never_reduced=rate.is_never_reduced,
+                )
+            )
     session.flush()
 
 

@@ -33,6 +33,7 @@ from secretariat.features.dues.service.due_changes import (
     withdraw_due,
 )
 from secretariat.features.dues.service.enrolling import build_enrolment_values
+from secretariat.features.dues.service.stored_shares import replace_shares
 from secretariat.features.ledger.rules.kinds import ZERO
 from secretariat.features.members.models import HouseholdMember
 
@@ -347,6 +348,7 @@ class Repricing:
         due.bracket = price.bracket
         due.headcount = price.headcount
         due.reduction_percent = price.reduction_percent
+        replace_shares(self._unit, due.id, price.shares)
         self._unit.touch(due)
         return due.id
 

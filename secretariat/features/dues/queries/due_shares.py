@@ -1,0 +1,153 @@
+"""Load the lines of dues: the rate, each person's activities, and whatever else makes up the amount."""
+
+from collections import defaultdict
+from collections.abc import Collection, Sequence
+from dataclasses import dataclass, field, replace
+from datetime import date
+from decimal import Decimal
+
+from sqlalchemy import exists, func, select
+from sqlalchemy.orm import Session
+
+from secretariat.features.association.queries import load_currency
+from secretariat.features.dues.models import Campaign, Due, Enrolment, EnrolmentActivity, Scale, StoredShare
+from secretariat.features.dues.queries.enrolments import load_enrollees_by_due
+from secretariat.features.dues.queries.rates import get_late_joining
+from secretariat.features.dues.rules.pricing import Enrollee, LateJoining, PriceFormula
+from secretariat.features.dues.rules.shares import (
+    DueShare,
+    ShareKey,
+    ShareKind,
+    build_shares,
+    list_priced_amounts,
+    round_to_total,
+)
+from secretariat.features.ledger.models import ReceivableAdjustment
+from secretariat.features.ledger.rules.kinds import LATEST, ZERO, AdjustmentKind
+from secretariat.features.members.models import Membership
+
+_CHUNK_SIZE = 5_000
+
+
+@dataclass(slots=True, kw_only=True)
+class _DueParts:
+    """Hold what makes up a due's total. ``price`` is the part that follows from its enrolments."""
+
+    holder_id: int
+    total: Decimal
+    price: Decimal
+    tax: Decimal = ZERO
+    entry_fee: Decimal = ZERO
+    priced: list[tuple[ShareKey, Decimal]] = field(default_factory=list)
+    by_hand: list[tuple[ShareKey, Decimal]] = field(default_factory=list)
+
+
+def load_due_shares(session: Session, due_ids: Collection[int]) -> dict[int, tuple[DueShare, ...]]:
+    """Load the lines of dues by due id, rate first. They add up to each due's latest amount, cancelled or not."""
+    ids = sorted(due_ids)
+    shares = {}
+    for start in range(0, len(ids), _CHUNK_SIZE):
+        for due_id, parts in _load_parts(session, ids[start : start + _CHUNK_SIZE]).items():
+            shares[due_id] = _list_shares(parts)
+    return shares
+
+
+def load_priced_amounts(session: Session, due_id: int) -> list[tuple[ShareKey, Decimal]]:
+    """Load what a due charges for its rate and its activities, before any change made by hand."""
+    return _load_parts(session, [due_id])[due_id].priced
+
+
+def _list_shares(parts: _DueParts) -> tuple[DueShare, ...]:
+    net = parts.total - parts.tax - parts.entry_fee
+    shares = build_shares(parts.holder_id, parts.priced + parts.by_hand, net)
+
+    if parts.by_hand:
+        # No line costs less than nothing, and a stopped activity stays only while something is charged for it.
+        taken = {key for key, _amount in parts.priced}
+        kept = [(key, max(amount, ZERO)) for key, amount in list_priced_amounts(shares) if amount > 0 or key in taken]
+        shares = build_shares(parts.holder_id, kept, net)
+
+    for kind, amount in ((ShareKind.ENTRY_FEE, parts.entry_fee), (ShareKind.TAX, parts.tax)):
+        if amount:
+            shares += (DueShare(party_id=parts.holder_id, kind=kind, amount=amount),)
+    return shares
+
+
+def _load_parts(session: Session, due_ids: Sequence[int]) -> dict[int, _DueParts]:
+    dues = session.execute(select(Due.id, Due.party_id, Due.amount).where(Due.id.in_(due_ids)))
+    by_due = {due.id: _DueParts(holder_id=due.party_id, total=due.amount, price=due.amount) for due in dues}
+
+    for change in session.scalars(select(ReceivableAdjustment).where(ReceivableAdjustment.receivable_id.in_(by_due))):
+        parts = by_due[change.receivable_id]
+        parts.total += change.amount
+        if change.kind is AdjustmentKind.VAT:
+            parts.tax += change.amount
+        elif change.kind is AdjustmentKind.ENTRY_FEE:
+            parts.entry_fee += change.amount
+        elif change.is_automatic or change.former_headcount is not None:
+            parts.price += change.amount
+
+    stored = select(StoredShare.__table__).where(StoredShare.due_id.in_(by_due)).order_by(StoredShare.id)
+    for row in session.execute(stored):
+        parts = by_due[row.due_id]
+        amounts = parts.by_hand if row.is_by_hand else parts.priced
+        amounts.append((ShareKey(row.party_id or parts.holder_id, row.activity_id), row.amount))
+
+    if unsplit := {due_id: parts for due_id, parts in by_due.items() if not parts.priced}:
+        _split_from_enrolments(session, unsplit)
+    return by_due
+
+
+def _split_from_enrolments(session: Session, by_due: dict[int, _DueParts]) -> None:
+    """Fill in the dues without stored lines: those that are only a rate, and those made by an earlier version."""
+    for parts in by_due.values():
+        parts.priced = [(ShareKey(parts.holder_id), parts.price)]
+
+    has_more = exists().where(EnrolmentActivity.enrolment_id == Enrolment.id) | (Enrolment.surcharge != ZERO)
+    older_ids = set(session.scalars(select(Enrolment.due_id).where(Enrolment.due_id.in_(by_due), has_more)))
+    if not older_ids:
+        return
+
+    is_older = Due.id.in_(older_ids)
+    currency = load_currency(session)
+    enrollees = load_enrollees_by_due(session, LATEST, is_older)
+    joining_dates = _load_joining_dates(session, enrollees.keys())
+    dues = select(Due, Campaign.prorata, Scale).select_from(Due).join(Campaign).join(Scale).where(is_older)
+    for due, prorata, scale in session.execute(dues):
+        dates = joining_dates[due.id]
+        members = [replace(member, joined_on=dates.get(member.party_id)) for member in enrollees.get(due.id, ())]
+        rule = replace(get_late_joining(scale), prorata=prorata)
+        formula = PriceFormula(late_joining=rule, starts_on=due.starts_on, ends_on=due.ends_on, currency=currency)
+        by_due[due.id].priced = _spread_price(due, by_due[due.id].price, members, formula)
+
+
+def _load_joining_dates(session: Session, due_ids: Collection[int]) -> dict[int | None, dict[int, date | None]]:
+    """Load by due and party id when the enrollees joined, ignoring readmissions after the due's season."""
+    query = (
+        select(Enrolment.due_id, Enrolment.party_id, func.max(Membership.joined_on))
+        .join(Due, Due.id == Enrolment.due_id)
+        .join(Membership, Membership.party_id == Enrolment.party_id)
+        .where(Due.id.in_(due_ids), Membership.joined_on <= Due.ends_on)
+        .group_by(Enrolment.due_id, Enrolment.party_id)
+    )
+    dates: dict[int | None, dict[int, date | None]] = defaultdict(dict)
+    for due_id, party_id, joined_on in session.execute(query):
+        dates[due_id][party_id] = joined_on
+    return dates
+
+
+def _spread_price(
+    due: Due, price: Decimal, members: Sequence[Enrollee], formula: PriceFormula
+) -> list[tuple[ShareKey, Decimal]]:
+    """Spread a due's price in proportion to the prices and discounts that its enrolments recorded."""
+    if formula.compute(due.full_amount, members, due.reduction_percent) != price:
+        # The season's rule for late joining is not the one with which this due was priced.
+        formula = replace(formula, late_joining=LateJoining())
+    exact = formula.compute_exact_lines(due.full_amount, members, due.reduction_percent)
+    exact_total = sum(exact.values(), ZERO)
+    if not exact_total:
+        return [(key, ZERO) for key in exact]
+
+    total = price - sum(member.surcharge for member in members)
+    scaled = {key: amount * total / exact_total for key, amount in exact.items()}
+    return list(round_to_total(scaled, total, formula.currency).items())

@@ -1,0 +1,56 @@
+"""Save the lines of dues, within a unit of work."""
+
+from collections.abc import Mapping, Sequence
+from decimal import Decimal
+from typing import Any
+
+from secretariat.db.statement_cache import load_records_by
+from secretariat.db.unit_of_work import WriteUnit
+from secretariat.features.dues.models import StoredShare
+from secretariat.features.dues.queries.due_shares import load_priced_amounts
+from secretariat.features.dues.rules.shares import DueShare, ShareKey, list_priced_amounts
+
+
+def insert_shares(unit: WriteUnit, shares_by_due: Mapping[int, Sequence[DueShare]]) -> None:
+    """Save the lines of dues that have none. A due that is only a rate needs no row."""
+    rows = []
+    for due_id, shares in shares_by_due.items():
+        if len(shares) > 1:
+            rows += [_build_values(due_id, key, amount) for key, amount in list_priced_amounts(shares)]
+    unit.insert_rows(StoredShare, rows)
+
+
+def replace_shares(unit: WriteUnit, due_id: int, shares: Sequence[DueShare]) -> None:
+    """Save the lines of a due that was priced again. What was put on a line by hand stays."""
+    _delete_priced_rows(unit, due_id)
+    insert_shares(unit, {due_id: shares})
+
+
+def add_shares(unit: WriteUnit, due_id: int, added: Sequence[DueShare]) -> None:
+    """Add to the lines of a due. Call it before its amount and its enrolments change."""
+    amounts = load_priced_amounts(unit.session, due_id) + list_priced_amounts(added)
+    _delete_priced_rows(unit, due_id)
+    unit.insert_rows(StoredShare, [_build_values(due_id, key, amount) for key, amount in amounts])
+
+
+def add_share_by_hand(unit: WriteUnit, due_id: int, key: ShareKey, amount: Decimal) -> None:
+    """Note that a change made by hand to a due belongs to one of its lines."""
+    unit.add(StoredShare(**_build_values(due_id, key, amount, is_by_hand=True)))
+
+
+def _delete_priced_rows(unit: WriteUnit, due_id: int) -> None:
+    for row in load_records_by(unit.session, StoredShare.due_id, due_id):
+        if not row.is_by_hand:
+            unit.delete(row)
+
+
+def _build_values(due_id: int, key: ShareKey, amount: Decimal, *, is_by_hand: bool = False) -> dict[str, Any]:
+    # The rate names nobody, so that it follows the due to another holder.
+    party_id = None if key.activity_id is None else key.party_id
+    return {
+        "due_id": due_id,
+        "party_id": party_id,
+        "activity_id": key.activity_id,
+        "amount": amount,
+        "is_by_hand": is_by_hand,
+    }
