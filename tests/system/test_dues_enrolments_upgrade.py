@@ -12,6 +12,7 @@ from secretariat.core.clock import FixedClock
 from secretariat.db.store import Store
 from secretariat.features.dues.commands import CancelDue, RecordPayment
 from tests.helpers.club import create_club
+from tests.helpers.dance_club import DanceClub
 from tests.helpers.families import add_person
 from tests.helpers.revisions import copy_rows, create_at_revision
 
@@ -43,3 +44,24 @@ def test_upgrading_enrols_every_member_and_changes_no_due(
     upgraded.dues.enrol([anne], 2027)
     assert [(due.year, due.paid) for due in upgraded.dues.member_dues(anne)] == [(2027, 40), (2026, 40)]
     upgraded.close_without_backup()
+
+
+def test_upgrading_keeps_what_a_record_held_for_next_season(
+    app: Application, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    club = DanceClub(app)
+    old_file = tmp_path / "old.secretariat"
+    with monkeypatch.context() as patch:
+        create_at_revision("0048", old_file, tmp_path, patch)
+    copy_rows(app, old_file)
+    with closing(sqlite3.connect(old_file)) as old, old:
+        old.execute("UPDATE membership SET category_id = ?", (club.rates["Soutien"],))
+        old.execute("UPDATE member_activity SET activity_id = ? WHERE activity_id = ?", (club.eveil, club.jazz))
+        columns = "version, party_id, percent, reason, year"
+        old.execute(f"INSERT INTO member_discount ({columns}) VALUES (1, ?, 50, '', 2027)", (club.bea,))
+
+    club.app = Application(Store.open(old_file, clock=app.store.clock))
+    assert (club.asked(), club.renewal()) == ({2026: 370}, 155)
+    club.change_bea(amount=Decimal(300))
+    assert club.renewal() == 155
+    club.app.close_without_backup()

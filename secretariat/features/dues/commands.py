@@ -13,6 +13,7 @@ from secretariat.core.errors import UserError, ValidationError
 from secretariat.core.field_validation import FieldValidator
 from secretariat.core.i18n import N_
 from secretariat.features.dues.rows.dues import SeasonDraft
+from secretariat.features.dues.rules.enrolment_edits import NO_EDIT, EnrolmentEdit
 from secretariat.features.dues.rules.expected_payments import ScheduledInstalment
 from secretariat.features.dues.rules.pricing import LateJoining
 from secretariat.features.dues.rules.rates import PricedActivity, Rate
@@ -82,6 +83,39 @@ class StartSeason:
     activities: tuple[PricedActivity, ...] | None = None
     late_joining: LateJoining | None = None
     shown: SeasonDraft | None = None
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class SaveEnrolment:
+    """Apply an edit to some members for the season that starts in ``year``. Raises ``ValidationError``.
+
+    If none of them is enrolled, they are, where that is possible. For those who stay unenrolled, the edit is what their
+    renewal will propose.
+
+    Attributes:
+        is_choice_only: Enrol nobody.
+        changed_on: By default today. It is required in a season that has ended.
+        amount: The total of one member's due, or of her household's, instead of the proposed one.
+        refund_method: How the excess that the change leaves was paid back. Without it, that stays as credit.
+        seen_amount: The new total that the user saw. A protected due takes no other.
+    """
+
+    party_ids: tuple[int, ...]
+    year: int
+    edit: EnrolmentEdit = NO_EDIT
+    is_choice_only: bool = False
+    changed_on: date | None = None
+    amount: Decimal | None = None
+    refund_method: PaymentMethod | None = None
+    seen_amount: Decimal | None = None
+
+    def __post_init__(self) -> None:
+        if self.amount is not None and len(self.party_ids) != 1:
+            raise ValueError("an amount is set for one member at a time")
+        check = FieldValidator(self)
+        if self.amount is not None and self.amount < 0:
+            check.add_error("amount", N_("Dues cannot be negative. Enter 0 if they are free."))
+        check.finish()
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

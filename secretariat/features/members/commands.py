@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from dataclasses import dataclass, replace
 from datetime import date
+from decimal import Decimal
 from typing import TYPE_CHECKING, Any
 
 from secretariat.core.field_copying import UNCHANGED, Unchanged, with_optional_fields
@@ -157,12 +158,16 @@ class AddMember(NewMemberData):
     """Add one member with its contacts.
 
     Raises ``ValidationError``, in which contact fields are named like ``contacts.0.email``. A person joins the
-    household of ``housemate_id``; ``guardian`` is a party id or a new person.
+    household of ``housemate_id``; ``guardian`` is a party id or a new person. In a club, she is enrolled for the
+    season that starts in ``season_year``, by default the running one. With it, ``amount`` replaces the total of her
+    due, or of her household's.
     """
 
     territory: Territory = Territory.METROPOLE
     housemate_id: int | None = None
     guardian: int | NewGuardian | None = None
+    season_year: int | None = None
+    amount: Decimal | None = None
 
     def __post_init__(self) -> None:
         check = FieldValidator(self)
@@ -174,6 +179,8 @@ class AddMember(NewMemberData):
         else:
             check.require("name", N_("Enter the organisation’s name."))
         check.check_range("headcount", 0, _LARGEST_HEADCOUNT)
+        if self.amount is not None and self.amount < 0:
+            check.add_error("amount", N_("Dues cannot be negative. Enter 0 if they are free."))
         if self.left_on and self.joined_on and self.left_on < self.joined_on:
             check.add_error("left_on", N_("The leaving date must be after the joining date."))
         checked = tuple(

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Collection, Mapping, Sequence
 from datetime import date
+from decimal import Decimal
 from typing import TYPE_CHECKING
 
 from secretariat.core.registry import Hook
@@ -17,6 +18,9 @@ if TYPE_CHECKING:
 
 WRITE_OFF_DEBTS: Hook[Callable[[WriteUnit, int, date, str], None]] = Hook()
 """Cancel what the party with this id still owes, on a date and for a reason, when the user asks for it on leaving."""
+
+ENROL_NEW_MEMBER: Hook[Callable[[WriteUnit, int, int, Decimal | None], None]] = Hook()
+"""Enrol the party with this id, just added, for the season that starts in this year, at this amount if there is one."""
 
 BEFORE_DELETION: Hook[Callable[[WriteUnit, Sequence[int]], None]] = Hook()
 """Remove the rows that the program created by itself for the parties with these ids, which are about to be deleted."""

@@ -366,7 +366,7 @@ def test_a_new_rate_after_paying_is_asked_with_its_amount_and_waits_for_the_next
     change_rate(app, anne, rates["Normal"])
     (question,) = questions
     assert "40,00" in question.text
-    assert "2027-2028" in question.proposed
+    assert question.proposed == "Garder le montant"
     app.dues.enrol([anne], 2027)
     assert (amounts(app, anne), debts(app)) == ({2026: 25, 2027: 40}, {})
     with answering(lambda _question: True):
@@ -384,7 +384,7 @@ def test_leaving_a_paid_household_costs_nothing_until_the_next_season(
     assert [due.owed for due in app.dues.enrol(year=2027).dues] == [65, 65]
 
 
-def test_joining_a_paid_household_asks_only_if_it_costs_more(
+def test_joining_a_paid_household_adds_her_activities_without_a_question(
     app: Application, rates: dict[str, int], piano: int, questions: list[ActionQuestion]
 ) -> None:
     michel, _annie = add_couple(app, rates)
@@ -392,7 +392,7 @@ def test_joining_a_paid_household_asks_only_if_it_costs_more(
     luc = add_person(app, "Luc Duval", category_id=rates["Couple"], housemate_id=michel)
     assert (questions, statuses(app, luc)) == ([], [PAID])
     add_person(app, "Léa Duval", category_id=rates["Couple"], housemate_id=michel, activity_ids=(piano,))
-    assert (len(questions), amounts(app, michel)) == (1, {2026: 65})
+    assert (len(questions), amounts(app, michel)) == (0, {2026: 215})
 
 
 @pytest.mark.usefixtures("_changes_accepted")
@@ -416,14 +416,6 @@ def test_the_holders_discount_takes_the_rate_and_each_discount_its_own_activitie
     assert amounts(app, michel) == {2026: 172, 2027: 52}
     app.dues.enrol([annie], 2027)
     assert amounts(app, annie) == {2026: 172, 2027: 202}
-
-
-def test_a_one_season_discount_put_off_goes_to_the_next_season(app: Application, rates: dict[str, int]) -> None:
-    anne = add_person(app, "Anne Roy")
-    mark_paid(app, anne)
-    give_discount(app, anne, Discount(percent=50, year=2026))
-    app.dues.enrol([anne], 2027)
-    assert amounts(app, anne) == {2026: 40, 2027: 20}
 
 
 @pytest.mark.parametrize(("percent", "expected"), [(10, "76.00"), (33, "63.65")])
@@ -467,12 +459,11 @@ def test_a_member_to_renew_is_up_to_date_until_the_first_day_is_over_or_if_she_p
     assert [app.dues.dues_status(anne, date(2027, 9, day)).is_up_to_date for day in (1, 2, 25)] == [True, False, True]
 
 
-@pytest.mark.usefixtures("_changes_accepted")
 def test_a_newcomer_for_the_open_next_season_has_nothing_to_do_with_this_one(
     app: Application, rates: dict[str, int]
 ) -> None:
     app.dues.start_season(StartSeason(year=2027, rates=app.dues.rates()))
-    anne = add_person(app, "Anne Roy", joined_on=app.today)
+    anne = add_person(app, "Anne Roy", joined_on=app.today, season_year=2027)
     assert (amounts(app, anne), debts(app), statuses(app, anne)) == ({2027: 40}, {}, [DuesStatus.NEXT_SEASON])
     with pytest.raises(NobodyToEnrolError):
         app.dues.enrol()
@@ -552,27 +543,3 @@ def test_a_discount_that_only_the_enrolment_has_can_be_removed(app: Application,
     assert debts(app) == {"Anne Roy": 20}
     app.dues.set_discount(SetDiscount(party_ids=(anne,), discount=None, year=2026))
     assert debts(app) == {"Anne Roy": 40}
-
-
-@pytest.mark.parametrize(("waits", "owed"), [(True, 40), (False, 25)])
-def test_a_new_rate_for_an_unpaid_member_can_wait_once_the_next_season_is_open(
-    app: Application, rates: dict[str, int], waits: bool, owed: int
-) -> None:
-    anne = add_person(app, "Anne Roy")
-    app.dues.enrol(year=2027)
-    with answering(lambda _question: waits):
-        change_rate(app, anne, rates["Réduit"])
-    assert amounts(app, anne) == {2026: owed, 2027: 25}
-
-
-def test_in_june_every_question_puts_the_coming_season_forward(
-    app: Application, rates: dict[str, int], piano: int
-) -> None:
-    anne = add_person(app, "Anne Roy")
-    app.dues.set_discount(SetDiscount(party_ids=(anne,), discount=Discount(percent=50), year=2027))
-    app.dues.mark_paid([anne], PaymentMethod.CHEQUE, app.today, 2027)
-    with answering(lambda question: question.highlights_alternative):
-        give_discount(app, anne, Discount(percent=50, reason="Arbitre"))
-        app.members.bulk_change(BulkChange(party_ids=(anne,), add_activity_ids=(piano,)))
-        paul = add_person(app, "Paul Fabre")
-    assert (amounts(app, anne), amounts(app, paul)) == ({2026: 40, 2027: 95}, {2027: 40})

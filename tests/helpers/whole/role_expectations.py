@@ -21,7 +21,7 @@ _PERFORMERS = {
     "charters/": SECRETARY,
     "committees/": SECRETARY,
     "dues/": TREASURER,
-    "dues/service/enrolments:set_discount": BOTH,
+    "dues/service/enrolments:save_enrolment": BOTH,
     "dues/service/declared_headcounts:record_headcounts": BOTH,
     "events/": SECRETARY,
     "events/service/tickets:delete_payment": TREASURER,

@@ -23,6 +23,7 @@ from secretariat.features.dues.queries.renewal_choices import load_renewal_choic
 from secretariat.features.dues.queries.season_prices import SeasonPrices, load_season_terms
 from secretariat.features.dues.rows.dues import UncallableMember
 from secretariat.features.dues.rows.enrolment_plans import EnrolmentPlan, PlannedDue, SeasonTerms
+from secretariat.features.dues.rules.enrolment_edits import NO_EDIT, EnrolmentEdit
 from secretariat.features.dues.rules.pricing import Enrollee, put_holder_first
 from secretariat.features.dues.rules.settlement import DuesOrigin
 from secretariat.features.dues.rules.shares import build_shares, list_priced_amounts
@@ -38,6 +39,7 @@ def plan_enrolments(
     *,
     with_household: bool = True,
     with_cancelled: bool = False,
+    edit: EnrolmentEdit = NO_EDIT,
 ) -> EnrolmentPlan:
     """Plan the enrolment of the active members who have none for a season, from their records.
 
@@ -45,6 +47,7 @@ def plan_enrolments(
         party_ids: The members to enrol; all by default.
         with_household: Also enrol those who share a household rate with them.
         with_cancelled: Also ask again for dues that were cancelled.
+        edit: What they take otherwise than their renewal proposes.
     """
     wanted_ids = None if party_ids is None else set(party_ids)
     members = _load_members_to_enrol(session, terms, wanted_ids, with_cancelled=with_cancelled)
@@ -53,8 +56,8 @@ def plan_enrolments(
     if not members:
         return EnrolmentPlan(terms=terms, currency=load_currency(session).code)
     prices = SeasonPrices(session, terms)
-    groups = group_by_due(session, prices, members)
-    household_dues = _load_household_dues(session, prices, members)
+    groups = group_by_due(session, prices, members, edit)
+    household_dues = _load_household_dues(session, prices, [group[0] for group in groups.values()])
     planned: list[PlannedDue] = []
     left_out: list[UncallableMember] = []
     unpriced: list[Enrollee] = []
@@ -134,22 +137,29 @@ def _load_members_to_enrol(
     return load_members(session, terms.priced_on, *conditions)
 
 
-def group_by_due(session: Session, prices: SeasonPrices, members: Iterable[Enrollee]) -> dict[Hashable, list[Enrollee]]:
+def group_by_due(
+    session: Session, prices: SeasonPrices, members: Iterable[Enrollee], edit: EnrolmentEdit = NO_EDIT
+) -> dict[Hashable, list[Enrollee]]:
     """Group by sharing key the members who would owe one due, with the activities and discounts of their records."""
     groups: dict[Hashable, list[Enrollee]] = {}
-    for member in _add_options(session, prices, members):
+    for member in _add_options(session, prices, members, edit):
         groups.setdefault(prices.get_sharing_key(member), []).append(member)
     return groups
 
 
-def _add_options(session: Session, prices: SeasonPrices, members: Iterable[Enrollee]) -> Iterator[Enrollee]:
-    """Yield the members with the activities and the discount that they would renew with."""
+def _add_options(
+    session: Session, prices: SeasonPrices, members: Iterable[Enrollee], edit: EnrolmentEdit
+) -> Iterator[Enrollee]:
+    """Yield the members with the rate, the activities and the discount that they would renew with."""
     members = list(members)
     choices = load_renewal_choices(session, prices.terms.year, [member.party_id for member in members])
     for member in members:
         choice = choices.get(member.party_id)
-        if choice is not None and (choice.activity_ids or choice.discount):
-            yield replace(member, activities=prices.price_activities(choice.activity_ids), discount=choice.discount)
+        if choice is not None and edit is not NO_EDIT:
+            choice = edit.apply_to(choice)
+        if choice is not None and (choice.activity_ids or choice.discount or choice.category_id != member.category_id):
+            activities = prices.price_activities(choice.activity_ids)
+            yield replace(member, category_id=choice.category_id, activities=activities, discount=choice.discount)
         else:
             yield member
 

@@ -57,8 +57,11 @@ class DueState:
     @property
     def is_protected(self) -> bool:
         """Return whether the amount changes only on request: it was called, invoiced, paid or set by hand."""
-        is_set_by_hand = any(line.kind is not AdjustmentKind.ENTRY_FEE for line in self._list_manual_lines())
-        return self.is_called or self.is_invoiced or bool(self.payer_ids) or is_set_by_hand
+        return self.is_called or self.is_invoiced or bool(self.payer_ids) or self.is_set_by_hand
+
+    @property
+    def is_set_by_hand(self) -> bool:
+        return any(line.kind is not AdjustmentKind.ENTRY_FEE for line in self._list_manual_lines())
 
     def _list_manual_lines(self) -> list[ReceivableAdjustment]:
         return [

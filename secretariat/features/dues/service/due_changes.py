@@ -134,7 +134,15 @@ def compute_new_total(state: DueState, change: Decimal, currency: Currency) -> D
     return state.total + change + compute_tax_change(net, state.tax, change, currency)
 
 
-def change_price(unit: WriteUnit, state: DueState, change: Decimal) -> None:
+def find_change_date(unit: WriteUnit, due: Due, on: date | None) -> date:
+    """Return the date nearest to ``on`` on which a due can change: it exists, and the accounts are not locked."""
+    today = load_today(unit)
+    if on is None or on >= today:
+        return today
+    return min(max(on, due.called_on, load_first_unlocked_date(unit.session)), today)
+
+
+def change_price(unit: WriteUnit, state: DueState, change: Decimal, on: date | None = None) -> None:
     """Raise or lower a due: in place if nothing has happened to it, else by a dated line (decision 035).
 
     Its invoice gets a credit note, and what was paid beyond the new amount becomes credit.
@@ -146,19 +154,46 @@ def change_price(unit: WriteUnit, state: DueState, change: Decimal) -> None:
     if not (state.is_protected or state.lines) and due.called_on >= load_first_unlocked_date(unit.session):
         due.amount += change
         return
-    today = load_today(unit)
+
+    on = find_change_date(unit, due, on)
     reason = _("Enrolment changed")
-    credit_active_invoice(unit, due, reason, today)
+    credit_active_invoice(unit, due, reason, load_today(unit))
     total = compute_new_total(state, change, load_currency(unit.session))
     kind = AdjustmentKind.COMPLEMENT if change > 0 else AdjustmentKind.REDUCTION
     for line_kind, amount in ((kind, change), (AdjustmentKind.VAT, total - state.total - change)):
         if amount:
             line = ReceivableAdjustment(
-                receivable_id=due.id, kind=line_kind, amount=amount, reason=reason, noted_on=today, is_automatic=True
+                receivable_id=due.id, kind=line_kind, amount=amount, reason=reason, noted_on=on, is_automatic=True
             )
             state.lines.append(unit.add(line))
     unit.touch(due)
-    _release_excess(unit, due, total, today)
+    _release_excess(unit, due, total, on)
+
+
+def change_price_to_total(
+    unit: WriteUnit, state: DueState, change: Decimal, total: Decimal, on: date, changed_line: ShareKey | None
+) -> None:
+    """Record that a due's price changed, while its total is set by hand. Money moves only for that total."""
+    due = state.due
+    on = find_change_date(unit, due, on)
+    if change:
+        _add_line(unit, due, change, on, is_automatic=True)
+
+    # Offsetting the change keeps the invoice of an unchanged total, and the proportion of any tax.
+    if change and (total == state.total or state.tax):
+        _add_line(unit, due, -change, on, is_automatic=False)
+        if changed_line is not None:
+            add_share_by_hand(unit, due.id, changed_line, -change)
+    set_amount_by_hand(unit, due, total, on, changed_line)
+
+
+def _add_line(unit: WriteUnit, due: Due, amount: Decimal, on: date, *, is_automatic: bool) -> None:
+    kind = AdjustmentKind.COMPLEMENT if amount > 0 else AdjustmentKind.REDUCTION
+    reason = _("Enrolment changed")
+    line = ReceivableAdjustment(
+        receivable_id=due.id, kind=kind, amount=amount, reason=reason, noted_on=on, is_automatic=is_automatic
+    )
+    unit.add(line)
 
 
 def set_amount_by_hand(
@@ -208,7 +243,7 @@ def delete_enrolment(unit: WriteUnit, enrolment: Enrolment) -> None:
     unit.delete(enrolment)
 
 
-def withdraw_due(unit: WriteUnit, due: Due, reason: str) -> None:
+def withdraw_due(unit: WriteUnit, due: Due, reason: str, on: date | None = None) -> None:
     """Remove a due that is not owed after all, with the enrolments that still have it.
 
     It is cancelled instead of deleted if it left a trace. What was paid becomes credit.
@@ -221,10 +256,11 @@ def withdraw_due(unit: WriteUnit, due: Due, reason: str) -> None:
                 unit.delete(row)
         unit.delete(due)
         return
-    today = load_today(unit)
-    credit_active_invoice(unit, due, reason, today)
-    _release_excess(unit, due, ZERO, today)
-    due.cancelled_on = today
+
+    on = find_change_date(unit, due, on)
+    credit_active_invoice(unit, due, reason, load_today(unit))
+    _release_excess(unit, due, ZERO, on)
+    due.cancelled_on = on
     due.reason = reason
     due.is_withdrawn = True
     unit.session.flush()

@@ -17,6 +17,7 @@ from secretariat.features.dues.queries.enrolment_plan import plan_enrolments
 from secretariat.features.dues.queries.enrolments import load_due_states
 from secretariat.features.dues.queries.rates import load_period
 from secretariat.features.dues.rows.enrolment_plans import EnrolmentPlan, SeasonTerms
+from secretariat.features.dues.rules.enrolment_edits import NO_EDIT, EnrolmentEdit
 from secretariat.features.dues.rules.pricing import Enrollee
 from secretariat.features.dues.rules.settlement import DuesOrigin
 from secretariat.features.dues.service.due_changes import (
@@ -38,6 +39,7 @@ def enrol(
     *,
     with_household: bool = True,
     with_cancelled: bool = False,
+    edit: EnrolmentEdit = NO_EDIT,
     is_from_payment: bool = False,
     is_announced: bool = True,
     paid_amounts: Mapping[int, Decimal] | None = None,
@@ -55,7 +57,9 @@ def enrol(
         paid_amounts: By party id, an amount that tells the bracket of a member whose headcount is not known.
     """
     lock_due_creation(unit)
-    plan = plan_enrolments(unit.session, terms, party_ids, with_household=with_household, with_cancelled=with_cancelled)
+    plan = plan_enrolments(
+        unit.session, terms, party_ids, with_household=with_household, with_cancelled=with_cancelled, edit=edit
+    )
     inferred = [plan.by_price[key] for key in (paid_amounts or {}).items() if key in plan.by_price]
     plan = replace(plan, dues=(*plan.dues, *inferred))
     new_dues = [due for due in plan.dues if due.due_id is None]
@@ -68,7 +72,7 @@ def enrol(
         if is_announced:
             add_shares(unit, due.due_id, due.shares)
             set_holder(unit, state.due, due.holder)
-            change_price(unit, state, due.owed)
+            change_price(unit, state, due.owed, terms.called_on)
             by_id[due.due_id] = due
         else:
             enrollees = tuple(replace(member, activities={}) for member in due.enrollees)

@@ -2,38 +2,39 @@
 
 from collections.abc import Collection, Sequence
 from dataclasses import replace
-from functools import partial
 
 from sqlalchemy import select
 from sqlalchemy.orm import Session
 
 from secretariat.core.errors import NotFoundError, UserError
-from secretariat.core.i18n import N_, _, for_screen
-from secretariat.core.questions import ActionQuestion, chooses_alternative
-from secretariat.db.unit_of_work import WriteUnit
+from secretariat.core.i18n import N_, for_screen
 from secretariat.features.association.base_service import BaseService
 from secretariat.features.association.queries import has_automatic_dues
 from secretariat.features.association.rules.statutory_dates import MembershipPeriod
-from secretariat.features.dues.commands import ChangeEnrolment, SetDiscount
+from secretariat.features.dues.commands import ChangeEnrolment, SaveEnrolment, SetDiscount
 from secretariat.features.dues.models import Due, Enrolment
 from secretariat.features.dues.queries.campaigns import load_campaign_rows
 from secretariat.features.dues.queries.due_balances import load_due_rows
+from secretariat.features.dues.queries.enrolment_form import load_enrolment_draft
 from secretariat.features.dues.queries.enrolment_plan import load_renewals, plan_enrolments
 from secretariat.features.dues.queries.enrolments import load_enrollees
 from secretariat.features.dues.queries.rates import find_open_next_season, load_activities, load_period
 from secretariat.features.dues.queries.season_prices import load_season_terms
 from secretariat.features.dues.rows.dues import DueRow
+from secretariat.features.dues.rows.enrolment_form import EnrolmentDraft, EnrolmentQuote
 from secretariat.features.dues.rows.enrolment_plans import EnrolmentPlan, SeasonTerms
+from secretariat.features.dues.rules.enrolment_edits import EnrolmentEdit
 from secretariat.features.dues.rules.pricing import Enrollee
 from secretariat.features.dues.rules.rates import PricedActivity
 from secretariat.features.dues.service.activities import write_activities
 from secretariat.features.dues.service.enrolling import check_can_enrol, enrol
+from secretariat.features.dues.service.enrolment_saving import enrol_new_member, label_enrolments, save_enrolment
 from secretariat.features.dues.service.price_following import following_prices
 from secretariat.features.dues.service.rates import load_season_to_price
-from secretariat.features.dues.service.record_following import follow_discounts
-from secretariat.features.dues.service.repricing import DuesChange, Repricing, format_changes
-from secretariat.features.members.models import Category, Party
-from secretariat.features.members.mutations.dues_options import check_discount, set_discount
+from secretariat.features.members.commands import AddMember
+from secretariat.features.members.models import Party
+from secretariat.features.members.mutations.bulk_insert import insert_members
+from secretariat.features.members.mutations.households import group_into_household
 
 
 class NobodyToEnrolError(UserError):
@@ -110,43 +111,56 @@ class EnrolmentActions(BaseService):
             due_ids = select(Enrolment.due_id).where(Enrolment.year == year).correlate(None)
             return load_due_rows(session, today, Due.id.in_(due_ids), order_by=(Party.sort_key, Due.id))
 
-    def change_enrolment(self, command: ChangeEnrolment) -> None:
-        """Correct one season's enrolment and leave the member's record as it is.
+    def enrolment_draft(self, party_ids: Sequence[int] = (), year: int | None = None) -> EnrolmentDraft:
+        """Load what the form of an enrolment starts from; without ``party_ids``, for a new member."""
+        with self._store.read() as unit:
+            return load_enrolment_draft(unit.session, self._today(unit), party_ids, year)
 
-        The user is asked before a protected due changes. Raises ``ValidationError`` for a wrong discount, or
-        ``UserError`` if the member is not enrolled, the rate has no price or the user keeps the amount.
+    def quote_enrolment(self, command: SaveEnrolment) -> EnrolmentQuote:
+        """Compute the amounts that :meth:`save_enrolment` would give, without saving. The date may be missing."""
+        with self._store.rehearse() as unit:
+            return save_enrolment(unit, replace(command, changed_on=self._today(unit), seen_amount=None))
+
+    def quote_new_member(self, command: AddMember) -> EnrolmentQuote:
+        """Compute the amounts that adding a member would give, without saving."""
+        with self._store.rehearse() as unit:
+            today = self._today(unit)
+            (party_id,) = insert_members(unit, [command], today)
+            if command.housemate_id is not None:
+                group_into_household(unit, (party_id, command.housemate_id))
+            year = command.season_year or load_period(unit.session, today).year
+            return enrol_new_member(unit, party_id, year, command.amount)
+
+    def save_enrolment(self, command: SaveEnrolment) -> EnrolmentQuote:
+        """Enrol members, change their enrolments or save their choices, with any refund, and return the amounts.
+
+        Raises ``ValidationError``, or ``UserError`` if the season is closed or the rate has no price.
         """
         with self._store.write("") as unit:
-            repricing = Repricing(unit, command.year, [command.party_id])
-            check_can_enrol(unit.session, repricing.terms)
-            season = repricing.terms.label
-            member = repricing.members.get(command.party_id)
-            if member is None:
-                raise NotFoundError(N_("This member is not enrolled for {year}."), year=season)
-            if command.discount is not None:
-                check_discount(unit.session, command.discount)
-            unit.label(N_("Enrolment of {name} for {year} changed"), name=member.name, year=season)
-            unit.get(Category, command.category_id)
-            kept = {id_: price for id_, price in member.activities.items() if id_ in command.activity_ids}
-            activities = repricing.prices.price_activities(command.activity_ids) | kept
-            changed = replace(member, category_id=command.category_id, activities=activities, discount=command.discount)
-            if changed.category_id != member.category_id:
-                repricing.prices.plan_due([changed])  # raises if the rate has no price
-            repricing.edit(changed)
-            if repricing.apply(partial(_confirm_change, season)):
-                raise UserError(N_("The {season} due is unchanged."), season=season)
+            return save_enrolment(unit, command)
+
+    def change_enrolment(self, command: ChangeEnrolment) -> None:
+        """Replace an enrolment today, at the proposed amount. Raises like :meth:`save_enrolment`, or without one."""
+        member = self.enrolment(command.party_id, command.year)
+        if member is None:
+            raise NotFoundError(N_("This member is not enrolled for {year}."), year=str(command.year))
+
+        edit = EnrolmentEdit(
+            category_id=command.category_id,
+            added_ids=command.activity_ids.difference(member.activities),
+            removed_ids=frozenset(member.activities) - command.activity_ids,
+        )
+        if command.discount != member.discount:
+            edit = replace(edit, discount=command.discount and replace(command.discount, year=command.year))
+        self.save_enrolment(SaveEnrolment(party_ids=(command.party_id,), year=command.year, edit=edit))
 
     def set_discount(self, command: SetDiscount) -> None:
-        """Write a discount on members' records and enrolments; the user is asked about protected dues.
-
-        Raises ``ValidationError`` for a wrong discount.
-        """
-        label = N_("Discount saved") if command.discount else N_("Discount removed")
-        with self._store.write(label) as unit:
-            for party_id in command.party_ids:
-                set_discount(unit, unit.get(Party, party_id).id, command.discount)
-            unit.find_permission()  # whoever may edit a record may do this: the dues only follow
-            follow_discounts(unit, command.party_ids, command.year)
+        """Give members a discount, or remove theirs, without enrolling them. Raises like :meth:`save_enrolment`."""
+        year = command.year
+        if command.discount is not None and command.discount.year is not None:
+            year = command.discount.year
+        edit = EnrolmentEdit(discount=command.discount)
+        self.save_enrolment(SaveEnrolment(party_ids=command.party_ids, year=year, edit=edit, is_choice_only=True))
 
     def activities(self, year: int | None = None) -> tuple[PricedActivity, ...]:
         """Load the activities offered in a season, with their prices."""
@@ -178,21 +192,3 @@ def _combine(plans: Sequence[EnrolmentPlan]) -> EnrolmentPlan:
     dues = tuple(due for plan in plans for due in plan.dues)
     free = tuple(due for plan in plans for due in plan.free)
     return replace(plans[0], dues=dues, free=free)
-
-
-def label_enrolments(unit: WriteUnit, names: Sequence[str], season: str) -> None:
-    """Name an action after the members whom it enrols for the season with this label."""
-    if len(names) == 1:
-        unit.label(N_("Enrolment of {name} for {year} recorded"), name=names[0], year=season)
-    else:
-        unit.label(N_("{count} members enrolled for {year}"), count=len(names), year=season)
-
-
-def _confirm_change(season: str, changes: Sequence[DuesChange]) -> bool:
-    question = ActionQuestion(
-        title=_("Change the amount?"),
-        text=format_changes(changes, season),
-        proposed=_("Keep the amount"),
-        alternative=_("Change the amount"),
-    )
-    return chooses_alternative(question)

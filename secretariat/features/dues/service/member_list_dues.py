@@ -33,6 +33,7 @@ class ListedDue:
     Attributes:
         states: The dues that its members have now.
         is_edited: The list changes the rate, activities, discount or household of one of them, or adds one.
+        has_known_edit: It does so for somebody who is already in the file.
         total: What it will amount to; None, with a ``problem``, if it has no price.
         listed_price: The price that the list imposes by its amounts.
         is_lowered: That price is below the one that rates and discounts give.
@@ -42,6 +43,7 @@ class ListedDue:
     members: list[Enrollee] = field(default_factory=list)
     states: list[DueState] = field(default_factory=list)
     is_edited: bool = False
+    has_known_edit: bool = False
     total: Decimal | None = None
     problem: str = ""
     listed_price: Decimal | None = None
@@ -59,6 +61,16 @@ class ListedDue:
     @property
     def needs_approval(self) -> bool:
         return self.total != self.before and any(state.is_protected for state in self.states)
+
+    @property
+    def only_adds_new_members(self) -> bool:
+        """Return whether the list leaves what was charged as it is, and adds new people at the usual prices."""
+        is_one_due = len(self.states) == 1 and min(self.refs) < 0
+        return is_one_due and not self.has_known_edit and self.listed_price is None
+
+
+def _takes_the_same(member: Enrollee, before: Enrollee) -> bool:
+    return replace(member, household_id=before.household_id) == before
 
 
 def compute_price(prices: SeasonPrices, state: DueState | None, members: Sequence[Enrollee]) -> Decimal:
@@ -165,7 +177,9 @@ class ListedSeason:
                 key = self.prices.get_sharing_key(state.enrollees[0])
             due = by_key.setdefault(key, ListedDue())
             due.members.append(member)
-            due.is_edited |= member != before or (line is not None and ref not in self.enrolled)
+            if member != before or (line is not None and ref not in self.enrolled):
+                due.is_edited = True
+                due.has_known_edit |= ref > 0 and (ref not in self.enrolled or not _takes_the_same(member, before))
             if state is not None and state not in due.states:
                 due.states.append(state)
             self.dues[ref] = due

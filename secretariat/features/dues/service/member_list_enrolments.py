@@ -59,7 +59,7 @@ class ListedEnrolments:
             self._warn_of_kept_amount(lines[0], amount, due.total)
         elif due.total is None and lines[0].ref in self._amounts and self._season.terms.scale_id is None:
             self.warnings[lines[0].position].append(_("This person’s rate has no amount."))
-        if due.needs_approval:
+        if due.needs_approval and not due.only_adds_new_members:
             names = format_list([member.name for member in due.members])
             after = self._format(due.total)
             change = _("{name}: {after} instead of {before}", name=names, after=after, before=self._format(due.before))

@@ -12,6 +12,7 @@ from sqlalchemy.orm import Session
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import _, ngettext, screen_language
 from secretariat.core.locale_formatting import format_list, format_money, join_texts
+from secretariat.core.roles import Permission
 from secretariat.db.statement_cache import load_records_by
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.queries import has_automatic_dues, load_today
@@ -21,13 +22,17 @@ from secretariat.features.dues.queries.season_prices import SeasonPrices, load_s
 from secretariat.features.dues.rows.enrolment_plans import PlannedDue
 from secretariat.features.dues.rules.pricing import Enrollee, put_holder_first
 from secretariat.features.dues.rules.settlement import DuesOrigin
+from secretariat.features.dues.rules.shares import ShareKey
 from secretariat.features.dues.service.collection import merge_dues
 from secretariat.features.dues.service.due_changes import (
     change_price,
+    change_price_to_total,
     compute_new_total,
     delete_enrolment,
+    find_change_date,
     insert_dues,
     lock_due_creation,
+    set_amount_by_hand,
     set_holder,
     use_credits,
     withdraw_due,
@@ -76,6 +81,11 @@ ChangeApproval = Callable[[Sequence[DuesChange]], bool]
 """Return whether changes to protected dues are to be made."""
 
 
+def accept_changes(_changes: Sequence[DuesChange]) -> bool:
+    """Accept all changes to protected dues, without asking."""
+    return True
+
+
 def keep_protected(_changes: Sequence[DuesChange]) -> bool:
     """Refuse all changes to protected dues, without asking."""
     return False
@@ -116,18 +126,24 @@ class Repricing:
     ``members`` holds the enrollees by party id, as edited so far. Enrolments with a cancelled due are left out.
     """
 
-    def __init__(self, unit: WriteUnit, year: int, party_ids: Collection[int] | None = None) -> None:
-        """Load the enrolments of all members, or at least of the given ones and of those who may share their dues."""
+    def __init__(
+        self, unit: WriteUnit, year: int, party_ids: Collection[int] | None = None, *, on: date | None = None
+    ) -> None:
+        """Load the enrolments of all members, or at least of the given ones and of those who may share their dues.
+
+        ``on`` is the date of the changes, by default today.
+        """
         lock_due_creation(unit)
         session = unit.session
         today = load_today(unit)
         self._unit = unit
+        self._on = min(on or today, today)
         # A due that follows a change is owed from the start of the season, like the one that it replaces.
         self.terms = load_season_terms(session, today, year, date.min if has_automatic_dues(session) else None)
         self.prices = SeasonPrices(session, self.terms)
         conditions = [Enrolment.year == year]
         if party_ids is not None and len(party_ids) <= MAX_FILTERED_PARTIES:
-            related_ids = _add_related_parties(session, year, party_ids)
+            related_ids = load_related_ids(session, year, party_ids)
             conditions.append(Enrolment.party_id.in_(related_ids))
         due_ids = select(Enrolment.due_id).where(*conditions).correlate(None)
         self._states = load_due_states(session, today, Due.id.in_(due_ids))
@@ -141,6 +157,8 @@ class Repricing:
         self._edited_ids: set[int] = set()
         self._regrouped_ids: set[int] = set()
         self._new_rate_ids: set[int] = set()
+        self._stopping_ids: set[int] = set()  # their only change is to stop activities
+        self._typed_totals: dict[int, Decimal] = {}
 
     def find_state(self, party_id: int) -> DueState | None:
         """Return the due of an enrollee, or None if she has none."""
@@ -162,6 +180,21 @@ class Repricing:
         if member.category_id != before.category_id:
             self.regroup(member.party_id)
 
+    def change(self, member: Enrollee) -> None:
+        """Edit an enrollee. If she only stops activities, an amount set by hand stays: it may allow for that."""
+        before = self.members[member.party_id]
+        self.edit(member)
+
+        is_otherwise_same = replace(self.members[member.party_id], activities=before.activities) == before
+        if is_otherwise_same and member.activities.keys() < before.activities.keys():
+            self._stopping_ids.add(member.party_id)
+
+    def set_total(self, party_id: int, total: Decimal) -> None:
+        """Set by hand the total, tax included, of the due that an enrollee will have."""
+        self._unit.require_permission(Permission.MONEY)
+        self._typed_totals[party_id] = total
+        self.recompute(party_id)
+
     def recompute(self, party_id: int, *, with_new_rate: bool = False) -> None:
         """Price an enrollee's due again; ``with_new_rate`` takes the rate's price from the scale, not from the due."""
         self._edited_ids.add(party_id)
@@ -177,10 +210,13 @@ class Repricing:
         del self.members[party_id]
         self._edited_ids.add(party_id)
 
-    def apply(self, approve: ChangeApproval, *, is_quiet: bool = False) -> list[DuesChange]:
+    def apply(
+        self, approve: ChangeApproval, *, is_quiet: bool = False, needs_treasurer: bool = False
+    ) -> list[DuesChange]:
         """Save the changes, and return those that were not made because they alter protected dues.
 
         ``approve`` is called once, with all such changes. Unless ``is_quiet``, the action's notices give the amounts.
+        With ``needs_treasurer``, making them needs the permission for money.
         """
         planned = []
         for party_ids, groups in self._list_affected():
@@ -195,6 +231,8 @@ class Repricing:
         refused = [change for change, _groups in planned if change.needs_approval]
         if refused and approve(refused):
             refused = []
+            if needs_treasurer:
+                self._unit.require_permission(Permission.MONEY)
         accepted = [(change, groups) for change, groups in planned if not (refused and change.needs_approval)]
         for change, groups in accepted:
             self._save(change, groups)
@@ -285,6 +323,27 @@ class Repricing:
                     raise
 
     def _compute_total(self, group: _Group) -> Decimal:
+        """Return the total that a group will owe: the one set by hand, or else the one that follows from prices."""
+        edited_ids = {member.party_id for member in group.members} & self._edited_ids
+        if group.price is not None and (typed_ids := edited_ids & self._typed_totals.keys()):
+            return self._typed_totals[min(typed_ids)]
+        if group.kept is not None and group.kept.is_set_by_hand and edited_ids and edited_ids <= self._stopping_ids:
+            return group.kept.total
+        return self._compute_priced_total(group)
+
+    def _find_changed_line(self, group: _Group) -> ShareKey | None:
+        """Return the one line that a group's edits concern, if there is one; of a replacement, the new activity."""
+        lines = []
+        for member in group.members:
+            before = self._original[member.party_id]
+            added_ids = member.activities.keys() - before.activities.keys()
+            removed_ids = before.activities.keys() - member.activities.keys()
+            lines += [ShareKey(member.party_id, activity_id) for activity_id in added_ids or removed_ids]
+            if member.category_id != before.category_id:
+                lines.append(ShareKey(member.party_id))
+        return lines[0] if len(lines) == 1 else None
+
+    def _compute_priced_total(self, group: _Group) -> Decimal:
         if group.price is None:
             return ZERO
         if group.kept is None:
@@ -327,22 +386,36 @@ class Repricing:
                 continue
             heir_id = self._enrolments[state.enrollees[0].party_id].due_id
             if state.payer_ids and heir_id is not None and heir_id in party_ids_by_due:
-                merge_dues(unit, unit.get(Due, heir_id), state.due, self.terms.today)
+                merge_dues(unit, unit.get(Due, heir_id), state.due, find_change_date(unit, state.due, self._on))
             else:
-                withdraw_due(unit, state.due, _("Enrolment changed") if groups else _("No longer a member"))
+                withdraw_due(unit, state.due, _("Enrolment changed") if groups else _("No longer a member"), self._on)
         if change.after > change.before or len(groups) > 1:
-            use_credits(unit, party_ids_by_due, self.terms.today)
+            use_credits(unit, party_ids_by_due, self._on)
 
     def _save_due(self, group: _Group) -> int | None:
         """Create or correct a group's due and return its id; None if it needs none."""
         price = group.price
         if price is None or (price.is_free and not self._compute_total(group)):
             return None
+
+        total = self._compute_total(group)
+        is_by_hand = total != self._compute_priced_total(group)
         if group.kept is None:
-            return insert_dues(self._unit, self.terms, [price])[0]
+            (due_id,) = insert_dues(self._unit, self.terms, [price])
+            if is_by_hand:
+                due = self._unit.get(Due, due_id)
+                on = find_change_date(self._unit, due, self._on)
+                set_amount_by_hand(self._unit, due, total, on, self._find_changed_line(group))
+            return due_id
+
         due = group.kept.due
         set_holder(self._unit, due, price.holder)
-        change_price(self._unit, group.kept, price.owed - group.kept.price)
+        change = price.owed - group.kept.price
+        if is_by_hand:
+            change_price_to_total(self._unit, group.kept, change, total, self._on, self._find_changed_line(group))
+        else:
+            change_price(self._unit, group.kept, change, self._on)
+
         due.category_id = price.holder.category_id
         due.full_amount = price.full_amount
         due.bracket = price.bracket
@@ -388,7 +461,7 @@ def _rank_heir(state: DueState, group: _Group) -> tuple[int, ...]:
     return state.is_invoiced and has_holder, same_rate_count, bool(state.payer_ids & common_ids), has_holder
 
 
-def _add_related_parties(session: Session, year: int, party_ids: Collection[int]) -> set[int]:
+def load_related_ids(session: Session, year: int, party_ids: Collection[int]) -> set[int]:
     """Return the parties with all who are linked to them by a household or by a due of the season."""
     related_ids = set(party_ids)
     while True:

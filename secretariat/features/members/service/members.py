@@ -23,7 +23,7 @@ from secretariat.features.members.commands import (
     Readmit,
     SetHeadcount,
 )
-from secretariat.features.members.hookspecs import ADD_TASKS, WRITE_OFF_DEBTS
+from secretariat.features.members.hookspecs import ADD_TASKS, ENROL_NEW_MEMBER, WRITE_OFF_DEBTS
 from secretariat.features.members.models import Membership, MembershipState, Party
 from secretariat.features.members.mutations import membership_states
 from secretariat.features.members.mutations.bulk_insert import ADDED_BY_HAND, PROSPECT_ADDED, insert_members
@@ -158,6 +158,9 @@ class MembersService(
             if tasks:
                 for add_tasks in ADD_TASKS.all():
                     add_tasks(unit, party_id, tasks)
+            if isinstance(command, AddMember) and command.season_year is not None:
+                for enrol in ENROL_NEW_MEMBER.all():
+                    enrol(unit, party_id, command.season_year, command.amount)
             return party_id
 
     def add_members_in_bulk(self, members: Sequence[NewMemberData]) -> list[int]:

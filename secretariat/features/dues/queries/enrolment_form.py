@@ -1,0 +1,109 @@
+"""Load what the form of an enrolment starts from."""
+
+from collections.abc import Collection, Sequence
+from dataclasses import replace
+from datetime import date
+
+from sqlalchemy import select
+from sqlalchemy.orm import Session
+
+from secretariat.features.association.models import Association
+from secretariat.features.association.queries import has_automatic_dues, load_currency
+from secretariat.features.association.rules.enums import MembershipYearKind
+from secretariat.features.dues.models import Campaign, Due, Enrolment
+from secretariat.features.dues.queries.enrolment_plan import plan_enrolments
+from secretariat.features.dues.queries.enrolments import load_enrollees
+from secretariat.features.dues.queries.rates import find_open_next_season, load_period, load_season
+from secretariat.features.dues.queries.renewal_choices import load_renewal_choices
+from secretariat.features.dues.queries.season_prices import SeasonPrices, load_season_terms
+from secretariat.features.dues.rows.enrolment_form import EnrolmentDraft, SeasonOffer
+from secretariat.features.dues.rules.pricing import Enrollee
+from secretariat.features.members.models import Category, Party
+from secretariat.features.members.queries.dues_options import load_activity_names
+from secretariat.features.members.queries.season_members import narrow_to_parties
+from secretariat.features.members.season_rows import SeasonChoice
+
+_PAST_SEASON_COUNT = 2
+
+
+def load_enrolment_draft(session: Session, today: date, party_ids: Sequence[int], year: int | None) -> EnrolmentDraft:
+    """Load the form of some members, or of a new one, for the season on screen; by default the running one."""
+    running_year = load_period(session, today).year
+    year = year or running_year
+    years = _list_years(session, today, year)
+    if not party_ids and not can_choose_first_season(session):
+        year = running_year
+        years = [year]
+    seasons = {offered: load_season_offer(session, today, party_ids, offered) for offered in years}
+
+    # With rolling years, a member's own year may have begun in the previous season.
+    previous = seasons.get(running_year - 1)
+    if year == running_year and previous is not None and not previous.is_over and len(party_ids) == 1:
+        year -= 1
+
+    rates = select(Category.id, Category.name).order_by(Category.position, Category.id)
+    return EnrolmentDraft(
+        party_ids=tuple(party_ids),
+        name=session.scalar(select(Party.name).where(Party.id.in_(party_ids[:1]))) or "",
+        seasons=seasons,
+        year=year,
+        asks_season=year == running_year and year + 1 in seasons,
+        rate_names=dict(session.execute(rates).all()),
+        activity_names=load_activity_names(session),
+        currency=load_currency(session).code,
+        today=today,
+    )
+
+
+def can_choose_first_season(session: Session) -> bool:
+    """Return whether the user chooses a new member's season. If not, the calls or her joining date decide."""
+    is_rolling = session.scalar(select(Association.year_kind)) is MembershipYearKind.ROLLING
+    return has_automatic_dues(session) and not is_rolling
+
+
+def _list_years(session: Session, today: date, shown_year: int) -> list[int]:
+    running_year = load_period(session, today).year
+    first_year = session.scalar(select(Campaign.year).order_by(Campaign.year).limit(1)) or running_year
+    years = {shown_year, running_year, *range(max(first_year, running_year - _PAST_SEASON_COUNT), running_year)}
+    if find_open_next_season(session, today) is not None:
+        years.add(running_year + 1)
+    return sorted(years)
+
+
+def load_season_offer(session: Session, today: date, party_ids: Collection[int], year: int) -> SeasonOffer:
+    """Load a season's activities, with what some members take in it or would renew with."""
+    terms = load_season_terms(session, today, year)
+    prices = SeasonPrices(session, terms)
+    enrolled = _load_enrolled(session, today, party_ids, year)
+    renewals = load_renewal_choices(session, year, party_ids)
+
+    activity_prices = dict(prices.activities)
+    choices = {party_id: renewals[party_id] for party_id in party_ids if party_id in renewals}
+    for member in enrolled:
+        discount = member.discount
+        if discount is not None and discount != renewals[member.party_id].discount:
+            discount = replace(discount, year=year)  # only a lasting discount is on the record too
+        choices[member.party_id] = SeasonChoice(member.category_id, frozenset(member.activities), discount)
+        activity_prices.update(member.activities)
+
+    # Where dues are called, there is no last day to pay before the call.
+    can_enrol = False
+    if party_ids and not enrolled and terms.last_day_to_pay is not None:
+        plan = plan_enrolments(session, terms, party_ids, with_household=False, with_cancelled=True)
+        can_enrol = bool(plan.by_party or plan.unpriced)
+
+    return SeasonOffer(
+        period=load_season(session, year),
+        activity_prices=activity_prices,
+        choices=choices,
+        enrolled_ids=frozenset(member.party_id for member in enrolled),
+        can_enrol=can_enrol,
+        is_over=terms.ends_on < today and all(map(prices.is_over_for, enrolled)),
+    )
+
+
+def _load_enrolled(session: Session, today: date, party_ids: Collection[int], year: int) -> list[Enrollee]:
+    is_cancelled = select(Due.id).where(Due.id == Enrolment.due_id, Due.cancelled_on.is_not(None)).exists()
+    conditions = (Enrolment.year == year, narrow_to_parties(Enrolment.party_id, party_ids), ~is_cancelled)
+    wanted_ids = set(party_ids)
+    return [member for member in load_enrollees(session, today, *conditions).values() if member.party_id in wanted_ids]

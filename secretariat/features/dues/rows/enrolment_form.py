@@ -1,0 +1,49 @@
+"""Define what the form of an enrolment shows."""
+
+from collections.abc import Mapping
+from dataclasses import dataclass
+from datetime import date
+from decimal import Decimal
+
+from secretariat.features.association.rules.statutory_dates import MembershipPeriod
+from secretariat.features.ledger.rules.kinds import ZERO
+from secretariat.features.members.season_rows import SeasonChoice
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class SeasonOffer:
+    """Hold what a season offers, and by party id what the members take in it or would renew with."""
+
+    period: MembershipPeriod
+    activity_prices: Mapping[int, Decimal]
+    choices: Mapping[int, SeasonChoice]
+    enrolled_ids: frozenset[int]
+    can_enrol: bool  # none of them is enrolled, and some can be
+    is_over: bool
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class EnrolmentDraft:
+    """Hold by starting year the seasons that the form offers. It opens on ``year``."""
+
+    party_ids: tuple[int, ...]  # empty for a new member
+    name: str  # of the first of them
+    seasons: Mapping[int, SeasonOffer]
+    year: int
+    asks_season: bool  # ``year`` is running and the next season is open
+    rate_names: Mapping[int, str]
+    activity_names: Mapping[int, str]
+    currency: str
+    today: date
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class EnrolmentQuote:
+    """Hold the total of the dues that an enrolment concerns, before and after it is saved."""
+
+    before: Decimal = ZERO
+    after: Decimal = ZERO
+    excess: Decimal = ZERO  # received beyond the new amount
+    is_protected: bool = False
+    is_shared: bool = False  # it also counts other members of the household
+    cancels_invoice: bool = False
