@@ -41,7 +41,7 @@ from secretariat.features.meetings.live_meeting.rules import PresenceSnapshot, c
 from secretariat.features.meetings.models import Meeting
 from secretariat.features.meetings.proxies.rules import ProxyStatus
 from secretariat.features.members.models import Contact, ContactRole, Membership, Party
-from secretariat.features.members.queries.members import select_current_memberships
+from secretariat.features.members.queries.season_members import load_members_on
 from secretariat.features.members.rules.members import ContactRoleKind, PartyKind
 from secretariat.features.related_members import text as related_members_text
 from secretariat.features.related_members.commands import SetRelatedMembersLimits
@@ -124,7 +124,9 @@ def load_related_voters(session: Session, meeting: Meeting, now: datetime, today
         for weighed_group in weighed
         if not is_in_room or weighed_group.is_over_limit or weighed_group.makes_quorum
     ]
-    newcomers = _load_recent_admissions(session, voters, meeting.held_on - timedelta(days=thresholds.days))
+    newcomers = _load_recent_admissions(
+        session, voters, meeting.held_on - timedelta(days=thresholds.days), meeting.held_on
+    )
     sponsors = find_shared_facts(
         fact for fact in facts if fact[1] is MemberRelationKind.SPONSOR and fact[0] in newcomers
     )
@@ -177,11 +179,10 @@ def _find_proxy_holders(moment: PresenceSnapshot, threshold: int) -> tuple[Repor
     )
 
 
-def _load_recent_admissions(session: Session, voters: Collection[int], since: date) -> dict[int, date]:
-    rows = session.execute(
-        select_current_memberships(Membership.party_id, Membership.admitted_on, Membership.joined_on)
-    )
-    days = {id_: admitted or joined or date.min for id_, admitted, joined in rows if id_ in voters}
+def _load_recent_admissions(session: Session, voters: Collection[int], since: date, held_on: date) -> dict[int, date]:
+    membership_ids = {member.membership_id for member in load_members_on(session, held_on, list(voters)).values()}
+    rows = session.execute(select(Membership.id, Membership.party_id, Membership.admitted_on, Membership.joined_on))
+    days = {row.party_id: row.admitted_on or row.joined_on or date.min for row in rows if row.id in membership_ids}
     return {id_: day for id_, day in sorted(days.items(), key=lambda item: item[1]) if day >= since}
 
 

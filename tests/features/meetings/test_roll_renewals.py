@@ -10,6 +10,8 @@ from secretariat.core.member_kind import MemberKind
 from secretariat.features.association.commands import CreateAssociation
 from secretariat.features.ledger.rules.kinds import PaymentMethod
 from secretariat.features.meetings.text.meeting_phrases import format_reasons
+from secretariat.features.members.commands import BulkChange, ChangeState, Readmit, SaveCategory
+from secretariat.features.members.rules.members import State
 from tests.helpers.backdating import on_day
 from tests.helpers.club import CHOIR_RATES, create_club
 from tests.helpers.families import add_person
@@ -52,3 +54,40 @@ def test_before_the_call_everybody_votes_and_no_departure_is_suggested(app: Appl
     meeting_id = app.meetings.save_meeting(build_assembly())
     assert list_roll(app, meeting_id) == {"Anne Petit": ""}
     assert app.meetings.unrenewed_names(meeting_id) == ()
+
+
+def leave_and_come_back(app: Application, party_id: int, category_id: int) -> None:
+    """Record a departure in August 2027, and a return today with another rate."""
+    app.members.change_state(ChangeState(party_id=party_id, state=State.RESIGNED, since=date(2027, 8, 1)))
+    app.members.readmit(Readmit(party_id=party_id, category_id=category_id, joined_on=app.today, admitted_by="CA"))
+
+
+@pytest.mark.both_databases
+def test_a_member_who_came_back_is_once_on_a_past_roll(app: Application) -> None:
+    rates = create_club(app)
+    record_usual_statutes(app)
+    anne = add_person(app, "Anne Petit")
+    app.dues.mark_paid([anne], PaymentMethod.CASH, app.today)
+    june = app.meetings.save_meeting(build_assembly())
+
+    with on_day(app, date(2027, 10, 1)):
+        leave_and_come_back(app, anne, rates["Réduit"])
+        entries = app.meetings.detail_and_roll(june)[1].entries
+
+    assert [(entry.name, entry.may_vote) for entry in entries] == [("Anne Petit", True)]
+
+
+def test_a_voter_admitted_by_hand_has_the_votes_of_that_season(app: Application) -> None:
+    rates = create_club(app)
+    record_usual_statutes(app)
+    app.members.save_category(SaveCategory(id=rates["Couple"], name="Couple", votes=2, is_per_household=True))
+    with on_day(app, date(2026, 9, 10)):
+        anne = add_person(app, "Anne Petit", category_id=rates["Couple"])
+    june = app.meetings.save_meeting(build_assembly())
+
+    with on_day(app, date(2027, 10, 1)):
+        app.members.bulk_change(BulkChange(party_ids=(anne,), category_id=rates["Normal"]))
+        assert not app.meetings.detail_and_roll(june)[1].entries[0].may_vote
+        app.meetings.admit_voters(june, [anne])
+
+    assert [entry.votes for entry in app.meetings.detail_and_roll(june)[1].entries] == [2]

@@ -301,7 +301,9 @@ def _set_person(unit: WriteUnit, record: Candidate, person: Party, typed: Stated
     if not (record.name and person.is_archived):  # The minutes keep the name of someone erased since.
         record.name = person.name
     record.born_on = record.born_on or person.born_on
-    record.joined_on = election_queries.load_join_dates(unit.session, [member_id]).get(member_id)
+
+    held_on = unit.get(Meeting, unit.get(Election, record.election_id).meeting_id).held_on
+    record.joined_on = election_queries.load_join_dates(unit.session, [member_id], held_on).get(member_id)
     record.organisation_id = typed.organisation_id
     record.organisation = unit.get(Party, typed.organisation_id).name if typed.organisation_id else ""
 

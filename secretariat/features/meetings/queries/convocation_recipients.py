@@ -7,7 +7,7 @@ from dataclasses import replace
 from datetime import date
 from zoneinfo import ZoneInfo
 
-from sqlalchemy import not_, select
+from sqlalchemy import select
 from sqlalchemy.orm import Session
 
 from secretariat.core.field_copying import copy_fields
@@ -21,9 +21,8 @@ from secretariat.features.meetings.queries.convocation_send_log import select_cu
 from secretariat.features.meetings.queries.meetings import load_attendance_records, load_meeting_statutes
 from secretariat.features.meetings.queries.members_to_convene import (
     CONVENED_STATES,
-    is_member_after,
+    load_assembly_members,
     load_meeting_mandates,
-    takes_part_on,
 )
 from secretariat.features.meetings.rows import RecipientRow, RollDetail
 from secretariat.features.meetings.rules.electoral_roll import RollEntry
@@ -76,7 +75,7 @@ def load_departing_members(session: Session, meeting: Meeting) -> tuple[Addresse
     query = (
         select(Party.id, Party.name, Party.sort_key, Membership.number, Membership.left_on)
         .join(Membership, Membership.party_id == Party.id)
-        .where(Membership.state.in_(CONVENED_STATES), not_(is_member_after(meeting.held_on)))
+        .where(Membership.state.in_(CONVENED_STATES), Membership.left_on <= meeting.held_on)
         .order_by(Party.sort_key, Party.id)
     )
     return tuple(
@@ -113,18 +112,21 @@ def _iter_convened_parties(
             (parties[person_id], "", False, parties[organisation_id] if organisation_id else None)
             for person_id, organisation_id in seats.items()
         ]
-    states = (*CONVENED_STATES, State.CANDIDATE) if with_candidates else CONVENED_STATES
-    query = select(Party, Membership.number, Membership.state).join(Membership, Membership.party_id == Party.id)
+
+    members = load_assembly_members(session, meeting.held_on, with_candidates=with_candidates)
     on_roll = {entry.party_id for entry in roll.entries}
+    states = {
+        member.membership_id: member.state
+        for party_id, member in members.items()
+        if roll.frozen_at is None or party_id in on_roll or member.state is State.CANDIDATE
+    }
+
     # Fetch in chunks: thousands of full records take more memory than the rows built from them.
-    result = session.execute(
-        query.where(Membership.state.in_(states), takes_part_on(meeting.held_on)),
-        execution_options={"yield_per": 500},
-    )
+    query = select(Party, Membership.id, Membership.number).join(Membership, Membership.party_id == Party.id)
     return (
-        (party, number, state is State.CANDIDATE, None)
-        for party, number, state in result
-        if roll.frozen_at is None or party.id in on_roll or state is State.CANDIDATE
+        (party, number, states[membership_id] is State.CANDIDATE, None)
+        for party, membership_id, number in session.execute(query, execution_options={"yield_per": 500})
+        if membership_id in states
     )
 
 

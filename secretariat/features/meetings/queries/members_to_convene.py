@@ -2,10 +2,11 @@
 
 from __future__ import annotations
 
+from collections.abc import Collection, Mapping
 from dataclasses import replace
 from datetime import date
 
-from sqlalchemy import ColumnElement, Select, and_, func, or_, select
+from sqlalchemy import Select, func, select
 from sqlalchemy.orm import Session
 
 from secretariat.features.association.rules import ASSEMBLIES, MeetingKind
@@ -23,7 +24,9 @@ from secretariat.features.meetings.queries.convocation_send_log import select_cu
 from secretariat.features.meetings.rules.states import MeetingState
 from secretariat.features.meetings.voting.models import Election
 from secretariat.features.members.models import Membership, Party
+from secretariat.features.members.queries.season_members import load_members_on, narrow_to_parties
 from secretariat.features.members.rules.members import State
+from secretariat.features.members.season_rows import SeasonMember
 
 _COMMITTEE_KINDS = {MeetingKind.BOARD: CommitteeKind.BOARD, MeetingKind.BUREAU: CommitteeKind.BUREAU}
 # The kinds of meeting that elect each committee, most likely first.
@@ -72,14 +75,27 @@ def _precedes_renewal(session: Session, meeting: Meeting) -> bool:
 CONVENED_STATES = (State.ACTIVE, State.SUSPENDED)
 
 
-def is_member_after(day: date) -> ColumnElement[bool]:
-    """Build the SQL condition that a membership has no departure on or before a date."""
-    return or_(Membership.left_on.is_(None), Membership.left_on > day)
+def keep_meeting_members(session: Session, members: Mapping[int, SeasonMember], day: date) -> dict[int, SeasonMember]:
+    """Keep, of the members as they were on a day, those who had neither left nor joined for a later season.
+
+    Archiving a record ends no right. Later arrivals stay too: the roll says why they have no vote.
+    """
+    remaining = {party_id: member for party_id, member in members.items() if day < (member.left_on or date.max)}
+
+    if doubtful_ids := [party_id for party_id, member in remaining.items() if not member.is_member]:
+        query = select(Membership.id).where(narrow_to_parties(Membership.party_id, doubtful_ids))
+        later_ids = set(session.scalars(query.where(joins_later_season(day))))
+        return {party_id: member for party_id, member in remaining.items() if member.membership_id not in later_ids}
+    return remaining
 
 
-def takes_part_on(day: date) -> ColumnElement[bool]:
-    """Build the SQL condition that a member has neither left by a meeting's date nor joined for a later season."""
-    return is_member_after(day) & ~joins_later_season(day)
+def load_assembly_members(
+    session: Session, day: date, party_ids: Collection[int] | None = None, *, with_candidates: bool = False
+) -> dict[int, SeasonMember]:
+    """Load by party id the members whom an assembly held on a day concerns, among all or the given parties."""
+    states = (*CONVENED_STATES, State.CANDIDATE) if with_candidates else CONVENED_STATES
+    members = keep_meeting_members(session, load_members_on(session, day, party_ids), day)
+    return {party_id: member for party_id, member in members.items() if member.state in states}
 
 
 def select_joined_after(day: date) -> Select[int]:
@@ -95,15 +111,10 @@ def count_remaining_recipients(session: Session, meeting: Meeting) -> int:
     reached_query = select_current_convocations(meeting.id, Message.party_id).where(
         Message.state.in_(SENT_STATES), Message.party_id.is_not(None)
     )
+    reached_ids = set(session.scalars(reached_query))
     if meeting.kind not in ASSEMBLIES:
-        reached_ids = set(session.scalars(reached_query))
         return sum(seat.person_id not in reached_ids for seat in load_meeting_mandates(session, meeting))
-    query = (
-        select(func.count())
-        .select_from(Membership)
-        .where(_is_convened(meeting), Membership.party_id.not_in(reached_query))
-    )
-    return session.scalar(query) or 0
+    return len(_load_convened_members(session, meeting).keys() - reached_ids)
 
 
 def load_unconvened_names(session: Session, meeting: Meeting, today: date) -> tuple[str, ...]:
@@ -117,21 +128,17 @@ def load_unconvened_names(session: Session, meeting: Meeting, today: date) -> tu
     has_sent_messages = (
         session.scalar(recipients_query.where(Message.sent_on <= meeting.convened_on).limit(1)) is not None
     )
+    recipient_ids = set(session.scalars(recipients_query))
+
     if meeting.kind not in ASSEMBLIES:
         if not has_sent_messages:
             return ()
-        recipient_ids = set(session.scalars(recipients_query))
         seats = load_meeting_mandates(session, meeting)
         return tuple(seat.person for seat in seats if seat.person_id not in recipient_ids)
-    query = (
-        select(Party.name)
-        .join(Membership, Membership.party_id == Party.id)
-        .where(_is_convened(meeting), Party.id.not_in(recipients_query))
-        .order_by(Party.sort_key, Party.id)
-    )
-    return tuple(
-        session.scalars(query if has_sent_messages else query.where(Membership.joined_on > meeting.convened_on))
-    )
+
+    candidates = select(Membership.party_id) if has_sent_messages else select_joined_after(meeting.convened_on)
+    missed_ids = set(session.scalars(candidates)) - recipient_ids
+    return _load_sorted_names(session, _load_convened_members(session, meeting, missed_ids))
 
 
 def load_unrenewed_names(session: Session, meeting: Meeting, today: date) -> tuple[str, ...]:
@@ -139,25 +146,31 @@ def load_unrenewed_names(session: Session, meeting: Meeting, today: date) -> tup
     if meeting.held_on < today or load_season_terms(session, today).last_day_to_pay is None:
         return ()
     statuses = load_dues_statuses(session, today)
-    query = select(Party.id, Party.name).join(Membership, Membership.party_id == Party.id).where(_is_convened(meeting))
-    members = session.execute(query.order_by(Party.sort_key, Party.id))
-    return tuple(name for party_id, name in members if statuses[party_id].renewal is not None)
+    convened = _load_convened_members(session, meeting)
+    return _load_sorted_names(session, {party_id for party_id in convened if statuses[party_id].renewal is not None})
 
 
-def _is_convened(meeting: Meeting) -> ColumnElement[bool]:
-    """Build the SQL condition that a membership is convened, limited to the roll once it is frozen."""
-    lines = select(RollLine.party_id).join(Roll, Roll.id == RollLine.roll_id).where(Roll.meeting_id == meeting.id)
-    is_frozen = select(Roll.id).where(Roll.meeting_id == meeting.id).exists()
-    return and_(
-        Membership.state.in_(CONVENED_STATES),
-        takes_part_on(meeting.held_on),
-        or_(~is_frozen, Membership.party_id.in_(lines)),
-    )
+def _load_sorted_names(session: Session, party_ids: Collection[int]) -> tuple[str, ...]:
+    query = select(Party.id, Party.name).where(narrow_to_parties(Party.id, list(party_ids)))
+    return tuple(row.name for row in session.execute(query.order_by(Party.sort_key, Party.id)) if row.id in party_ids)
+
+
+def _load_convened_members(
+    session: Session, meeting: Meeting, party_ids: Collection[int] | None = None
+) -> dict[int, SeasonMember]:
+    """Load by party id the members to convene to an assembly, limited to the roll once it is frozen."""
+    members = load_assembly_members(session, meeting.held_on, party_ids)
+    roll_id = session.scalar(select(Roll.id).where(Roll.meeting_id == meeting.id))
+    if roll_id is None:
+        return members
+
+    listed_ids = session.scalars(select(RollLine.party_id).where(RollLine.roll_id == roll_id))
+    return {party_id: members[party_id] for party_id in listed_ids if party_id in members}
 
 
 def load_convened_ids(session: Session, meeting: Meeting) -> frozenset[int]:
     """Return the ids of the parties to convene, with the organisations that committee members represent."""
     if meeting.kind in ASSEMBLIES:
-        return frozenset(session.scalars(select(Membership.party_id).where(_is_convened(meeting))))
+        return frozenset(_load_convened_members(session, meeting))
     seats = load_meeting_mandates(session, meeting)
     return frozenset(party_id for seat in seats for party_id in (seat.person_id, seat.organisation_id) if party_id)

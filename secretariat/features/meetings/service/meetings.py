@@ -213,7 +213,7 @@ class MeetingsService(AgendaActions, ConvocationActions, RollActions, DraftMinut
                     proxies_watch=statutes.proxies_watch if statutes.specifies("proxies_watch") else None,
                 ),
                 held_on=meeting.held_on,
-                joined=load_join_dates(unit.session),
+                joined=load_join_dates(unit.session, meeting.held_on),
                 proxies=load_proxy_holders(unit.session, meeting_id),
             )
 

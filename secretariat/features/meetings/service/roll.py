@@ -204,14 +204,16 @@ class RollActions(MeetingsServiceBase):
                 save_frozen_roll(unit, meeting, detail)
             roll = load_roll_record(unit.session, meeting_id)
             assert roll is not None
-            votes = load_category_votes(unit.session, load_meeting_statutes(unit.session, meeting))
+
+            statutes = load_meeting_statutes(unit.session, meeting)
+            votes = load_category_votes(unit.session, statutes, party_ids, meeting.held_on)
             attendance = {row.party_id: row for row in load_attendance_records(unit.session, meeting_id)}
             with changing_attendance(unit, meeting, self._today(unit)):
                 for line in load_records_by(unit.session, RollLine.roll_id, roll.id):
                     if line.party_id in party_ids and not line.may_vote:
                         note = find_guardian_note(line.reasons)
                         line.may_vote = True
-                        line.votes = 1 if line.membership_id is None else votes.get(line.membership_id, 1)
+                        line.votes = 1 if line.membership_id is None else votes.get(line.party_id, 1)
                         line.reasons = [] if note is None else [list(note)]
                         line.correction = _("Right to vote confirmed")
                         if line.party_id in attendance:

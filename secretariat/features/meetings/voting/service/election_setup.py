@@ -133,7 +133,7 @@ class ElectionSetupActions(VotingServiceBase):
                 raise CandidateListRequiredError(
                     N_("This election is between lists. Enter the name of the candidate’s list.")
                 )
-            joined_on = _load_join_date(unit, command)
+            joined_on = _load_join_date(unit, command, meeting.held_on)
             candidate = unit.save(
                 Candidate,
                 command.candidate_id,
@@ -232,8 +232,8 @@ def _check_person_may_change(unit: WriteUnit, command: SaveCandidate) -> None:
         raise VotesAlreadyCountedError(ALREADY_COUNTED_MESSAGE)
 
 
-def _load_join_date(unit: WriteUnit, command: SaveCandidate) -> date | None:
+def _load_join_date(unit: WriteUnit, command: SaveCandidate, held_on: date) -> date | None:
     member_id = command.organisation_id or command.person_id
     if member_id is None:
         return None
-    return election_queries.load_join_dates(unit.session, (member_id,)).get(member_id)
+    return election_queries.load_join_dates(unit.session, (member_id,), held_on).get(member_id)
