@@ -1,8 +1,9 @@
 """Define the ORM models of events."""
 
-from datetime import datetime, time
+from datetime import date, datetime, time
 from decimal import Decimal
 from typing import Any
+from zoneinfo import ZoneInfo
 
 from sqlalchemy import ForeignKey, Text, UniqueConstraint
 from sqlalchemy.orm import Mapped, mapped_column
@@ -87,6 +88,11 @@ class Event(Record):
     copied_from_id: Mapped[int | None] = mapped_column(ForeignKey("event.id"), default=None, index=True)
     series_uid: Mapped[str | None] = mapped_column(default=None)
     activity_id: Mapped[int | None] = mapped_column(ForeignKey("activity.id"), default=None, index=True)
+
+    @property
+    def first_day(self) -> date:
+        """Return the date on which the event starts, in its own time zone."""
+        return self.starts_at.astimezone(ZoneInfo(self.time_zone)).date()
 
 
 class Registration(Record):

@@ -184,7 +184,7 @@ class TicketLedger:
         values = []
         for row, reference in zip(rows, self._take_references(len(rows)), strict=True):
             event = self._get_event(row)
-            day = _get_day(event)
+            day = event.first_day
             zone = ZoneInfo(event.time_zone)
             called_on = max(self.open_on, min(day, row.registered_at.astimezone(zone).date()))
             values.append(
@@ -209,7 +209,7 @@ class TicketLedger:
         """Update a receivable's text, debtor, dates and category, as far as the lock allows."""
         event = self._get_event(row)
         party_id = row.organisation_id or row.person_id
-        day = _get_day(event)
+        day = event.first_day
         is_open = receivable.called_on >= self.open_on
         receivable.description = _describe(event, row)
         if party_id != receivable.party_id:
@@ -273,10 +273,6 @@ class TicketLedger:
         if key not in self._category_ids:
             self._category_ids[key] = load_category_id(self._session, key)
         return self._category_ids[key]
-
-
-def _get_day(event: Event) -> date:
-    return event.starts_at.astimezone(ZoneInfo(event.time_zone)).date()
 
 
 def _get_last_day(event: Event) -> date:

@@ -14,7 +14,6 @@ from secretariat.core.errors import UserError
 from secretariat.db.store import Store
 from secretariat.features.dues.rules.rates import PricedActivity
 from secretariat.features.dues.service.activities import write_activities
-from secretariat.features.members.models import MemberActivity
 from tests.helpers.club import create_club
 from tests.helpers.families import add_person
 from tests.helpers.pdf.pdf_samples import texts
@@ -41,9 +40,7 @@ def practice(app: Application) -> int:
 
 
 def test_the_sheet_lists_only_the_group(app: Application, practice: int, tmp_path: Path) -> None:
-    player = add_person(app, "Maël Roux")
-    with app.store.write("U11") as unit:
-        unit.add(MemberActivity(party_id=player, activity_id=app.events.detail(practice).activity_id))
+    add_person(app, "Maël Roux", activity_ids=(app.events.detail(practice).activity_id,))
     add_person(app, "Zoé Blanc")
     target = tmp_path / "feuille.pdf"
     app.events.write_attendance_sheet(practice, target)

@@ -144,7 +144,7 @@ def load_participant_import_context(
     statuses: dict[tuple[int | None, date], ParticipantPriceCategory] = {
         (id_, day): footing
         for day, ids in ids_by_date.items()
-        for id_, footing in load_price_categories(session, ids, day, prices).items()
+        for id_, footing in load_price_categories(session, event, ids, day, prices).items()
     }
     visits_query = (
         select(Registration.person_id, func.count())

@@ -17,6 +17,7 @@ from secretariat.db.statement_cache import alias
 from secretariat.features.association.models import Association
 from secretariat.features.association.queries import load_currency
 from secretariat.features.events.models import Event, EventOption, Registration
+from secretariat.features.events.queries.event_members import load_event_members
 from secretariat.features.events.rows.events import EventMoney, RegistrationBalanceRow
 from secretariat.features.events.rules.events import EventState, RegistrationState
 from secretariat.features.events.rules.tickets import (
@@ -37,8 +38,6 @@ from secretariat.features.ledger.models import (
 from secretariat.features.ledger.queries.allocations import is_booked, original_payment_id, select_splits
 from secretariat.features.ledger.queries.receivable_balances import BalanceSql
 from secretariat.features.ledger.rules.kinds import LATEST, AccountKind, CategoryKind
-from secretariat.features.members.models import Membership
-from secretariat.features.members.rules.members import State
 
 _CHUNK = 500
 
@@ -63,26 +62,23 @@ def late_pay_as_guests(session: Session) -> bool:
 
 
 def load_price_categories(
-    session: Session, party_ids: Collection[int | None], on: date, prices: EventPrices
+    session: Session, event: Event, party_ids: Collection[int | None], on: date, prices: EventPrices
 ) -> dict[int, ParticipantPriceCategory]:
-    """Return by party id whether each active member is in good standing or late on a date.
+    """Return by party id whether each member of the event's day is in good standing or late on the date ``on``.
 
     Non-members are omitted. Dues are checked only if guests pay more: being late must never lower the price.
     """
-    ids = sorted(filter(None, party_ids))
-    categories = dict[int, ParticipantPriceCategory]()
-    checks_dues = prices.member < prices.guest and late_pay_as_guests(session)
-    for start in range(0, len(ids), _CHUNK):
-        active = (Membership.party_id.in_(ids[start : start + _CHUNK]), Membership.state == State.ACTIVE)
-        members = list(session.scalars(select(Membership.party_id).where(*active)))
-        categories |= dict.fromkeys(members, ParticipantPriceCategory.MEMBER)
-        if checks_dues and members:
-            from secretariat.features.dues.queries.dues_status import load_dues_statuses  # few events need it
+    member_ids = sorted(load_event_members(session, event.first_day, party_ids))
+    categories = dict.fromkeys(member_ids, ParticipantPriceCategory.MEMBER)
+    if prices.member >= prices.guest or not late_pay_as_guests(session):
+        return categories
 
-            statuses = load_dues_statuses(session, on, members)
-            categories |= {
-                id_: ParticipantPriceCategory.LATE for id_, result in statuses.items() if not result.is_up_to_date
-            }
+    from secretariat.features.dues.queries.dues_status import load_dues_statuses  # few events need it
+
+    for start in range(0, len(member_ids), _CHUNK):
+        for party_id, status in load_dues_statuses(session, on, member_ids[start : start + _CHUNK]).items():
+            if not status.is_up_to_date:
+                categories[party_id] = ParticipantPriceCategory.LATE
     return categories
 
 
@@ -95,7 +91,7 @@ def load_registration_price_category(
     """
     on = row.registered_at.astimezone(ZoneInfo(event.time_zone)).date()
     return max(
-        load_price_categories(session, (row.organisation_id, row.person_id), on, prices).values(),
+        load_price_categories(session, event, (row.organisation_id, row.person_id), on, prices).values(),
         default=ParticipantPriceCategory.GUEST,
     )
 

@@ -486,7 +486,7 @@ def _build_registration_result(
         state=row.state,
         rank=rank,
         promoted=promoted,
-        is_member=is_member(unit.session, row.organisation_id, row.person_id),
+        is_member=is_member(unit.session, row),
     )
 
 
@@ -507,5 +507,5 @@ def _build_check_in(unit: WriteUnit, row: Registration, event: Event) -> EventCh
         registration_id=row.id,
         left=max(ZERO, left.balance - left.held),
         arrived_at=row.arrived_at.astimezone(ZoneInfo(event.time_zone)) if row.arrived_at else None,
-        is_member=is_member(unit.session, row.organisation_id, row.person_id),
+        is_member=is_member(unit.session, row),
     )
