@@ -27,13 +27,13 @@ from secretariat.features.mail.text.template_engine import render_subject
 from secretariat.features.meetings.models import Meeting
 from secretariat.features.meetings.queries.members_to_convene import load_convened_ids
 from secretariat.features.meetings.rules.states import MeetingState
-from secretariat.features.members.models import CompetenceDomain, Consent, Contact, Membership, Party, PartyDomain
+from secretariat.features.members.models import CompetenceDomain, Consent, Contact, Party, PartyDomain
 from secretariat.features.members.queries.addressees import (
     AddressBook,
     FamilyDirectory,
     load_addressees,
 )
-from secretariat.features.members.queries.members import select_joined_members
+from secretariat.features.members.queries.season_members import load_members_on
 from secretariat.features.members.rows import MemberAddressee
 from secretariat.features.members.rules.members import ContactRoleKind, Purpose, State
 from secretariat.features.newsletter.models import Issue, IssueBlock, Tender
@@ -102,11 +102,19 @@ def load_consent_states(session: Session, purpose: str) -> dict[int, bool]:
     return states
 
 
+def _load_join_dates(session: Session, on: date) -> dict[int, date]:
+    """Load by party id when the active members of a date joined. Those who joined for next season read it already."""
+    join_dates = {}
+    for party_id, member in load_members_on(session, on).items():
+        joined_on = member.joined_on or date.min
+        if member.state is State.ACTIVE and not member.is_archived and joined_on <= on:
+            join_dates[party_id] = joined_on
+    return join_dates
+
+
 def load_newsletter_audience(session: Session, on: date) -> Audience:
     """Load the newsletter's readers, opt-outs and competence domains on a date."""
-    members = frozenset(
-        session.scalars(select_joined_members(on, Membership.party_id).where(Membership.state == State.ACTIVE))
-    )
+    members = frozenset(_load_join_dates(session, on))
     consent_states = load_consent_states(session, Purpose.NEWSLETTER)
     opted_out = {party_id for party_id, agrees in consent_states.items() if not agrees}
     if opted_out:  # an address that unsubscribed gets no newsletter for a spouse or a child either
@@ -369,9 +377,7 @@ def load_newcomers(session: Session, since: date, on: date, readers: Audience) -
     """Load the active members who joined after ``since`` and consented to publication, sorted by name."""
     agreed = {party_id for party_id, agrees in load_consent_states(session, Purpose.PUBLICATION).items() if agrees}
     names = load_domain_names(session)
-    recent = select_joined_members(on, Membership.party_id).where(
-        Membership.state == State.ACTIVE, Membership.joined_on > since
-    )
+    recent = [id_ for id_, joined_on in _load_join_dates(session, on).items() if joined_on > since and id_ in agreed]
     query = select(Party.id, Party.name, Party.city).where(Party.id.in_(recent)).order_by(Party.sort_key)
     return tuple(
         Newcomer(
