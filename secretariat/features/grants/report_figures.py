@@ -23,10 +23,8 @@ from secretariat.features.ledger.rules.periods import AccountingPeriod
 from secretariat.features.reports.hookspecs import REPORT_FIGURES, ChapterSource, ReportContribution
 from secretariat.features.reports.queries.counted_records import (
     load_held_events,
-    load_membership_periods,
     load_participations,
     load_year_span,
-    members_on,
 )
 from secretariat.features.reports.queries.figure_builders import (
     CountedFigure,
@@ -52,11 +50,10 @@ def load_grant_year_figures(session: Session, year: int, now: datetime) -> tuple
         return True, frozen
     span = load_year_span(session, year)
     attendances = load_participations(session, span, now)
-    # like the report, count the members on the last date
-    last_on = min(span.last_on, to_association_date(session, now))
-    members = {attendance.member_id for attendance in attendances} & members_on(
-        load_membership_periods(session), last_on
-    ).keys()
+    elapsed = AccountingPeriod(span.first_on, min(span.last_on, to_association_date(session, now)))
+    context = ReportContext(session, now)
+    counted = context.members(elapsed) if context.knows_members(elapsed) else context.members_on(elapsed.last_on)
+    members = {attendance.member_id for attendance in attendances} & counted.keys()
     counts = {
         "came": len(members),
         "events": len(load_held_events(session, span, now)),

@@ -34,7 +34,7 @@ _MAX_ROWS_IN_ONE_TABLE = 12
 _MAX_UNBROKEN_ROWS = 15
 _WORKING_FIGURES = frozenset(
     "first_members balance up_to_date jobs_known presence full_time label_rate resolutions called collection "  # noqa: SIM905
-    "funding budget".split()
+    "funding budget enrolled".split()
 )
 """Figures that tell a reader little, or mislead without their definition. They stay on screen and in the workbook."""
 _PRINTED_LABELS = {
@@ -44,8 +44,10 @@ _PRINTED_LABELS = {
     "sittings": N_("Board and committee meetings"),
 }
 """Labels that must be understood without the title of their card."""
+_ENROLMENT_CARDS = (ReportCard.ACTIVITIES, ReportCard.AGES, ReportCard.SEXES, ReportCard.TOWNS)
 _BREAKDOWN_CARDS = (
     ReportCard.CATEGORIES,
+    *_ENROLMENT_CARDS,
     ReportCard.SIZES,
     ReportCard.PLACES,
     ReportCard.JOBS,
@@ -182,6 +184,8 @@ def _format_table(report: AnnualReport, title: str, figures: Sequence[IndicatorF
 def _is_printed(report: AnnualReport, figure: IndicatorFigure) -> bool:
     if figure.key == "collected" and report.get("income") is not None:
         return False  # it follows a year's dues whenever they are paid, so it would contradict the financial report
+    if figure.key == "came" and report.counts_enrolments:
+        return False  # a club seldom records its weekly classes as events
     return bool(figure.value) and figure.key not in _WORKING_FIGURES
 
 
@@ -191,7 +195,7 @@ def _iter_breakdowns(report: AnnualReport, listed_cards: Collection[ReportCard |
         if card in listed_cards or (card is ReportCard.FIRMS and not report.names_firms):
             continue
         figures = [row for row in report.get_card_figures(card) if row.value and row.key not in report.persons]
-        if len(figures) < (1 if card in (ReportCard.FIRMS, ReportCard.FUNDERS) else 2):
+        if len(figures) < (1 if card in (ReportCard.FIRMS, ReportCard.FUNDERS, *_ENROLMENT_CARDS) else 2):
             continue
         title = reports_text.format_card_title(report, card)
         if card is ReportCard.FIRMS:

@@ -17,6 +17,7 @@ _CAME = N_("Participations")
 _MEMBER = N_(
     "Member: admitted, and neither departed nor suspended at the end of the period, whether or not their dues are paid."
 )
+_ENROLLED = N_("Member: enrolled for the season, whether or not their dues are paid, even if they have left since.")
 _JOB = N_("Jobs represented: the total of the members' latest known headcounts at the end of the period.")
 _PARTICIPATION = N_("Participation: one person present or connected at one event. Cancelled events are not counted.")
 _COLLECTED = N_("Dues collected: the amount of the year’s dues paid by the end of the period.")
@@ -60,6 +61,12 @@ _INDICATORS = {
         ReportCard.MEMBERS, N_("Members at the start"), N_("Number of members the day before the period starts.")
     ),
     "joined": Indicator(ReportCard.MEMBERS, N_("New members"), N_("The memberships that began in the period.")),
+    "not_renewed": Indicator(
+        ReportCard.MEMBERS,
+        N_("Members who did not renew"),
+        N_("Members of the previous season who are not enrolled for this one."),
+    ),
+    "enrolled": Indicator(ReportCard.MEMBERS, N_("Members enrolled for the season"), _ENROLLED),
     "left": Indicator(
         ReportCard.MEMBERS,
         N_("Members who left"),
@@ -96,6 +103,18 @@ _INDICATORS = {
     "job": Indicator(ReportCard.JOBS, _JOBS, _JOB),
     "size": Indicator(ReportCard.SIZES, _MEMBERS, N_("A member’s size is its number of employees.")),
     "category": Indicator(ReportCard.CATEGORIES, _MEMBERS, _MEMBER),
+    "activity": Indicator(
+        ReportCard.ACTIVITIES,
+        _MEMBERS,
+        N_("A member is counted in each of their activities, except those stopped before the end of the period."),
+    ),
+    "age": Indicator(ReportCard.AGES, _MEMBERS, N_("Ages are those of the first day of the season.")),
+    "sex": Indicator(
+        ReportCard.SEXES, _MEMBERS, N_("The sex is read from a field named “Sexe”, or else from the title.")
+    ),
+    "town": Indicator(
+        ReportCard.TOWNS, _MEMBERS, N_("The town is that of the member’s address, or else of the guardian’s.")
+    ),
     "domain": Indicator(
         ReportCard.DOMAINS,
         _MEMBERS,
@@ -165,6 +184,19 @@ _INDICATORS = {
 }
 """Indicators by key. The key of a figure in a family has a suffix, as in ``kind:webinar``."""
 
+ENROLMENT_DEFINITIONS = {
+    "members": _ENROLLED,
+    "category": _ENROLLED,
+    "came": N_("Share of the season’s members who attended at least one event."),
+    "comers": N_("The season’s members, grouped by their number of participations."),
+    "first_members": N_("Number of members in the previous season."),
+    "joined": N_("Members enrolled for this season who were not in the previous one."),
+    "left": N_("Members enrolled for the season who left before its end."),
+    "balance": N_("New members minus members who did not renew."),
+    "loyalty": N_("Share of the previous season’s members who enrolled again."),
+    "year": N_("Number of members in each season."),
+}
+"""Definitions, by indicator key, that replace the usual ones in a report that counts enrolments."""
 
 _CLUSTER_KEYS = frozenset(
     "jobs jobs_known job size domain areas area place organisations helped trainings presence".split()  # noqa: SIM905

@@ -86,6 +86,11 @@ class AnnualReport:
         """Return whether any figure is known for the compared year."""
         return any(figure.before is not None for figure in self.figures)
 
+    @property
+    def counts_enrolments(self) -> bool:
+        """Return whether the members are those enrolled for the season, rather than those of the last day."""
+        return self.get("enrolled") is not None
+
     def get_card_figures(self, card: ReportCard) -> tuple[IndicatorFigure, ...]:
         """Return the figures of a card, in order."""
         return tuple(figure for figure in self.figures if figure.indicator.card is card)

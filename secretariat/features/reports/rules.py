@@ -15,6 +15,8 @@ FIGURES_CHAPTER = "figures"
 OWN_CHAPTER_PREFIX = "own:"
 FINANCIAL_TOTALS = frozenset({"income", "expenses", "result"})
 """Keys of the figures quoted from the financial report, which versions frozen before it existed do not have."""
+ENROLMENT_INDICATORS = frozenset({"enrolled", "not_renewed", "activity", "age", "sex", "town"})
+"""Keys of the indicators that a report has only if it counts a club's enrolments."""
 FULL_TIME_HOURS = 1607
 ATTENDANCE_BRACKETS = (0, 1, 6, 51)
 """Lower bounds, in participations, of the brackets of « Qui vient ? »."""
@@ -47,6 +49,10 @@ class ReportCard(TextChoices):
     JOBS = "jobs", N_("Jobs by département")
     SIZES = "sizes", N_("Members by size")
     CATEGORIES = "categories", N_("Members by category")
+    ACTIVITIES = "activities", N_("Members by activity")
+    AGES = "ages", N_("Members by age")
+    SEXES = "sexes", N_("Members by sex")
+    TOWNS = "towns", N_("Members by town")
     DOMAINS = "domains", N_("Members by field")
     MONTHS = "months", N_("Participations by month")
     AUDIENCE = "audience", N_("People reached")
@@ -63,13 +69,17 @@ FACT_CARDS = frozenset(
     {ReportCard.MEMBERS, ReportCard.AUDIENCE, ReportCard.NETWORK, ReportCard.BODIES, ReportCard.MONEY}
 )
 """Cards whose figures have different units, and so no bars."""
-SHARE_CARDS = frozenset({ReportCard.PLACES, ReportCard.SIZES, ReportCard.CATEGORIES})
+SHARE_CARDS = frozenset(
+    {ReportCard.PLACES, ReportCard.SIZES, ReportCard.CATEGORIES, ReportCard.AGES, ReportCard.SEXES, ReportCard.TOWNS}
+)
 """Cards on which each member counts exactly once, so that shares add up to 100 %."""
 FIXED_ORDER_CARDS = FACT_CARDS | {
     ReportCard.HEAD,
     ReportCard.COMERS,
     ReportCard.YEARS,
     ReportCard.SIZES,
+    ReportCard.AGES,
+    ReportCard.SEXES,
     ReportCard.MONTHS,
 }
 """Cards with a fixed order; the others are sorted by descending value."""

@@ -14,6 +14,7 @@ from secretariat.core.i18n import N_, _, document_language, ngettext, retranslat
 from secretariat.core.locale_formatting import MINUS, NO_BREAK, NOTHING, format_number
 from secretariat.features.events.rules.events import PLURALS, format_kind_plural
 from secretariat.features.meetings.minutes.rules.markdown_escaping import escape_markdown_inline
+from secretariat.features.reports.indicators import ENROLMENT_DEFINITIONS, get_indicator_key
 from secretariat.features.reports.rows import AnnualReport, IndicatorFigure
 from secretariat.features.reports.rules import (
     ATTENDANCE_BRACKETS,
@@ -108,6 +109,9 @@ def translate_for_report(report: AnnualReport, message: str, **values: object) -
 
 
 def format_figure_definition(report: AnnualReport, figure: IndicatorFigure) -> str:
+    definition = ENROLMENT_DEFINITIONS.get(get_indicator_key(figure.key))
+    if definition and report.counts_enrolments:
+        return _(definition)
     return translate_for_report(report, figure.indicator.definition)
 
 

@@ -2,15 +2,13 @@
 
 from __future__ import annotations
 
-from collections import defaultdict
-from collections.abc import Iterable
 from dataclasses import dataclass
 from datetime import date, datetime, time, timedelta
 from decimal import Decimal
 from typing import Any, NamedTuple
 from zoneinfo import ZoneInfo
 
-from sqlalchemy import func, or_, select
+from sqlalchemy import case, func, or_, select
 from sqlalchemy.orm import Session
 
 from secretariat.features.association.queries import load_association, load_time_zone
@@ -27,6 +25,7 @@ from secretariat.features.events.rules.events import (
 from secretariat.features.ledger.rules.periods import AccountingPeriod
 from secretariat.features.members.models import Membership, MembershipState, Party
 from secretariat.features.members.queries.members import select_absorbed_ids
+from secretariat.features.members.queries.season_members import load_membership_check
 from secretariat.features.members.rules.members import ENDED, State
 
 
@@ -61,28 +60,13 @@ class EventParticipation(NamedTuple):
     price: Decimal
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
-class MembershipSpan:
-    """Hold a membership period from ``joined_on`` (unbounded if None) to the day before ``left_on``.
-
-    ``pauses`` are suspensions as (first day, exclusive end). ``first_state_on`` is the date of the first state: the
-    date of data entry for a member without a joining date.
-    """
+class MembershipDates(NamedTuple):
+    """Hold when a membership began and ended. ``entered_on`` is the date of its first state."""
 
     party_id: int
-    category_id: int
     joined_on: date | None
     left_on: date | None
-    pauses: tuple[tuple[date, date], ...] = ()
-    first_state_on: date = date.min
-
-    def covers(self, day: date) -> bool:
-        """Return whether the membership had begun and not ended on a date."""
-        return (self.joined_on or date.min) <= day < (self.left_on or date.max)
-
-    def is_active_on(self, day: date) -> bool:
-        """Return whether the membership covers a date and is not suspended then."""
-        return self.covers(day) and not any(first <= day < end for first, end in self.pauses)
+    entered_on: date
 
 
 _APPLYING = (State.PROSPECT, State.CANDIDATE)
@@ -120,9 +104,8 @@ def load_held_events(session: Session, span: AccountingPeriod, now: datetime) ->
 def load_participations(session: Session, span: AccountingPeriod, now: datetime) -> tuple[EventParticipation, ...]:
     """Load one participation per person present, on site or online, at each event held in a period."""
     events = {event.id: event for event in load_held_events(session, span, now)}
-    by_party: dict[int | None, list[MembershipSpan]] = defaultdict(list)
-    for period in load_membership_periods(session):
-        by_party[period.party_id].append(period)
+    was_member = load_membership_check(session, span.first_on, span.last_on)
+
     registration = Registration.__table__.c
     query = select(
         registration.id,
@@ -144,9 +127,9 @@ def load_participations(session: Session, span: AccountingPeriod, now: datetime)
         event = events[event_id]
         member_id = None
         # the organisation's membership takes precedence
-        for period in by_party[person_id] + by_party[firm_id]:
-            if period.covers(event.held_on):
-                member_id = period.party_id
+        for party_id in (person_id, firm_id):
+            if party_id is not None and was_member(party_id, event.held_on):
+                member_id = party_id
         # Two registrations of one record are one person; two checked-in guests with the same name are two.
         by_key.setdefault(
             (event_id, person_id) if person_id else id_,
@@ -155,47 +138,27 @@ def load_participations(session: Session, span: AccountingPeriod, now: datetime)
     return tuple(by_key.values())
 
 
-def load_membership_periods(session: Session) -> tuple[MembershipSpan, ...]:
-    """Load all membership periods, oldest first, excluding applicants and merged records."""
-    history: dict[int, list[tuple[State, date]]] = defaultdict(list)
-    state_query = select(MembershipState.membership_id, MembershipState.state, MembershipState.since)
-    for id_, state, since in session.execute(state_query.order_by(MembershipState.since, MembershipState.id)):
-        history[id_].append((state, since))
-    query = select(Membership.__table__, Party.is_archived).join(Party, Party.id == Membership.party_id)
-    query = query.where(Membership.state.not_in(_APPLYING), Party.id.not_in(select_absorbed_ids())).order_by(
-        Membership.id
+def load_membership_dates(session: Session) -> dict[int, MembershipDates]:
+    """Load by membership id, in order of name, the dates of all but applicants and merged records."""
+    states = select(MembershipState.membership_id)
+    was_admitted = or_(
+        Membership.state.not_in(ENDED),
+        Membership.id.in_(states.where(MembershipState.state == State.ACTIVE)),
+        Membership.id.not_in(states.where(MembershipState.state.in_(_APPLYING))),
     )
-    return tuple(
-        period for row in session.execute(query) if (period := _build_period(row, history[row.id])) is not None
+    left_on = case((Membership.state.in_(ENDED), func.coalesce(Membership.left_on, Membership.state_since)))
+    entered_on = select(func.min(MembershipState.since)).where(MembershipState.membership_id == Membership.id)
+
+    query = (
+        select(Membership.id, Membership.party_id, Membership.joined_on, left_on, entered_on.scalar_subquery())
+        .join(Party, Party.id == Membership.party_id)
+        .where(Membership.state.not_in(_APPLYING), was_admitted, Party.id.not_in(select_absorbed_ids()))
+        .order_by(Party.sort_key, Membership.id)
     )
-
-
-def members_on(periods: Iterable[MembershipSpan], day: date) -> dict[int, MembershipSpan]:
-    """Return, by party id, the membership periods active and not suspended on a date."""
-    return {period.party_id: period for period in periods if period.is_active_on(day)}
-
-
-def _build_period(row: Any, history: list[tuple[State, date]]) -> MembershipSpan | None:
-    states = {state for state, _since in history}
-    left_on = (row.left_on or row.state_since) if row.state in ENDED else None
-    if row.state in ENDED:
-        if left_on is None or (State.ACTIVE not in states and not states.isdisjoint(_APPLYING)):
-            return None
-    elif row.is_archived:
-        return None
-    if row.state is State.SUSPENDED and State.SUSPENDED not in states:
-        history = [*history, (State.SUSPENDED, row.state_since or date.min)]
-    ends = [*(since for _state, since in history[1:]), date.max]
-    periods = zip(history, ends, strict=False)
-    pauses = tuple((since, end) for (state, since), end in periods if state is State.SUSPENDED)
-    return MembershipSpan(
-        party_id=row.party_id,
-        category_id=row.category_id,
-        joined_on=row.joined_on,
-        left_on=left_on,
-        pauses=pauses,
-        first_state_on=history[0][1] if history else date.min,
-    )
+    return {
+        id_: MembershipDates(party_id, joined, left, entered or date.min)
+        for id_, party_id, joined, left, entered in session.execute(query)
+    }
 
 
 def _build_held_conditions(span: AccountingPeriod, zone: str, now: datetime) -> tuple[Any, ...]:

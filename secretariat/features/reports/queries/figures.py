@@ -21,7 +21,6 @@ from secretariat.features.dues.models import Due
 from secretariat.features.dues.queries.balance_sql import is_due_active
 from secretariat.features.dues.queries.due_balances import load_year_dues
 from secretariat.features.dues.queries.dues_status import load_dues_statuses
-from secretariat.features.dues.queries.enrolments import load_season_rates
 from secretariat.features.dues.rules.settlement import DuesStatus, DuesStatusResult
 from secretariat.features.events.rules.events import EventKind
 from secretariat.features.ledger.rules.periods import DAY, AccountingPeriod
@@ -44,6 +43,7 @@ from secretariat.features.reports.queries.counted_records import (
     load_held_events,
     load_participations,
 )
+from secretariat.features.reports.queries.enrolment_figures import count_enrolments
 from secretariat.features.reports.queries.figure_builders import (
     GUESTS,
     OUTSIDE,
@@ -88,7 +88,7 @@ def _is_settled(status: DuesStatusResult) -> bool:
 
 
 def count_members(context: ReportContext, span: AccountingPeriod) -> Iterator[CountedFigure]:
-    """Count the members on the last day of a period, leaving out each figure for which nothing was entered."""
+    """Count the members of a period, leaving out each figure for which nothing was entered."""
     if not context.knows_members(span):
         return
     members = context.members(span)
@@ -99,7 +99,12 @@ def count_members(context: ReportContext, span: AccountingPeriod) -> Iterator[Co
     if with_jobs:
         yield build_sum_figure("jobs", sort_by_amount(with_jobs.values()), aside=len(with_jobs))
         yield build_count_figure("jobs_known", (lines[id_] for id_ in with_jobs))
-    yield from _count_movements(context, span)
+
+    if context.enrolled(span) is None:
+        yield from _count_movements(context, span)
+    else:
+        yield from count_enrolments(context, span)
+
     if context.session.scalar(
         select(Due.id).where(is_due_active(span.last_on), Due.called_on <= span.last_on).limit(1)
     ):
@@ -121,9 +126,7 @@ def count_members(context: ReportContext, span: AccountingPeriod) -> Iterator[Co
                 key, (with_jobs.get(id_, lines[id_]) for id_ in sizes[size]), name=format_size_bracket(size)
             )
     names = dict(context.session.execute(select(Category.id, Category.name)).all())
-    rate_ids = {id_: member.category_id for id_, member in members.items()}
-    rate_ids |= {id_: rate.id for id_, rate in load_season_rates(context.session, span.first_on.year).items()}
-    for category, ids in group_by_key(members, lambda id_: rate_ids[id_]).items():
+    for category, ids in group_by_key(members, lambda id_: members[id_].category_id).items():
         yield build_count_figure(f"category:{category}", (lines[id_] for id_ in ids), name=names[category])
     yield from _count_domains(context, lines)
 
@@ -169,22 +172,13 @@ def count_members_by_year(context: ReportContext, span: AccountingPeriod) -> Ite
 
 
 def _count_movements(context: ReportContext, span: AccountingPeriod) -> Iterator[CountedFigure]:
-    first = context.members_on(span.day_before)
-    last = context.members(span)
-    joined, left = (
-        sorted(
-            (
-                context.build_member_line(period.party_id, on=day)
-                for period in context.membership_periods
-                if (day := getattr(period, name)) and span.contains(day)
-            ),
-            key=lambda line: line.on or date.min,
-        )
-        for name in ("joined_on", "left_on")
-    )
+    joined, left = context.list_movements(span)
     if not context.knows_movements(span):
         yield from (build_count_figure(key, lines) for key, lines in (("joined", joined), ("left", left)) if lines)
         return
+
+    first = context.members_on(span.day_before)
+    last = context.members(span)
     yield build_count_figure("first_members", map(context.build_member_line, first))
     yield build_count_figure("joined", joined)
     yield build_count_figure("left", left)
@@ -416,6 +410,7 @@ _CARDS_SHOWING_DISCONTINUED = frozenset(
         ReportCard.PLACES,
         ReportCard.JOBS,
         ReportCard.CATEGORIES,
+        ReportCard.ACTIVITIES,
         ReportCard.MEETINGS,
         ReportCard.FUNDERS,
     }
@@ -446,7 +441,7 @@ def compute_report_figures(
         if span.first_on <= context.coverage.entered_on and not any(figure.lines for figure in current.values()):
             continue  # the file was not in use for the whole period: finding nothing does not mean zero
         if source is count_members and before:
-            before = _keep_comparable(before, current, knows_movements=context.knows_movements(compared))
+            before = _keep_comparable(before, current, knows_movements="first_members" in before)
         compared_cards = {get_indicator(key).card for key in before}
         cards = _CARDS_SHOWING_DISCONTINUED & {get_indicator(key).card for key in current}
         for key, figure in before.items():  # a discontinued item is shown as zero

@@ -34,7 +34,13 @@ from secretariat.features.reports.queries.counted_records import load_year_span
 from secretariat.features.reports.queries.figure_builders import ReportContext
 from secretariat.features.reports.queries.figures import compute_report_figures
 from secretariat.features.reports.rows import AnnualReport, CardSentence, IndicatorFigure, ReportAssembly, ReportDetail
-from secretariat.features.reports.rules import CARDS_WITH_SENTENCE, FINANCIAL_TOTALS, FigureSourceLine, ReportCard
+from secretariat.features.reports.rules import (
+    CARDS_WITH_SENTENCE,
+    ENROLMENT_INDICATORS,
+    FINANCIAL_TOTALS,
+    FigureSourceLine,
+    ReportCard,
+)
 from secretariat.features.reports.text import format_report_version_name, format_report_year, suggest_card_sentence
 
 REPORT_MEETING_KINDS = (MeetingKind.ORDINARY, MeetingKind.MIXED)
@@ -175,6 +181,9 @@ def load_report_detail(
         for source in (displayed, recomputed)
     )
     counted_keys = frozenset(list_indicators(load_enabled_features(session), load_member_kind(session)))
+
+    # A version frozen before some figures existed has not changed for lack of them.
+    compared_keys = counted_keys if displayed.counts_enrolments else counted_keys - ENROLMENT_INDICATORS
     return ReportDetail(
         report=displayed,
         today=recomputed,
@@ -183,7 +192,7 @@ def load_report_detail(
         changed=tuple(
             key
             for key in displayed_values | current_values
-            if get_indicator_key(key) in counted_keys
+            if get_indicator_key(key) in compared_keys
             and (key in displayed_values or key not in FINANCIAL_TOTALS)
             and displayed_values.get(key, (0, 0)) != current_values.get(key, (0, 0))
         ),

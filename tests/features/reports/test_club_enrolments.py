@@ -1,0 +1,101 @@
+"""Test that a club's report counts the season's enrolments."""
+
+import io
+from datetime import date
+from pathlib import Path
+
+import pytest
+from python_calamine import CalamineWorkbook
+from sqlalchemy import select
+
+from secretariat.application import Application
+from secretariat.core.text_normalization import collapse_spaces
+from secretariat.features.events.commands.events import RegisterParticipant
+from secretariat.features.members.commands import ChangeState
+from secretariat.features.members.rules.members import State
+from secretariat.features.reports.indicators import get_indicator_key
+from secretariat.features.reports.models import ReportFigure
+from secretariat.features.reports.rules import ENROLMENT_INDICATORS, ReportCard
+from secretariat.features.reports.text import format_figure_definition, format_figure_value
+from tests.helpers.families import add_person
+from tests.helpers.proofreading import extract_pdf_text
+from tests.helpers.renewing_club import RenewingClub
+from tests.helpers.services.events import draft
+
+pytestmark = pytest.mark.both_databases
+
+
+@pytest.fixture
+def club(app: Application) -> RenewingClub:
+    """Add to the five members a girl, a boy who turns 18 during the season and a man, then hold one outing."""
+    club = RenewingClub(app)
+    piano = (app.dues.activities()[0].activity_id,)
+    add_person(app, "Lou Marin", born_on=date(2016, 1, 5), civility="Mme", city="Saint-Rémy", activity_ids=piano)
+    add_person(app, "Tom Noel", born_on=date(2008, 9, 2), extra={"Sexe": "Garçon"}, city="ST REMY")
+    add_person(app, "Yves Ozan", born_on=date(2008, 9, 1), civility="M.", city="Saint-Rémy")
+
+    outing = app.events.create_event(draft("Sortie", app.today))
+    app.events.add_walk_in(RegisterParticipant(event_id=outing, person_id=club.anne))
+    club.go_to(date(2027, 9, 10))
+    return club
+
+
+def print_report(app: Application, year: int) -> str:
+    app.reports.write_pdf(app.reports.report(year), file := io.BytesIO())
+    return collapse_spaces(extract_pdf_text(file.getvalue()))
+
+
+def test_those_who_did_not_renew_are_counted_apart(app: Application, club: RenewingClub) -> None:
+    app.dues.enrol([club.anne, club.paul, club.michel], 2027)
+    add_person(app, "Karim Amar")
+    club.go_to(date(2028, 10, 1))
+
+    report = app.reports.report(2027)
+    keys = ("first_members", "not_renewed", "joined", "members", "balance", "year:2026")
+    assert [report.value(key) for key in keys] == [8, 4, 1, 5, -3, 8]
+
+    loyalty = report.get("loyalty")
+    assert loyalty is not None
+    assert collapse_spaces(format_figure_value(report, loyalty)) == "50 %"
+    assert "réinscrits" in format_figure_definition(report, loyalty)
+
+
+def test_a_member_who_paid_and_left_counts_for_that_season(app: Application, club: RenewingClub) -> None:
+    app.members.change_state(ChangeState(party_id=club.anne, state=State.RESIGNED, since=date(2027, 8, 31)))
+
+    report = app.reports.report(2026)
+    assert (report.value("members"), report.value("left")) == (8, 1)
+
+
+def test_a_season_without_enrolments_counts_the_members(app: Application, club: RenewingClub) -> None:
+    report = app.reports.report(2027)
+    assert (report.value("members"), report.counts_enrolments) == (8, False)
+
+
+def test_the_paper_gives_members_by_activity_age_sex_and_town(app: Application, club: RenewingClub) -> None:
+    printed = print_report(app, 2026)
+
+    assert "Piano (2)" in printed
+    assert "Moins de 18 ans (2), 18 ans et plus (1), Âge non renseigné (5)" in printed
+    assert "Femmes et filles (1), Hommes et garçons (2), Sexe non renseigné (5)" in printed
+    assert "Clermont-Ferrand (5), Saint-Rémy (3)" in printed
+    assert "venus au moins une fois" not in printed
+
+
+def test_the_workbook_has_a_sheet_for_each_breakdown(app: Application, club: RenewingClub, tmp_path: Path) -> None:
+    app.reports.write_workbook(app.reports.report(2026), target := tmp_path / "rapport.xlsx")
+
+    expected = {f"Adhérents par {subject}" for subject in ("activité", "âge", "sexe", "commune")}
+    assert expected <= set(CalamineWorkbook.from_path(target).sheet_names)
+
+
+def test_a_report_frozen_without_enrolment_figures_stays_as_it_was(app: Application, club: RenewingClub) -> None:
+    app.reports.freeze(2026)
+    with app.store.write("Ancienne version") as unit:
+        for figure in unit.session.scalars(select(ReportFigure)).all():
+            if get_indicator_key(figure.key) in ENROLMENT_INDICATORS:
+                unit.delete(figure)
+
+    detail = app.reports.detail(2026)
+    assert (detail.changed, detail.report.get_card_figures(ReportCard.AGES)) == ((), ())
+    assert "venus au moins une fois" in print_report(app, 2026)
