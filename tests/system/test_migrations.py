@@ -87,6 +87,7 @@ FROZEN = {
     "0046_member_photos.py": "693ff624bc43a186",
     "0047_event_series.py": "6f49bd0bde54311b",
     "0048_drop_office_closing.py": "baba77f637669727",
+    "0049_due_shares.py": "b2cb032011433404",
 }
 
 

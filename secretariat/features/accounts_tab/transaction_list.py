@@ -196,7 +196,7 @@ class TransactionListService(BaseService):
                 for event_id, title, starts_at, zone in unit.session.execute(query)
             ]
             events.sort(key=lambda event: abs(event[2] - today))
-            payers = load_payer_rows(unit.session)
+            payers = load_payer_rows(unit.session, self._today(unit))
             contacts = load_card_contacts(unit.session)
             return BookChoices(
                 payers=payers,

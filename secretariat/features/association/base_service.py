@@ -28,6 +28,16 @@ def query_method(read: Callable[Concatenate[Session, P], R]) -> Callable[Concate
     return method
 
 
+def today_query_method(read: Callable[Concatenate[Session, date, P], R]) -> Callable[Concatenate[Any, P], R]:
+    """Turn a query function that takes a date into a service method that runs it for today."""
+
+    def method(service: BaseService, /, *args: P.args, **kwargs: P.kwargs) -> R:
+        with service._store.read() as unit:
+            return read(unit.session, service._today(unit), *args, **kwargs)
+
+    return method
+
+
 class BaseService:
     """Give a service access to the store and to today's date in the association's time zone."""
 

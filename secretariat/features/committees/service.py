@@ -17,7 +17,7 @@ from secretariat.core.text_normalization import collapse_spaces
 from secretariat.db.errors import UndoDependencyError
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association import queries as association_queries
-from secretariat.features.association.base_service import BaseService, query_method
+from secretariat.features.association.base_service import BaseService, query_method, today_query_method
 from secretariat.features.association.rules.statutes_in_force import SINCE_ALWAYS
 from secretariat.features.committees import documents
 from secretariat.features.committees.commands import (
@@ -205,7 +205,7 @@ class MandateDateOrderError(UserError):
 class CommitteesService(BaseService):
     """Provide one method per action on committees, mandates and declarations."""
 
-    person_choices = query_method(load_person_choices)
+    person_choices = today_query_method(load_person_choices)
     proposed_officers = query_method(propose_officers)
     officers_change = query_method(officers.load_officers_change)
 

@@ -29,6 +29,7 @@ from secretariat.features.members.fields.importable_fields import (
     MultiColumnMode,
     format_extra_header,
     get_mail_merge_headers,
+    get_season_headers,
 )
 from secretariat.formats.header_detection import split_header_words
 from secretariat.formats.table_reader import ParsedTable, compute_header_signature
@@ -161,6 +162,8 @@ def _find_exported_columns(table: ParsedTable) -> dict[int, str]:
     computed = set(get_mail_merge_headers())
     if computed <= set(table.headers):
         computed |= {_("Household"), _("Legal guardian")}
+    if set(get_season_headers()) <= set(table.headers):
+        computed.update(get_season_headers())
     keys = {index: KEPT_AS_EXTRA for index, header in enumerate(table.headers) if _is_extra_header(header)}
     keys |= {index: "" for index, header in enumerate(table.headers) if header in computed}
     names = [normalize_header(header) for header in table.headers]
@@ -284,10 +287,11 @@ def describe_mapping(table: ParsedTable, mapping: MemberColumnMapping) -> list[t
 
 def list_skipped_columns(table: ParsedTable, mapping: MemberColumnMapping) -> list[str]:
     """Return the titles of up to twelve filled columns that are not imported, numbering ambiguous ones."""
+    computed = (*get_mail_merge_headers(), *get_season_headers())
     titles = [
         title if table.headers.count(title) < 2 else _("{header} (column {number})", header=title, number=index + 1)
         for index, key in enumerate(mapping.keys)
-        if not key and index in table.first_filled and table.headers[index] not in get_mail_merge_headers()
+        if not key and index in table.first_filled and table.headers[index] not in computed
         for title in [get_column_title(table, index)]
     ]
     return titles if len(titles) <= _MAX_LISTED_COLUMNS else [*titles[:_MAX_LISTED_COLUMNS], "…"]

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Collection, Mapping, Sequence
+from collections.abc import Callable, Collection, Sequence
 from datetime import date
 from decimal import Decimal
 from typing import TYPE_CHECKING
@@ -27,15 +27,6 @@ BEFORE_DELETION: Hook[Callable[[WriteUnit, Sequence[int]], None]] = Hook()
 
 ENROLMENTS: Hook[Callable[[Session, int, date | None, Collection[int] | None], SeasonEnrolments]] = Hook()
 """Load the enrolments of the season that starts in a year, on a day or else at its end, for some parties or all."""
-
-LATER_JOINERS: Hook[Callable[[Session, int], Collection[int]]] = Hook()
-"""Return the party ids of the members who joined for a later season than the one that starts in this year."""
-
-SEASON_ENROLMENTS: Hook[Callable[[Session, int], Mapping[int, Collection[int]]]] = Hook()
-"""Return, by party id, the activity ids of each member enrolled for the season that starts in this year."""
-
-SEASON_RATES: Hook[Callable[[Session, int], Mapping[int, str]]] = Hook()
-"""Return, by party id, the name of the rate for the season that starts in this year, if the record has another."""
 
 ADD_TASKS: Hook[Callable[[WriteUnit, int, Sequence[tuple[str, date | None]]], None]] = Hook()
 """Create the tasks, given as (text, due date), that were typed in the form of the party with this id."""

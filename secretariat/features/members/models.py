@@ -12,8 +12,10 @@ from secretariat.core.i18n import N_
 from secretariat.core.roles import Permission
 from secretariat.db.column_types import Cents, EnumType, Json, NameKeyType, NormalizedString
 from secretariat.db.model_base import FREE_FIELDS, Record
+from secretariat.features.members.rules.discounts import Discount
 from secretariat.features.members.rules.extra_fields import ExtraKind
 from secretariat.features.members.rules.members import AddressKind, Channel, ContactRoleKind, PartyKind, State
+from secretariat.features.members.season_rows import SeasonChoice
 
 
 class OnMerge(enum.Enum):
@@ -123,6 +125,7 @@ class Party(Record):
     notes: Mapped[str] = mapped_column(Text, default="")
     extra: Mapped[dict[str, Any]] = mapped_column(Json, default=dict, info=FREE_FIELDS)
     is_archived: Mapped[bool] = mapped_column(default=False)
+    archived_on: Mapped[date | None] = mapped_column(default=None)  # counts only while it is archived
 
 
 class Household(Record):
@@ -211,6 +214,50 @@ class MembershipState(Record):
     since: Mapped[date]
     decided_by: Mapped[str] = mapped_column(default="")
     reason: Mapped[str] = mapped_column(default="")
+
+
+class FormerChoice(Record):
+    """Store what a record, or its enrolment for the season ``year``, held before ``changed_on``.
+
+    Only the party is a foreign key, so that this history never prevents a deletion.
+    """
+
+    __tablename__ = "former_choice"
+    __is_derived__ = True
+    __caused_by__ = (Membership,)
+
+    party_id: Mapped[int] = mapped_column(ForeignKey("party.id"), index=True, info=DELETE_WITH_PARTY)
+    membership_id: Mapped[int]
+    category_id: Mapped[int]
+    year: Mapped[int | None]
+    activity_ids: Mapped[list[int]] = mapped_column(Json, default=list)
+    discount_percent: Mapped[int | None]
+    discount_amount: Mapped[Decimal | None] = mapped_column(Cents)
+    discount_reason: Mapped[str] = mapped_column(default="")
+    discount_year: Mapped[int | None]
+    changed_on: Mapped[date]
+
+    @property
+    def choice(self) -> SeasonChoice:
+        discount = None
+        if self.discount_percent is not None or self.discount_amount is not None:
+            discount = Discount(
+                percent=self.discount_percent,
+                amount=self.discount_amount,
+                reason=self.discount_reason,
+                year=self.discount_year,
+            )
+        return SeasonChoice(self.category_id, frozenset(self.activity_ids), discount)
+
+    @choice.setter
+    def choice(self, choice: SeasonChoice) -> None:
+        discount = choice.discount or Discount()
+        self.category_id = choice.category_id
+        self.activity_ids = sorted(choice.activity_ids)
+        self.discount_percent = discount.percent
+        self.discount_amount = discount.amount
+        self.discount_reason = discount.reason
+        self.discount_year = discount.year
 
 
 class Activity(Record):

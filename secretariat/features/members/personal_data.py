@@ -22,6 +22,7 @@ from secretariat.features.members.models import (
     ContactRole,
     CustomField,
     Erasure,
+    FormerChoice,
     Guardianship,
     Headcount,
     Household,
@@ -115,6 +116,19 @@ PERSONAL_DATA_SPECS = (
             erased_column(MembershipState.reason, N_("Reason")),
         ),
         whose=(MembershipState.membership_id,),
+    ),
+    PersonalDataSpec(
+        FormerChoice,
+        N_("Former rates"),
+        (
+            kept_column(FormerChoice.category_id, N_("Rate or category")),
+            kept_column(FormerChoice.activity_ids, N_("Activities")),
+            kept_column(FormerChoice.discount_percent, N_("Percentage")),
+            kept_column(FormerChoice.discount_amount, N_("Discount")),
+            erased_column(FormerChoice.discount_reason, N_("Reason")),
+            kept_column(FormerChoice.changed_on, N_("Until")),
+        ),
+        whose=(FormerChoice.party_id,),
     ),
     PersonalDataSpec(
         Headcount,

@@ -23,7 +23,7 @@ class SeasonEnrolments:
 
     Attributes:
         choices: The enrolment of each member, or else what she would renew with.
-        cancelled_ids: Those whose due was cancelled. They are neither enrolled nor to renew.
+        not_renewing_ids: Those who have nothing to renew: their due was cancelled, or their first season is later.
         later_joiner_ids: Those who joined a club for a later season.
         has_prices: Whether the season has a price list, without which nobody is to renew.
         is_called: Whether the season's dues are called, rather than owed at once as in a club.
@@ -31,8 +31,9 @@ class SeasonEnrolments:
 
     choices: Mapping[int, SeasonChoice]
     enrolled_ids: Collection[int]
-    cancelled_ids: Collection[int]
+    not_renewing_ids: Collection[int]
     later_joiner_ids: Collection[int] = ()
+    offered_activity_ids: Collection[int] = ()
     has_prices: bool = False
     is_called: bool = False
 
@@ -43,6 +44,7 @@ class SeasonMember(NamedTuple):
     Attributes:
         state: That of the day, or of the season's last day. Before she joined, it is her first state.
         is_member: Whether she had joined, was active or suspended, and was not archived.
+        joins_later: Whether her membership is for a later season.
         is_enrolled: Whether she has the season's enrolment, even if she has left since. If not, the rate, the
             activities and the discount are those that she would renew with.
     """
@@ -50,6 +52,7 @@ class SeasonMember(NamedTuple):
     membership_id: int
     state: State
     is_member: bool
+    joins_later: bool
     is_archived: bool
     joined_on: date | None
     left_on: date | None
@@ -58,3 +61,7 @@ class SeasonMember(NamedTuple):
     category_id: int
     activity_ids: frozenset[int]
     discount: Discount | None
+
+    def name_activities(self, names: Mapping[int, str]) -> dict[int, str]:
+        """Return the names by id of her activities, in the order of ``names``."""
+        return {id_: name for id_, name in names.items() if id_ in self.activity_ids}

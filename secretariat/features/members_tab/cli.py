@@ -131,6 +131,8 @@ def add_commands(commands: Subparsers) -> None:
     list_parser.add_argument(
         "--list", default="", metavar=_("NAME"), dest="saved", help=_("only the members of a saved list")
     )
+    season_help = _("show the season that starts in this year")
+    list_parser.add_argument("--year", type=parse_year_argument, metavar="Y", help=season_help)
     where_help = _("filter by a criterion, such as “departement is 42” or “group is unpaid”")
     list_parser.add_argument("--where", action="append", default=[], metavar=_("CRITERION"), help=where_help)
     list_parser.add_argument("--save", metavar=_("NAME"), help=_("save these criteria as a list"))
@@ -171,13 +173,16 @@ def add_commands(commands: Subparsers) -> None:
     export_parser = add_command(members, "export", export_members, _("export the members (.csv, .xlsx, .ods or .vcf)"))
     export_parser.add_argument("target", metavar="TARGET")
     export_parser.add_argument("--search", default="", metavar="TEXT")
+    export_parser.add_argument("--year", type=parse_year_argument, metavar="Y", help=season_help)
     export_parser.add_argument("--with-former", action="store_true", help=_("include former members"))
 
 
 def list_members(context: CommandContext, arguments: Namespace) -> None:
     """Print the members that match the filters, or suggest similar names if there are none."""
-    predicate = parse_member_filter(context.app, arguments) or (lambda row: row.has_left is arguments.former)
-    filtered_rows = [row for row in context.app.overview.rows() if predicate(row)]
+    predicate = parse_member_filter(context.app, arguments) or (
+        lambda row: row.has_left if arguments.former else row.is_listed
+    )
+    filtered_rows = [row for row in context.app.overview.rows(year=arguments.year) if predicate(row)]
     rows = [row for row in filtered_rows if matches_search_key(arguments.search, row.search_key)]
     if arguments.json:
         keys = (
@@ -186,6 +191,7 @@ def list_members(context: CommandContext, arguments: Namespace) -> None:
         )
         if not context.app.member_kind.has_organisations:
             keys += " first_name last_name phone=phone_or_mobile household household_balance guardian fields=extra"
+            keys += " enrolled=is_enrolled"
         echo_json_rows(rows, keys)
         return
     (_echo_members if context.app.member_kind.has_organisations else _echo_persons)(context.app, rows)
@@ -424,7 +430,11 @@ def export_members(context: CommandContext, arguments: Namespace) -> None:
     """Export members to a CSV, XLSX, ODS or vCard file."""
     target = check_document_path(arguments.target)
     result = context.app.overview.export_members(
-        target, search=arguments.search, progress=ConsoleProgress(), with_former=arguments.with_former
+        target,
+        search=arguments.search,
+        progress=ConsoleProgress(),
+        with_former=arguments.with_former,
+        year=arguments.year,
     )
     echo(ngettext("{count} member exported: {file}", "{count} members exported: {file}", result.count, file=target))
     for note in result.notes:

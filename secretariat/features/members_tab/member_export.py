@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Collection, Iterator, Sequence
+from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from datetime import date
 from enum import Enum
@@ -16,7 +16,8 @@ from secretariat.core.i18n import N_, _
 from secretariat.core.member_kind import MemberKind
 from secretariat.core.progress import Progress
 from secretariat.core.text_normalization import matches_search_key
-from secretariat.features.association.queries import load_currency, load_member_kind, load_year_starting_in
+from secretariat.features.association.queries import load_currency, load_member_kind
+from secretariat.features.dues.queries.rates import load_period
 from secretariat.features.mail.text.merge_fields import format_civility_call
 from secretariat.features.member_import.vcard_to_table import EXTRA_KEY_PREFIX, extract_vcard_cells
 from secretariat.features.members.fields.cell_parsers import format_consent_cells
@@ -32,14 +33,21 @@ from secretariat.features.members.fields.importable_fields import (
     format_extra_header,
     get_export_header,
     get_mail_merge_headers,
+    get_season_headers,
 )
 from secretariat.features.members.queries.addressees import load_addressees
-from secretariat.features.members.queries.dues_options import load_current_discounts, load_taken_activities
+from secretariat.features.members.queries.dues_options import (
+    load_activity_names,
+    load_rate_names,
+)
+from secretariat.features.members.queries.season_members import load_members_on
 from secretariat.features.members.rows import ContactRow
-from secretariat.features.members.rules.extra_fields import convert_extra_to_cell, get_extra_title
+from secretariat.features.members.rules.extra_fields import convert_extra_to_cell, format_extra_value, get_extra_title
 from secretariat.features.members.rules.field_definitions import OrganisationField
 from secretariat.features.members.rules.members import PartyKind, get_category_title
+from secretariat.features.members.season_rows import SeasonMember
 from secretariat.features.members.text import format_discount
+from secretariat.features.members_tab.queries.listed_season import load_listed_day
 from secretariat.features.members_tab.queries.member_list import (
     load_guardian_names,
     load_household_names,
@@ -90,9 +98,9 @@ def export_rows(
     return len(rows)
 
 
-def search_member_rows(session: Session, on: date, search: str) -> list[MemberRow]:
+def search_member_rows(session: Session, on: date, search: str, *, is_past: bool = False) -> list[MemberRow]:
     """Return the members whose record contains every word of the search, in list order."""
-    return [row for row in load_member_rows(session, on) if matches_search_key(search, row.search_key)]
+    return [row for row in load_member_rows(session, on, is_past=is_past) if matches_search_key(search, row.search_key)]
 
 
 def export_members(
@@ -104,6 +112,7 @@ def export_members(
     progress: Progress | None = None,
     only: Collection[int] | None = None,
     with_former: bool = True,
+    year: int | None = None,
 ) -> MemberExportResult:
     """Export all fields of the members under headers that the import recognises, or as vCards for ``.vcf``.
 
@@ -112,18 +121,28 @@ def export_members(
 
     Args:
         only: Party ids to export; by default all members that match ``search``.
+        year: The season whose states, rates and activities are exported, if not that of the date.
     """
     if target.suffix.lower() not in (*EXTENSIONS, VCARD_EXTENSION):
         raise UnknownExtensionError(
             N_("The format of “{file}” is unknown. End the file name with .csv, .xlsx, .ods or .vcf."),
             file=target.name,
         )
+
+    day = load_listed_day(session, on, year)
     ids = only
     if ids is None:
-        ids = [row.id for row in search_member_rows(session, on, search) if with_former or not row.has_left]
+        found = search_member_rows(session, day, search, is_past=day < on)
+        ids = [row.id for row in found if with_former or row.is_listed]
     members = [*load_existing_members(session, ids, on).values()]
+    in_season = load_members_on(session, day, list(ids), with_coming=day >= on)
+    rates = load_rate_names(session)
     consents = format_consent_cells(session)
     for member in members:
+        then = in_season[member.party_id]
+        member.values["category"] = rates[then.category_id]
+        if day != on:
+            member.values.update(state=then.state, joined_on=then.joined_on, left_on=then.left_on)
         member.values["consents"] = consents.get(member.party_id)
         member.values["former_names"] = "\n".join(member.former_names)
     keys, extras = _select_columns(members)
@@ -144,7 +163,10 @@ def export_members(
         ]
         for member in members
     ]
-    for header, texts in _iter_linked_columns(session, on, member_kind):
+    for header, texts in (
+        *_iter_linked_columns(session, on, member_kind),
+        *_iter_season_columns(session, day, in_season),
+    ):
         headers.append(header)
         for member, row in zip(members, cells, strict=True):
             row.append(texts.get(member.party_id))
@@ -161,17 +183,29 @@ def export_members(
 
 
 def _iter_linked_columns(session: Session, on: date, member_kind: MemberKind) -> Iterator[tuple[str, dict[int, str]]]:
-    """Yield the header and the texts by party id of households, guardians, activities and discounts, where used."""
+    """Yield the header and the texts by party id of households and guardians, where used."""
     households = load_household_names(session)
     guardians = {minor_id: name for minor_id, (_id, name) in load_guardian_names(session, on).items()}
     for header, names in ((_("Household"), households), (_("Legal guardian"), guardians)):
         if names or not member_kind.has_organisations:
             yield header, names
-    if activities := load_taken_activities(session):
-        yield _("Activities"), {party_id: ", ".join(names.values()) for party_id, names in activities.items()}
-    if discounts := load_current_discounts(session, on):
+
+
+def _iter_season_columns(
+    session: Session, day: date, members: Mapping[int, SeasonMember]
+) -> Iterator[tuple[str, dict[int, str]]]:
+    """Yield the header and the texts by party id of the season, of who is enrolled, of activities and discounts."""
+    season = load_period(session, day)
+    season_header, enrolled_header = get_season_headers()
+    yield season_header, dict.fromkeys(members, season.label)
+    yield enrolled_header, {id_: format_extra_value(member.is_enrolled) for id_, member in members.items()}
+
+    names = load_activity_names(session)
+    if activities := {id_: member.name_activities(names) for id_, member in members.items() if member.activity_ids}:
+        yield _("Activities"), {party_id: ", ".join(taken.values()) for party_id, taken in activities.items()}
+
+    if discounts := {id_: member.discount for id_, member in members.items() if member.discount}:
         currency = load_currency(session)
-        season = load_year_starting_in(session, on.year)
         texts = {id_: _use_plain_spaces(format_discount(one, currency, season)) for id_, one in discounts.items()}
         yield _("Discount"), texts
 

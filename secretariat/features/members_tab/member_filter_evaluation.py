@@ -40,6 +40,7 @@ NOT_RENEWED = "not_renewed"
 GROUP = "group"
 SEARCH = "search"
 ACTIVITY = "activity"
+ACTIVITY_OR_RENEWAL = "activity_or_renewal"
 YES = "yes"
 NO = "no"
 
@@ -156,6 +157,9 @@ def build_filter_fields(
         MemberFilterField("status", _("Status"), FilterFieldType.WORD, get("status")),
         MemberFilterField("category", get_category_title(member_kind), FilterFieldType.WORD, get("category_id")),
         MemberFilterField(ACTIVITY, _("Activity"), FilterFieldType.WORD, lambda row: tuple(map(str, row.activities))),
+        MemberFilterField(
+            ACTIVITY_OR_RENEWAL, _("Activity, with those to renew"), FilterFieldType.WORD, _list_expected_activities
+        ),
         MemberFilterField("college", _("College"), FilterFieldType.WORD, get("college_id")),
         MemberFilterField("domain", _("Domain"), FilterFieldType.WORD, get("domains")),
         MemberFilterField("headcount", _("Headcount"), FilterFieldType.NUMBER, get("headcount")),
@@ -275,7 +279,7 @@ def build_list_predicate(
     predicate = build_member_predicate(criteria, fields, today)
     if any(_iter_includes_former(criteria)):
         return predicate
-    return lambda row: not row.has_left and predicate(row)
+    return lambda row: row.is_listed and predicate(row)
 
 
 def _iter_includes_former(criteria: Iterable[Criterion]) -> Iterator[bool]:
@@ -345,6 +349,10 @@ def _build_range_predicate(
 
 def _matches_any(tests: Sequence[MemberPredicate], row: MemberRow) -> bool:
     return any(test(row) for test in tests)
+
+
+def _list_expected_activities(row: MemberRow) -> tuple[str, ...]:
+    return tuple(map(str, row.renewal_activities if row.is_to_renew else row.activities))
 
 
 def _get_other_value(index: int, row: MemberRow) -> Any:

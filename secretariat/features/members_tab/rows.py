@@ -85,7 +85,11 @@ class MemberRow:
     guardian_id: int | None
     guardian: str
     is_unreachable: bool  # an active member whom no e-mail or letter reaches, even through a relative
-    activities: Mapping[int, str]  # names by id
+    is_enrolled: bool
+    is_to_renew: bool
+    took_part: bool  # the listed season is over, and she was enrolled for it
+    activities: Mapping[int, str]  # the names by id of those in which she is enrolled
+    renewal_activities: Mapping[int, str]  # if she is not enrolled, those that she would renew with
     discount: Discount | None
     shared_dues: tuple[SharedDue, ...]
     renewal: Decimal | None
@@ -94,7 +98,7 @@ class MemberRow:
 
     @property
     def has_left(self) -> bool:
-        """Return whether this is a former member, which lists show only on request."""
+        """Return whether this is a former member."""
         return self.state in ENDED
 
     @property
@@ -103,9 +107,9 @@ class MemberRow:
         return not self.has_left and self.standing in UNPAID_STATUSES
 
     @property
-    def is_to_renew(self) -> bool:
-        """Return whether a current member is not enrolled for the running season, whatever she owes for others."""
-        return self.renewal is not None
+    def is_listed(self) -> bool:
+        """Return whether lists show her without being asked for former members."""
+        return self.took_part or not self.has_left
 
     @property
     def phone_or_mobile(self) -> str:
@@ -193,9 +197,13 @@ class MemberHistoryEntry:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class MemberOverview:
-    """Hold everything that the inspector shows of one member."""
+    """Hold everything that the inspector shows of one member. Her rate, activities and discount are a season's."""
 
     detail: MemberDetail
+    rate: str
+    activities: tuple[str, ...]
+    discount: Discount | None
+    is_enrolled: bool
     dues_status: DuesStatusResult
     status: MemberStatus | None
     headcount: int | None

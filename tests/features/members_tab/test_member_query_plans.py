@@ -14,8 +14,8 @@ from secretariat.core.workstation_settings import Settings
 from secretariat.db.model_base import Base
 from secretariat.db.raw_sqlite import raw_connection
 from secretariat.features.dues.commands import RecordPayment
-from secretariat.features.dues.queries.enrolments import load_season_rates
 from secretariat.features.ledger.rules.kinds import PaymentMethod
+from secretariat.features.members.queries.season_members import load_season_members
 
 
 def _growing() -> set[str]:
@@ -60,7 +60,7 @@ def test_season_rates_take_work_in_proportion_to_the_members(demonstration: Path
     with app.store.read() as unit:
         connection = unit.session.connection().connection.driver_connection
         connection.set_progress_handler(lambda: instructions.append(None), 1)
-        load_season_rates(unit.session, last_year)
+        load_season_members(unit.session, last_year)
         connection.set_progress_handler(None, 1)
     app.close_without_backup()
     # Comparing each member with all the others takes more SQLite instructions than there are pairs.

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterable
 from datetime import date
 
-from sqlalchemy import func, select
+from sqlalchemy import select
 from sqlalchemy.orm import Session
 
 from secretariat.core.field_copying import copy_fields
@@ -19,6 +19,7 @@ from secretariat.features.dues.rows.dues import CampaignDetail, CampaignFigures,
 from secretariat.features.dues.rules.settlement import DuesOrigin, DuesStatus
 from secretariat.features.ledger.rules.kinds import ZERO
 from secretariat.features.members.models import Membership, Party
+from secretariat.features.members.queries.season_members import load_season_members
 from secretariat.features.members.rules.members import State
 
 
@@ -99,15 +100,16 @@ def count_uncalled_members(session: Session, campaign: CampaignRow | None, on: d
     if campaign is None or not campaign.is_open or campaign.is_automatic:
         return 0
     query = (
-        select(func.count(Membership.id))
+        select(Membership.party_id)
         .join(Party, Party.id == Membership.party_id)
         .where(
             Membership.state == State.ACTIVE,
             Party.is_archived.is_(False),
             (Membership.joined_on.is_(None)) | (Membership.joined_on <= campaign.ends_on),
             (Membership.left_on.is_(None)) | (Membership.left_on > campaign.starts_on),
-            Membership.category_id.not_in(load_exempt_category_ids(session, on)),
             is_not_enrolled(campaign.year),
         )
     )
-    return int(session.scalar(query) or 0)
+    members = load_season_members(session, campaign.year, session.scalars(query).all())
+    exempt_ids = load_exempt_category_ids(session, on)
+    return sum(member.category_id not in exempt_ids for member in members.values())

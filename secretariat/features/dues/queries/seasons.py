@@ -57,6 +57,4 @@ def load_season_draft(session: Session, today: date, year: int | None = None) ->
 
 def load_unrenewed_ids(session: Session, on: date) -> frozenset[int]:
     """Load the party ids of the members who are « À renouveler » on a date."""
-    return frozenset(
-        party_id for party_id, status in load_dues_statuses(session, on).items() if status.renewal is not None
-    )
+    return frozenset(party_id for party_id, status in load_dues_statuses(session, on).items() if status.is_to_renew)

@@ -28,6 +28,7 @@ class SeasonMemberRow:
     due: DueRow | None
     shared_with: tuple[str, ...]
     is_to_renew: bool
+    is_new: bool = False  # she joined during the season, so an amount expected from her is no renewal
     is_enrolled: bool
     lacks_rate: bool
     has_left: bool

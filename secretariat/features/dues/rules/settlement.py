@@ -113,6 +113,7 @@ class DuesStatusResult:
     balance: Decimal
     reason: Reason
     renewal: Decimal | None = None
+    is_to_renew: bool = False  # false for a new member who awaits her first call, though an amount is expected
     has_missed_renewal: bool = False  # an amount is expected and the last day to pay has passed
     coming_year: str = ""  # the label of a year called in advance, if no other due decides the status
     held: Decimal = ZERO  # the part of ``balance`` that cheques kept for later cover

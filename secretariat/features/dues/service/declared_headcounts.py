@@ -83,7 +83,7 @@ class HeadcountActions(BaseService):
 
         table = open_table(source, progress=progress)
         with self._store.read() as unit:
-            members = queries.load_payer_rows(unit.session)
+            members = queries.load_payer_rows(unit.session, self._today(unit))
             former = load_former_identities(unit.session)
             return parse_headcount_answers(table, members, former, pointed or {})
 

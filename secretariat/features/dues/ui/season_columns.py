@@ -69,7 +69,7 @@ def build_season_filters(*, has_calls: bool) -> list[tuple[str, str, Filter]]:
         ]
     return [
         *filters,
-        (TO_RENEW, _("To renew"), lambda member: member.is_to_renew),
+        (TO_RENEW, _("To renew"), lambda member: member.is_to_renew and not member.is_new),
         (EARLIER, _("Earlier debts"), lambda member: member.owed_earlier > 0),
         ("cancelled", pgettext("dues", "Cancelled ones"), lambda member: member.is_cancelled),
     ]
@@ -165,6 +165,8 @@ def _read_due(name: str, member: SeasonMemberRow) -> Any:
 
 def _get_status(member: SeasonMemberRow, *, has_calls: bool) -> tuple[str, Tone, str]:
     """Return the (text, tone, symbol) of a member's status badge."""
+    if member.is_to_renew and member.is_new:
+        return pgettext("dues", "Not requested"), "info", "wait"
     if member.is_to_renew:
         return _("To renew"), "info", "wait"
     if member.due is not None and (has_calls or member.is_cancelled or member.is_covered_by_cheques):

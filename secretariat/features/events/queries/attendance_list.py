@@ -53,7 +53,7 @@ def _add_groups(
     """Complete the members' lines with their rate, their activities and whether they are expected."""
     rate_names = {row.id: row.name for row in session.execute(select(Category.id, Category.name))}
     activity_names = load_activity_names(session)
-    search_keys = load_search_details(session)
+    search_keys = load_search_details(session, on)
 
     def complete(row: AttendanceListRow) -> AttendanceListRow:
         member_id = row.organisation_id or row.person_id

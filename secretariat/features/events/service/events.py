@@ -226,7 +226,7 @@ class EventsService(EventKindActions, RegistrationActions):
         with self._store.read() as unit:
             return (
                 search_participants(unit.session, text, limit)
-                or search_participants_by_details(unit.session, text, limit)
+                or search_participants_by_details(unit.session, self._today(unit), text, limit)
                 or fuzzy_search_participants(unit.session, text, limit)
             )
 

@@ -131,7 +131,7 @@ def load_election_choices(
             )
             for body in committees
         ),
-        people=load_person_choices(session, candidate_ids),
+        people=load_person_choices(session, meeting.held_on, candidate_ids),
         colleges=tuple(sorted(load_meeting_college_weights(session, meeting))) if statutes.votes_by_college else (),
         has_casting_vote=statutes.casting_vote,
     )

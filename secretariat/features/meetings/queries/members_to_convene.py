@@ -147,7 +147,7 @@ def load_unrenewed_names(session: Session, meeting: Meeting, today: date) -> tup
         return ()
     statuses = load_dues_statuses(session, today)
     convened = _load_convened_members(session, meeting)
-    return _load_sorted_names(session, {party_id for party_id in convened if statuses[party_id].renewal is not None})
+    return _load_sorted_names(session, {party_id for party_id in convened if statuses[party_id].is_to_renew})
 
 
 def _load_sorted_names(session: Session, party_ids: Collection[int]) -> tuple[str, ...]:

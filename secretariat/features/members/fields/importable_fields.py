@@ -805,6 +805,12 @@ def get_mail_merge_headers() -> tuple[str, str]:
 
 
 @document_language()
+def get_season_headers() -> tuple[str, str]:
+    """Return the headers under which exports name the season and say who is enrolled, which are never imported."""
+    return _("Season"), _("Enrolled for the season")
+
+
+@document_language()
 def format_extra_header(title: str) -> str:
     """Return the header under which an extra field is exported."""
     return _("Field: {title}", title=title)

@@ -568,7 +568,7 @@ def _select_role_holders(on: date) -> Query:
     )
 
 
-def load_payer_rows(session: Session) -> tuple[PayerRow, ...]:
+def load_payer_rows(session: Session, on: date) -> tuple[PayerRow, ...]:
     """Load the unarchived current and former members, sorted by name with former members last."""
     has_left = func.min(case((Membership.state.in_(ENDED), 1), else_=0))
     search_columns = (Party.short_name, Party.siret, Party.ridet)
@@ -583,7 +583,7 @@ def load_payer_rows(session: Session) -> tuple[PayerRow, ...]:
     contacts = select(Contact.organisation_id, Party.name).join(Party, Party.id == Contact.person_id)
     for organisation_id, name in session.execute(contacts.where(Contact.until.is_(None)).order_by(Contact.position)):
         people[organisation_id].append(name)
-    details = load_search_details(session)
+    details = load_search_details(session, on)
     return tuple(
         PayerRow(
             party_id=id_,

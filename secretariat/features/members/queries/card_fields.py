@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Mapping
+from collections.abc import Mapping
 
 from sqlalchemy import select
 from sqlalchemy.orm import Session
@@ -11,8 +11,9 @@ from secretariat.core.i18n import _, document_language
 from secretariat.features.association.models import Association
 from secretariat.features.members.models import CustomField
 from secretariat.features.members.queries.custom_fields import load_extra_values
-from secretariat.features.members.queries.dues_options import load_activity_names, load_member_activity_ids
+from secretariat.features.members.queries.dues_options import load_activity_names
 from secretariat.features.members.rules.extra_fields import format_extra_value
+from secretariat.features.members.season_rows import SeasonMember
 
 MAX_CARD_FIELDS = 2
 _ACTIVITIES = "activities"
@@ -32,26 +33,20 @@ def load_chosen_card_fields(session: Session) -> dict[str, str]:
 
 
 @document_language()
-def load_card_details(session: Session, enrolments: Mapping[int, Collection[int]]) -> dict[int, list[str]]:
-    """Load by party id one line for each chosen field that has a value.
-
-    ``enrolments`` holds the season's activity ids by party id. Other members get the activities of their record.
-    """
+def load_card_details(session: Session, members: Mapping[int, SeasonMember]) -> dict[int, list[str]]:
+    """Load by party id one line for each chosen field that has a value."""
     lines: dict[int, list[str]] = {}
     for key, title in load_chosen_card_fields(session).items():
-        texts = _load_activity_lines(session, enrolments) if key == _ACTIVITIES else _load_field_lines(session, title)
+        texts = _load_activity_lines(session, members) if key == _ACTIVITIES else _load_field_lines(session, title)
         for party_id, text in texts.items():
             lines.setdefault(party_id, []).append(text)
     return lines
 
 
-def _load_activity_lines(session: Session, enrolments: Mapping[int, Collection[int]]) -> dict[int, str]:
+def _load_activity_lines(session: Session, members: Mapping[int, SeasonMember]) -> dict[int, str]:
     names = load_activity_names(session)
-    taken: dict[int, Collection[int]] = {**load_member_activity_ids(session), **enrolments}
     return {
-        party_id: ", ".join(name for activity_id, name in names.items() if activity_id in activity_ids)
-        for party_id, activity_ids in taken.items()
-        if activity_ids
+        id_: ", ".join(member.name_activities(names).values()) for id_, member in members.items() if member.activity_ids
     }
 
 

@@ -5,7 +5,6 @@ from __future__ import annotations
 from collections.abc import Collection
 from dataclasses import replace
 from datetime import date
-from functools import partial
 from typing import NamedTuple
 
 from sqlalchemy import select
@@ -14,14 +13,14 @@ from sqlalchemy.orm import Session
 from secretariat.core.signed_qr_codes import ScannedCodeVerifier
 from secretariat.features.association.queries import load_association_detail, load_code_reader, load_logo
 from secretariat.features.association.rows import AssociationDetail
-from secretariat.features.association.rules import MembershipPeriod, MembershipYearKind, compute_membership_period
-from secretariat.features.members.hookspecs import LATER_JOINERS, SEASON_ENROLMENTS, SEASON_RATES
-from secretariat.features.members.models import Category, College, ContactRole, Membership, Party
+from secretariat.features.association.rules import MembershipPeriod, compute_membership_period
+from secretariat.features.members.models import College, ContactRole, Membership, Party
 from secretariat.features.members.queries.card_fields import (
     load_card_details,
     load_card_field_titles,
     load_chosen_card_fields,
 )
+from secretariat.features.members.queries.dues_options import load_rate_names
 from secretariat.features.members.queries.former_identities import load_former_identities
 from secretariat.features.members.queries.members import (
     iter_ranked_contacts,
@@ -29,8 +28,10 @@ from secretariat.features.members.queries.members import (
     select_current_memberships,
 )
 from secretariat.features.members.queries.photos import load_photos
+from secretariat.features.members.queries.season_members import load_members_on
 from secretariat.features.members.rows import CardRow, CardsDraft
 from secretariat.features.members.rules.members import ContactRoleKind, State
+from secretariat.features.members.season_rows import SeasonMember
 
 
 class CardContact(NamedTuple):
@@ -89,36 +90,18 @@ def format_card_year(association: AssociationDetail, day: date) -> str:
 
 def load_current_member_ids(session: Session, day: date) -> set[int]:
     """Load the party ids of the active members, without those who join after the membership year of a date."""
-    association = load_association_detail(session)
-    compute_period = partial(compute_membership_period, association.year_kind, association.year_start_month, day)
-    later_ids = {party_id for load in LATER_JOINERS.all() for party_id in load(session, compute_period().year)}
-    query = select(Membership.party_id, Membership.joined_on).where(Membership.state == State.ACTIVE)
-    return {
-        party_id
-        for party_id, joined_on in session.execute(query)
-        if party_id not in later_ids and (joined_on or date.min) <= compute_period(joined_on).ends_on
-    }
+    return set(_load_current_members(session, day))
 
 
 def load_default_card_ids(session: Session, day: date) -> set[int]:
     """Load the party ids of the current members enrolled for the season of a date, or of all if none is."""
-    current_ids = load_current_member_ids(session, day)
-    return current_ids.intersection(_load_enrolments(session, load_association_detail(session), day)) or current_ids
+    members = _load_current_members(session, day)
+    return {party_id for party_id, member in members.items() if member.is_enrolled} or set(members)
 
 
-def _load_enrolments(session: Session, association: AssociationDetail, day: date) -> dict[int, Collection[int]]:
-    if association.year_kind is MembershipYearKind.ROLLING:
-        return {}  # each member has a year of their own, so there is no season
-    year = compute_membership_period(association.year_kind, association.year_start_month, day).year
-    return {party_id: ids for load in SEASON_ENROLMENTS.all() for party_id, ids in load(session, year).items()}
-
-
-def _load_season_rate_names(session: Session, association: AssociationDetail, day: date) -> dict[int, str]:
-    """Load by party id the rate for the season of a date, for the members whose record has another."""
-    if association.year_kind is MembershipYearKind.ROLLING:
-        return {}
-    year = compute_membership_period(association.year_kind, association.year_start_month, day).year
-    return {party_id: name for load in SEASON_RATES.all() for party_id, name in load(session, year).items()}
+def _load_current_members(session: Session, day: date) -> dict[int, SeasonMember]:
+    members = load_members_on(session, day, with_coming=True)
+    return {id_: member for id_, member in members.items() if member.state is State.ACTIVE and not member.joins_later}
 
 
 def load_cards_draft(
@@ -150,20 +133,21 @@ def _load_card_rows(
     with_contacts: bool,
 ) -> tuple[CardRow, ...]:
     query = (
-        select(Membership, Party.name, Category.name, College.name)
+        select(Membership, Party.name, College.name)
         .join(Party, Party.id == Membership.party_id)
-        .join(Category, Category.id == Membership.category_id)
         .outerjoin(College, College.id == Membership.college_id)
-        .where(Membership.state.in_((State.ACTIVE, State.SUSPENDED)))
         .order_by(Party.sort_key, Membership.number, Membership.id)
     )
     people = load_card_contacts(session)
-    details = load_card_details(session, _load_enrolments(session, association, day))
+    members = load_members_on(session, day, party_ids, with_coming=True)
+    holder_ids = {one.membership_id for one in members.values() if one.state in (State.ACTIVE, State.SUSPENDED)}
+    details = load_card_details(session, members)
     photos = load_photos(session, party_ids)
-    rates = _load_season_rate_names(session, association, day)
+    rates = load_rate_names(session)
+
     rows: list[CardRow] = []
-    for membership, name, category, college in session.execute(query):
-        if membership.party_id not in party_ids:
+    for membership, name, college in session.execute(query):
+        if membership.id not in holder_ids:
             continue
         contacts = people.get(membership.party_id, [])
         period: MembershipPeriod = compute_membership_period(
@@ -179,7 +163,7 @@ def _load_card_rows(
                 number=number,
                 name=name,
                 holder=holder,
-                category=rates.get(membership.party_id, category),
+                category=rates[members[membership.party_id].category_id],
                 college=college or "",
                 year_label=period.label,
                 valid_until=period.ends_on,

@@ -10,7 +10,7 @@ from secretariat.core.i18n import N_, _
 from secretariat.core.locale_formatting import format_short_date
 from secretariat.db.change_journal import counter
 from secretariat.db.unit_of_work import ReadUnit, WriteUnit
-from secretariat.features.association.base_service import query_method
+from secretariat.features.association.base_service import query_method, today_query_method
 from secretariat.features.association.queries import load_statutes_on
 from secretariat.features.association.rules import MeetingKind
 from secretariat.features.members.commands import (
@@ -37,7 +37,10 @@ from secretariat.features.members.mutations.edit_member import (
 from secretariat.features.members.mutations.household_moves import get_home_address, move_household
 from secretariat.features.members.mutations.households import group_into_household, remove_from_household, set_guardian
 from secretariat.features.members.queries.addressees import load_active_member_ids, load_addressees, load_payer_rows
-from secretariat.features.members.queries.dues_options import load_current_discounts, load_taken_activities
+from secretariat.features.members.queries.dues_options import (
+    load_activity_names,
+    load_current_discounts,
+)
 from secretariat.features.members.queries.duplicates import (
     find_duplicate_members,
     load_merge_survivors,
@@ -55,6 +58,7 @@ from secretariat.features.members.queries.members import (
     load_member_detail,
 )
 from secretariat.features.members.queries.membership_history_completeness import load_member_coverage
+from secretariat.features.members.queries.season_members import load_members_on
 from secretariat.features.members.rows import AdmissionSummary, BulkSummary, MemberAddressee, MemberDetail, SimilarRow
 from secretariat.features.members.rules.errors import NotAdmittedError, WrongStateError
 from secretariat.features.members.rules.members import (
@@ -93,7 +97,7 @@ class MembersService(
     categories = query_method(load_categories)
     colleges = query_method(load_colleges)
     domains = query_method(load_domains)
-    picker_rows = query_method(load_payer_rows)
+    picker_rows = today_query_method(load_payer_rows)
     active_ids = query_method(load_active_member_ids)
     survivors = query_method(load_merge_survivors)
     duplicates = query_method(find_duplicate_members)
@@ -109,9 +113,12 @@ class MembersService(
             return load_addressees(unit.session, self._today(unit), party_ids=party_ids, with_non_members=True)
 
     def taken_activities(self) -> dict[int, str]:
-        """Return the names by id of the activities that are on a record."""
+        """Return the names by id of the activities that somebody takes today, or would renew with."""
         with self._store.read() as unit:
-            return {id_: name for names in load_taken_activities(unit.session).values() for id_, name in names.items()}
+            names = load_activity_names(unit.session)
+            members = load_members_on(unit.session, self._today(unit)) if names else {}
+        taken_ids = {id_ for member in members.values() for id_ in member.activity_ids}
+        return {id_: name for id_, name in names.items() if id_ in taken_ids}
 
     def has_discounts(self) -> bool:
         """Return whether any member has a discount that is not over."""
@@ -274,7 +281,10 @@ class MembersService(
         with self._store.write("") as unit:
             rows = [unit.load(Party, party_id) for party_id in party_ids]
             _set_journal_label(unit, rows, _ARCHIVED if archived else _RESTORED)
+            today = self._today(unit)
             for row in rows:
+                if archived and not row.is_archived:
+                    row.archived_on = today
                 row.is_archived = archived
 
     def tidy_names(self, party_ids: Sequence[int]) -> None:

@@ -17,13 +17,11 @@ from secretariat.core.text_normalization import name_key_from_normalized, normal
 from secretariat.features.dues.models import Due, Enrolment
 from secretariat.features.dues.queries import load_dues_statuses
 from secretariat.features.dues.queries.balance_sql import DuesBalanceSql, is_due_active
-from secretariat.features.dues.queries.enrolments import load_season_rates
 from secretariat.features.dues.queries.household_dues import select_covered
 from secretariat.features.dues.queries.rates import load_period
 from secretariat.features.dues.rules.settlement import DuesStatus
 from secretariat.features.ledger.rules.kinds import ZERO
 from secretariat.features.members.models import (
-    Category,
     College,
     Contact,
     ContactRole,
@@ -34,46 +32,68 @@ from secretariat.features.members.models import (
     Party,
 )
 from secretariat.features.members.queries.addressees import MemberEmailResolver, load_ids_reached_elsewhere
-from secretariat.features.members.queries.dues_options import load_current_discounts, load_taken_activities
-from secretariat.features.members.queries.members import select_current_memberships, select_joined_members
+from secretariat.features.members.queries.dues_options import (
+    load_activity_names,
+    load_rate_names,
+)
+from secretariat.features.members.queries.members import select_current_memberships
 from secretariat.features.members.queries.search_details import (
     format_searchable_phone,
     load_extra_search_data,
     load_party_domains,
 )
+from secretariat.features.members.queries.season_members import load_members_on
 from secretariat.features.members.rules.age import is_adult
 from secretariat.features.members.rules.members import ContactRoleKind, PartyKind, State
+from secretariat.features.members.season_rows import SeasonMember
 from secretariat.features.members_tab.member_display_status import STATUS_LABELS, compute_member_status
 from secretariat.features.members_tab.rows import OTHER_FIELDS, DepartementCount, MemberRow, MembershipCounts, SharedDue
 
 _FETCH_SIZE = 1_000
 
 
-def load_member_rows(session: Session, on: date, *, archived: bool = False) -> tuple[MemberRow, ...]:
-    """Load the members as of a date, sorted by name; with ``archived``, the archived ones instead."""
+def load_member_rows(
+    session: Session, on: date, *, archived: bool = False, is_past: bool = False
+) -> tuple[MemberRow, ...]:
+    """Load the members as of a date, sorted by name; with ``archived``, the archived ones instead.
+
+    With ``is_past``, those who joined or enrolled after that date do not count.
+    """
     with pause_gc():
-        return tuple(_build_member_rows(session, on, archived))
+        return tuple(_build_member_rows(session, on, archived, is_past))
 
 
 def load_joining_details(session: Session, party_ids: Iterable[int], on: date) -> dict[int, tuple[date | None, str]]:
     """Return the (joining date, rate for the season of a date) of the given members, by party id."""
-    query = select_current_memberships(Membership.party_id, Membership.joined_on, Category.name).join(Category)
-    details = {party_id: (joined_on, category) for party_id, joined_on, category in session.execute(query)}
-    for party_id, rate in load_season_rates(session, load_period(session, on).year).items():
-        details[party_id] = (details[party_id][0], rate.name)
-    return {party_id: details[party_id] for party_id in party_ids}
+    rates = load_rate_names(session)
+    members = load_members_on(session, on, list(party_ids), with_coming=True)
+    return {party_id: (member.joined_on, rates[member.category_id]) for party_id, member in members.items()}
 
 
-def _build_member_rows(session: Session, on: date, archived: bool) -> list[MemberRow]:
-    categories = dict(session.execute(select(Category.id, Category.name)).all())
+def _load_listed_members(
+    session: Session, on: date, archived: bool, is_past: bool, is_over: bool
+) -> dict[int, SeasonMember]:
+    """Load by party id those whom the list holds. A season that is over keeps all who were enrolled for it."""
+    listed = {}
+    for party_id, member in load_members_on(session, on, with_coming=not is_past).items():
+        took_part = is_over and member.is_enrolled and not archived
+        is_too_recent = is_past and (member.joined_on or date.min) > on
+        if took_part or (member.is_archived is archived and not is_too_recent):
+            listed[party_id] = member
+    return listed
+
+
+def _build_member_rows(session: Session, on: date, archived: bool, is_past: bool) -> list[MemberRow]:
+    is_over = is_past and on == load_period(session, on).ends_on
+    members = _load_listed_members(session, on, archived, is_past, is_over)
+    categories = load_rate_names(session)
     colleges = dict(session.execute(select(College.id, College.name)).all())
     counts = load_latest_headcounts(session, on)
     representative_names = load_representative_names(session, on)
     search_texts, extras = load_extra_search_data(session, on)
     mailboxes = MemberEmailResolver(session, on)
     tags = load_party_domains(session)
-    taken_activities = load_taken_activities(session)
-    discounts = load_current_discounts(session, on)
+    activity_names = load_activity_names(session)
     dues_statuses = load_dues_statuses(session, on)
     households = load_household_names(session)
     guardians = load_guardian_names(session, on)
@@ -112,14 +132,12 @@ def _build_member_rows(session: Session, on: date, archived: bool) -> list[Membe
             membership.id,
             membership.number,
             membership.state,
-            membership.category_id,
             membership.college_id,
             membership.joined_on,
             membership.left_on,
             *(party[name] for name in OTHER_FIELDS),
         )
         .join(Party.__table__, party.id == membership.party_id)
-        .where(party.is_archived.is_(archived))
         .order_by(party.sort_key, party.id)
     )
     rows: list[MemberRow] = []
@@ -149,13 +167,23 @@ def _build_member_rows(session: Session, on: date, archived: bool) -> list[Membe
         channel,
         membership_id,
         number,
-        state,
-        category_id,
+        latest_state,
         college_id,
-        joined_on,
-        left_on,
+        latest_joined_on,
+        latest_left_on,
         *others,
     ) in session.execute(query).yield_per(_FETCH_SIZE):  # fetching all rows at once would fragment memory
+        member = members.pop(id_, None)
+        if member is None:
+            continue
+        if member.membership_id != membership_id and not is_past:
+            # Somebody who was readmitted for a later season is no longer a former member.
+            member = member._replace(
+                membership_id=membership_id, state=latest_state, joined_on=latest_joined_on, left_on=latest_left_on
+            )
+
+        state = member.state
+        joined_on = member.joined_on
         result = dues_statuses[id_]
         member_status = status(state, result.standing)
         representative, folded_representative = representative_names.pop(id_, no_representative)
@@ -165,11 +193,11 @@ def _build_member_rows(session: Session, on: date, archived: bool) -> list[Membe
         is_reached = contact_email or (postcode and city) or id_ in reached_ids
         mails = email if contact_email == email else f"{email}\n{contact_email}"
         domains, folded_domains = tags.get(id_, no_tags)
-        category = categories[category_id]
+        category = categories[member.category_id]
         college = colleges[college_id] if college_id is not None else ""
         headcount = counts.get(id_)
         guardian_id, guardian = guardians.get(id_, (None, ""))
-        activities = taken_activities.get(id_, no_activities)
+        activities = member.name_activities(activity_names) if member.activity_ids else no_activities
         # Equivalent to search_key(), but faster because most texts are already normalized.
         key = name_key_from_normalized(
             f"{number}\n{folded_name}\n{folded(short_name)}\n{folded(legal_form)}\n{folded_representative}\n{town(city)}\n"
@@ -182,7 +210,7 @@ def _build_member_rows(session: Session, on: date, archived: bool) -> list[Membe
             MemberRow(
                 id=id_,
                 version=version,
-                membership_id=membership_id,
+                membership_id=member.membership_id,
                 number=number,
                 kind=kind,
                 name=name,
@@ -203,7 +231,7 @@ def _build_member_rows(session: Session, on: date, archived: bool) -> list[Membe
                 paid=result.paid,
                 balance=result.unpaid,
                 held=result.held,
-                category_id=category_id,
+                category_id=member.category_id,
                 category=category,
                 college_id=college_id,
                 college=college,
@@ -213,7 +241,7 @@ def _build_member_rows(session: Session, on: date, archived: bool) -> list[Membe
                 phone=phone,
                 domains=domains,
                 joined_on=intern(joined_on),
-                left_on=left_on,
+                left_on=member.left_on,
                 channel=channel,
                 others=tuple(map(intern, others)),
                 extra=extras.get(id_, no_extra),
@@ -221,8 +249,12 @@ def _build_member_rows(session: Session, on: date, archived: bool) -> list[Membe
                 guardian_id=guardian_id,
                 guardian=guardian,
                 is_unreachable=state is State.ACTIVE and not is_reached,
-                activities=activities,
-                discount=discounts.get(id_),
+                is_enrolled=member.is_enrolled,
+                is_to_renew=result.is_to_renew,
+                took_part=is_over and member.is_enrolled,
+                activities=activities if member.is_enrolled else no_activities,
+                renewal_activities=no_activities if member.is_enrolled else activities,
+                discount=member.discount,
                 shared_dues=shared_dues.get(id_, ()),
                 renewal=result.renewal,
                 coming_year=result.coming_year,
@@ -306,7 +338,12 @@ def load_representative_names(session: Session, on: date) -> dict[int, tuple[str
 
 def load_member_counts(session: Session, on: date) -> MembershipCounts:
     """Compute the published membership figures as of a date: members, jobs, dues status, départements."""
-    rows = session.execute(select_joined_members(on, Party.id, Party.departement, Membership.state)).all()
+    departements = dict(session.execute(select(Party.id, Party.departement)).all())
+    rows = [
+        (party_id, departements[party_id], member.state)
+        for party_id, member in load_members_on(session, on).items()
+        if not member.is_archived and (member.joined_on or date.min) <= on
+    ]
     active = [(id_, departement) for id_, departement, state in rows if state is State.ACTIVE]
     headcounts = load_latest_headcounts(session, on)
     dues_statuses = load_dues_statuses(session, on)

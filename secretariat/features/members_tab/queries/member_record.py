@@ -18,10 +18,13 @@ from secretariat.features.events.rules.events import RegistrationState
 from secretariat.features.mail.queries import load_party_messages
 from secretariat.features.meetings.models import Attendance, Meeting
 from secretariat.features.meetings.rules.states import MinutesState
+from secretariat.features.members.queries.dues_options import load_activity_names, load_rate_names
 from secretariat.features.members.queries.members import load_ids_with_absorbed, load_member_detail
 from secretariat.features.members.queries.photos import load_photos
+from secretariat.features.members.queries.season_members import load_members_on
 from secretariat.features.members.rows import MemberDetail
 from secretariat.features.members_tab.member_display_status import REGISTRATION_LABELS, compute_member_status
+from secretariat.features.members_tab.queries.listed_season import load_listed_day
 from secretariat.features.members_tab.queries.member_change_history import load_member_history
 from secretariat.features.members_tab.queries.member_timeline import load_member_journal
 from secretariat.features.members_tab.rows import (
@@ -36,17 +39,23 @@ from secretariat.features.tasks.queries import load_tasks
 from secretariat.features.tasks.rules.email_signature_phones import extract_signature_phones, is_mobile
 
 
-def load_member_overview(session: Session, party_id: int, on: date) -> MemberOverview:
+def load_member_overview(session: Session, party_id: int, on: date, year: int | None = None) -> MemberOverview:
     """Load a member with its dues, attendance, mail and history, in a constant number of queries.
 
-    Raises a not-found error for an unknown party.
+    ``year`` names the season to show, if not that of the date. Raises a not-found error for an unknown party.
     """
     detail = load_member_detail(session, party_id, on)
-    dues_status = load_dues_statuses(session, on, [party_id])[party_id]
+    day = load_listed_day(session, on, year)
+    member = load_members_on(session, day, [party_id], with_coming=True).get(party_id)
+    dues_status = load_dues_statuses(session, day, [party_id])[party_id]
     membership = detail.membership
     headcount = next((row for row in detail.headcounts if row.counted_on <= on), None)
     return MemberOverview(
         detail=detail,
+        rate=load_rate_names(session)[member.category_id] if member else "",
+        activities=tuple(member.name_activities(load_activity_names(session)).values()) if member else (),
+        discount=member.discount if member else None,
+        is_enrolled=member is not None and member.is_enrolled,
         dues_status=dues_status,
         status=compute_member_status(membership.state, dues_status.standing) if membership else None,
         headcount=headcount.count if headcount else None,
@@ -111,9 +120,9 @@ def load_party_attendance(session: Session, party_id: int) -> tuple[AttendedRow,
     return tuple(rows)
 
 
-def load_member_record(session: Session, party_id: int, on: date) -> FullMemberRecord:
+def load_member_record(session: Session, party_id: int, on: date, year: int | None = None) -> FullMemberRecord:
     """Load a member's overview, open tasks and journal as of a date, or raise a not-found error."""
-    overview = load_member_overview(session, party_id, on)
+    overview = load_member_overview(session, party_id, on, year)
     association = session.scalars(select(Association)).one()
     zone = ZoneInfo(association.time_zone)
     journal = load_member_journal(session, overview, on, zone, association.currency)

@@ -14,6 +14,7 @@ from secretariat.features.dues.queries.rates import load_activities
 from secretariat.features.dues.queries.season_list import load_totals_calculator
 from secretariat.features.dues.rows.season_list import SeasonTotalsCalculator
 from secretariat.features.members_tab.queries import member_record as member_inspector_data
+from secretariat.features.members_tab.queries.listed_season import load_listed_day, load_season_labels
 from secretariat.features.members_tab.queries.member_change_history import describe_party_changes
 from secretariat.features.members_tab.queries.member_list import load_member_counts, load_member_rows
 from secretariat.features.members_tab.rows import FullMemberRecord, MemberOverview, MemberRow, MembershipCounts
@@ -25,26 +26,29 @@ R = TypeVar("R")
 
 
 class MemberOverviewService(BaseService):
-    """List, load, count and export members. Dates default to today."""
+    """List, load, count and export members. Dates default to today, and a ``year`` names another season."""
 
     activities = query_method(load_activities)
+    season_labels = query_method(load_season_labels)
 
-    def rows(self, on: date | None = None, *, archived: bool = False) -> tuple[MemberRow, ...]:
+    def rows(self, on: date | None = None, *, archived: bool = False, year: int | None = None) -> tuple[MemberRow, ...]:
         """Return the members as of a date, sorted by name; with ``archived``, the archived ones instead."""
         with self._store.read() as unit:
-            return load_member_rows(unit.session, on or self._today(unit), archived=archived)
+            today = self._today(unit)
+            day = on or load_listed_day(unit.session, today, year)
+            return load_member_rows(unit.session, day, archived=archived, is_past=day < today)
 
     def detail(self, party_id: int, on: date | None = None) -> MemberOverview:
         """Return a member with its dues, attendance, mail and history, or raise a not-found error."""
         with self._store.read() as unit:
             return member_inspector_data.load_member_overview(unit.session, party_id, on or self._today(unit))
 
-    def load_record(self, party_id: int) -> FullMemberRecord:
+    def load_record(self, party_id: int, year: int | None = None) -> FullMemberRecord:
         """Load a member's overview, open tasks and journal as of today, or raise a not-found error."""
         from secretariat.features.members_tab.queries.member_record import load_member_record
 
         with self._store.read() as unit:
-            return load_member_record(unit.session, party_id, self._today(unit))
+            return load_member_record(unit.session, party_id, self._today(unit), year)
 
     def describe_changes(self, entry_ids: Sequence[int]) -> dict[int, list[str]]:
         """Return the member fields changed by each journal entry, as texts like « Ville : Niort → Poitiers »."""
@@ -56,10 +60,11 @@ class MemberOverviewService(BaseService):
         with self._store.read() as unit:
             return load_member_counts(unit.session, on or self._today(unit))
 
-    def totals_calculator(self) -> SeasonTotalsCalculator:
-        """Load the running season, to total it for the listed members."""
+    def totals_calculator(self, year: int | None = None) -> SeasonTotalsCalculator:
+        """Load a season, to total it for the listed members."""
         with self._store.read() as unit:
-            return load_totals_calculator(unit.session, self._today(unit))
+            today = self._today(unit)
+            return load_totals_calculator(unit.session, min(today, load_listed_day(unit.session, today, year)), year)
 
     @document_language()
     def export_members(
@@ -70,6 +75,7 @@ class MemberOverviewService(BaseService):
         only: Collection[int] | None = None,
         *,
         with_former: bool = True,
+        year: int | None = None,
     ) -> MemberExportResult:
         """Export members as a re-importable table or as vCards (.vcf).
 
@@ -87,6 +93,7 @@ class MemberOverviewService(BaseService):
                 progress=progress,
                 only=only,
                 with_former=with_former,
+                year=year,
             )
 
     @document_language()

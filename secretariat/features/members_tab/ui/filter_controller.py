@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Sequence
+from dataclasses import replace
 from typing import Any
 
 from PySide6.QtCore import QObject, QSize, Signal
@@ -20,9 +21,11 @@ from secretariat.features.members.rules.members import PARTY_KIND_LABELS
 from secretariat.features.members_tab.member_display_status import STATUS_LABELS, is_state_offered
 from secretariat.features.members_tab.member_filter_evaluation import (
     ACTIVITY,
+    ACTIVITY_OR_RENEWAL,
     ALL,
     GROUP,
     LATE,
+    NOT_RENEWED,
     SEARCH,
     UP_TO_DATE,
     FilterFieldType,
@@ -79,8 +82,9 @@ class CriterionLine(QWidget):
         key, test, text = typed
         subjects = filtering.subjects
         self._subjects = subjects | {key: get_filter_field(key, subjects)}
-        if key != ACTIVITY and not filtering.page.setting.activities:
-            del self._subjects[ACTIVITY]
+        if not filtering.page.setting.activities:
+            for unused_key in {ACTIVITY, ACTIVITY_OR_RENEWAL} - {key}:
+                del self._subjects[unused_key]
         self.field = with_accessible_name(
             ComboField([(subject.key, subject.title) for subject in self._subjects.values()]), _("Field")
         )
@@ -220,7 +224,8 @@ def _build_value_choices(subject: MemberFilterField, page: BaseMembersPage) -> d
         }
     if subject.key in choices_by_key:
         return choices_by_key[subject.key]
-    return {choice.value: choice.text for choice in page.toolbar.filters[subject.key].choices}
+    key = ACTIVITY if subject.key == ACTIVITY_OR_RENEWAL else subject.key
+    return {choice.value: choice.text for choice in page.toolbar.filters[key].choices}
 
 
 def open_saved_list_dialog(filtering: MemberFilterController, saved: SavedListRow | None = None) -> FormDialog:
@@ -321,6 +326,7 @@ class MemberFilterController(QObject):
         for removed in page.toolbar.values.keys() - filters.keys():
             self.set_field_filter(removed, "")
         page.toolbar.set_filters(filters)
+        self.refresh_activity_filter()
         wanted = self._wanted_id
         self._wanted_id = None
         if wanted is not None:
@@ -391,7 +397,33 @@ class MemberFilterController(QObject):
 
     def _active_choices(self) -> list[MemberFilterChoice]:
         toolbar = self.page.toolbar
-        return [*filter(None, (toolbar.filters[key].choice(value) for key, value in toolbar.values.items()))]
+        return [*filter(None, (self._find_choice(key, value) for key, value in toolbar.values.items()))]
+
+    def _find_choice(self, key: str, value: str) -> MemberFilterChoice | None:
+        """Return a filter's choice. An activity includes its former pupils when those to renew are asked for."""
+        toolbar = self.page.toolbar
+        choice = toolbar.filters[key].choice(value) if value and key in toolbar.filters else None
+        with_renewals = toolbar.with_renewals.isChecked() or toolbar.chips.current() == NOT_RENEWED
+        if choice is None or key != ACTIVITY or not with_renewals:
+            return choice
+        return replace(choice, criteria=(Criterion(ACTIVITY_OR_RENEWAL, CriterionOperator.IS, value),))
+
+    def refresh_activity_filter(self) -> None:
+        """Apply the chosen activity again, with or without its former pupils."""
+        if value := self.page.toolbar.values.get(ACTIVITY):
+            self.set_field_filter(ACTIVITY, value)
+
+    def _show_renewal_count(self) -> None:
+        toolbar = self.page.toolbar
+        value = toolbar.values.get(ACTIVITY)
+        count = 0
+        if value is None:
+            toolbar.with_renewals.setChecked(False)
+        elif toolbar.chips.current() != NOT_RENEWED:
+            count = sum(
+                member.is_to_renew and int(value) in member.renewal_activities for member in self.page.model.rows
+            )
+        toolbar.set_renewal_count(count)
 
     def search(self, text: str) -> None:
         """Show only the members that match every word of ``text``."""
@@ -403,18 +435,19 @@ class MemberFilterController(QObject):
         With active criteria, ``ALL`` filters nothing: the criteria decide whether former members are shown.
         """
         self.page.model.set_filter("state", None if self.criteria and state == ALL else build_state_predicate(state))
+        self.refresh_activity_filter()
 
     def set_field_filter(self, key: str, value: str) -> None:
         """Apply a field filter, or remove it if ``value`` is empty."""
         toolbar = self.page.toolbar
         values = dict(toolbar.values)
-        field_filter = toolbar.filters.get(key)
-        choice = field_filter.choice(value) if field_filter is not None and value else None
+        choice = self._find_choice(key, value)
         if choice is None:
             values.pop(key, None)
         else:
             values[key] = value
         toolbar.set_values(values)
+        self._show_renewal_count()
         predicate = (
             None if choice is None else build_member_predicate(choice.criteria, self.subjects, self.page.setting.today)
         )

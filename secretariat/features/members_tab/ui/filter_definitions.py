@@ -82,7 +82,7 @@ def format_state_chip(state: str) -> str:
 def build_state_predicate(state: str) -> Callable[[MemberRow], bool]:
     """Return the row predicate of a state chip. « Tous » excludes only former members."""
     if state == ALL:
-        return lambda row: not row.has_left
+        return lambda row: row.is_listed
     return lambda row: state in list_member_groups(row)
 
 
@@ -92,7 +92,7 @@ def count_states(rows: Iterable[MemberRow]) -> dict[str, int]:
     for row in rows:
         for state in list_member_groups(row):
             counts[state] += 1
-        counts[ALL] += not row.has_left
+        counts[ALL] += row.is_listed
     return counts
 
 
@@ -117,7 +117,7 @@ def build_field_filters(rows: Iterable[MemberRow], setting: MemberPageSettings) 
         return [(group.id, group.name) for group in candidates if group.id in used_ids]
 
     def list_activities() -> Iterable[tuple[int, str]]:
-        """List the activities on offer, then those that have ended but are still on a record."""
+        """List the activities on offer, then those that have ended but still have pupils."""
         names = dict(setting.activities)
         for row in all_rows:
             names.update(row.activities)

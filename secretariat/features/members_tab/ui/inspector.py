@@ -343,7 +343,7 @@ class MemberInspector(Inspector):
         for entry_widget in self._dues.lines():
             _connect_click_once(entry_widget, self.payment_requested.emit)
         self._no_due.setVisible(not member.dues)
-        discount = format_discount(detail.discount, setting.currency, setting.season)
+        discount = format_discount(member.discount, setting.currency, setting.season)
         self.discount.setText(_("{name}: {value}", name=_("Discount"), value=discount))
         self.discount.setVisible(bool(discount))
         for section in self.feature_sections:

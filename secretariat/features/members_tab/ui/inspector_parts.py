@@ -111,6 +111,8 @@ class MemberHeader(Panel):
         facts_text = " · ".join(part for part in parts if part)
         self._facts.setText(facts_text[:1].upper() + facts_text[1:])
         pills = []
+        if not setting.is_season_running:
+            pills.append(PillSpec(text=setting.season.label, tone="info"))
         if member.status is not None and member.status is not MemberStatus.TO_RENEW:
             tone, sign = cell_values.STATUS_STYLES[member.status]
             if setting.member_kind.has_organisations:
@@ -124,7 +126,7 @@ class MemberHeader(Panel):
                     renewal=None,
                 )
             pills.append(PillSpec(text=status_text, tone=tone, sign=sign))
-        if member.dues_status.renewal is not None:
+        if member.dues_status.is_to_renew:
             tone, sign = cell_values.STATUS_STYLES[MemberStatus.TO_RENEW]
             pills.append(
                 PillSpec(text=format_renewal(member.dues_status.renewal, setting.currency), tone=tone, sign=sign)
@@ -139,10 +141,11 @@ class MemberHeader(Panel):
             pills.append(PillSpec(text=text, tone="warn", sign="wait"))
         if membership is not None:
             college = membership.college if setting.member_kind.has_organisations else ""
-            pills += [PillSpec(text=name) for name in dict.fromkeys((membership.category, college)) if name]
-        pills += [PillSpec(text=name) for name in detail.activities]
-        if detail.discount is not None:
-            size = format_discount_size(detail.discount, setting.currency)
+            pills += [PillSpec(text=name) for name in dict.fromkeys((member.rate, college)) if name]
+        if member.is_enrolled or member.dues_status.renewal is not None:
+            pills += [PillSpec(text=name) for name in member.activities]
+        if member.discount is not None:
+            size = format_discount_size(member.discount, setting.currency)
             pills.append(PillSpec(text=_("{name}: {value}", name=_("Discount"), value=size)))
         if detail.is_archived:
             pills.append(PillSpec(text=_("Archived"), sign="none"))

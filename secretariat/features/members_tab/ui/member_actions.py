@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Sequence
+from dataclasses import replace
 from functools import partial, update_wrapper
 from typing import Any
 
@@ -26,6 +27,7 @@ from secretariat.features.members_tab.rows import MemberRow
 from secretariat.features.members_tab.ui.filter_controller import MemberFilterController, open_saved_list_dialog
 from secretariat.features.members_tab.ui.notes_controller import MemberNotesController
 from secretariat.features.members_tab.ui.page_base import BaseMembersPage
+from secretariat.features.members_tab.ui.table_columns import build_season_columns
 from secretariat.features.privacy.routes import PersonalDataRoute
 from secretariat.ui.actions import act
 from secretariat.ui.list_export import build_exportable_list, export_list_to_file, preview_list_print
@@ -298,14 +300,26 @@ class MemberActions(QObject):
         """Ask for the method and the date, and record that each member paid what they owe."""
         from secretariat.features.dues.ui.shared.mark_paid_dialog import ask_and_mark_paid
 
-        ask_and_mark_paid(self.page, self.page.context, [row.id for row in rows], on_saved=self.page.view.clear_ticks)
+        ask_and_mark_paid(
+            self.page,
+            self.page.context,
+            [row.id for row in rows],
+            year=self.page.year,
+            on_saved=self.page.view.clear_ticks,
+        )
 
     @needs(Permission.MONEY)
     def enrol(self, rows: Sequence[MemberRow]) -> None:
         """Open « Réinscrire » for the members."""
         from secretariat.features.dues.ui.shared.enrol_dialog import ask_and_enrol
 
-        ask_and_enrol(self.page, self.page.context, [row.id for row in rows], on_saved=self.page.view.clear_ticks)
+        ask_and_enrol(
+            self.page,
+            self.page.context,
+            [row.id for row in rows],
+            year=self.page.year,
+            on_saved=self.page.view.clear_ticks,
+        )
 
     @needs(Permission.MONEY)
     def remind(self, rows: Sequence[MemberRow]) -> None:
@@ -441,7 +455,8 @@ class MemberActions(QObject):
         from secretariat.features.members_tab.ui.membership_cards_dialog import MembershipCardsDialog
 
         party_ids = [row.id for row in rows]
-        MembershipCardsDialog(self.page.window(), self.page.context, party_ids, are_ticked=are_ticked).begin()
+        page = self.page
+        MembershipCardsDialog(page.window(), page.context, party_ids, are_ticked=are_ticked, year=page.year).begin()
 
     def make_labels(self, rows: Sequence[MemberRow]) -> None:
         """Open the address labels dialog for these members."""
@@ -455,14 +470,17 @@ class MemberActions(QObject):
         self.page.context.go_to(WriteToMembersRoute(tuple(row.id for row in rows), by_email=by_email))
 
     def export(self, rows: Sequence[MemberRow]) -> None:
-        """Export the rows to a file, with the visible columns."""
-        export_list_to_file(self.page.context, self.page, build_exportable_list(self.page.view, rows))
+        """Export the rows to a file, with the visible columns, the season and who is enrolled for it."""
+        table = build_exportable_list(self.page.view, rows)
+        columns = (*table.columns, *build_season_columns(self.page.setting.season.label))
+        export_list_to_file(self.page.context, self.page, replace(table, columns=columns))
 
     def export_records(self, rows: Sequence[MemberRow]) -> None:
         """Ask for a file and export the members' complete records, as a table or as vCards."""
         context = self.page.context
         directory = self.page.app.overview
         ids = {row.id for row in rows}
+        year = self.page.year
         name = safe_file_name(for_document(_("Members")) + f" {context.today().isoformat()}.xlsx")
         kinds = (*get_spreadsheet_file_types(), (_("vCard contacts"), "*.vcf"))
         target = context.ask_save(self.page, _("Export full records"), name, kinds)
@@ -470,7 +488,7 @@ class MemberActions(QObject):
             write_file(
                 context,
                 target,
-                lambda progress: directory.export_members(target, only=ids, progress=progress),
+                lambda progress: directory.export_members(target, only=ids, progress=progress, year=year),
                 title=_("Exporting the records"),
                 owner=self.page,
                 format_message=lambda done: "\n".join(

@@ -59,6 +59,7 @@ class MembershipCardsDialog(LabelSheetDialog):
         party_ids: Sequence[int] | None = None,
         *,
         are_ticked: bool = True,
+        year: int | None = None,
     ) -> None:
         super().__init__(
             window,
@@ -69,6 +70,7 @@ class MembershipCardsDialog(LabelSheetDialog):
             subtitle=_("The square code on each card can be scanned to check members in. Using it is optional."),
         )
         self._party_ids = None if party_ids is None else tuple(party_ids)
+        self._first_year = year
         self._are_ticked = are_ticked
         self.draft: CardsDraft | None = None
 
@@ -105,7 +107,7 @@ class MembershipCardsDialog(LabelSheetDialog):
         app = self._app
         listed_ids = self._party_ids
         ticked_ids = listed_ids if self._are_ticked else None
-        year = self.form.value("year")
+        year = self._first_year if self.draft is None else self.form.value("year")
         with_contacts = bool(self.form.values().get("with_contacts"))
         no_late = bool(self.form.value("no_late"))
 
@@ -120,6 +122,8 @@ class MembershipCardsDialog(LabelSheetDialog):
             if draft.association.year_kind is not MembershipYearKind.ROLLING:
                 coming = app.association.period(current.ends_on + timedelta(days=1))
                 years.append((coming.year, coming.label))
+            if year not in dict(years):
+                years.append((year, draft.year_label))
             return _LoadedCards(draft, late, years)
 
         act(self.context, read, on_done=self._on_loaded, owner=self)
@@ -128,6 +132,7 @@ class MembershipCardsDialog(LabelSheetDialog):
         draft = loaded.draft
         if self.draft is None:
             self._set_options("year", loaded.years)
+            self.form.set_values({"year": self._first_year})
             for key in _FIELD_CHOICES:
                 self._set_options(key, [(None, _("Nothing")), *draft.field_titles.items()])
             self.form.set_values(dict(zip(_FIELD_CHOICES, draft.field_keys, strict=False)))

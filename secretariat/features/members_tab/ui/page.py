@@ -10,7 +10,7 @@ from PySide6.QtGui import QKeySequence, QShortcut
 from PySide6.QtWidgets import QMenu, QSizePolicy, QWidget
 
 from secretariat.core import locale_formatting
-from secretariat.core.i18n import _, ngettext
+from secretariat.core.i18n import _, ngettext, pgettext
 from secretariat.core.progress import Progress
 from secretariat.core.roles import Permission
 from secretariat.core.routes import (
@@ -60,7 +60,8 @@ from secretariat.ui.debounce import make_debounce_timer
 from secretariat.ui.live_query import LiveQuery
 from secretariat.ui.page_base import SearchInput
 from secretariat.ui.permissions import needs
-from secretariat.ui.widgets.basic_controls import button, column, divider_line, make_stack
+from secretariat.ui.widgets.basic_controls import button, column, divider_line, label, make_stack, with_accessible_name
+from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
 from secretariat.ui.widgets.layout_containers import EmptyState, make_centred_panel
 from secretariat.ui.widgets.list_footer import BulkActionBar, ListFooterStack, StatusFooter
 from secretariat.ui.widgets.table_model import LARGE_TABLE_ROWS
@@ -78,8 +79,9 @@ class MemberFooterController(QObject):
         self._live_totals = LiveQuery(page, page.context)
 
     def load_totals(self) -> None:
-        """Load the running season's amounts, in a query of their own so that a long list does not wait for them."""
-        self._live_totals.set_query(lambda app: app.overview.totals_calculator(), self._on_totals_loaded)
+        """Load the season's amounts, in a query of their own so that a long list does not wait for them."""
+        year = self.page.year
+        self._live_totals.set_query(lambda app: app.overview.totals_calculator(year), self._on_totals_loaded)
 
     def _on_totals_loaded(self, calculate: SeasonTotalsCalculator) -> None:
         self._calculate = calculate
@@ -142,7 +144,7 @@ class MemberFooterController(QObject):
 
 def update_members_empty_state(page: MembersPage) -> None:
     """Explain why the member list is empty and offer actions to fill it."""
-    if not page.model.rows and not page.filtering.is_archived:
+    if not page.model.rows and not page.filtering.is_archived and page.year is None:
         page.empty.set_texts(_("No members yet"), _("Import your member list, or add the first member by hand."))
         page.empty.set_actions(
             [
@@ -166,6 +168,9 @@ def update_members_empty_state(page: MembersPage) -> None:
     names = (name for row in page.model.filtered_rows() for name in (row.name, row.representative))
     page.empty.suggest_similar_names(typed, names, page.toolbar.search.setText)
     actions = [button(_("Remove the filters"), "primary" if not typed else "secondary", on=page.filtering.clear)]
+    renewals = page.toolbar.with_renewals
+    if not renewals.isHidden() and not renewals.isChecked():
+        actions = [button(_("See the members to renew"), "primary", on=renewals.click)]
     if former and state == ALL:
         actions.append(button(_("See the former members"), on=lambda: page.toolbar.chips.choose(FORMER)))
     if typed:
@@ -201,6 +206,15 @@ def list_member_drafts(page: MembersPage) -> list[DraftAction]:
     return [draft for name, draft in drafts.items() if name in draft_names]
 
 
+# These come from figures and suggestions about today.
+_RUNNING_SEASON_ROUTES = (
+    MembersRoute,
+    ActivityMembersRoute,
+    ApplicantsRoute,
+    UnreachableMembersRoute,
+    UndatedMembersRoute,
+    SavedListRoute,
+)
 _FOLLOW_MS = 80
 _COUNT_MS = 60
 
@@ -229,6 +243,13 @@ class MembersPage(BaseMembersPage):
         self.load_members()
 
     def _fill_header(self) -> None:
+        self.seasons = with_accessible_name(ComboField(), _("Season"))
+        self.seasons.setSizeAdjustPolicy(ComboField.SizeAdjustPolicy.AdjustToContents)
+        self.seasons.activated.connect(lambda _index: self.show_season(self.seasons.value()))
+        self.seasons.hide()
+        self.season_note = label("", "muted")
+        self.header.add_filters(self.seasons, self.season_note)
+
         if not self.setting.member_kind.has_organisations:
             self.header.add_actions(button(_("Cards…"), icon="card", on=lambda: self.go_to(PrintCardsRoute())))
         self.header.add_actions(button(_("Import…"), icon="upload", tip="Ctrl+I", on=self.actions_.import_file))
@@ -241,6 +262,7 @@ class MembersPage(BaseMembersPage):
         self.view.notes = lambda rows: (
             self.filtering.format_active_filters(self.toolbar.search.text().strip()),
             *format_print_summary(rows, self.setting.member_kind),
+            self._format_season(self.setting.season.label),
         )
         self.footer = StatusFooter()
         self.bulk = BulkActionBar(self.actions_.build_bulk_bar_actions(), self.actions_.fill_selection_menu)
@@ -262,6 +284,7 @@ class MembersPage(BaseMembersPage):
         toolbar.search.list_focus_requested.connect(view.setFocus)
         toolbar.state_chosen.connect(filtering.choose_state)
         toolbar.field_chosen.connect(filtering.set_field_filter)
+        toolbar.with_renewals.toggled.connect(lambda _is_checked: filtering.refresh_activity_filter())
         toolbar.cleared.connect(filtering.clear)
         toolbar.list_dropped.connect(filtering.clear_criteria)
         toolbar.lists_requested.connect(filtering.add_saved_list_actions)
@@ -354,6 +377,8 @@ class MembersPage(BaseMembersPage):
         """Show the member, apply the filter or start the action that the route names."""
         if not isinstance(route, MemberRoute):
             self.page_layout.set_large(False)
+        if self.year is not None and type(route) in _RUNNING_SEASON_ROUTES:
+            self.show_season(None)
         match route:
             case MemberRoute(party_id):
                 self.inspector.composer.warn_of_unsaved_note(party_id)
@@ -441,14 +466,41 @@ class MembersPage(BaseMembersPage):
 
     # Loading
 
+    def show_season(self, year: int | None) -> None:
+        """List the members of the season that starts in ``year``, or of the running one, with the same filters."""
+        today = self.setting.today
+        running_year = today.year if today.month >= self.setting.season.starts_on.month else today.year - 1
+        self.year = None if year == running_year else year
+        self.load_members()
+
+    def _format_season(self, season_label: str) -> str:
+        if self.setting.member_kind.has_organisations:
+            return pgettext("membership", "Year {year}", year=season_label)
+        return _("Season {year}", year=season_label)
+
+    def _show_seasons(self, labels: dict[int, str]) -> None:
+        season = self.setting.season
+        self.seasons.set_options([(year, self._format_season(text)) for year, text in labels.items()])
+        self.seasons.set_value(season.year)
+        self.seasons.setVisible(len(labels) > 1)
+
+        day = season.ends_on if season.ends_on < self.setting.today else season.starts_on
+        self.season_note.setText(_("Situation on {date}", date=locale_formatting.format_short_date(day)))
+        self.season_note.setVisible(not self.setting.is_season_running)
+
     def load_members(self) -> None:
-        self.live.set_query(partial(load_members_page, archived=self.filtering.is_archived), self._on_members_loaded)
+        self.live.set_query(
+            partial(load_members_page, archived=self.filtering.is_archived, year=self.year), self._on_members_loaded
+        )
         self.footer_controller.load_totals()
 
     def _on_members_loaded(self, data: MembersPageData) -> None:
         first = not self._is_loaded
         self._is_loaded = True
+        if not first and data.setting.season != self.setting.season:
+            self._record_timer.start()
         self.setting = data.setting
+        self._show_seasons(data.season_labels)
         self.page_layout.update_custom_field_columns()
         with self.note_actions.follow_merges(data.survivors):
             self.model.replace(data.rows)
@@ -463,6 +515,9 @@ class MembersPage(BaseMembersPage):
             self.filtering.is_archived or any(wanted in (row.id, row.guardian_id) for row in data.rows)
         ):
             self.show_record(wanted)  # leaves the archive view if necessary
+        elif wanted is not None and self.year is not None:
+            self._wanted_id = wanted
+            self.show_season(None)
         elif wanted is not None:
             self.context.notify(_("This record is not in the list of members."), kind="refused")
         elif first and data.rows and self.view.current_row() is None and self.model.rowCount():
@@ -499,8 +554,9 @@ class MembersPage(BaseMembersPage):
         if row is None:
             return
         wanted = row.id
+        year = self.year
         self._live_record.set_query(
-            lambda app: app.overview.load_record(wanted), self._on_record_loaded, on_refused=_ignore_error
+            lambda app: app.overview.load_record(wanted, year), self._on_record_loaded, on_refused=_ignore_error
         )
 
     def _on_record_loaded(self, record: FullMemberRecord) -> None:

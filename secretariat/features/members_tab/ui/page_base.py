@@ -27,6 +27,7 @@ class BaseMembersPage(Page):
         super().__init__()
         self.context = context
         self.setting: MemberPageSettings = build_default_page_settings(context.member_kind)
+        self.year: int | None = None  # the season chosen, unless it is the running one
         self.member: MemberOverview | None = None
         self._wanted_id: int | None = None
         self.header = PageHeader(_("Members"), export=self.export_records)

@@ -28,7 +28,7 @@ from secretariat.hookspecs.members_tab import MemberDateField
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class MemberPageSettings:
-    """Hold the association settings that member screens need. ``season`` is the current membership year."""
+    """Hold the association settings that member screens need. ``season`` is the one on screen."""
 
     member_kind: MemberKind = MemberKind.BOTH
     currency: str = "EUR"
@@ -46,6 +46,10 @@ class MemberPageSettings:
     date_fields: tuple[MemberDateField, ...] = ()  # loaded for the list only
 
     @property
+    def is_season_running(self) -> bool:
+        return self.season.starts_on <= self.today <= self.season.ends_on
+
+    @property
     def custom_fields(self) -> tuple[ExtraField, ...]:
         """Return the extra fields that the association added."""
         return self.extra_fields[len(PROGRAM_FIELDS) :]
@@ -58,6 +62,7 @@ class MembersPageData:
     rows: tuple[MemberRow, ...]
     setting: MemberPageSettings
     survivors: dict[int, int]
+    season_labels: dict[int, str]
 
 
 def build_default_page_settings(member_kind: MemberKind = MemberKind.BOTH) -> MemberPageSettings:
@@ -67,22 +72,29 @@ def build_default_page_settings(member_kind: MemberKind = MemberKind.BOTH) -> Me
     return MemberPageSettings(member_kind=member_kind, season=season, today=today)
 
 
-def load_members_page(app: Application, *, archived: bool = False) -> MembersPageData:
+def load_members_page(app: Application, *, archived: bool = False, year: int | None = None) -> MembersPageData:
     """Load the current or archived members and the page settings. Do not call from the GUI thread.
 
     First applies the scheduled state changes that have come due, which is a write that cannot be undone.
     """
     app.members.apply_scheduled_states()  # the window may have been open since yesterday
     association = app.association.detail()
-    rows = app.overview.rows(archived=archived)
-    setting = replace(load_member_page_settings(app, association), date_fields=load_date_fields(app))
-    return MembersPageData(rows=rows, setting=setting, survivors=app.members.survivors())
+    rows = app.overview.rows(archived=archived, year=year)
+    setting = replace(
+        load_member_page_settings(app, association, year),
+        date_fields=load_date_fields(app),
+        has_discounts=any(row.discount for row in rows),
+    )
+    labels = app.overview.season_labels(setting.today) | {setting.season.year: setting.season.label}
+    return MembersPageData(rows=rows, setting=setting, survivors=app.members.survivors(), season_labels=labels)
 
 
-def load_member_page_settings(app: Application, association: AssociationDetail) -> MemberPageSettings:
+def load_member_page_settings(
+    app: Application, association: AssociationDetail, year: int | None = None
+) -> MemberPageSettings:
     """Load the association settings that member screens need. Do not call from the GUI thread."""
     today = app.clock.today(association.time_zone)
-    period = app.association.period(today)
+    period = app.association.period(today if year is None else date(year, 12, 31))
     return MemberPageSettings(
         member_kind=association.member_kind,
         currency=association.currency,

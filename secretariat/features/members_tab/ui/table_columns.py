@@ -13,7 +13,7 @@ from secretariat.core import locale_formatting
 from secretariat.core.i18n import _, pgettext
 from secretariat.core.text_normalization import normalize
 from secretariat.features.members.fields.existing_member_values import format_field_value
-from secretariat.features.members.fields.importable_fields import BY_KEY
+from secretariat.features.members.fields.importable_fields import BY_KEY, get_season_headers
 from secretariat.features.members.rules.extra_fields import (
     ExtraField,
     ExtraKind,
@@ -55,13 +55,24 @@ def build_member_columns(setting: Callable[[], MemberPageSettings]) -> tuple[Tab
     return columns if setting().member_kind.has_organisations else _adapt_columns_to_persons(columns, setting)
 
 
+def build_season_columns(season_label: str) -> tuple[TableColumn, ...]:
+    """Build the columns that an exported list adds to those on screen."""
+    season_header, enrolled_header = get_season_headers()
+    return (
+        TableColumn(key="season", title=lambda: season_header, text=lambda _row: season_label),
+        TableColumn(
+            key="enrolled", title=lambda: enrolled_header, text=lambda row: format_extra_value(row.is_enrolled)
+        ),
+    )
+
+
 def _iter_dues_option_columns(setting: Callable[[], MemberPageSettings]) -> Iterator[TableColumn]:
     """Yield the hidden columns of activities and discounts, if the association has any."""
     if setting().activities:
         yield TableColumn(
             key="activities",
             title=lambda: _("Activities"),
-            text=lambda row: ", ".join(row.activities.values()),
+            text=lambda row: ", ".join((row.renewal_activities if row.is_to_renew else row.activities).values()),
             kind="muted",
             width=160,
             is_hidden=True,

@@ -6,7 +6,7 @@ from collections.abc import Callable, Mapping
 
 from PySide6.QtCore import QSize, Qt, Signal
 from PySide6.QtGui import QAction, QResizeEvent
-from PySide6.QtWidgets import QFrame, QMenu, QSizePolicy, QWidget
+from PySide6.QtWidgets import QCheckBox, QFrame, QMenu, QSizePolicy, QWidget
 
 from secretariat.core.i18n import _, ngettext, pgettext
 from secretariat.core.member_kind import MemberKind
@@ -89,13 +89,19 @@ class MemberFilterBar(QFrame):
             "college": Chip(_("College"), key="college", kind="field"),
             "": Chip(_("Filters"), key="", kind="field"),
         }
+        self.with_renewals = QCheckBox(self)
+        self.with_renewals.setToolTip(_("Also show those who took this activity and have not renewed yet"))
+        self.with_renewals.hide()
+        activity, *other_fields = self.fields.values()
         self.columns = icon_button("columns", _("Choose the columns"))
         controls = row(
             self.search,
             8,
             self.chips,
             self._separator,
-            *self.fields.values(),
+            activity,
+            self.with_renewals,
+            *other_fields,
             None,
             self.columns,
             margins=(16, 4, 16, 4),
@@ -148,6 +154,12 @@ class MemberFilterBar(QFrame):
         self.remind.setEnabled(bool(counts.get(UNPAID)))
         self.fit()
 
+    def set_renewal_count(self, count: int) -> None:
+        """Offer to show the chosen activity's former pupils who are to renew, if there are any."""
+        self.with_renewals.setText(_("+ {count} to renew", count=count))
+        self.with_renewals.setVisible(count > 0)
+        self.fit()
+
     # Fitting
 
     def minimumSizeHint(self) -> QSize:
@@ -190,7 +202,7 @@ class MemberFilterBar(QFrame):
         chips = sum(chip.sizeHint().width() + 8 for chip in visible_chips)
         buttons_width = sum(
             widget.sizeHint().width() + 8
-            for widget in (self.remind, self.departure, self.columns)
+            for widget in (self.remind, self.departure, self.with_renewals, self.columns)
             if widget.isVisibleTo(self)
         )
         return 32 + search_width + 16 + chips + 9 + buttons_width + 8
