@@ -23,15 +23,17 @@ class SeasonEnrolments:
 
     Attributes:
         choices: The enrolment of each member, or else what she would renew with.
-        not_renewing_ids: Those who have nothing to renew: their due was cancelled, or their first season is later.
-        later_joiner_ids: Those who joined a club for a later season.
+        cancelled_ids: Those whose due was cancelled. They are neither enrolled nor to renew.
+        later_starter_ids: Those whose first enrolment is for a later season, and who have nothing to renew.
+        later_joiner_ids: Those of them who are known not to have been members before.
         has_prices: Whether the season has a price list, without which nobody is to renew.
         is_called: Whether the season's dues are called, rather than owed at once as in a club.
     """
 
     choices: Mapping[int, SeasonChoice]
     enrolled_ids: Collection[int]
-    not_renewing_ids: Collection[int]
+    cancelled_ids: Collection[int]
+    later_starter_ids: Collection[int] = ()
     later_joiner_ids: Collection[int] = ()
     offered_activity_ids: Collection[int] = ()
     has_prices: bool = False
@@ -44,9 +46,10 @@ class SeasonMember(NamedTuple):
     Attributes:
         state: That of the day, or of the season's last day. Before she joined, it is her first state.
         is_member: Whether she had joined, was active or suspended, and was not archived.
-        joins_later: Whether her membership is for a later season.
+        joins_later: Whether she joins after the season or, in a club, is first enrolled for a later one.
         is_enrolled: Whether she has the season's enrolment, even if she has left since. If not, the rate, the
             activities and the discount are those that she would renew with.
+        has_changed: Whether her record may say something else today.
     """
 
     membership_id: int
@@ -61,6 +64,7 @@ class SeasonMember(NamedTuple):
     category_id: int
     activity_ids: frozenset[int]
     discount: Discount | None
+    has_changed: bool = False
 
     def name_activities(self, names: Mapping[int, str]) -> dict[int, str]:
         """Return the names by id of her activities, in the order of ``names``."""

@@ -89,7 +89,8 @@ def test_the_running_season_keeps_its_rate(club: Application) -> None:
     order = ORDER._replace(members=[OrderedMember("Emma Duval", "Adulte", 60)])
     import_members_list(club, build_members_list(order), year=2027)
     emma = find(club, "Emma")
-    assert emma.category == "Adulte"
+    assert emma.category == "Enfant"
+    assert [row.category for row in club.overview.rows(year=2027) if row.id == emma.id] == ["Adulte"]
     with club.store.read() as unit:
         (card,) = load_cards_draft(unit.session, JUNE, [emma.id]).cards
         voters = {voter.party_id: voter for voter in load_voters(unit.session, JUNE, False, held_on=JUNE)}

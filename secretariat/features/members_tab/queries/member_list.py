@@ -44,7 +44,7 @@ from secretariat.features.members.queries.search_details import (
 )
 from secretariat.features.members.queries.season_members import load_members_on
 from secretariat.features.members.rules.age import is_adult
-from secretariat.features.members.rules.members import ContactRoleKind, PartyKind, State
+from secretariat.features.members.rules.members import ENDED, ContactRoleKind, PartyKind, State
 from secretariat.features.members.season_rows import SeasonMember
 from secretariat.features.members_tab.member_display_status import STATUS_LABELS, compute_member_status
 from secretariat.features.members_tab.rows import OTHER_FIELDS, DepartementCount, MemberRow, MembershipCounts, SharedDue
@@ -94,7 +94,7 @@ def _build_member_rows(session: Session, on: date, archived: bool, is_past: bool
     mailboxes = MemberEmailResolver(session, on)
     tags = load_party_domains(session)
     activity_names = load_activity_names(session)
-    dues_statuses = load_dues_statuses(session, on)
+    dues_statuses = load_dues_statuses(session, on, known_members=members)
     households = load_household_names(session)
     guardians = load_guardian_names(session, on)
     shared_dues = _load_shared_dues(session, on)  # a paid due outlives its household
@@ -176,8 +176,8 @@ def _build_member_rows(session: Session, on: date, archived: bool, is_past: bool
         member = members.pop(id_, None)
         if member is None:
             continue
-        if member.membership_id != membership_id and not is_past:
-            # Somebody who was readmitted for a later season is no longer a former member.
+        if not is_past and (member.membership_id != membership_id or latest_state in ENDED):
+            # A readmission for a later season counts at once, and a clock that is behind brings nobody back.
             member = member._replace(
                 membership_id=membership_id, state=latest_state, joined_on=latest_joined_on, left_on=latest_left_on
             )

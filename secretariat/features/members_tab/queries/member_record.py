@@ -46,8 +46,9 @@ def load_member_overview(session: Session, party_id: int, on: date, year: int | 
     """
     detail = load_member_detail(session, party_id, on)
     day = load_listed_day(session, on, year)
-    member = load_members_on(session, day, [party_id], with_coming=True).get(party_id)
-    dues_status = load_dues_statuses(session, day, [party_id])[party_id]
+    members = load_members_on(session, day, [party_id], with_coming=True)
+    member = members.get(party_id)
+    dues_status = load_dues_statuses(session, day, [party_id], known_members=members)[party_id]
     membership = detail.membership
     headcount = next((row for row in detail.headcounts if row.counted_on <= on), None)
     return MemberOverview(
