@@ -161,9 +161,10 @@ def _find_exported_columns(table: ParsedTable) -> dict[int, str]:
     """Return, by position, the key of the columns of our own exports that hold a custom field or a computed value."""
     computed = set(get_mail_merge_headers())
     if computed <= set(table.headers):
-        computed |= {_("Household"), _("Legal guardian")}
+        computed |= {_("Household"), _("Legal guardian"), _("Guardian’s phone")}
     if set(get_season_headers()) <= set(table.headers):
         computed.update(get_season_headers())
+    computed.add(_("E-mail used for mailings"))
     keys = {index: KEPT_AS_EXTRA for index, header in enumerate(table.headers) if _is_extra_header(header)}
     keys |= {index: "" for index, header in enumerate(table.headers) if header in computed}
     names = [normalize_header(header) for header in table.headers]

@@ -20,6 +20,10 @@ from secretariat.formats.vcards import VCard, VCardContactPoint
 EXTRA_KEY_PREFIX = "extra."
 """Prefix of an extra field's title in the vCards that this program exports."""
 
+# In those vCards, these keys repeat the details that belong to a relative.
+RELATIVE_EMAIL_KEY = "relative.email"
+RELATIVE_PHONE_KEY = "relative.phone"
+
 _MOBILE = frozenset(("CELL", "MOBILE"))
 _MACHINES = frozenset(("FAX", "PAGER"))
 
@@ -30,6 +34,7 @@ def build_vcard_table(cards: Sequence[VCard], *, has_only_persons: bool = False)
     The headers are those of this program's exports. A row's line number is the position of its first card. With
     ``has_only_persons``, each card is a person, whose employer goes to the notes.
     """
+    cards = [_drop_relative_details(card) for card in cards]
     if has_only_persons:
         cards = [
             replace(
@@ -65,6 +70,15 @@ def build_vcard_table(cards: Sequence[VCard], *, has_only_persons: bool = False)
         sheets=(),
         preamble_count=0,
         warnings=(),
+    )
+
+
+def _drop_relative_details(card: VCard) -> VCard:
+    own = dict(card.own)
+    return replace(
+        card,
+        emails=tuple(email for email in card.emails if email.value != own.get(RELATIVE_EMAIL_KEY)),
+        telephones=tuple(phone for phone in card.telephones if phone.value != own.get(RELATIVE_PHONE_KEY)),
     )
 
 

@@ -168,6 +168,7 @@ class AddMember(NewMemberData):
     guardian: int | NewGuardian | None = None
     season_year: int | None = None
     amount: Decimal | None = None
+    guardian_details: GuardianDetails | None = None
 
     def __post_init__(self) -> None:
         check = FieldValidator(self)
@@ -214,6 +215,7 @@ class EditMember:
     addresses: tuple[NewAddress, ...] | Unchanged = UNCHANGED
     housemate_id: int | Unchanged | None = UNCHANGED  # None leaves the household
     guardian: int | NewGuardian | Unchanged | None = UNCHANGED
+    guardian_details: GuardianDetails | None = None
     activity_ids: tuple[int, ...] | Unchanged = UNCHANGED
     discount: Discount | Unchanged | None = UNCHANGED  # None removes it
 
@@ -287,6 +289,23 @@ class EditContact:
         check.parse("email", check_email)
         for phone in ("phone", "mobile"):
             check.parse(phone, lambda text: check_phone(text, self.territory.value))
+        check.finish()
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class GuardianDetails:
+    """Change, from a child's form, how a known guardian is reached. Raises ``ValidationError``."""
+
+    party_id: int
+    version: int | None = None
+    email: str | Unchanged = UNCHANGED
+    phone: str | Unchanged = UNCHANGED
+    territory: Territory = Territory.METROPOLE
+
+    def __post_init__(self) -> None:
+        check = FieldValidator(self)
+        check.parse("email", check_email)
+        check.parse("phone", lambda text: check_phone(text, self.territory.value))
         check.finish()
 
 

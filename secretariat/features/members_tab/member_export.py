@@ -19,7 +19,12 @@ from secretariat.core.text_normalization import matches_search_key
 from secretariat.features.association.queries import load_currency, load_member_kind
 from secretariat.features.dues.queries.rates import load_period
 from secretariat.features.mail.text.merge_fields import format_civility_call
-from secretariat.features.member_import.vcard_to_table import EXTRA_KEY_PREFIX, extract_vcard_cells
+from secretariat.features.member_import.vcard_to_table import (
+    EXTRA_KEY_PREFIX,
+    RELATIVE_EMAIL_KEY,
+    RELATIVE_PHONE_KEY,
+    extract_vcard_cells,
+)
 from secretariat.features.members.fields.cell_parsers import format_consent_cells
 from secretariat.features.members.fields.existing_member_values import (
     MAX_IDS_IN_QUERY,
@@ -35,7 +40,7 @@ from secretariat.features.members.fields.importable_fields import (
     get_mail_merge_headers,
     get_season_headers,
 )
-from secretariat.features.members.queries.addressees import load_addressees
+from secretariat.features.members.queries.addressees import load_addressees, load_family_contacts
 from secretariat.features.members.queries.dues_options import (
     load_activity_names,
     load_rate_names,
@@ -43,13 +48,14 @@ from secretariat.features.members.queries.dues_options import (
 from secretariat.features.members.queries.season_members import load_members_on
 from secretariat.features.members.rows import ContactRow
 from secretariat.features.members.rules.extra_fields import convert_extra_to_cell, format_extra_value, get_extra_title
+from secretariat.features.members.rules.family_mail import NO_FAMILY_CONTACT, FamilyContact
 from secretariat.features.members.rules.field_definitions import OrganisationField
 from secretariat.features.members.rules.members import PartyKind, get_category_title
 from secretariat.features.members.season_rows import SeasonMember
 from secretariat.features.members.text import format_discount
 from secretariat.features.members_tab.queries.listed_season import load_listed_day
 from secretariat.features.members_tab.queries.member_list import (
-    load_guardian_names,
+    load_guardians,
     load_household_names,
     load_member_rows,
 )
@@ -149,10 +155,15 @@ def export_members(
     member_kind = load_member_kind(session)
     if not member_kind.has_organisations and all(member.values["kind"] is PartyKind.PERSON for member in members):
         keys = [key for key in keys if key not in (*OrganisationField, "name")]
+
+    family_contacts = load_family_contacts(session, on)
     if target.suffix.lower() == VCARD_EXTENSION:
-        write_vcards(
-            target, (card for member in members for card in _build_full_vcards(member, keys)), progress=progress
+        cards = (
+            _add_family_contact(card, family_contacts.get(member.party_id, NO_FAMILY_CONTACT))
+            for member in members
+            for card in _build_full_vcards(member, keys)
         )
+        write_vcards(target, cards, progress=progress)
         return MemberExportResult(count=len(members))
     headers = [get_category_title(member_kind) if key == "category" else get_export_header(key) for key in keys]
     headers += [format_extra_header(get_extra_title(name)) for name in extras]
@@ -170,10 +181,16 @@ def export_members(
         headers.append(header)
         for member, row in zip(members, cells, strict=True):
             row.append(texts.get(member.party_id))
+
+    if family_contacts:
+        headers += (_("Guardian’s phone"), _("E-mail used for mailings"))
     headers += get_mail_merge_headers()
     recipients = load_addressees(session, on, party_ids=ids if len(ids) <= MAX_IDS_IN_QUERY else None)
     for member, row in zip(members, cells, strict=True):
         reader = recipients[member.party_id]
+        if family_contacts:
+            parent_phone = family_contacts.get(member.party_id, NO_FAMILY_CONTACT).phone
+            row += (_format_cell("phone", parent_phone), reader.email or None)
         row += (format_civility_call(reader), "\n".join(reader.address_lines) or None)
     write_table(target, headers, cells, title=_("Members"), progress=progress)
     max_length = CELL_LIMIT if target.suffix.lower() == ".xlsx" else None
@@ -185,7 +202,7 @@ def export_members(
 def _iter_linked_columns(session: Session, on: date, member_kind: MemberKind) -> Iterator[tuple[str, dict[int, str]]]:
     """Yield the header and the texts by party id of households and guardians, where used."""
     households = load_household_names(session)
-    guardians = {minor_id: name for minor_id, (_id, name) in load_guardian_names(session, on).items()}
+    guardians = {minor_id: name for minor_id, (_id, name, _email) in load_guardians(session, on).items()}
     for header, names in ((_("Household"), households), (_("Legal guardian"), guardians)):
         if names or not member_kind.has_organisations:
             yield header, names
@@ -292,6 +309,17 @@ def _build_full_vcards(member: ExistingMember, keys: Sequence[str]) -> list[VCar
     texts = {key: str(value) for key, value in record.items() if value is not None}
     number = (("number", texts["number"]),) if "number" in texts else ()
     return [replace(first, own=tuple(texts.items())), *(replace(card, own=number) for card in others)]
+
+
+def _add_family_contact(card: VCard, contact: FamilyContact) -> VCard:
+    """Put a relative's e-mail address and phone first on a card, marked so that an import leaves them out."""
+    if contact.email and all(email.value != contact.email for email in card.emails):
+        emails = _build_contact_points(contact.email, "HOME") + card.emails
+        card = replace(card, emails=emails, own=(*card.own, (RELATIVE_EMAIL_KEY, contact.email)))
+    if contact.phone and all(phone.value != contact.phone for phone in card.telephones):
+        phones = _build_contact_points(contact.phone, "HOME") + card.telephones
+        card = replace(card, telephones=phones, own=(*card.own, (RELATIVE_PHONE_KEY, contact.phone)))
+    return card
 
 
 def _iter_vcards(member: ExistingMember) -> Iterator[VCard]:

@@ -17,6 +17,7 @@ from secretariat.features.dues.rules.settlement import DuesStatus, DuesStatusRes
 from secretariat.features.mail.rows import MessageRow
 from secretariat.features.members.rows import ContactRow, MemberDetail
 from secretariat.features.members.rules.discounts import Discount
+from secretariat.features.members.rules.family_mail import FamilyContact
 from secretariat.features.members.rules.field_definitions import PARTY_FACTS, RECORD_ONLY, list_fields_tagged
 from secretariat.features.members.rules.members import ENDED, Channel, PartyKind, State
 from secretariat.features.members_tab.member_display_status import UNPAID_STATUSES, MemberStatus
@@ -38,8 +39,8 @@ class MemberRow:
     """Hold one member as of a date. ``id`` and ``version`` are those of the party.
 
     ``search_key`` covers all list columns, the notes and the contacts. ``sort_key`` is the name without legal form.
-    ``email`` is the address used for mail, possibly a contact's. ``called``, ``paid`` and ``balance`` come from the
-    dues status. ``others`` holds the values of ``OTHER_FIELDS``, and ``extra`` the custom fields.
+    ``email`` is the address used for mail, possibly a contact's or a relative's. ``called``, ``paid`` and ``balance``
+    come from the dues status. ``others`` holds the values of ``OTHER_FIELDS``, and ``extra`` the custom fields.
     ``household`` names all persons of the household. ``renewal`` is the amount expected from a member who is to
     renew, or from her household, and None for any other.
     """
@@ -84,6 +85,9 @@ class MemberRow:
     household: str
     guardian_id: int | None
     guardian: str
+    guardian_email: str
+    own_email: str
+    parent_phone: str
     is_unreachable: bool  # an active member whom no e-mail or letter reaches, even through a relative
     is_enrolled: bool
     is_to_renew: bool
@@ -113,7 +117,8 @@ class MemberRow:
 
     @property
     def phone_or_mobile(self) -> str:
-        return self.phone or self.get_other("mobile")
+        """Return the number to call: for a child, the parent's if it is known."""
+        return self.parent_phone or self.phone or self.get_other("mobile")
 
     def get_other(self, name: str) -> Any:
         """Return the value of one of ``OTHER_FIELDS``."""
@@ -204,6 +209,7 @@ class MemberOverview:
     activities: tuple[str, ...]
     discount: Discount | None
     is_enrolled: bool
+    family_contact: FamilyContact
     dues_status: DuesStatusResult
     status: MemberStatus | None
     headcount: int | None

@@ -93,6 +93,7 @@ class ChequeLine(QWidget):
         self.number = SelectOnFocusEdit()
         self.day = DateEdit(DateTense.COMING, today=today)
         self.day.setPlaceholderText(_("With the next slip"))
+        self.is_day_proposed = False
         self.amount_field = FieldRow(_("Amount of cheque {rank}", rank=rank), self.amount)
         self.number_field = FieldRow(_("Cheque no."), self.number)
         self.day_field = FieldRow(_("To be banked from"), self.day)
@@ -133,6 +134,7 @@ class ChequeList(QWidget):
         line.number.setText(cheque.number)
         line.day.set_value(cheque.deposit_from)
         line.amount.textEdited.connect(self._stop_sharing)
+        line.day.value_changed.connect(lambda _day: self._move_later_dates(line))
         line.remove.clicked.connect(lambda: self.remove_requested.emit(self.lines.index(line)))
         self.lines.append(line)
         self._column.addWidget(line)
@@ -143,13 +145,28 @@ class ChequeList(QWidget):
     def add_next(self) -> None:
         """Add a cheque to be deposited a month after the last one."""
         self.add(Cheque(ZERO, "", add_months(self.lines[-1].day.value() or self._today(), 1)))
+        self.lines[-1].is_day_proposed = True
+
+    def _move_later_dates(self, edited: ChequeLine) -> None:
+        """Keep the cheques after an edited date a month apart, as far as one whose date the user chose."""
+        edited.is_day_proposed = False
+        first_on = edited.day.value() or self._today()
+        for months, line in enumerate(self.lines[self.lines.index(edited) + 1 :], start=1):
+            if not line.is_day_proposed:
+                break
+            line.day.set_value(add_months(first_on, months))
 
     def remove(self, index: int) -> None:
         cheques = list(self.value())
         del cheques[index]
         is_even = self.is_even
+        proposed = [line.is_day_proposed for line in self.lines]
+        del proposed[index]
+
         self.set_value(cheques)
         self.is_even = is_even
+        for line, is_day_proposed in zip(self.lines, proposed, strict=True):
+            line.is_day_proposed = is_day_proposed
 
     def share(self, total: Decimal) -> None:
         """Divide an amount among the cheques; the first takes what rounding leaves."""

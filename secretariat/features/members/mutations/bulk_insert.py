@@ -77,6 +77,21 @@ def insert_members(unit: WriteUnit, members: Sequence[NewMemberData], today: dat
     return _insert_members(unit, columns | {"number": assign_member_numbers(unit, columns["number"])}, today)
 
 
+def make_person_member(unit: WriteUnit, person: Party, member: NewMemberData, today: date) -> int:
+    """Give a known person a first membership, and return her party id. Fields left empty keep their values."""
+    columns = {name: [getattr(member, name)] for name in DEFAULTS}
+    columns["number"] = assign_member_numbers(unit, columns["number"])
+    _check_categories(unit, columns)
+
+    for name, (value,) in _build_party_columns(columns).items():
+        if value:
+            setattr(person, name, value)
+    unit.session.flush()
+
+    _insert_member_details(unit, [person.id], columns, ContactPersonResolver(unit, []), today)
+    return person.id
+
+
 def insert_member_columns(unit: WriteUnit, columns: Columns, today: date) -> list[int]:
     """Insert members given as columns named after the ``NewMemberData`` fields, and return their party ids.
 
@@ -102,6 +117,14 @@ def _insert_members(unit: WriteUnit, columns: Columns, today: date) -> list[int]
     persons.assign_ids(party_ids[len(numbers) :])
     unit.insert_by_column(Party, {"id": member_ids, **_build_party_columns(columns)})
     unit.insert_rows(Party, persons.build_rows())
+    _insert_member_details(unit, member_ids, columns, persons, today)
+    return member_ids
+
+
+def _insert_member_details(
+    unit: WriteUnit, member_ids: list[int], columns: Columns, persons: ContactPersonResolver, today: date
+) -> None:
+    """Insert the memberships of parties, and all else that belongs to them."""
     _insert_child_rows(unit, PartyAddress, member_ids, columns["addresses"])
     _insert_headcounts(unit, member_ids, columns, today)
     if any(columns["domains"]):
@@ -109,13 +132,12 @@ def _insert_members(unit: WriteUnit, columns: Columns, today: date) -> list[int]
     _insert_memberships(unit, member_ids, columns, today)
     _insert_activities(unit, member_ids, columns["activity_ids"])
     _insert_discounts(unit, member_ids, columns["discount"])
-    if any(contacts):
+    if any(columns["contacts"]):
         _insert_contacts(unit, member_ids, columns, persons)
     _insert_child_rows(unit, Consent, member_ids, columns["consents"])
     if any(columns["former_names"]):
         pairs = zip(member_ids, columns["former_names"], strict=True)
         unit.insert_rows(PartyName, [{"party_id": id_, "name": name} for id_, names in pairs for name in names])
-    return member_ids
 
 
 def get_or_create_domain_ids(unit: WriteUnit, names: Iterable[str]) -> dict[str, int]:

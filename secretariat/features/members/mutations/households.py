@@ -3,19 +3,23 @@
 from __future__ import annotations
 
 from collections.abc import Collection
+from datetime import date
 from zoneinfo import ZoneInfo
 
 from sqlalchemy import select
 
 from secretariat.core.errors import UserError
-from secretariat.core.i18n import N_
+from secretariat.core.field_copying import Unchanged
+from secretariat.core.i18n import N_, _
+from secretariat.core.locale_formatting import format_list
+from secretariat.core.questions import ActionQuestion, chooses_alternative
 from secretariat.core.text_normalization import name_key
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.queries import load_time_zone
-from secretariat.features.members.commands import NewContact, NewGuardian
-from secretariat.features.members.models import Guardianship, Household, HouseholdMember, Party
+from secretariat.features.members.commands import AddMember, GuardianDetails, NewContact, NewGuardian
+from secretariat.features.members.models import Guardianship, Household, HouseholdMember, Membership, Party
 from secretariat.features.members.mutations.find_or_create_persons import build_person_values
-from secretariat.features.members.queries.households import load_guardian, load_housemates
+from secretariat.features.members.queries.households import load_guardian, load_housemates, load_wards
 from secretariat.features.members.queries.members import select_absorbed_ids
 from secretariat.features.members.queries.references import find_referenced_ids
 from secretariat.features.members.rules.age import is_adult, is_minor
@@ -81,6 +85,51 @@ def set_guardian(unit: WriteUnit, minor_id: int, guardian: int | NewGuardian | N
     if former_id is not None and former_id != guardian_id:
         _delete_if_unreferenced(unit, former_id)
     return guardian_id
+
+
+def set_guardian_details(unit: WriteUnit, details: GuardianDetails) -> None:
+    """Change a guardian's e-mail address and phone. The phone is the mobile number if the guardian has one."""
+    guardian = unit.load(Party, details.party_id, details.version)
+    if not isinstance(details.email, Unchanged):
+        guardian.email = details.email
+    if not isinstance(details.phone, Unchanged):
+        if guardian.mobile:
+            guardian.mobile = details.phone
+        else:
+            guardian.phone = details.phone
+
+
+def find_joining_guardian(unit: WriteUnit, member: AddMember, today: date) -> Party | None:
+    """Return the guardian who is this new member, if any. The user is asked where only the name says so."""
+    if member.kind is not PartyKind.PERSON or member.guardian is not None or is_minor(member.born_on, today):
+        return None
+
+    query = select(Party).where(
+        Party.folded_name == name_key(member.first_name + member.last_name),
+        Party.id.in_(select(Guardianship.guardian_id)),
+        Party.id.not_in(select(Membership.party_id)),
+    )
+    namesakes = unit.session.scalars(query.order_by(Party.id)).all()
+    for person in namesakes:
+        has_same_email = member.email and member.email.lower() == person.email.lower()
+        common_phones = {member.phone, member.mobile} & {person.phone, person.mobile}
+        if has_same_email or any(common_phones):
+            return person
+
+    for person in namesakes:
+        children = [ward.name for ward in load_wards(unit.session, person.id, today)]
+        if not children:
+            continue
+        question = ActionQuestion(
+            title=_("Is this the same person?"),
+            text=_("{name} is already the legal guardian of {names}.", name=person.name, names=format_list(children)),
+            proposed=_("They are different people"),
+            alternative=_("It is the same person"),
+            highlights_alternative=True,
+        )
+        if chooses_alternative(question):
+            return person
+    return None
 
 
 def unlink_person(unit: WriteUnit, party_id: int) -> set[int]:

@@ -8,7 +8,6 @@ from dataclasses import dataclass, replace
 from datetime import date
 from functools import cached_property
 from operator import attrgetter
-from typing import NamedTuple
 
 from sqlalchemy import Select, and_, case, func, or_, select
 from sqlalchemy.orm import Session
@@ -40,7 +39,13 @@ from secretariat.features.members.queries.search_details import load_search_deta
 from secretariat.features.members.rows import MemberAddressee, PayerRow
 from secretariat.features.members.rules.age import AGE_OF_MAJORITY, is_adult, is_minor
 from secretariat.features.members.rules.extra_fields import SECOND_EMAIL
-from secretariat.features.members.rules.family_mail import FamilyMail, NamedPerson, sort_persons
+from secretariat.features.members.rules.family_mail import (
+    NO_FAMILY_CONTACT,
+    FamilyContact,
+    FamilyMail,
+    NamedPerson,
+    sort_persons,
+)
 from secretariat.features.members.rules.field_definitions import TEMPLATE_FACTS
 from secretariat.features.members.rules.members import ENDED, AddressKind, Channel, ContactRoleKind, PartyKind, State
 from secretariat.features.members.rules.name_parsing import is_general_email
@@ -252,6 +257,21 @@ def load_addressees(
     return {party.id: book.find_reader(party, roles, number=number, is_private=is_private) for party, number in parties}
 
 
+def load_family_contacts(
+    session: Session, on: date, emails: MemberEmailResolver | None = None
+) -> dict[int, FamilyContact]:
+    """Load by party id the relative's e-mail address that a person's mail uses, and the phone of a child's parent."""
+    if not session.scalar(select(select(HouseholdMember.id).exists() | select(Guardianship.id).exists())):
+        return {}
+    return FamilyDirectory(session, on).list_contacts(emails or MemberEmailResolver(session, on))
+
+
+def load_family_contact(session: Session, party_id: int, on: date) -> FamilyContact:
+    """Load what :func:`load_family_contacts` gives for one person."""
+    contacts = FamilyDirectory(session, on, party_id).list_contacts(MemberEmailResolver(session, on, [party_id]))
+    return contacts.get(party_id, NO_FAMILY_CONTACT)
+
+
 def load_ids_reached_elsewhere(session: Session, on: date) -> set[int]:
     """Load the ids of the parties without e-mail or main address whose mail goes to a relative or a postal address."""
     links = (HouseholdMember.party_id, Guardianship.minor_id, PartyAddress.party_id)
@@ -275,23 +295,41 @@ def _load_home_country(session: Session) -> str:
         return "FR"
 
 
-class _Relative(NamedTuple):
-    """Hold what a person's own record says; ``email`` and ``street_lines`` are empty if they cannot be used."""
+@dataclass(frozen=True, eq=False)
+class _Relative:
+    """Hold what a person's own record says; ``email`` and ``street_lines`` are empty if they cannot be used.
+
+    The postal address is built on demand, because the list of members does not need it.
+    """
 
     person: NamedPerson
     born_on: date | None
     is_archived: bool
     channel: Channel
     email: str
-    address: PostalAddress
-    street_lines: tuple[str, ...]
-    second_email: str
+    party: Party
+    postal: PartyAddress | None
+    home_country: str
+
+    @cached_property
+    def address(self) -> PostalAddress:
+        return _build_address(self.party, self.postal, "")
+
+    @cached_property
+    def street_lines(self) -> tuple[str, ...]:
+        if find_address_error(self.address):
+            return ()
+        return format_address_lines(replace(self.address, name=""), self.home_country)
+
+    @property
+    def second_email(self) -> str:
+        return _find_first_usable((str(self.party.extra.get(SECOND_EMAIL.name) or ""),))
 
 
 class FamilyDirectory:
-    """Apply the rules of households and guardians for ``AddressBook``."""
+    """Apply the rules of households and guardians, for everybody or only for the person ``only_id``."""
 
-    def __init__(self, session: Session, on: date) -> None:
+    def __init__(self, session: Session, on: date, only_id: int | None = None) -> None:
         self._on = on
         self._home = _load_home_country(session)
         self._household_ids = load_household_ids(session)
@@ -308,18 +346,20 @@ class FamilyDirectory:
             .outerjoin(PartyAddress, (PartyAddress.party_id == Party.id) & (PartyAddress.kind == AddressKind.POSTAL))
             .where(Party.kind == PartyKind.PERSON, is_concerned, Party.id.not_in(select_deceased_ids()))
         )
+        if only_id is not None:
+            query = query.where(Party.id.in_(self._list_family_ids(only_id)))
+
         self._living: dict[int, _Relative] = {}
         for party, postal in session.execute(query.order_by(Party.sort_key, Party.id)):
-            address = _build_address(party, postal, "")
             self._living[party.id] = _Relative(
                 NamedPerson(party.id, party.civility, party.first_name, party.last_name or party.name),
                 party.born_on,
                 party.is_archived,
                 party.channel,
                 _find_first_usable((party.email,)),
-                address,
-                () if find_address_error(address) else format_address_lines(replace(address, name=""), self._home),
-                _find_first_usable((str(party.extra.get(SECOND_EMAIL.name) or ""),)),
+                party,
+                postal,
+                self._home,
             )
         self._by_household: defaultdict[int, list[_Relative]] = defaultdict(list)
         self._wards: defaultdict[int, list[_Relative]] = defaultdict(list)
@@ -344,7 +384,7 @@ class FamilyDirectory:
                 street_lines=lines,
             )
             return replace(addressee, family=alone)
-        own = own._replace(email=addressee.email)
+        own = replace(own, email=addressee.email)
         readers, sources = self._find_readers(own)
         head = (readers or [own])[0]
         channel = head.channel if own.channel is Channel.EMAIL else own.channel
@@ -376,6 +416,39 @@ class FamilyDirectory:
         """Return the ids of the persons whose e-mails go to the address of one of these parties."""
         mailboxes = {id_: _find_mailbox(self._find_readers(own)[1]) for id_, own in self._living.items()}
         return {id_ for id_, mailbox in mailboxes.items() if mailbox and mailbox.person.party_id in owner_ids}
+
+    def list_contacts(self, emails: MemberEmailResolver) -> dict[int, FamilyContact]:
+        """List by party id how those who are reached through a relative are written to and called."""
+        contacts = {}
+        for party_id, relative in self._living.items():
+            email = emails.get_person_email(party_id, relative.email)
+            own = relative if email == relative.email else replace(relative, email=email)
+            readers, sources = self._find_readers(own)
+
+            mailbox = _find_mailbox(sources)
+            parents = (reader.party for reader in readers if reader is not own)
+            parent = next((party for party in parents if party.mobile or party.phone), None)
+            contact = NO_FAMILY_CONTACT
+            if mailbox is not None and mailbox is not own:
+                contact = FamilyContact(email=mailbox.email, email_owner=mailbox.party.name)
+            if parent is not None:
+                contact = contact._replace(phone=parent.mobile or parent.phone, phone_owner=parent.name)
+            if contact is not NO_FAMILY_CONTACT:
+                contacts[party_id] = contact
+        return contacts
+
+    def _list_family_ids(self, party_id: int) -> set[int]:
+        """List a person and all who are linked to her by households and guardians, directly or not."""
+        family_ids = {party_id}
+        while True:
+            homes = {self._household_ids.get(id_) for id_ in family_ids}
+            found = {id_ for id_, home in self._household_ids.items() if home in homes}
+            for link in self._guardian_ids.items():
+                if not family_ids.isdisjoint(link):
+                    found.update(link)
+            if found <= family_ids:
+                return family_ids
+            family_ids |= found
 
     def _find_readers(self, own: _Relative) -> tuple[list[_Relative], list[_Relative]]:
         """Return (the adults who read a person's mail, the persons whose addresses may be used, best first)."""

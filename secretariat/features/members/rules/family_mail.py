@@ -90,3 +90,18 @@ def format_joint_names(persons: Iterable[NamedPerson]) -> str:
     if len({normalize(person.last_name) for person in persons}) == 1 and all(person.first_name for person in persons):
         return f"{format_list([person.first_name for person in persons])} {persons[0].last_name}"
     return format_list([f"{person.first_name} {person.last_name}".strip() for person in persons])
+
+
+class FamilyContact(NamedTuple):
+    """Hold the relative's e-mail address that a person's mail uses, and the phone of a child's parent.
+
+    Each comes with its owner's name. ``email`` is empty if the mail goes to the person's own address.
+    """
+
+    email: str = ""
+    email_owner: str = ""
+    phone: str = ""
+    phone_owner: str = ""
+
+
+NO_FAMILY_CONTACT = FamilyContact()

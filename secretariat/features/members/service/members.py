@@ -26,7 +26,12 @@ from secretariat.features.members.commands import (
 from secretariat.features.members.hookspecs import ADD_TASKS, ENROL_NEW_MEMBER, WRITE_OFF_DEBTS
 from secretariat.features.members.models import Membership, MembershipState, Party
 from secretariat.features.members.mutations import membership_states
-from secretariat.features.members.mutations.bulk_insert import ADDED_BY_HAND, PROSPECT_ADDED, insert_members
+from secretariat.features.members.mutations.bulk_insert import (
+    ADDED_BY_HAND,
+    PROSPECT_ADDED,
+    insert_members,
+    make_person_member,
+)
 from secretariat.features.members.mutations.edit_member import (
     edit_party,
     load_latest_membership,
@@ -35,7 +40,13 @@ from secretariat.features.members.mutations.edit_member import (
     toggle_party_kind,
 )
 from secretariat.features.members.mutations.household_moves import get_home_address, move_household
-from secretariat.features.members.mutations.households import group_into_household, remove_from_household, set_guardian
+from secretariat.features.members.mutations.households import (
+    find_joining_guardian,
+    group_into_household,
+    remove_from_household,
+    set_guardian,
+    set_guardian_details,
+)
 from secretariat.features.members.queries.addressees import load_active_member_ids, load_addressees, load_payer_rows
 from secretariat.features.members.queries.dues_options import (
     load_activity_names,
@@ -157,11 +168,13 @@ class MembersService(
         with self._store.write(PROSPECT_ADDED if command.state is State.PROSPECT else ADDED_BY_HAND, name=name) as unit:
             if command.state is State.ACTIVE:
                 self._check_admission_decided(unit, command.admitted_by and command.admitted_on)
-            party_id = insert_members(unit, [command], self._today(unit))[0]
+            party_id = _insert_member(unit, command, self._today(unit))
             if isinstance(command, AddMember) and command.housemate_id is not None:
                 group_into_household(unit, (party_id, command.housemate_id))
             if isinstance(command, AddMember) and command.guardian is not None:
                 set_guardian(unit, party_id, command.guardian)
+                if command.guardian_details is not None:
+                    set_guardian_details(unit, command.guardian_details)
             if tasks:
                 for add_tasks in ADD_TASKS.all():
                     add_tasks(unit, party_id, tasks)
@@ -187,6 +200,8 @@ class MembersService(
                 _move_to_household(unit, party.id, command.housemate_id)
             if not isinstance(command.guardian, Unchanged):
                 set_guardian(unit, party.id, command.guardian)
+            if command.guardian_details is not None:
+                set_guardian_details(unit, command.guardian_details)
             if party.kind is PartyKind.PERSON:
                 move_household(unit, party, old_address, self._today(unit))
             if headcount is not None:
@@ -356,6 +371,13 @@ class MembersService(
     def _check_not_future(self, unit: ReadUnit, since: date) -> None:
         if since > self._today(unit):
             raise WrongStateError(N_("This date is in the future. Record the admission once it is decided."))
+
+
+def _insert_member(unit: WriteUnit, member: NewMemberData, today: date) -> int:
+    """Insert a member and return the party id. A parent who joins keeps the record that she had as a guardian."""
+    if isinstance(member, AddMember) and (guardian := find_joining_guardian(unit, member, today)):
+        return make_person_member(unit, guardian, member, today)
+    return insert_members(unit, [member], today)[0]
 
 
 def _move_to_household(unit: WriteUnit, party_id: int, housemate_id: int | None) -> None:

@@ -31,7 +31,11 @@ from secretariat.features.members.models import (
     Membership,
     Party,
 )
-from secretariat.features.members.queries.addressees import MemberEmailResolver, load_ids_reached_elsewhere
+from secretariat.features.members.queries.addressees import (
+    MemberEmailResolver,
+    load_family_contacts,
+    load_ids_reached_elsewhere,
+)
 from secretariat.features.members.queries.dues_options import (
     load_activity_names,
     load_rate_names,
@@ -44,6 +48,7 @@ from secretariat.features.members.queries.search_details import (
 )
 from secretariat.features.members.queries.season_members import load_members_on
 from secretariat.features.members.rules.age import is_adult
+from secretariat.features.members.rules.family_mail import NO_FAMILY_CONTACT
 from secretariat.features.members.rules.members import ENDED, ContactRoleKind, PartyKind, State
 from secretariat.features.members.season_rows import SeasonMember
 from secretariat.features.members_tab.member_display_status import STATUS_LABELS, compute_member_status
@@ -96,7 +101,8 @@ def _build_member_rows(session: Session, on: date, archived: bool, is_past: bool
     activity_names = load_activity_names(session)
     dues_statuses = load_dues_statuses(session, on, known_members=members)
     households = load_household_names(session)
-    guardians = load_guardian_names(session, on)
+    guardians = load_guardians(session, on)
+    family_contacts = load_family_contacts(session, on, mailboxes)
     shared_dues = _load_shared_dues(session, on)  # a paid due outlives its household
     reached_ids = load_ids_reached_elsewhere(session, on)
     folded = cache(normalize)
@@ -190,14 +196,15 @@ def _build_member_rows(session: Session, on: date, archived: bool, is_past: bool
         contact_email = (mailboxes.get_person_email if kind is PartyKind.PERSON else mailboxes.get_organisation_email)(
             id_, email
         )
+        family_contact = family_contacts.get(id_, NO_FAMILY_CONTACT)
         is_reached = contact_email or (postcode and city) or id_ in reached_ids
         mails = email if contact_email == email else f"{email}\n{contact_email}"
         domains, folded_domains = tags.get(id_, no_tags)
         category = categories[member.category_id]
         college = colleges[college_id] if college_id is not None else ""
         headcount = counts.get(id_)
-        guardian_id, guardian = guardians.get(id_, (None, ""))
         activities = member.name_activities(activity_names) if member.activity_ids else no_activities
+        guardian_id, guardian, guardian_email = guardians.get(id_, (None, "", ""))
         # Equivalent to search_key(), but faster because most texts are already normalized.
         key = name_key_from_normalized(
             f"{number}\n{folded_name}\n{folded(short_name)}\n{folded(legal_form)}\n{folded_representative}\n{town(city)}\n"
@@ -206,6 +213,11 @@ def _build_member_rows(session: Session, on: date, archived: bool, is_past: bool
             f"{'' if headcount is None else headcount}\n{joined_on or ''}\n{search_texts.pop(id_, '')}\n"
             f"{folded(guardian)}\n{folded(' '.join(activities.values()))}"
         )
+        # A spouse's address is left out: it holds a name, and would find both of them.
+        if guardian or family_contact.phone:
+            key += name_key_from_normalized(
+                f"\n{guardian_email.lower()}\n{format_searchable_phone(family_contact.phone)}"
+            )
         rows.append(
             MemberRow(
                 id=id_,
@@ -237,7 +249,7 @@ def _build_member_rows(session: Session, on: date, archived: bool, is_past: bool
                 college=college,
                 siret=siret,
                 ridet=ridet,
-                email=contact_email,
+                email=family_contact.email or contact_email,
                 phone=phone,
                 domains=domains,
                 joined_on=intern(joined_on),
@@ -248,6 +260,9 @@ def _build_member_rows(session: Session, on: date, archived: bool, is_past: bool
                 household=households.get(id_, ""),
                 guardian_id=guardian_id,
                 guardian=guardian,
+                guardian_email=guardian_email,
+                own_email=email,
+                parent_phone=family_contact.phone,
                 is_unreachable=state is State.ACTIVE and not is_reached,
                 is_enrolled=member.is_enrolled,
                 is_to_renew=result.is_to_renew,
@@ -293,17 +308,17 @@ def load_household_names(session: Session) -> dict[int, str]:
     return {party_id: ", ".join(names.values()) for names in households.values() for party_id in names}
 
 
-def load_guardian_names(session: Session, on: date) -> dict[int, tuple[int, str]]:
-    """Return the (party id, name) of each guardian, by the party id of a child who is not yet 18 on a date."""
+def load_guardians(session: Session, on: date) -> dict[int, tuple[int, str, str]]:
+    """Return the (party id, name, e-mail) of each guardian, by the party id of a child under 18 on a date."""
     child = Party.__table__.alias("child")
     query = (
-        select(Guardianship.minor_id, child.c.born_on, Party.id, Party.name)
+        select(Guardianship.minor_id, child.c.born_on, Party.id, Party.name, Party.email)
         .join(Party, Party.id == Guardianship.guardian_id)
         .join(child, child.c.id == Guardianship.minor_id)
     )
     return {
-        minor_id: (guardian_id, name)
-        for minor_id, born_on, guardian_id, name in session.execute(query)
+        minor_id: (guardian_id, name, email)
+        for minor_id, born_on, guardian_id, name, email in session.execute(query)
         if not is_adult(born_on, on)
     }
 

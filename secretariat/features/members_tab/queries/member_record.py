@@ -18,11 +18,14 @@ from secretariat.features.events.rules.events import RegistrationState
 from secretariat.features.mail.queries import load_party_messages
 from secretariat.features.meetings.models import Attendance, Meeting
 from secretariat.features.meetings.rules.states import MinutesState
+from secretariat.features.members.queries.addressees import load_family_contact
 from secretariat.features.members.queries.dues_options import load_activity_names, load_rate_names
 from secretariat.features.members.queries.members import load_ids_with_absorbed, load_member_detail
 from secretariat.features.members.queries.photos import load_photos
 from secretariat.features.members.queries.season_members import load_members_on
 from secretariat.features.members.rows import MemberDetail
+from secretariat.features.members.rules.family_mail import NO_FAMILY_CONTACT
+from secretariat.features.members.rules.members import PartyKind
 from secretariat.features.members_tab.member_display_status import REGISTRATION_LABELS, compute_member_status
 from secretariat.features.members_tab.queries.listed_season import load_listed_day
 from secretariat.features.members_tab.queries.member_change_history import load_member_history
@@ -51,12 +54,14 @@ def load_member_overview(session: Session, party_id: int, on: date, year: int | 
     dues_status = load_dues_statuses(session, day, [party_id], known_members=members)[party_id]
     membership = detail.membership
     headcount = next((row for row in detail.headcounts if row.counted_on <= on), None)
+    is_person = detail.kind is PartyKind.PERSON
     return MemberOverview(
         detail=detail,
         rate=load_rate_names(session)[member.category_id] if member else "",
         activities=tuple(member.name_activities(load_activity_names(session)).values()) if member else (),
         discount=member.discount if member else None,
         is_enrolled=member is not None and member.is_enrolled,
+        family_contact=load_family_contact(session, party_id, on) if is_person else NO_FAMILY_CONTACT,
         dues_status=dues_status,
         status=compute_member_status(membership.state, dues_status.standing) if membership else None,
         headcount=headcount.count if headcount else None,

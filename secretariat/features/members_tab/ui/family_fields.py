@@ -11,9 +11,11 @@ from PySide6.QtWidgets import QLineEdit
 from secretariat.core.i18n import _
 from secretariat.core.identifier_validation import check_email
 from secretariat.core.name_matching import NameChoice
+from secretariat.core.text_normalization import name_key
 from secretariat.features.members.commands import EditMember
 from secretariat.features.members.rows import MemberDetail
 from secretariat.features.members.rules.age import is_minor
+from secretariat.features.members.rules.extra_fields import SECOND_EMAIL
 from secretariat.features.members.rules.field_definitions import LOCATION_FACTS
 from secretariat.features.members.rules.members import PartyKind
 from secretariat.features.members.ui.shared.field_widgets import FormattedCodeEdit, build_phone_edit
@@ -28,7 +30,8 @@ from secretariat.ui.widgets.validated_form_grid import FormWidget, set_control_v
 if TYPE_CHECKING:
     from secretariat.features.members_tab.ui.page_base import BaseMembersPage
 
-_NEW_GUARDIAN_KEYS = ("guardian_email", "guardian_phone")
+_GUARDIAN_DETAIL_KEYS = ("guardian_email", "guardian_phone")
+_SECOND_EMAIL_KEY = f"extra.{SECOND_EMAIL.name}"
 
 
 class HouseholdAndGuardianFields(QObject):
@@ -39,9 +42,18 @@ class HouseholdAndGuardianFields(QObject):
         self._form = form
         self._data = data
         self._proposed_guardian_id: int | None = None
+        self._proposed_housemate_id: int | None = None
+        self._proposed_second_email = ""
+        # What the e-mail and phone fields held for each guardian; None stands for a new one.
+        self._typed_details: dict[int | None, list[str]] = {}
+        self._shown_guardian_id: int | None = None
+
         detail = data.detail
         own_id = detail.id if detail else None
         self._persons = {row.id: row for row in members if row.kind is PartyKind.PERSON and row.id != own_id}
+        wards = (row for row in self._persons.values() if row.guardian_id is not None)
+        self._wards = sorted(wards, key=lambda row: row.has_left)
+
         choices = {id_: describe_member(row) for id_, row in self._persons.items()}
         housemate = NamePicker(choices.values(), hint=_("Name of a member"))
         for row in members:
@@ -57,17 +69,94 @@ class HouseholdAndGuardianFields(QObject):
         form.add("guardian", _("Legal guardian"), guardian, 5, check=self._describe_guardian)
         form.add("guardian_email", _("Guardian’s e-mail"), FormattedCodeEdit(check_email), 4)
         form.add("guardian_phone", _("Guardian’s phone"), build_phone_edit(data.setting.territory), 3)
-        for key in ("guardian", *_NEW_GUARDIAN_KEYS):
+        for key in ("guardian", *_GUARDIAN_DETAIL_KEYS):
             form.fields[key].hide()
         housemate.textChanged.connect(self._on_housemate_changed)
         self._housemate = housemate
+        self._guardian = guardian
+        guardian.textChanged.connect(self._show_guardian_details)
         guardian.textChanged.connect(self.refresh)
         form.changed.connect(self._on_form_changed)
 
     def _on_form_changed(self, key: str) -> None:
         if key == "born_on":
             self._propose_guardian()
+        elif key == "guardian":
+            self._show_guardian_details()
+            self._propose_guardian_household()
+            self._propose_second_parent()
+        elif key in ("first_name", "last_name") and self._data.is_new and not self._guardian.text():
+            self._propose_children_household()
         self.refresh()
+
+    def _list_wards(self, guardian_id: int | None) -> list[MemberRow]:
+        """List a guardian's other children, current members first."""
+        return [row for row in self._wards if row.guardian_id == guardian_id]
+
+    def _show_guardian_details(self) -> None:
+        """Show the e-mail address and phone of the guardian who is now named, so that nobody gets another's."""
+        guardian_id = self._guardian.known_value()
+        if guardian_id == self._shown_guardian_id:
+            return
+
+        controls = [self._form.fields[key].control for key in _GUARDIAN_DETAIL_KEYS]
+        self._typed_details[self._shown_guardian_id] = [self._form.value(key) for key in _GUARDIAN_DETAIL_KEYS]
+        self._shown_guardian_id = guardian_id
+        details = self._typed_details.get(guardian_id) or self._get_stored_details(guardian_id)
+        for control, text in zip(controls, details, strict=True):
+            set_control_value(control, text)
+
+    def _get_stored_details(self, guardian_id: int | None) -> list[str]:
+        """Return a guardian's e-mail address and phone, as the list of members knows them."""
+        if guardian_id is not None and (member := self._persons.get(guardian_id)):
+            return [member.own_email, member.get_other("mobile") or member.phone]
+        if wards := self._list_wards(guardian_id):
+            return [wards[0].guardian_email, wards[0].parent_phone]
+        return ["", ""]
+
+    def _propose_guardian_household(self) -> None:
+        """Propose the household of the guardian's other children, or else the guardian's own."""
+        guardian_id = self._guardian.known_value()
+        relatives = self._list_wards(guardian_id)
+        if guardian_id is not None and guardian_id in self._persons:
+            relatives.append(self._persons[guardian_id])
+        relative = min(relatives, key=lambda row: row.has_left, default=None)
+        self._propose_housemate(relative)
+
+        is_whole = self._guardian.text() in self._guardian.choices
+        if relative is not None and is_whole and self._housemate.value() == relative.id:
+            self._propose_address(relative)
+
+    def _propose_children_household(self) -> None:
+        """Propose her children's household to a guardian who joins."""
+        name = name_key(self._form.value("first_name") + self._form.value("last_name"))
+        wards = (row for row in self._wards if row.guardian_id not in self._persons)
+        self._propose_housemate(next((row for row in wards if name_key(row.guardian) == name), None))
+
+    def _propose_housemate(self, relative: MemberRow | None) -> None:
+        """Fill the household field or take back the last proposal, unless the user has changed that field."""
+        relative_id = relative.id if relative else None
+        control = self._housemate
+        is_typed = control.text() and (control.value() is None or control.value() != self._proposed_housemate_id)
+        if not is_typed and relative_id != self._proposed_housemate_id:
+            self._proposed_housemate_id = relative_id
+            control.set_value(relative_id)
+
+    def _propose_second_parent(self) -> None:
+        """Propose the second e-mail address of the guardian's other children."""
+        if self._form.value(_SECOND_EMAIL_KEY) != self._proposed_second_email:
+            return
+
+        siblings = self._list_wards(self._guardian.known_value())
+        sibling = next((row for row in siblings if row.extra.get(SECOND_EMAIL.name)), None)
+        self._proposed_second_email = sibling.extra[SECOND_EMAIL.name] if sibling else ""
+        field = self._form.fields[_SECOND_EMAIL_KEY]
+        set_control_value(field.control, self._proposed_second_email)
+        field.set_state("")
+        if sibling is not None:
+            # The user must see it: a half-brother has another second parent.
+            field.show()
+            field.set_state("help", _("Copied from the record of {name}.", name=sibling.name))
 
     def _propose_guardian(self) -> None:
         """Fill a minor's empty guardian field with the housemate, or with that housemate's own guardian."""
@@ -84,18 +173,18 @@ class HouseholdAndGuardianFields(QObject):
             guardian_id = housemate.guardian_id or (None if is_child else housemate.id)
         self._proposed_guardian_id = guardian_id
         control.set_value(guardian_id)
+        self._propose_second_parent()
 
     def refresh(self) -> None:
-        """Show the guardian field for a minor, and the e-mail and phone fields for a guardian who is new."""
+        """Show the guardian field for a minor, and the e-mail and phone fields once a guardian is named."""
         form = self._form
         guardian = form.fields["guardian"]
-        is_new_guardian = isinstance(form.value("guardian"), str)
         assert isinstance(guardian.control, QLineEdit)
         is_typed = bool(guardian.control.text().strip())
         is_needed = is_minor(form.value("born_on"), self._data.setting.today)
         set_shown(guardian, is_needed or is_typed or guardian.control.hasFocus())
-        for key in _NEW_GUARDIAN_KEYS:
-            set_shown(form.fields[key], is_new_guardian)
+        for key in _GUARDIAN_DETAIL_KEYS:
+            set_shown(form.fields[key], form.value("guardian") is not None)
         if is_needed and not is_typed:
             guardian.set_state("help", _("This member is a minor. Enter the adult who receives the mail."))
         elif form.value("guardian") is not None:
@@ -115,6 +204,10 @@ class HouseholdAndGuardianFields(QObject):
             return
         form.validate("housemate_id")
         self._propose_guardian()
+        self._propose_address(housemate)
+
+    def _propose_address(self, housemate: MemberRow) -> None:
+        form = self._form
         if not any(form.value(key) for key in LOCATION_FACTS):
             address = {
                 "street": housemate.get_other("street"),

@@ -11,6 +11,7 @@ from secretariat.core.i18n import _, for_document
 from secretariat.features.members.commands import (
     AddMember,
     EditMember,
+    GuardianDetails,
     NewAddress,
     NewConsent,
     NewContact,
@@ -43,6 +44,8 @@ def build_member_form_values(data: MemberEditorData) -> dict[str, Any]:
     values["activity_ids"] = tuple(sorted(detail.activity_ids))
     values["housemate_id"] = detail.household[0].party_id if detail.household else None
     values["guardian"] = detail.guardian.party_id if detail.guardian else None
+    values["guardian_email"] = detail.guardian.email if detail.guardian else ""
+    values["guardian_phone"] = detail.guardian.phone if detail.guardian else ""
     latest = detail.headcounts[0] if detail.headcounts else None
     values["headcount"] = latest.count if latest else None
     values["headcount_on"] = latest.counted_on if latest else None
@@ -108,6 +111,7 @@ def build_add_member_command(data: MemberEditorData, values: Mapping[str, Any]) 
             extra=_merge_extra_values({}, values),
             housemate_id=values.get("housemate_id"),
             guardian=_build_guardian(data, values),
+            guardian_details=_build_guardian_details(data, values),
             **plain_values,
             **headcount_values,
         )
@@ -133,6 +137,8 @@ def build_edit_member_command(data: MemberEditorData, values: Mapping[str, Any])
         changed["housemate_id"] = values["housemate_id"]
     if values["guardian"] != before["guardian"]:
         changed["guardian"] = _build_guardian(data, values)
+    if guardian_details := _build_guardian_details(data, values):
+        changed["guardian_details"] = guardian_details
     extra = _merge_extra_values(detail.extra, values)
     if extra != detail.extra:
         changed["extra"] = extra
@@ -182,6 +188,26 @@ def _build_guardian(data: MemberEditorData, values: Mapping[str, Any]) -> int | 
         phone=values["guardian_phone"],
         territory=data.setting.territory,
     )
+
+
+def _build_guardian_details(data: MemberEditorData, values: Mapping[str, Any]) -> GuardianDetails | None:
+    """Return the e-mail address and phone to save for a guardian who is already known, or None."""
+    guardian_id = values.get("guardian")
+    if not isinstance(guardian_id, int):
+        return None
+
+    typed = {"email": values["guardian_email"], "phone": values["guardian_phone"]}
+    stored = data.detail.guardian if data.detail else None
+    if stored is not None and stored.party_id == guardian_id:
+        version = stored.version
+        changed = {name: text for name, text in typed.items() if text != getattr(stored, name)}
+    else:
+        version = None
+        changed = {name: text for name, text in typed.items() if text}
+
+    if not changed:
+        return None
+    return GuardianDetails(party_id=guardian_id, version=version, territory=data.setting.territory, **changed)
 
 
 def _build_addresses(values: Mapping[str, Any]) -> tuple[NewAddress, ...]:

@@ -187,9 +187,13 @@ class MemberInspector(Inspector):
         self._website = FactButton("globe")
         self._mobile = FactButton("phone")
         self._mail = FactButton("mail")
+        self._own_mail = FactButton("mail")
+        self._parent_phone = FactButton("phone")
         self._identifier = FactButton("building")
         self._represents = FactButton("people")
         for fact in (self._address, self._phone, self._mobile, self.identity.phone, self._identifier, self._website):
+            fact.clicked.connect(self._build_copy_handler(fact))
+        for fact in (self._own_mail, self._parent_phone):
             fact.clicked.connect(self._build_copy_handler(fact))
         self._mail.clicked.connect(lambda _checked=False: self.address_clicked.emit())
         self._birth_date = FactButton("calendar")
@@ -203,7 +207,9 @@ class MemberInspector(Inspector):
             self._address,
             self._phone_website_row,
             self._mobile,
+            self._parent_phone,
             self._mail,
+            self._own_mail,
             self._birth_date,
             self._identifier,
             self._represents,
@@ -403,7 +409,7 @@ class MemberInspector(Inspector):
         mobile = locale_formatting.format_phone(detail.mobile) if detail.mobile not in ("", phone) else ""
         self._mobile.set_fact(mobile, hint=copy)
         self._website.set_fact(detail.website.removeprefix("https://").removeprefix("http://").rstrip("/"), hint=copy)
-        self._mail.set_fact(detail.email, hint=_("Click to write"))
+        self._show_email_and_parent_phone(member)
         born_on = locale_formatting.format_short_date(detail.born_on) if detail.born_on else ""
         self._birth_date.set_fact(born_on and _("Date of birth: {date}", date=born_on), hint=copy)
         identifier = ""
@@ -417,7 +423,22 @@ class MemberInspector(Inspector):
         self._identifier.set_fact("  ·  ".join(part for part in (identifier, jobs) if part), hint=copy)
         represented = ", ".join(contact.name for contact in detail.represents if contact.is_present(self.setting.today))
         self._represents.set_fact(represented, hint=copy)
-        self._no_details.setVisible(not (street or second or phone or detail.website or detail.email or identifier))
+        facts = (street, second, phone, detail.website, detail.email, identifier, *member.family_contact)
+        self._no_details.setVisible(not any(facts))
+
+    def _show_email_and_parent_phone(self, member: MemberOverview) -> None:
+        """Show the address that mail uses and the parent's phone, each with the name of the relative who owns it."""
+        contact = member.family_contact
+        own_email = member.detail.email
+        copy = _("Click to copy")
+        self._mail.set_fact(contact.email or own_email, contact.email_owner, hint=_("Click to write"))
+        if own_email and contact.email not in ("", own_email):
+            self._own_mail.set_fact(own_email, _("Not used for mailings"), hint=copy)
+        else:
+            self._own_mail.set_fact("", hint=copy)
+
+        phone = locale_formatting.format_phone(contact.phone) if contact.phone else ""
+        self._parent_phone.set_fact(phone, contact.phone_owner, hint=copy)
 
     def _show_phone(self, number: str) -> None:
         """Show the phone number in the contact details, or in the header if the panel is too short for them."""

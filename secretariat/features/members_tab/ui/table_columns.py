@@ -88,6 +88,10 @@ def _iter_dues_option_columns(setting: Callable[[], MemberPageSettings]) -> Iter
         )
 
 
+def _format_phone(number: str) -> str:
+    return locale_formatting.format_phone(number) if number else ""
+
+
 def _adapt_columns_to_persons(
     columns: Sequence[TableColumn], setting: Callable[[], MemberPageSettings]
 ) -> tuple[TableColumn, ...]:
@@ -113,10 +117,7 @@ def _adapt_columns_to_persons(
             stretch=1,
             is_brief=True,
         ),
-        replace(
-            general["phone"],
-            text=lambda row: locale_formatting.format_phone(row.phone_or_mobile) if row.phone_or_mobile else "",
-        ),
+        replace(general["phone"], text=lambda row: _format_phone(row.phone_or_mobile)),
         replace(general["email"], width=210, min_width=140, max_width=320, stretch=3),
         replace(
             general["category"],
@@ -260,7 +261,7 @@ def _build_general_columns(setting: Callable[[], MemberPageSettings]) -> tuple[T
         TableColumn(
             key="phone",
             title=lambda: _("Phone"),
-            text=lambda row: locale_formatting.format_phone(row.phone) if row.phone else "",
+            text=lambda row: _format_phone(row.parent_phone or row.phone),
             kind="muted",
             width=122,
             is_hidden=True,
