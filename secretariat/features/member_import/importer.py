@@ -43,7 +43,7 @@ from secretariat.features.member_import.exact_matching import (
     load_previous_matches,
     redirect_merged_numbers,
 )
-from secretariat.features.member_import.family_links import FamilyLinks
+from secretariat.features.member_import.family_links import FamilyLinks, drop_relative_details
 from secretariat.features.member_import.hookspecs import (
     LISTED_PAYMENTS,
     LinePaymentsPreview,
@@ -112,6 +112,7 @@ from secretariat.features.members.fields.existing_member_values import MAX_IDS_I
 from secretariat.features.members.fields.importable_fields import BY_KEY, KEPT_AS_EXTRA, get_export_header
 from secretariat.features.members.models import Category, Membership, Party
 from secretariat.features.members.mutations.custom_fields import declare_custom_fields
+from secretariat.features.members.queries.addressees import load_family_contacts
 from secretariat.features.members.queries.custom_fields import load_extra_fields
 from secretariat.features.members.queries.former_identities import load_former_identities
 from secretariat.features.members.queries.members import select_current_memberships
@@ -679,12 +680,15 @@ class MemberImporter:
         for index, settled in self._settled.items():
             payments[self._repeats.get(index, index)] += settled.payments
         members = list(party_ids.items())
+        family_contacts = load_family_contacts(unit.session, self._today) if members else {}
         for batch in (
             dict(members[start : start + MAX_IDS_IN_QUERY]) for start in range(0, len(members), MAX_IDS_IN_QUERY)
         ):
             current = load_existing_members(unit.session, set(batch.values()), self._today)
             for index, party_id in batch.items():
                 draft = self._drafts[index]
+                if party_id in family_contacts:
+                    drop_relative_details(draft, family_contacts[party_id])
                 # Overwrite an old « Payé : non » on the record of a member who has now paid.
                 stored_extra = current[party_id].values.get(KEPT_AS_EXTRA) or {}
                 if stale := {

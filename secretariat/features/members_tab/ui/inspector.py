@@ -459,7 +459,8 @@ class MemberInspector(Inspector):
 
     def _build_copy_handler(self, fact: FactButton) -> Callable[[], None]:
         def copy() -> None:
-            text = fact.accessibleName()
+            # Only the second line of a postal address is part of the value.
+            text = fact.accessibleName() if fact is self._address else fact.text()
             QGuiApplication.clipboard().setText(text)
             self.copied.emit(text)
 
