@@ -36,9 +36,10 @@ from secretariat.features.meetings.voting.rules.for_against_majority import Vote
 from secretariat.features.meetings.voting.rules.result_snapshots import GroupTally
 from secretariat.features.meetings.voting.rules.stated_result import StatedResult
 from secretariat.features.member_import.rows import ImportAnswers
-from secretariat.features.members.commands import BulkChange, ChangeState
-from secretariat.features.members.rules.members import Channel, State
+from secretariat.features.members.commands import BulkChange
+from secretariat.features.members.rules.members import Channel
 from tests.helpers.club import create_club
+from tests.helpers.departures import record_departure
 from tests.helpers.mail_server import USER
 from tests.helpers.services.accounting_sample import add_invoicing_details
 from tests.helpers.services.bank_sample import accept_first_proposals, import_into_account
@@ -335,9 +336,7 @@ def play_second_season(school: School) -> None:
     assert school.deposit("2027-09-28") == 65
 
     app = school.reopen("2027-10-01")
-    app.members.change_state(
-        ChangeState(party_id=school.find("Farid"), state=State.RESIGNED, since=app.today, cancels_dues=True)
-    )
+    record_departure(app, school.find("Farid"), writes_off=True)
 
     app = school.reopen("2027-10-05")
     (cheque,) = app.dues.payments(ids=[cheque_id])

@@ -9,6 +9,7 @@ from sqlalchemy import select
 
 from secretariat.application import Application
 from secretariat.core.clock import FixedClock
+from secretariat.core.questions import answering
 from secretariat.core.roles import Role
 from secretariat.features.accounts_tab.transaction_list import VAT_ROW_ID, TransactionListService
 from secretariat.features.association.rules import TieBreak
@@ -71,7 +72,8 @@ def test_members_whose_dues_follow(app: Application, tmp_path: Path) -> None:
     app.members.group_into_household(couple)
     app.dues.mark_paid([anne, twin], PaymentMethod.CHEQUE, app.today)
     app.merge.merge(MergeRecords(kept_id=anne, absorbed_id=twin))
-    app.members.change_state(ChangeState(party_id=paul, state=State.RESIGNED, since=app.today, cancels_dues=True))
+    with answering(lambda _question: True):
+        app.members.change_state(ChangeState(party_id=paul, state=State.RESIGNED, since=app.today))
     app.members.delete_members([marc, couple[0]])
     (due,) = app.dues.member_dues(luc)
     app.dues.cancel_dues([CancelDue(id=due.id, version=due.version, reason="Bénévole")])

@@ -437,7 +437,6 @@ class ChangeState:
     """Move the current membership of a party to another state (COT-10).
 
     Striking off and exclusion need the deciding committee and the reason (COT-9). A future date schedules the change.
-    ``cancels_dues`` cancels unpaid dues when the membership ends.
     """
 
     party_id: int
@@ -445,7 +444,6 @@ class ChangeState:
     since: date
     decided_by: str = ""
     reason: str = ""
-    cancels_dues: bool = False
     version: int | None = None
 
     def __post_init__(self) -> None:

@@ -16,9 +16,6 @@ if TYPE_CHECKING:
     from secretariat.features.members.season_rows import SeasonEnrolments
 
 
-WRITE_OFF_DEBTS: Hook[Callable[[WriteUnit, int, date, str], None]] = Hook()
-"""Cancel what the party with this id still owes, on a date and for a reason, when the user asks for it on leaving."""
-
 ENROL_NEW_MEMBER: Hook[Callable[[WriteUnit, int, int, Decimal | None], None]] = Hook()
 """Enrol the party with this id, just added, for the season that starts in this year, at this amount if there is one."""
 

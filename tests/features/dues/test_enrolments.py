@@ -39,6 +39,7 @@ from secretariat.features.members.rules.discounts import Discount
 from secretariat.features.members.rules.members import State
 from secretariat.features.merge.commands import MergeRecords
 from tests.helpers.club import CHOIR_RATES, create_club, give_discount
+from tests.helpers.departures import record_departure
 from tests.helpers.families import add_person
 
 PAID = DuesStatus.UP_TO_DATE
@@ -169,14 +170,12 @@ def test_a_member_added_by_mistake_is_deleted_or_merged_without_owing_twice(
     assert debts(app) == {"Anne Roy": 40, "Anne Roi": 40}
 
 
-def test_who_leaves_without_paying_owes_nothing_but_who_paid_a_part_owes_the_rest(
-    app: Application, rates: dict[str, int]
-) -> None:
+def test_who_leaves_owes_the_rest_unless_it_is_written_off(app: Application, rates: dict[str, int]) -> None:
     anne = add_person(app, "Anne Roy")
     paul = add_person(app, "Paul Fabre")
     app.dues.record_payment(RecordPayment(party_id=paul, paid_on=app.today, amount=Decimal(30)))
     leave(app, paul)
-    leave(app, anne)
+    record_departure(app, anne, writes_off=True)
     assert debts(app) == {"Paul Fabre": 10}
     app.undo()
     assert debts(app) == {"Anne Roy": 40, "Paul Fabre": 10}

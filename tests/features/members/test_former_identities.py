@@ -9,11 +9,12 @@ import pytest
 from secretariat.application import Application
 from secretariat.features.bank.queries.matching_context import load_matching_context
 from secretariat.features.evoting.rules.import_context import VoterLookup
-from secretariat.features.members.commands import AddMember, ChangeState, EditMember
+from secretariat.features.members.commands import AddMember, EditMember
 from secretariat.features.members.queries.former_identities import FormerIdentities, load_former_identities
 from secretariat.features.members.queries.membership_cards import load_card_holders
-from secretariat.features.members.rules.members import PartyKind, State
+from secretariat.features.members.rules.members import PartyKind
 from tests.helpers.club import create_club
+from tests.helpers.departures import record_departure
 from tests.helpers.services.duplicates_sample import merge
 
 pytestmark = pytest.mark.both_databases
@@ -74,7 +75,7 @@ def test_anonymising_erases_former_names_and_addresses(app: Application) -> None
     absorbed = add_person(app, "Bertin", "b@b.example", "8")
     edit(app, absorbed, last_name="Morel", email="anne@c.example")
     merge(app, kept, absorbed)
-    app.members.change_state(ChangeState(party_id=kept, state=State.RESIGNED, since=app.today, cancels_dues=True))
+    record_departure(app, kept, writes_off=True)
     app.anonymise([kept])
     assert (load(app).names, load(app).emails) == ({}, {})
 

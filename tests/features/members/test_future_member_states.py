@@ -13,6 +13,7 @@ import pytest
 from secretariat.application import Application
 from secretariat.core.clock import FixedClock
 from secretariat.core.date_parsing import InvalidDateError
+from secretariat.core.questions import answering
 from secretariat.features.dues.commands import CallDues, SaveScale
 from secretariat.features.dues.rules.scale_brackets import ScaleLineRow
 from secretariat.features.members.commands import AddMember, BulkChange, ChangeState, SaveCategory
@@ -118,7 +119,8 @@ def test_who_leaves_before_a_year_is_not_called_for_it(app: Application, member:
 
 def test_what_a_deceased_member_owes_is_cancelled_when_asked(app: Application, member: int) -> None:
     call(app, 2027)
-    leave(app, member, state=State.DECEASED, since=TODAY, cancels_dues=True)
+    with answering(lambda _question: True):
+        leave(app, member, state=State.DECEASED, since=TODAY)
     row = next(row for row in app.overview.rows() if row.id == member)
     assert (row.balance, row.status.value) == (Decimal(0), "deceased")
     app.undo()

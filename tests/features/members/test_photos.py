@@ -13,11 +13,10 @@ from sqlalchemy import select
 from secretariat.application import Application
 from secretariat.core.errors import UserError
 from secretariat.db.attachments import attachment
-from secretariat.features.members.commands import ChangeState
-from secretariat.features.members.rules.members import State
 from secretariat.features.merge.commands import MergeRecords
 from tests.helpers.cli.runner import Run
 from tests.helpers.club import create_club
+from tests.helpers.departures import record_departure
 from tests.helpers.families import add_person
 from tests.helpers.portraits import draw_portrait, load_photo
 from tests.helpers.services.meetings_sample import prepare
@@ -140,7 +139,7 @@ def test_erasure_takes_replaced_undone_and_merged_photos_and_no_others(app: Appl
     give_photos(app, twin, "yellow", "pink")
     app.merge.merge(MergeRecords(kept_id=anne, absorbed_id=twin))
     assert load_photo(app, anne) == photos[1]
-    app.members.change_state(ChangeState(party_id=anne, state=State.RESIGNED, since=app.today, cancels_dues=True))
+    record_departure(app, anne, writes_off=True)
     plan = app.privacy.plan_erasure([anne])
     assert "Photo" in plan.erased
     assert plan.unread_files == ()

@@ -249,16 +249,6 @@ class DueActions(BaseService):
                     unit.load(Receivable, due.id).promised_on = promised_on
 
 
-def write_off_dues(unit: WriteUnit, party_id: int, on: date, reason: str) -> None:
-    """Write off all of a member's unpaid balances; amounts received stay paid."""
-    for due in unit.session.query(Due).filter_by(party_id=party_id, cancelled_on=None).all():
-        called, paid = load_amount_and_paid(unit, due)
-        if 0 < paid < called:
-            _add_line(unit, due, AdjustmentKind.REDUCTION, paid - called, reason, on)
-        elif paid < called:
-            _cancel(unit, due, on, reason)
-
-
 def waive_due(unit: WriteUnit, due: Due, reason: str, on: date) -> None:
     """Reduce a due to what was paid, so that it is not called again. Raises ``UserError`` if it is invoiced."""
     called, paid = load_amount_and_paid(unit, due)

@@ -197,7 +197,7 @@ def _add_line(unit: WriteUnit, due: Due, amount: Decimal, on: date, *, is_automa
 
 
 def set_amount_by_hand(
-    unit: WriteUnit, due: Due, total: Decimal, on: date, changed_line: ShareKey | None = None
+    unit: WriteUnit, due: Due, total: Decimal, on: date, changed_line: ShareKey | None = None, *, reason: str = ""
 ) -> None:
     """Give an uncancelled due another total, tax included, from a date on.
 
@@ -214,7 +214,7 @@ def set_amount_by_hand(
         tax_change = round_half_up(state.tax * total / state.total, load_currency(unit.session)) - state.tax
     change = total - state.total - tax_change
 
-    reason = _("Enrolment changed")
+    reason = reason or _("Enrolment changed")
     credit_active_invoice(unit, due, reason, load_today(unit))
     kind = AdjustmentKind.COMPLEMENT if change > 0 else AdjustmentKind.REDUCTION
     for line_kind, amount in ((kind, change), (AdjustmentKind.VAT, tax_change)):

@@ -23,7 +23,7 @@ from secretariat.features.members.commands import (
     Readmit,
     SetHeadcount,
 )
-from secretariat.features.members.hookspecs import ADD_TASKS, ENROL_NEW_MEMBER, WRITE_OFF_DEBTS
+from secretariat.features.members.hookspecs import ADD_TASKS, ENROL_NEW_MEMBER
 from secretariat.features.members.models import Membership, MembershipState, Party
 from secretariat.features.members.mutations import membership_states
 from secretariat.features.members.mutations.bulk_insert import (
@@ -253,9 +253,6 @@ class MembersService(
             membership_states.change_membership_state(
                 unit, membership, command.state, command.since, command.decided_by, command.reason, today=today
             )
-            if command.cancels_dues and command.state in ENDED:
-                for write_off in WRITE_OFF_DEBTS.all():
-                    write_off(unit, party.id, today, command.reason or _(command.state.label))
 
     def apply_scheduled_states(self) -> int:
         """Apply the scheduled membership state changes whose date has come, and return their number."""

@@ -6,18 +6,15 @@ from collections.abc import Callable, Sequence
 from typing import Any
 
 from PySide6.QtCore import QSize
-from PySide6.QtWidgets import QCheckBox
 
 from secretariat.core.date_parsing import DateTense
 from secretariat.core.i18n import _, ngettext
-from secretariat.core.locale_formatting import format_money
 from secretariat.features.members.commands import BulkChange, ChangeState, Readmit
-from secretariat.features.members.rules.members import ENDED, STATE_LABELS, State, get_category_title, list_next_states
+from secretariat.features.members.rules.members import STATE_LABELS, State, get_category_title, list_next_states
 from secretariat.features.members_tab.member_display_status import is_state_offered
 from secretariat.features.members_tab.rows import MemberRow
 from secretariat.features.members_tab.ui.page_base import BaseMembersPage
 from secretariat.ui.dialogs.form import FormDialog
-from secretariat.ui.widgets.basic_controls import label
 from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
 from secretariat.ui.widgets.validated_form_grid import FormWidget
 
@@ -47,15 +44,6 @@ def open_state_change_dialog(page: BaseMembersPage, row: MemberRow, then: DoneCa
         help=_("Required to strike off or exclude a member. For example: the board."),
     )
     form.add_text("reason", _("Reason"), span=12)
-    owed = QCheckBox(
-        _("Cancel the {amount} still owed", amount=format_money(row.balance + row.held, page.setting.currency))
-    )
-    form.add("cancels_dues", _("Dues"), owed, 12)
-
-    def update_dues_field() -> None:
-        form.fields["cancels_dues"].setVisible(row.balance + row.held > 0 and states.value() in ENDED)
-
-    states.currentIndexChanged.connect(lambda _index: update_dues_field())
     dialog = FormDialog(
         page,
         form,
@@ -69,7 +57,6 @@ def open_state_change_dialog(page: BaseMembersPage, row: MemberRow, then: DoneCa
         draft_name=f"state:{row.id}",
     )
     dialog.begin()
-    update_dues_field()
     return dialog
 
 
@@ -79,13 +66,6 @@ def open_departure_dialog(page: BaseMembersPage, rows: Sequence[MemberRow]) -> F
     ids = tuple(row.id for row in rows)
     form = FormWidget(page.context)
     form.add_date("since", _("Left on"), setting.today, tense=DateTense.EITHER, span=6, required=True)
-    if not setting.member_kind.has_organisations:
-        form.add_widget(
-            label(
-                _("Those who have paid nothing for {year} will owe nothing for it.", year=setting.season.label),
-                wrap=True,
-            )
-        )
     dialog = FormDialog(
         page,
         form,

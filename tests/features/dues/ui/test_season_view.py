@@ -245,6 +245,7 @@ def test_everybody_who_did_not_renew_is_listed_and_can_leave_even_with_a_debt_or
     club.click(club.view.card.renewal_letter)
     assert club.routes == [SendRenewalLettersRoute(2027)]
     club.view.list.table.selectAll()
+    club.context.choose = Mock(return_value=False)
     club.click(club.view.has_left)
     assert club.statuses() == {}
     assert sum(row.earlier for row in club.view.season.rows) == 130
@@ -432,11 +433,10 @@ def test_not_paid_means_the_running_season_everywhere(club: Club) -> None:
 
 
 def test_a_departure_names_the_debt_that_remains(club: Club) -> None:
-    texts: list[str] = []
-    club.context.ask = lambda _parent, _title, text, **_options: texts.append(flat(text))
+    club.context.choose = choose = Mock(return_value=False)
     club.move_to(date(2027, 9, 20))
     club.choose_action("Denis", "Enregistrer le départ…")
-    assert texts[0].endswith("Il reste 65,00 € à payer pour les saisons précédentes.")
+    assert flat(choose.call_args.args[1].text).endswith("65,00 € pour 2026-2027")
 
 
 def test_the_home_page_suggests_opening_the_new_season_in_june(club: Club) -> None:

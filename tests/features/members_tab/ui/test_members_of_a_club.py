@@ -179,6 +179,63 @@ def test_a_guardian_who_is_no_member_is_found_and_edited_from_the_child(club: Me
     assert club.app.members.member(hugo.id).guardian.email == "s.martin@example.org"
 
 
+def test_the_childs_form_changes_the_address_that_mail_uses(club: MembersPage) -> None:
+    editor = open_form(club, "Hugo")
+    assert editor.form.value("guardian_email") == "sophie@example.org"
+    assert not editor.form.build_draft()
+    fill(editor, email="hugo@example.org", guardian_email="new@example.org", guardian_phone="0639981000")
+    editor.submit()
+    wait(club)
+
+    hugo = find_row(club, "Hugo")
+    assert club.app.member_letters.build_letters([hugo.id], "letter").addressees[0].email == "new@example.org"
+    assert (hugo.email, hugo.phone_or_mobile) == ("new@example.org", "+33639981000")
+    club.show_record(hugo.id)
+    wait(club)
+    shown = {" ".join(one.text().split()) for one in club.inspector.findChildren(QAbstractButton) if one.isVisible()}
+    club.window().grab().save("/tmp/fam/record.png")
+    assert {"new@example.org", "06 39 98 10 00"} <= shown
+
+
+def test_a_known_guardian_brings_the_household_and_the_second_parent(club: MembersPage) -> None:
+    hugo = find_row(club, "Hugo")
+    second_parent = {"second_email": "papa@example.org"}
+    club.app.members.edit_member(EditMember(party_id=hugo.id, version=hugo.version, extra=second_parent))
+    wait(club)
+
+    editor = open_form(club)
+    fill(editor, first_name="Tim", last_name="Chevalier", born_on="01/01/2020", guardian="Sophie Martin")
+    assert editor.form.fields["extra.second_email"].isVisible()
+    wait(club)
+    club.window().grab().save("/tmp/fam/form.png")
+    editor.submit()
+    wait(club)
+
+    tim = find_row(club, "Tim")
+    assert (tim.household, tim.email, tim.extra) == ("Hugo Chevalier, Tim Chevalier", hugo.email, second_parent)
+
+
+def test_another_guardian_takes_nothing_from_the_one_named_before(club: MembersPage) -> None:
+    editor = open_form(club)
+    fill(editor, born_on="01/01/2020", guardian="Sophie Martin")
+    fill(editor, guardian="Paul Roux")
+    assert (editor.form.value("housemate_id"), editor.form.value("guardian_email")) == (None, "")
+
+
+def test_a_mother_who_joins_is_one_person_in_her_childs_household(club: MembersPage) -> None:
+    club.context.choose = lambda _parent, question: question.highlights_alternative
+    editor = open_form(club)
+    fill(editor, first_name="Sophie", last_name="Martin")
+    editor.submit()
+    wait(club)
+
+    hugo = club.app.members.member(find_row(club, "Hugo").id)
+    assert hugo.household == (hugo.guardian,)
+    assert (hugo.guardian.is_member, hugo.guardian.email) == (True, "sophie@example.org")
+    club.app.undo()
+    assert not club.app.members.member(hugo.id).guardian.is_member
+
+
 def test_a_custom_field_is_filtered_and_changed_in_bulk(club: MembersPage) -> None:
     choices = {choice.text: choice.value for choice in club.toolbar.filters["extra.Pupitre"].choices}
     club.filtering.set_field_filter("extra.Pupitre", choices["Alto"])
@@ -203,6 +260,7 @@ def test_those_who_have_not_paid_are_filtered_and_leave_in_one_step_without_debt
     wait(club)
     club.toolbar.chips.choose("unpaid")
     assert list_first_names(club) == ["Hugo", "Michel"]
+    club.context.choose = lambda _parent, _question: True
     club.actions_.mark_as_left(club.view.shown_rows())
     find_dialog(club, FormDialog).submit()
     wait(club)

@@ -7,6 +7,7 @@ from __future__ import annotations
 from dataclasses import replace
 from datetime import timedelta
 from typing import Any
+from unittest.mock import Mock
 
 from PySide6.QtWidgets import QApplication, QPushButton
 
@@ -81,14 +82,11 @@ def test_a_death_is_said_and_what_is_owed_is_asked(page: MembersPage, qtbot: Any
     offered = [dialog.form.fields["state"].control.itemText(at) for at in range(6)]
     assert _("Deceased") in offered
     assert _("Dissolved") not in offered
-    question = dialog.form.fields["cancels_dues"]
-    assert question.isHidden()
     dialog.form.fields["state"].control.set_value(State.DECEASED)
-    assert not question.isHidden()
-    assert format_money(owing.balance, "EUR") in question.control.text()
-    question.control.setChecked(True)
+    page.context.choose = choose = Mock(return_value=True)
     dialog.submit()
     settle(page, qtbot)
+    assert format_money(owing.balance, "EUR") in choose.call_args.args[1].alternative
     assert next(row for row in page.app.overview.rows() if row.id == owing.id).balance == 0
 
 

@@ -1,0 +1,199 @@
+"""Ask whether what a leaving member has not paid stays owed, and again if she comes back (decision 067)."""
+
+from collections.abc import Collection, Iterator, Sequence
+from dataclasses import dataclass
+from datetime import date
+from decimal import Decimal
+
+from sqlalchemy import select
+from sqlalchemy.orm import Session
+
+from secretariat.core.i18n import N_, _, screen_language
+from secretariat.core.locale_formatting import format_list, format_money
+from secretariat.core.questions import ActionQuestion, chooses_alternative
+from secretariat.db.statement_cache import load_records_by
+from secretariat.db.unit_of_work import WriteUnit
+from secretariat.features.association.queries import load_currency, load_first_unlocked_date, load_today
+from secretariat.features.dues.models import Campaign, Due, Enrolment, StoredShare
+from secretariat.features.dues.queries.due_balances import load_unpaid_dues
+from secretariat.features.dues.queries.due_shares import load_due_shares
+from secretariat.features.dues.queries.enrolments import DueState, load_due_states
+from secretariat.features.dues.queries.record_changes import load_record_changes
+from secretariat.features.dues.rules.settlement import DuesOrigin
+from secretariat.features.dues.rules.shares import DueShare, ShareKey, ShareKind, list_priced_amounts, sum_shares
+from secretariat.features.dues.service.due_changes import set_amount_by_hand
+from secretariat.features.dues.service.stored_shares import add_share_by_hand
+from secretariat.features.ledger.invoicing import credit_active_invoice
+from secretariat.features.ledger.models import ReceivableAdjustment
+from secretariat.features.ledger.rules.kinds import LATEST, ZERO
+from secretariat.features.members.models import Membership
+from secretariat.features.members.queries.season_members import narrow_to_parties
+
+# The reasons of a due's dated lines, by which a return finds what a departure wrote off.
+_LEFT = N_("No longer a member")
+_RETURNED = N_("Member readmitted")
+
+_MAX_LISTED_DEBTS = 8
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class _Debt:
+    """Hold the part of a due that concerns those who leave or return on a date, and the lines that it comes from."""
+
+    state: DueState
+    names: str
+    amount: Decimal
+    lines: Sequence[tuple[ShareKey, Decimal]]
+    on: date
+
+
+def follow_departures(unit: WriteUnit) -> None:
+    """Ask about the dues of those whose departure or return an action records. Their enrolments stay."""
+    changes = load_record_changes(unit.session, unit.row_changes)
+    if changes.leaver_ids:
+        debts = list(_iter_unpaid_debts(unit.session, changes.leaver_ids))
+        if debts and _ask_to_write_off(unit.session, debts):
+            for debt in debts:
+                _write_off(unit, debt)
+
+    if returning_ids := changes.new_ids | changes.staying_ids:
+        debts = list(_iter_written_off_debts(unit.session, returning_ids))
+        if debts and _ask_to_restore(unit.session, debts):
+            for debt in debts:
+                _change_amount(unit, debt, 1, _(_RETURNED))
+    unit.session.flush()
+
+
+def _iter_unpaid_debts(session: Session, leaver_ids: Collection[int]) -> Iterator[_Debt]:
+    """Yield what leavers have neither paid nor covered by cheques, for every season."""
+    due_ids = select(Enrolment.due_id).where(narrow_to_parties(Enrolment.party_id, leaver_ids)).correlate(None)
+    dues = [due for due in load_unpaid_dues(session, LATEST, Due.id.in_(due_ids)) if due.unpaid > 0]
+    if not dues:
+        return
+
+    states = load_due_states(session, LATEST, Due.id.in_(due_ids))
+    all_shares = load_due_shares(session, [due.id for due in dues])
+    for due in dues:
+        state = states[due.id]
+        leavers = {member.party_id: member.name for member in state.enrollees if member.party_id in leaver_ids}
+        if not leavers:
+            continue
+
+        dates = {one.party_id: session.get_one(Membership, one.membership_id).left_on for one in state.enrollees}
+        shares: Sequence[DueShare] = all_shares[due.id]
+        if not all(dates.values()):
+            # Those who stay owe the household's rate and their own activities.
+            shares = [share for share in shares if share.kind is ShareKind.ACTIVITY and share.party_id in leavers]
+
+        amount = min(due.unpaid, sum_shares(shares))
+        if amount > 0:
+            left_on = max(dates[party_id] or date.min for party_id in leavers)
+            names = format_list(list(leavers.values()))
+            yield _Debt(state=state, names=names, amount=amount, lines=list_priced_amounts(shares), on=left_on)
+
+
+def _iter_written_off_debts(session: Session, party_ids: Collection[int]) -> Iterator[_Debt]:
+    """Yield what their departure took off the dues of the seasons in which members take part again."""
+    due_ids = (
+        select(Enrolment.due_id)
+        .join(ReceivableAdjustment, ReceivableAdjustment.receivable_id == Enrolment.due_id)
+        .where(narrow_to_parties(Enrolment.party_id, party_ids), ReceivableAdjustment.reason == _(_LEFT))
+    )
+    if not (written_off_ids := set(session.scalars(due_ids))):
+        return
+
+    for state in load_due_states(session, LATEST, Due.id.in_(written_off_ids)).values():
+        members = [member for member in state.enrollees if member.party_id in party_ids]
+        back_on = min((member.joined_on or date.min for member in members), default=date.max)
+        if back_on > state.due.ends_on:
+            continue
+
+        lines: dict[ShareKey, Decimal] = {}
+        for row in load_records_by(session, StoredShare.due_id, state.due.id):
+            if row.is_by_hand and (row.party_id is None or row.party_id in party_ids):
+                key = ShareKey(row.party_id or state.due.party_id, row.activity_id)
+                lines[key] = lines.get(key, ZERO) - row.amount
+
+        amount = -sum((line.amount for line in state.lines if line.reason in (_(_LEFT), _(_RETURNED))), ZERO)
+        if len(members) < len(state.enrollees):
+            amount = min(amount, sum(lines.values(), ZERO))
+        if amount > 0:
+            names = format_list([member.name for member in members])
+            yield _Debt(state=state, names=names, amount=amount, lines=list(lines.items()), on=back_on)
+
+
+@screen_language()
+def _ask_to_write_off(session: Session, debts: Sequence[_Debt]) -> bool:
+    question = ActionQuestion(
+        title=_("Are the unpaid dues still owed?"),
+        text=_format_debts(session, debts),
+        proposed=_("Keep the amount owed"),
+        alternative=_("Cancel the {amount} still owed", amount=_format_total(session, debts)),
+    )
+    return chooses_alternative(question)
+
+
+@screen_language()
+def _ask_to_restore(session: Session, debts: Sequence[_Debt]) -> bool:
+    question = ActionQuestion(
+        title=_("Are the dues cancelled at the departure owed again?"),
+        text=_format_debts(session, debts),
+        proposed=_("Ask for nothing"),
+        alternative=_("Ask for {amount} again", amount=_format_total(session, debts)),
+        highlights_alternative=True,
+    )
+    return chooses_alternative(question)
+
+
+def _format_total(session: Session, debts: Sequence[_Debt]) -> str:
+    return format_money(sum((debt.amount for debt in debts), ZERO), load_currency(session))
+
+
+def _format_debts(session: Session, debts: Sequence[_Debt]) -> str:
+    lines = []
+    for debt in debts[:_MAX_LISTED_DEBTS]:
+        season = session.get_one(Campaign, debt.state.due.campaign_id).year_label
+        amount = _format_total(session, [debt])
+        lines.append(_("{name}: {amount} for {season}", name=debt.names, amount=amount, season=season))
+
+    if len(debts) > _MAX_LISTED_DEBTS:
+        lines.append("…")
+    if any(debt.state.is_invoiced for debt in debts):
+        lines.append(_("Changing an invoiced due cancels its invoice by a credit note."))
+    return "\n".join(lines)
+
+
+def _write_off(unit: WriteUnit, debt: _Debt) -> None:
+    due = debt.state.due
+    # A club's due is lowered, because cancelling it would take the member off the lists of her season.
+    if due.origin is DuesOrigin.AUTOMATIC or debt.amount < debt.state.total:
+        _change_amount(unit, debt, -1, _(_LEFT))
+        return
+
+    credit_active_invoice(unit, due, _(_LEFT), load_today(unit))
+    due.cancelled_on = _choose_date(unit, debt)
+    due.reason = _(_LEFT)
+
+
+def _change_amount(unit: WriteUnit, debt: _Debt, sign: int, reason: str) -> None:
+    """Take a debt off its due (``sign`` is -1) or put it back (1), starting with its largest line."""
+    state = debt.state
+    due_id = state.due.id
+    set_amount_by_hand(unit, state.due, state.total + sign * debt.amount, _choose_date(unit, debt), reason=reason)
+
+    new_tax = load_due_states(unit.session, LATEST, Due.id == due_id)[due_id].tax
+    rest = debt.amount - abs(new_tax - state.tax)
+    for key, amount in sorted(debt.lines, key=lambda line: line[1], reverse=True):
+        if (part := min(amount, rest)) > 0:
+            add_share_by_hand(unit, due_id, key, sign * part)
+            rest -= part
+
+
+def _choose_date(unit: WriteUnit, debt: _Debt) -> date:
+    """Return the day of the departure or return, unless it is to come, locked, or before the due's last change."""
+    today = load_today(unit)
+    if debt.state.is_invoiced:
+        return today  # the date of its credit note
+
+    changed_on = [debt.state.due.called_on, *(line.noted_on for line in debt.state.lines)]
+    return min(today, max(debt.on, load_first_unlocked_date(unit.session), *changed_on))
