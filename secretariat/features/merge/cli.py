@@ -9,7 +9,7 @@ from secretariat.cli.command_context import CommandContext, CommandFailedError, 
 from secretariat.cli.console import echo, echo_error, echo_json, echo_json_rows, echo_table
 from secretariat.core.errors import NotFoundError, UserError
 from secretariat.core.i18n import N_, _, ngettext
-from secretariat.core.locale_formatting import NOTHING, format_list, format_short_date
+from secretariat.core.locale_formatting import NOTHING, format_list, format_money, format_short_date
 from secretariat.hookspecs.cli import Subparsers
 
 if TYPE_CHECKING:
@@ -113,8 +113,14 @@ def _merge_members(context: CommandContext, arguments: Namespace) -> None:
         )
     if not arguments.json:
         _echo_comparison(comparison, [get_chosen_value(point) for point in comparison.differences])
+        for enrolment in comparison.enrolments:
+            both = f"{enrolment.kept or NOTHING} / {enrolment.absorbed or NOTHING}"
+            echo(_("{name}: {value}", name=enrolment.title, value=both))
         for staying, other in call_pairs:
             echo(_("{staying} is kept and {other} is cancelled.", staying=staying.reference, other=other.reference))
+            if staying.added:
+                amount = format_money(staying.amount + staying.added, comparison.currency)
+                echo(_("With the activities of both records, the dues come to {amount}.", amount=amount))
         _echo_consequences(comparison.effects)
     if comparison.doubt:
         echo_error(comparison.doubt)

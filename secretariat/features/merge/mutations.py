@@ -28,7 +28,7 @@ from secretariat.features.association.queries import load_first_unlocked_date
 from secretariat.features.committees.models import Mandate
 from secretariat.features.committees.rules import get_mandate_end
 from secretariat.features.dues.models import Due
-from secretariat.features.dues.service.enrolment_upkeep import merge_enrolments, repair_enrolments
+from secretariat.features.dues.service.enrolment_upkeep import merge_enrolments, repair_dues, repair_enrolments
 from secretariat.features.events.models import Registration
 from secretariat.features.events.rules.events import EXPECTED, RegistrationState
 from secretariat.features.ledger.models import Receivable, Transaction
@@ -420,4 +420,5 @@ def unmerge_records(unit: WriteUnit, merge_id: int) -> tuple[str, str]:
             session.flush()
     delete_inserted_rows(unit, [row_change for row_change in merged.row_changes if row_change.operation == "insert"])
     repair_enrolments(unit)
+    repair_dues(unit, (merge.kept_id, merge.absorbed_id))
     return merge.name, unit.get(Party, merge.kept_id).name

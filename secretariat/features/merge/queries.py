@@ -19,10 +19,15 @@ from secretariat.db.change_journal import RowChange, journal_change, load_journa
 from secretariat.db.model_base import Base, Record
 from secretariat.db.partial_revert import find_inserting_entry, get_model_class, get_row_values, is_change_current
 from secretariat.db.statement_cache import alias
-from secretariat.features.association.queries import load_currency, load_enabled_features, load_first_unlocked_date
+from secretariat.features.association.queries import (
+    has_automatic_dues,
+    load_currency,
+    load_enabled_features,
+    load_first_unlocked_date,
+)
 from secretariat.features.association.rules import ASSEMBLIES
 from secretariat.features.committees.models import Mandate
-from secretariat.features.dues.models import Due
+from secretariat.features.dues.models import Due, EnrolmentActivity, StoredShare
 from secretariat.features.dues.queries import load_due_rows, load_invoice_rows
 from secretariat.features.events.models import Event, Registration
 from secretariat.features.events.rules.events import EXPECTED, RegistrationState
@@ -75,6 +80,11 @@ from secretariat.features.members.rules.members import (
     PartyKind,
     State,
     was_member_before,
+)
+from secretariat.features.merge.enrolment_queries import (
+    compare_enrolments,
+    compute_added_amount,
+    describe_kept_activities,
 )
 from secretariat.features.merge.policies import (
     SEALED_TABLES,
@@ -263,6 +273,8 @@ def compare_fields(
             values.get(key, ComparedValue(text="")) for values in (kept_values, absorbed_values)
         )
         source = absorbed if is_preferred_value(absorbed_value, kept_value) else kept
+        if key == CATEGORY and _keeps_absorbed_due(session, kept.id, absorbed.id):
+            source = absorbed
         comparison = FieldComparison(
             key=key, title=_get_field_title(key, kept.kind), kept=kept_value, absorbed=absorbed_value, source=source.id
         )
@@ -271,6 +283,12 @@ def compare_fields(
         elif kept_value.text:
             same.append(comparison)
     return tuple(sorted(differing, key=lambda field: not (field.kept.text and field.absorbed.text))), tuple(same)
+
+
+def _keeps_absorbed_due(session: Session, kept_id: int, absorbed_id: int) -> bool:
+    """Return whether a club is proposed the absorbed record's due, and so its rate, for the last shared season."""
+    duplicates = find_duplicate_dues(session, kept_id, absorbed_id) if has_automatic_dues(session) else ()
+    return bool(duplicates) and duplicates[0].staying == duplicates[0].calls[1].id
 
 
 def _get_comparison_key(key: str, value: ComparedValue) -> str:
@@ -387,9 +405,11 @@ def build_merge_preview(
         ),
         differences=differing,
         same=same,
+        enrolments=compare_enrolments(session, *ids),
         duplicate_dues=find_duplicate_dues(session, *ids),
         currency=load_currency(session).code,
         effects=(
+            *describe_kept_activities(session, *ids),
             *_describe_assemblies(session, ids, on),
             *_describe_contacts(kept, absorbed, shared, on),
             *_describe_dues_and_payments(session, ids),
@@ -415,6 +435,7 @@ def find_duplicate_dues(session: Session, kept_id: int, absorbed_id: int) -> tup
     """Return the years for which both records have a due, with the due proposed to keep.
 
     That is the kept record's, unless the amounts are equal and only the other is invoiced, which avoids a credit note.
+    In a club, a due that a household shares comes first, then one that is paid in full.
     """
     dues = load_due_rows(session, LATEST, Due.party_id.in_((kept_id, absorbed_id)), Due.cancelled_on.is_(None))
     invoices = {
@@ -430,11 +451,21 @@ def find_duplicate_dues(session: Session, kept_id: int, absorbed_id: int) -> tup
     for year in sorted(kept_dues.keys() & absorbed_dues.keys(), reverse=True):
         kept_due, absorbed_due = (
             DuplicateDueOption(
-                id=due.id, reference=due.reference, amount=due.called, paid=due.paid, invoice=invoices.get(due.id, "")
+                id=due.id,
+                reference=due.reference,
+                amount=due.called,
+                paid=due.paid,
+                invoice=invoices.get(due.id, ""),
+                added=compute_added_amount(session, kept_id, absorbed_id, due.id),
             )
             for due in (kept_dues[year], absorbed_dues[year])
         )
-        if absorbed_due.invoice and (not kept_due.invoice) and (absorbed_due.amount == kept_due.amount):
+        kept_rank, absorbed_rank = (
+            (bool(due.covered), due.called > 0 >= due.unpaid) for due in (kept_dues[year], absorbed_dues[year])
+        )
+        if kept_rank != absorbed_rank and has_automatic_dues(session):
+            staying = absorbed_due if absorbed_rank > kept_rank else kept_due
+        elif absorbed_due.invoice and (not kept_due.invoice) and (absorbed_due.amount == kept_due.amount):
             staying = absorbed_due
         else:
             staying = kept_due
@@ -677,7 +708,8 @@ class RevertibleMerge:
         )
         self.credit_notes = [change.first_id for change in all_changes if _is_insert(change, Invoice)]
         cancelled = [change for change in all_changes if _is_cancellation(change)]
-        money_changes = [*cancelled, *filter(_is_reallocation, all_changes)]
+        carried = [change for change in all_changes if _is_carried_activity(change)] if cancelled else []
+        money_changes = [*cancelled, *carried, *filter(_is_reallocation, all_changes)]
         dues = [due for change in cancelled if isinstance(due := session.get(Receivable, change.first_id), Due)]
         is_locked = merge.merged_on < load_first_unlocked_date(session)
         is_open = not (
@@ -686,6 +718,11 @@ class RevertibleMerge:
             or self._has_money_moved(session, money_changes)
             or any(self._is_called_again(session, due) for due in dues)
         )
+        if carried:
+            # Activities and their price go back only with the due that they came from.
+            price_tables = (ReceivableAdjustment.__tablename__, StoredShare.__tablename__)
+            money_changes += [change for change in all_changes if change.table in price_tables]
+
         self.still_cancelled = [] if is_open else [due.id for due in dues]
         self.row_changes = [
             change
@@ -784,6 +821,14 @@ def _describe_irreversible_dues(session: Session, merged: RevertibleMerge) -> It
 
 def _is_insert(row_change: RowChange, kind: type[Record]) -> bool:
     return row_change.table == kind.__tablename__ and row_change.operation == "insert"
+
+
+def _is_carried_activity(change: RowChange) -> bool:
+    return (
+        change.table == EnrolmentActivity.__tablename__
+        and "enrolment_id" in (change.before or ())
+        and bool(change.after)
+    )
 
 
 def _is_cancellation(change: RowChange) -> bool:

@@ -35,13 +35,17 @@ class FieldComparison:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class DuplicateDueOption:
-    """Hold one of two dues for the same year; ``invoice`` is its invoice number, if any."""
+    """Hold one of two dues for the same year; ``invoice`` is its invoice number, if any.
+
+    ``added`` is what the activities of the other due add to this one if it stays.
+    """
 
     id: int
     reference: str
     amount: Decimal
     paid: Decimal
     invoice: str
+    added: Decimal = Decimal(0)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -56,6 +60,15 @@ class DuplicateDues:
         """Return (due to keep, due to cancel), preferring an id in ``chosen`` over the proposal."""
         staying, other = sorted(self.calls, key=lambda due: (due.id not in chosen, due.id != self.staying))
         return staying, other
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class EnrolmentComparison:
+    """Describe both records' enrolments for a season; a text is empty for a record that has none."""
+
+    title: str
+    kept: str
+    absorbed: str
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -85,6 +98,7 @@ class MergePreview:
     obstacle: str
     differences: tuple[FieldComparison, ...]
     same: tuple[FieldComparison, ...]
+    enrolments: tuple[EnrolmentComparison, ...]
     duplicate_dues: tuple[DuplicateDues, ...]
     effects: tuple[MergeEffect, ...]
     currency: str

@@ -15,6 +15,7 @@ from secretariat.features.dues.models import Due
 from secretariat.features.dues.queries.due_balances import load_unpaid_dues
 from secretariat.features.dues.service.collection import merge_dues
 from secretariat.features.dues.service.due_changes import use_credits
+from secretariat.features.dues.service.enrolment_upkeep import combine_activities
 from secretariat.features.dues.service.record_following import follow_merge
 from secretariat.features.ledger.models import Invoice
 from secretariat.features.members.models import NonDuplicatePair, Party, PartyMerge
@@ -90,10 +91,12 @@ class MergeService(BaseService):
                 raise error
             differing = compare_fields(session, kept, absorbed)[0]
             merge = unit.add(PartyMerge(kept_id=kept.id, absorbed_id=absorbed.id, merged_on=today))
-            for duplicate in find_duplicate_dues(session, *ids):
-                staying, other = (unit.get(Due, due.id) for due in duplicate.pick_due_to_keep(command.staying))
-                merge_dues(unit, staying, other, today)
+            choices = [duplicate.pick_due_to_keep(command.staying) for duplicate in find_duplicate_dues(session, *ids)]
+            combine_activities(unit, *ids, [staying.id for staying, _other in choices], today)
+            for staying, other in choices:
+                merge_dues(unit, unit.get(Due, staying.id), unit.get(Due, other.id), today)
                 session.flush()
+
             for one_id, other_id in (both for both in shared if both[0] != both[1]):
                 differences = compare_fields(
                     session,
@@ -110,6 +113,7 @@ class MergeService(BaseService):
             if any(
                 change.table == Invoice.__tablename__ and change.operation == "insert" for change in unit.row_changes
             ):
+                unit.is_undoable = True
                 unit.set_undo_handler(SEPARATION, merge_id=merge.id)
             return merge.id
 

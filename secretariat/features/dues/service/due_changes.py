@@ -167,7 +167,7 @@ def change_price(unit: WriteUnit, state: DueState, change: Decimal, on: date | N
             )
             state.lines.append(unit.add(line))
     unit.touch(due)
-    _release_excess(unit, due, total, on)
+    release_excess(unit, due, total, on)
 
 
 def change_price_to_total(
@@ -226,7 +226,7 @@ def set_amount_by_hand(
         add_share_by_hand(unit, due.id, changed_line, change)
 
     unit.touch(due)
-    _release_excess(unit, due, total, on)
+    release_excess(unit, due, total, on)
 
 
 def set_holder(unit: WriteUnit, due: Due, holder: Enrollee) -> None:
@@ -259,7 +259,7 @@ def withdraw_due(unit: WriteUnit, due: Due, reason: str, on: date | None = None)
 
     on = find_change_date(unit, due, on)
     credit_active_invoice(unit, due, reason, load_today(unit))
-    _release_excess(unit, due, ZERO, on)
+    release_excess(unit, due, ZERO, on)
     due.cancelled_on = on
     due.reason = reason
     due.is_withdrawn = True
@@ -274,7 +274,7 @@ def can_delete_due(session: Session, due: Due) -> bool:
     return not any(session.scalar(query.limit(1)) for query in traces)
 
 
-def _release_excess(unit: WriteUnit, due: Due, amount: Decimal, on: date) -> None:
+def release_excess(unit: WriteUnit, due: Due, amount: Decimal, on: date) -> None:
     """Turn into credit what was received or is held for a due beyond an amount, held cheques first."""
     allocations = load_allocations(unit.session, Split.receivable_id == due.id)
     for allocation in sorted(allocations, key=lambda allocation: allocation.is_held):

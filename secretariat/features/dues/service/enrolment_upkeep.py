@@ -1,19 +1,40 @@
 """Keep one enrolment per member and season when payments are cancelled and records are deleted or merged."""
 
-from collections.abc import Collection
+from collections.abc import Collection, Sequence
+from dataclasses import replace
 from datetime import date
+from decimal import Decimal
 
 from sqlalchemy import exists, func, select
 
 from secretariat.core.i18n import _
 from secretariat.db.statement_cache import load_records_by
 from secretariat.db.unit_of_work import WriteUnit
-from secretariat.features.dues.models import Campaign, Due, Enrolment, OrderItem
-from secretariat.features.dues.queries.enrolments import select_received
+from secretariat.features.association.queries import load_today
+from secretariat.features.dues.models import Campaign, Due, Enrolment, OrderItem, StoredShare
+from secretariat.features.dues.queries.due_shares import load_priced_amounts
+from secretariat.features.dues.queries.enrolments import load_due_states, select_received
+from secretariat.features.dues.queries.merged_enrolments import (
+    EnrolmentPair,
+    load_carried_activities,
+    load_carried_shares,
+    load_enrolment_pairs,
+)
 from secretariat.features.dues.rules.pricing import put_holder_first
+from secretariat.features.dues.rules.shares import DueShare, ShareKey, sum_shares
 from secretariat.features.dues.service.collection import merge_dues
-from secretariat.features.dues.service.due_changes import can_delete_due, delete_enrolment, set_holder, withdraw_due
+from secretariat.features.dues.service.due_changes import (
+    can_delete_due,
+    change_price,
+    delete_enrolment,
+    release_excess,
+    set_amount_by_hand,
+    set_holder,
+    use_credits,
+    withdraw_due,
+)
 from secretariat.features.dues.service.repricing import Repricing, keep_protected
+from secretariat.features.dues.service.stored_shares import add_shares, replace_shares
 from secretariat.features.ledger.models import InvoiceItem, ReceivableAdjustment, Split
 from secretariat.features.ledger.queries.allocations import original_payment_id
 from secretariat.features.ledger.rules.kinds import ZERO
@@ -81,31 +102,95 @@ def release_enrolments(unit: WriteUnit, party_ids: Collection[int]) -> None:
             withdraw_due(unit, due, "")
 
 
+def combine_activities(
+    unit: WriteUnit, kept_id: int, absorbed_id: int, chosen_due_ids: Collection[int], on: date
+) -> None:
+    """Give the enrolment that a merge keeps the activities of the other, and its due what they cost.
+
+    Call it before the duplicate dues are cancelled, so that their payments find room on those that stay.
+    """
+    for pair in load_enrolment_pairs(unit.session, kept_id, absorbed_id, chosen_due_ids):
+        if shares := load_carried_shares(unit.session, pair):
+            _carry_shares(unit, pair, shares, on)
+        for link in load_carried_activities(unit.session, pair):
+            link.enrolment_id = pair.staying.id
+        unit.session.flush()
+
+
+def _carry_shares(unit: WriteUnit, pair: EnrolmentPair, shares: Sequence[DueShare], on: date) -> None:
+    assert pair.staying_due is not None
+    assert pair.dropped_due is not None
+    priced = load_priced_amounts(unit.session, pair.dropped_due.id)
+    _add_lines(unit, pair.staying_due, shares, priced, 1, on)
+
+    # A housemate's due is not cancelled, so it must stop charging for these activities.
+    if pair.dropped_due.party_id not in pair.party_ids:
+        _add_lines(unit, pair.dropped_due, shares, priced, -1, on)
+        use_credits(unit, {pair.staying_due.id: [pair.dropped_due.party_id, *pair.party_ids]}, on)
+
+
+def _add_lines(
+    unit: WriteUnit,
+    due: Due,
+    shares: Sequence[DueShare],
+    priced: Sequence[tuple[ShareKey, Decimal]],
+    sign: int,
+    on: date,
+) -> None:
+    """Add lines to a due or, if ``sign`` is -1, take them off. What differs from ``priced`` stays set by hand."""
+    at_price = []
+    by_hand = {}
+    for share in shares:
+        key = ShareKey(share.party_id, share.activity_id)
+        prices = [amount for priced_key, amount in priced if priced_key == key]
+        at_price += [replace(share, amount=sign * price) for price in prices]
+        by_hand[key] = sign * (share.amount - sum(prices, ZERO))
+
+    add_shares(unit, due.id, at_price)
+    state = load_due_states(unit.session, on, Due.id == due.id)[due.id]
+    # As for a called due, by a dated line: until today the other due asked for this money.
+    state.is_called = True
+    change_price(unit, state, sum_shares(at_price))
+
+    total = state.total
+    for key, change in by_hand.items():
+        total += change
+        set_amount_by_hand(unit, due, total, on, key)
+
+
 def merge_enrolments(unit: WriteUnit, kept_id: int, absorbed_id: int, on: date) -> None:
     """Give the kept record one enrolment for each season of either record. Call it before their dues are moved."""
     session = unit.session
-    kept_by_year = {row.year: row for row in load_records_by(session, Enrolment.party_id, kept_id)}
+    for pair in load_enrolment_pairs(session, kept_id, absorbed_id):
+        staying_id = pair.staying.due_id
+        due = None if pair.dropped.due_id is None else session.get(Due, pair.dropped.due_id)
+        delete_enrolment(unit, pair.dropped)
+        if due is None or due.party_id not in pair.party_ids or staying_id is None or staying_id == due.id:
+            continue
 
-    def rank(enrolment: Enrolment) -> tuple[bool, bool]:
-        due = None if enrolment.due_id is None else session.get(Due, enrolment.due_id)
-        if due is None or due.cancelled_on is not None:
-            return False, False
-        return True, due.party_id not in (kept_id, absorbed_id)
+        if due.cancelled_on is None:
+            merge_dues(unit, unit.get(Due, staying_id), due, on)
+        for sharer in load_records_by(session, Enrolment.due_id, due.id):
+            sharer.due_id = staying_id
 
-    for absorbed in load_records_by(session, Enrolment.party_id, absorbed_id):
-        staying = absorbed
-        if absorbed.year in kept_by_year:
-            staying, dropped = sorted((kept_by_year[absorbed.year], absorbed), key=rank, reverse=True)
-            due = None if dropped.due_id is None else session.get(Due, dropped.due_id)
-            delete_enrolment(unit, dropped)
-            is_own = due is not None and due.party_id in (kept_id, absorbed_id)
-            if due is not None and is_own and staying.due_id is not None and staying.due_id != due.id:
-                if due.cancelled_on is None:
-                    merge_dues(unit, unit.get(Due, staying.due_id), due, on)
-                for sharer in load_records_by(session, Enrolment.due_id, due.id):
-                    sharer.due_id = staying.due_id
-        staying.party_id = kept_id
-        session.flush()
+    for enrolment in load_records_by(session, Enrolment.party_id, absorbed_id):
+        enrolment.party_id = kept_id
+    session.flush()
+
+
+def repair_dues(unit: WriteUnit, party_ids: Collection[int]) -> None:
+    """Match the lines and payments of two separated records' dues with the amounts that these have again."""
+    today = load_today(unit)
+    due_ids = select(Enrolment.due_id).where(Enrolment.party_id.in_(party_ids)).correlate(None)
+    for state in load_due_states(unit.session, today, Due.id.in_(due_ids)).values():
+        release_excess(unit, state.due, state.total, today)
+
+        rows = [row for row in load_records_by(unit.session, StoredShare.due_id, state.due.id) if not row.is_by_hand]
+        named_ids = {row.party_id for row in rows if row.party_id is not None}
+        price = state.price - sum(member.surcharge for member in state.enrollees)
+        if sum(row.amount for row in rows) != price or named_ids - {member.party_id for member in state.enrollees}:
+            # The due was priced again since the merge. Without stored lines, its enrolments give them.
+            replace_shares(unit, state.due.id, ())
 
 
 def repair_enrolments(unit: WriteUnit) -> None:

@@ -22,15 +22,13 @@ def insert_shares(unit: WriteUnit, shares_by_due: Mapping[int, Sequence[DueShare
 
 def replace_shares(unit: WriteUnit, due_id: int, shares: Sequence[DueShare]) -> None:
     """Save the lines of a due that was priced again. What was put on a line by hand stays."""
-    _delete_priced_rows(unit, due_id)
-    insert_shares(unit, {due_id: shares})
+    _replace_priced_rows(unit, due_id, list_priced_amounts(shares) if len(shares) > 1 else [])
 
 
 def add_shares(unit: WriteUnit, due_id: int, added: Sequence[DueShare]) -> None:
     """Add to the lines of a due. Call it before its amount and its enrolments change."""
     amounts = load_priced_amounts(unit.session, due_id) + list_priced_amounts(added)
-    _delete_priced_rows(unit, due_id)
-    unit.insert_rows(StoredShare, [_build_values(due_id, key, amount) for key, amount in amounts])
+    _replace_priced_rows(unit, due_id, amounts)
 
 
 def add_share_by_hand(unit: WriteUnit, due_id: int, key: ShareKey, amount: Decimal) -> None:
@@ -38,10 +36,14 @@ def add_share_by_hand(unit: WriteUnit, due_id: int, key: ShareKey, amount: Decim
     unit.add(StoredShare(**_build_values(due_id, key, amount, is_by_hand=True)))
 
 
-def _delete_priced_rows(unit: WriteUnit, due_id: int) -> None:
+def _replace_priced_rows(unit: WriteUnit, due_id: int, amounts: Sequence[tuple[ShareKey, Decimal]]) -> None:
     for row in load_records_by(unit.session, StoredShare.due_id, due_id):
         if not row.is_by_hand:
             unit.delete(row)
+
+    # One by one, because separating merged records cannot take back a bulk insertion.
+    for key, amount in amounts:
+        unit.add(StoredShare(**_build_values(due_id, key, amount)))
 
 
 def _build_values(due_id: int, key: ShareKey, amount: Decimal, *, is_by_hand: bool = False) -> dict[str, Any]:

@@ -117,7 +117,15 @@ class DuplicateDueBox(Panel):
             ]
         else:
             parts = [_("This request is kept. The other will be cancelled.")]
-        moved = min(other.paid, max(kept_due.amount - kept_due.paid, ZERO))
+
+        total = kept_due.amount + kept_due.added
+        if kept_due.added:
+            amount = format_money(total, self._currency)
+            parts.append(_("With the activities of both records, the dues come to {amount}.", amount=amount))
+            if kept_due.invoice:
+                parts.append(_("Changing an invoiced due cancels its invoice by a credit note."))
+
+        moved = min(other.paid, max(total - kept_due.paid, ZERO))
         if moved:
             parts.append(
                 _(

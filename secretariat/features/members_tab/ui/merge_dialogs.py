@@ -21,6 +21,7 @@ from secretariat.features.members_tab.ui.merge_consequences import ConsequenceLi
 from secretariat.features.members_tab.ui.page_base import BaseMembersPage
 from secretariat.features.merge.commands import MergeRecords
 from secretariat.features.merge.rows import (
+    EnrolmentComparison,
     FieldComparison,
     MergePreview,
     RecordCard,
@@ -142,6 +143,9 @@ class MergeFieldChooser(QWidget):
         grid = _build_grid()
         for index, point in enumerate(comparison.differences):
             self._add_field_row(grid, index, point, comparison)
+        for index, enrolment in enumerate(comparison.enrolments, len(comparison.differences)):
+            _add_enrolment_row(grid, index, enrolment)
+
         self.same = wrap_layout(_build_identical_fields_grid(comparison))
         self.unfold = button("", "link", compact=True, on=lambda: self._show_same(self.same.isHidden()))
         same_text = ngettext("{count} field is the same.", "{count} fields are the same.", len(comparison.same))
@@ -204,6 +208,15 @@ class MergeFieldChooser(QWidget):
     def _show_same(self, is_shown: bool) -> None:
         self.same.setVisible(is_shown)
         self.unfold.setText(_("Hide them") if is_shown else _("See them"))
+
+
+def _add_enrolment_row(grid: QGridLayout, index: int, enrolment: EnrolmentComparison) -> None:
+    """Show a season's two enrolments, between which there is nothing to choose."""
+    grid.addWidget(label(enrolment.title, "muted", wrap=True), index, 0)
+    for side, text in enumerate((enrolment.kept, enrolment.absorbed), 1):
+        value = label(text or NOTHING, wrap=True)
+        value.setContentsMargins(12, 5, 12, 5)
+        grid.addWidget(value, index, side)
 
 
 def build_merge_headers(comparison: MergePreview, *, is_narrow: bool) -> QWidget:

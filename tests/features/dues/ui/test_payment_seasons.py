@@ -147,6 +147,19 @@ def test_three_cheques_renew_a_household_and_are_undone_together(club: ClubWindo
     assert (club.balances(club.michel), club.balances(club.annie)) == ({2026: 0}, {2026: 0})
 
 
+def test_later_cheques_follow_the_first_date_unless_theirs_was_typed(club: ClubWindow, qtbot: QtBot) -> None:
+    form = club.open_form(party_id=club.paul)
+    for _cheque in range(3):
+        form.cheques_link.click()
+    days = [line.day for line in form.cheques.lines]
+    days[3].selectAll()
+    qtbot.keyClicks(days[3], "05/01/2028")
+
+    qtbot.keyClicks(days[0], "10/09/2027")
+
+    assert [day.text() for day in days] == ["10/09/2027", "10/10/2027", "10/11/2027", "05/01/2028"]
+
+
 def test_cheques_must_add_up_and_have_different_numbers(club: ClubWindow, qtbot: QtBot) -> None:
     form = club.open_form(party_id=club.paul)
     form.cheques_link.click()

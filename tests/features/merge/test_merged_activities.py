@@ -1,0 +1,116 @@
+"""Test that merging two records keeps the activities of both and the money on them, and that it can be undone."""
+
+from decimal import Decimal
+from typing import Any
+
+import pytest
+
+from secretariat.application import Application
+from secretariat.features.dues.queries.due_shares import load_due_shares
+from secretariat.features.dues.rules.rates import PricedActivity
+from secretariat.features.ledger.rules.kinds import PaymentMethod
+from secretariat.features.members.queries.season_members import load_members_on
+from secretariat.features.members.rules.discounts import Discount
+from secretariat.features.merge.commands import MergeRecords
+from tests.helpers.club import create_club
+from tests.helpers.families import add_person
+
+
+class School:
+    """Hold a club whose rates are 40 and 65 for a couple, with Piano at 150 and Danse at 90."""
+
+    def __init__(self, app: Application) -> None:
+        self.app = app
+        self.rates = create_club(app)
+        prices = {"Piano": 150, "Danse": 90}
+        app.dues.save_activities([PricedActivity(name=name, amount=Decimal(price)) for name, price in prices.items()])
+        self.activities = {row.name: row.activity_id for row in app.dues.activities()}
+
+    def add_max(self, *activities: str, **fields: Any) -> int:
+        return add_person(self.app, "Max Fin", activity_ids=tuple(map(self.activities.get, activities)), **fields)
+
+    def pay(self, *party_ids: int) -> None:
+        self.app.dues.mark_paid(party_ids, PaymentMethod.CASH, self.app.today)
+
+    def read(self, party_id: int) -> tuple[set[str], list[Decimal], Decimal, Decimal]:
+        """Return a member's activities, the lines of the due, what is left to pay, and the credit."""
+        (due,) = (due for due in self.app.dues.member_dues(party_id) if not due.is_cancelled)
+        with self.app.store.read() as unit:
+            taken_ids = load_members_on(unit.session, self.app.today)[party_id].activity_ids
+            lines = sorted(share.amount for share in load_due_shares(unit.session, [due.id])[due.id])
+        names = {name for name, id_ in self.activities.items() if id_ in taken_ids}
+        return names, lines, due.balance, self.app.dues.payment_draft(party_id).credit
+
+
+@pytest.fixture
+def school(app: Application) -> School:
+    return School(app)
+
+
+@pytest.mark.parametrize("side", [0, 1])
+def test_paid_lessons_stay_paid_whichever_due_is_kept(app: Application, school: School, side: int) -> None:
+    old = school.add_max()
+    new = school.add_max("Piano")
+    school.pay(new)
+    (duplicate,) = app.merge.compare(old, new).duplicate_dues
+    chosen = duplicate.calls[side]
+    assert (duplicate.staying, chosen.amount + chosen.added) == (duplicate.calls[1].id, 190)
+
+    app.merge.merge(MergeRecords(kept_id=old, absorbed_id=new, staying=frozenset({chosen.id})))
+
+    assert school.read(old) == ({"Piano"}, [40, 150], 0, 0)
+
+
+def test_the_comparison_shows_both_enrolments(app: Application, school: School) -> None:
+    preview = app.merge.compare(school.add_max("Danse"), school.add_max("Piano", discount=Discount(percent=10)))
+    (enrolment,) = preview.enrolments
+    assert enrolment.kept == "Normal · Danse"
+    assert " ".join(enrolment.absorbed.split()) == "Normal · Piano · Réduction : 10 %"
+
+
+@pytest.mark.parametrize("is_paid", [True, False])
+@pytest.mark.parametrize("separates", [True, False])
+def test_both_activities_are_kept_and_go_back_when_the_merge_is_undone(
+    app: Application, school: School, is_paid: bool, separates: bool
+) -> None:
+    old = school.add_max("Danse")
+    new = school.add_max("Piano")
+    if is_paid:
+        school.pay(old, new)
+    before = (school.read(old), school.read(new))
+
+    merge_id = app.merge.merge(MergeRecords(kept_id=old, absorbed_id=new))
+    balance, credit = (0, 40) if is_paid else (280, 0)
+    assert school.read(old) == ({"Danse", "Piano"}, [40, 90, 150], balance, credit)
+
+    if separates:
+        app.merge.unmerge(merge_id)
+    else:
+        app.undo()
+    assert (school.read(old), school.read(new)) == before
+
+
+def test_separating_leaves_as_credit_what_was_paid_since_for_the_other_record(app: Application, school: School) -> None:
+    old = school.add_max("Danse")
+    new = school.add_max("Piano")
+    merge_id = app.merge.merge(MergeRecords(kept_id=old, absorbed_id=new))
+    school.pay(old)
+
+    app.merge.unmerge(merge_id)
+
+    assert school.read(old) == ({"Danse"}, [40, 90], 0, 150)
+    assert school.read(new) == ({"Piano"}, [40, 150], 190, 0)
+
+
+def test_a_households_due_takes_the_activity_of_a_duplicate(app: Application, school: School) -> None:
+    wife = add_person(app, "Eve Fin", category_id=school.rates["Couple"])
+    old = school.add_max("Danse", category_id=school.rates["Couple"], housemate_id=wife)
+    new = school.add_max("Piano")
+    school.pay(wife, new)
+    before = (school.read(old), school.read(new))
+
+    merge_id = app.merge.merge(MergeRecords(kept_id=old, absorbed_id=new))
+    assert school.read(old) == ({"Danse", "Piano"}, [65, 90, 150], 0, 40)
+
+    app.merge.unmerge(merge_id)
+    assert (school.read(old), school.read(new)) == before
