@@ -9,7 +9,7 @@ from functools import lru_cache
 from itertools import count
 
 from secretariat.core.errors import UserError
-from secretariat.core.i18n import N_, _
+from secretariat.core.i18n import N_, _, document_language
 from secretariat.core.member_kind import MemberKind
 from secretariat.features.member_import.club_columns import (
     COLUMN_ROLE_LABELS,
@@ -157,6 +157,7 @@ def detect_column_mapping(
     return MemberColumnMapping(keys=tuple(keys), roles=roles | option_roles, unsure=unsure)
 
 
+@document_language()
 def _find_exported_columns(table: ParsedTable) -> dict[int, str]:
     """Return, by position, the key of the columns of our own exports that hold a custom field or a computed value."""
     computed = set(get_mail_merge_headers())

@@ -27,6 +27,7 @@ from secretariat.features.member_import.repeated_lines import (
 )
 from secretariat.features.member_import.rows import ImportDuplicateCandidate
 from secretariat.features.members.models import ImportMapping, Membership, Party
+from secretariat.features.members.queries.addressees import load_family_contacts
 from secretariat.features.members.queries.former_identities import FormerIdentities
 from secretariat.features.members.queries.members import load_former_numbers, select_current_memberships
 from secretariat.features.members.rules.field_definitions import REGISTRY_ID, list_fields_tagged
@@ -63,11 +64,18 @@ class MemberIdentity(NamedTuple):
 _PARTY_COLUMNS = MemberIdentity._fields[: MemberIdentity._fields.index("number")]
 
 
-def load_member_identities(session: Session, former: FormerIdentities) -> list[MemberIdentity]:
+def load_member_identities(session: Session, former: FormerIdentities, on: date) -> list[MemberIdentity]:
     """Load the identifying fields of every member."""
     columns = (getattr(Party, name) for name in _PARTY_COLUMNS)
     query = select_current_memberships(*columns, Membership.number).join(Party, Party.id == Membership.party_id)
-    past = (former.names, former.emails, former.numbers)
+
+    # A list may give a member the relative's address at which she is written to.
+    emails: dict[int, Sequence[str]] = dict(former.emails)
+    for party_id, contact in load_family_contacts(session, on).items():
+        if contact.email:
+            emails[party_id] = [*emails.get(party_id, ()), contact.email]
+
+    past = (former.names, emails, former.numbers)
     rows = session.execute(query.order_by(Party.id)).yield_per(_BLOCK)
     return [MemberIdentity._make((*row, *[texts.get(row[0], ()) for texts in past])) for row in rows]
 

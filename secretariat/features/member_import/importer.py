@@ -149,7 +149,7 @@ class MemberImporter:
         self._territory = _load_territory(unit.session)
         wanted = {line for line, choice in choices.items() if choice is MemberImportAction.CREATE}
         self._former = load_former_identities(unit.session)
-        existing = load_member_identities(unit.session, self._former)
+        existing = load_member_identities(unit.session, self._former, self._today)
         self.deciding = DecidingColumns(source.table, mapping.keys, self._answers.values, today, source.file_name)
         self._is_opt_out = bool(existing) and self.deciding.is_opt_out_list()
         self._consents = StoredNewsletterConsents(unit.session)

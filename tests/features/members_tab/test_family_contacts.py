@@ -1,0 +1,62 @@
+"""Test that lists and exports say how a child is reached, and can be imported again."""
+
+from pathlib import Path
+
+import pytest
+
+from secretariat.application import Application
+from secretariat.features.members.commands import EditMember
+from secretariat.features.members_tab.member_export import ExportColumn, export_rows
+from tests.helpers.club import create_club
+from tests.helpers.families import Families, add_families, add_person
+from tests.helpers.services.import_files import counts
+
+
+@pytest.fixture
+def families(app: Application) -> Families:
+    create_club(app)
+    families = add_families(app)
+    mother = app.members.member(families.mother)
+    app.members.edit_member(EditMember(party_id=mother.id, version=mother.version, phone="0639981000"))
+    return families
+
+
+@pytest.mark.both_databases
+def test_the_list_shows_the_address_that_mail_uses(app: Application, families: Families) -> None:
+    rows = {row.id: row for row in app.overview.rows()}
+    readers = app.member_letters.build_letters(list(rows), "letter").addressees
+    assert {id_: row.email for id_, row in rows.items()} == {reader.party_id: reader.email for reader in readers}
+    assert rows[families.hugo].phone_or_mobile == "+33639981000"
+
+
+@pytest.mark.parametrize("name", ["list.csv", "list.vcf"])
+def test_an_export_reaches_the_parent_and_changes_nothing_when_imported(
+    app: Application, families: Families, tmp_path: Path, name: str
+) -> None:
+    app.overview.export_members(tmp_path / name)
+    text = "".join((tmp_path / name).read_text("utf-8").split())
+    assert "sophie@example.org" in text
+    assert "639981000" in text
+
+    mother = app.members.member(families.mother)
+    app.members.edit_member(EditMember(party_id=mother.id, version=mother.version, email="new@example.org", phone=""))
+    assert counts(app.imports.import_file(tmp_path / name)) == {"unchanged": 4}
+
+
+@pytest.mark.usefixtures("families")
+def test_importing_the_list_as_shown_gives_nobody_a_relatives_details(app: Application, tmp_path: Path) -> None:
+    columns = [
+        ExportColumn(title="Nom", value=lambda row: row.last_name),
+        ExportColumn(title="Prénom", value=lambda row: row.first_name),
+        ExportColumn(title="Téléphone", value=lambda row: row.phone_or_mobile),
+        ExportColumn(title="E-mail", value=lambda row: row.email),
+    ]
+    export_rows(tmp_path / "list.csv", columns, app.overview.rows())
+    assert counts(app.imports.import_file(tmp_path / "list.csv")) == {"unchanged": 4}
+
+
+@pytest.mark.parametrize(("email", "is_mother"), [("sophie@example.org", True), ("other@example.org", False)])
+def test_a_guardians_name_alone_does_not_make_a_new_member_that_guardian(
+    app: Application, families: Families, email: str, is_mother: bool
+) -> None:
+    assert (add_person(app, "Sophie Martin", email=email) == families.mother) is is_mother
