@@ -17,6 +17,7 @@ from secretariat.features.meetings.statutes.commands import AnswerQuestion
 from secretariat.features.members.commands import ChangeState, NewGuardian
 from secretariat.features.members.rules.members import State
 from tests.helpers.club import create_club
+from tests.helpers.departures import record_departure
 from tests.helpers.families import add_person
 from tests.helpers.pdf.pdf_samples import flat
 from tests.helpers.services.dues_letters_sample import addressee, read_letter_texts
@@ -74,7 +75,7 @@ def test_next_season_with_new_rates_leavers_a_new_family_and_a_new_adult(app: Ap
 
     # In October: Marc does not come back, and Léa turns 18.
     clock.instant = datetime(2027, 10, 10, 10, tzinfo=UTC)
-    app.members.change_state(ChangeState(party_id=marc, state=State.RESIGNED, since=app.today))
+    record_departure(app, marc, writes_off=True)
     assert [due.party_id for due in app.dues.debts()] == [lea]
     assert addressee(app.dues_letters.prepare_reminders(), lea).email == "lea@example.org"
     app.dues.mark_paid([lea], PaymentMethod.TRANSFER, app.today)

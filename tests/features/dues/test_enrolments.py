@@ -270,7 +270,7 @@ def test_a_locked_period_is_corrected_from_today_on(app: Application, rates: dic
     app.closing.lock(date(2026, 12, 31))
     change_rate(app, anne, rates["Réduit"])
     change_amount(app, "Réduit", 30)
-    leave(app, paul)
+    record_departure(app, paul, writes_off=True)
     add_person(app, "Léa Petit", joined_on=date(2020, 1, 1))
     assert debts(app) == {"Anne Roy": 30, "Léa Petit": 40}
     assert [due.balance for due in app.dues.debts(date(2026, 12, 31))] == [40, 40]

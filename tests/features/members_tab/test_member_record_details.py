@@ -120,7 +120,11 @@ def test_the_history_names_every_field_that_was_changed(app: Application, member
     for field in fields(EditMember):
         if field.name in ("party_id", "version", "membership_version", "territory"):
             continue
-        if field.name in ("housemate_id", "guardian"):  # links between persons, and this member is an organisation
+        if field.name in (
+            "housemate_id",
+            "guardian",
+            "guardian_details",
+        ):  # links between persons, and this member is an organisation
             continue
         detail = app.members.member(member)
         value = values.get(field.name, f"Nouveau {field.name}")

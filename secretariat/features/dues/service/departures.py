@@ -128,7 +128,7 @@ def _ask_to_write_off(session: Session, debts: Sequence[_Debt]) -> bool:
         title=_("Are the unpaid dues still owed?"),
         text=_format_debts(session, debts),
         proposed=_("Keep the amount owed"),
-        alternative=_("Cancel the {amount} still owed", amount=_format_total(session, debts)),
+        alternative=_("Waive {amount}", amount=_format_total(session, debts)),
     )
     return chooses_alternative(question)
 

@@ -212,7 +212,9 @@ class MergeFieldChooser(QWidget):
 
 def _add_enrolment_row(grid: QGridLayout, index: int, enrolment: EnrolmentComparison) -> None:
     """Show a season's two enrolments, between which there is nothing to choose."""
-    grid.addWidget(label(enrolment.title, "muted", wrap=True), index, 0)
+    title = label(enrolment.title, "muted", wrap=True)
+    title.setFixedWidth(theme.current().px(_TITLE_WIDTH))
+    grid.addWidget(title, index, 0)
     for side, text in enumerate((enrolment.kept, enrolment.absorbed), 1):
         value = label(text or NOTHING, wrap=True)
         value.setContentsMargins(12, 5, 12, 5)
@@ -585,7 +587,7 @@ def open_merge_target_picker(page: BaseMembersPage, row: MemberRow) -> None:
     members = page.app.members
     act(
         page.context,
-        lambda _progress: members.find_similar(row.name, row.postcode, row.siret, row.email, row.id),
+        lambda _progress: members.find_similar(row.name, row.postcode, row.siret, row.own_email, row.id),
         owner=page,
         on_done=lambda matches: MergeTargetPicker(page, row, {similar.party_id for similar in matches}).open(),
     )

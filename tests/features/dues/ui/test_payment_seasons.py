@@ -158,6 +158,7 @@ def test_later_cheques_follow_the_first_date_unless_theirs_was_typed(club: ClubW
     qtbot.keyClicks(days[0], "10/09/2027")
 
     assert [day.text() for day in days] == ["10/09/2027", "10/10/2027", "10/11/2027", "05/01/2028"]
+    form.window().reject()
 
 
 def test_cheques_must_add_up_and_have_different_numbers(club: ClubWindow, qtbot: QtBot) -> None:

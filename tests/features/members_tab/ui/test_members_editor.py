@@ -329,6 +329,7 @@ def test_what_was_typed_of_a_contact_outlives_escape_until_it_is_recorded_or_for
 def test_striking_off_asks_who_decided_and_why(page: MembersPage, app: Application, qtbot: Any) -> None:
     row = next(member for member in page.view.shown_rows() if member.state is State.ACTIVE)
     page.view.select_id(row.id)
+    page.context.choose = lambda _parent, _question: False  # unpaid dues stay owed
     dialog = open_state_change_dialog(page, row)
     dialog.form.set_values({"state": State.STRUCK_OFF})
     dialog.submit()

@@ -34,10 +34,12 @@ from secretariat.features.members.rules.members import AddressKind, PartyKind
 from secretariat.features.members_tab.rows import MemberRow
 from secretariat.features.members_tab.ui.bulk_edit_dialogs import BulkEditDialog
 from secretariat.features.members_tab.ui.edit_conflict_dialog import MemberConflictDialog
+from secretariat.features.members_tab.ui.merge_dialogs import MergeDialog, open_merge_dialog
 from secretariat.features.members_tab.ui.page import MembersPage
 from secretariat.startup.ui.main_window import MainWindow
 from secretariat.ui.dialogs.form import FormDialog
 from tests.helpers.club import create_club, give_discount
+from tests.helpers.families import add_person
 from tests.helpers.setup_cache import build_file_once
 from tests.helpers.ui.menus import list_entries
 from tests.helpers.ui.windows import home, open_on_blank_page, settle, window  # noqa: F401
@@ -193,7 +195,6 @@ def test_the_childs_form_changes_the_address_that_mail_uses(club: MembersPage) -
     club.show_record(hugo.id)
     wait(club)
     shown = {" ".join(one.text().split()) for one in club.inspector.findChildren(QAbstractButton) if one.isVisible()}
-    club.window().grab().save("/tmp/fam/record.png")
     assert {"new@example.org", "06 39 98 10 00"} <= shown
 
 
@@ -207,7 +208,6 @@ def test_a_known_guardian_brings_the_household_and_the_second_parent(club: Membe
     fill(editor, first_name="Tim", last_name="Chevalier", born_on="01/01/2020", guardian="Sophie Martin")
     assert editor.form.fields["extra.second_email"].isVisible()
     wait(club)
-    club.window().grab().save("/tmp/fam/form.png")
     editor.submit()
     wait(club)
 
@@ -234,6 +234,22 @@ def test_a_mother_who_joins_is_one_person_in_her_childs_household(club: MembersP
     assert (hugo.guardian.is_member, hugo.guardian.email) == (True, "sophie@example.org")
     club.app.undo()
     assert not club.app.members.member(hugo.id).guardian.is_member
+
+
+def test_a_merge_shows_both_enrolments_and_what_they_come_to(club: MembersPage) -> None:
+    app = club.app
+    prices = {"Danse": 90, "Piano": 150}
+    app.dues.save_activities([PricedActivity(name=name, amount=Decimal(price)) for name, price in prices.items()])
+    ids = [add_person(app, "Max Fin", activity_ids=(row.activity_id,)) for row in app.dues.activities()]
+    app.dues.mark_paid(ids, PaymentMethod.CASH, app.today)
+    open_merge_dialog(club, *ids)
+    wait(club)
+
+    dialog = find_dialog(club, MergeDialog)
+    shown = " ".join(" ".join(label.text() for label in dialog.findChildren(QLabel)).split())
+    dialog.reject()
+    for text in ("Normal · Danse", "Normal · Piano", "sera de 280,00 €", " 40,00 € payés en trop"):
+        assert text in shown
 
 
 def test_a_custom_field_is_filtered_and_changed_in_bulk(club: MembersPage) -> None:

@@ -92,6 +92,7 @@ def test_a_death_is_said_and_what_is_owed_is_asked(page: MembersPage, qtbot: Any
 
 def test_a_departure_to_come_is_shown_and_can_be_taken_back(page: MembersPage, qtbot: Any) -> None:
     row = page.view.current_row()
+    page.context.choose = lambda _parent, _question: False  # unpaid dues stay owed
     last_day = page.setting.today + timedelta(days=20)
     for state, is_shown in ((State.RESIGNED, True), (State.ACTIVE, False)):
         dialog = open_state_change_dialog(page, row)
