@@ -59,6 +59,7 @@ class MemberIdentity(NamedTuple):
     former_names: Sequence[str]
     former_emails: Sequence[str]
     former_numbers: Sequence[str]
+    family_emails: Sequence[str] = ()  # the relative's address that her mail uses, which a list may give her
 
 
 _PARTY_COLUMNS = MemberIdentity._fields[: MemberIdentity._fields.index("number")]
@@ -68,14 +69,8 @@ def load_member_identities(session: Session, former: FormerIdentities, on: date)
     """Load the identifying fields of every member."""
     columns = (getattr(Party, name) for name in _PARTY_COLUMNS)
     query = select_current_memberships(*columns, Membership.number).join(Party, Party.id == Membership.party_id)
-
-    # A list may give a member the relative's address at which she is written to.
-    emails: dict[int, Sequence[str]] = dict(former.emails)
-    for party_id, contact in load_family_contacts(session, on).items():
-        if contact.email:
-            emails[party_id] = [*emails.get(party_id, ()), contact.email]
-
-    past = (former.names, emails, former.numbers)
+    family_emails = {id_: [one.email] for id_, one in load_family_contacts(session, on).items() if one.email}
+    past = (former.names, former.emails, former.numbers, family_emails)
     rows = session.execute(query.order_by(Party.id)).yield_per(_BLOCK)
     return [MemberIdentity._make((*row, *[texts.get(row[0], ()) for texts in past])) for row in rows]
 
@@ -163,7 +158,8 @@ def _iter_identity_versions(member: MemberIdentity, manual_edits: ManualEditsByP
     """Yield a member as it is, under former identities and before manual edits, since lists repeat old values."""
     yield member
     names = (member.folded_name, *map(name_key, member.former_names))
-    versions = product(names, (member.email, *member.former_emails), (member.number, *member.former_numbers))
+    emails = (member.email, *member.former_emails, *member.family_emails)
+    versions = product(names, emails, (member.number, *member.former_numbers))
     for name, email, number in islice(versions, 1, None):
         yield member._replace(folded_name=name, email=email, number=number)
     replaced = {

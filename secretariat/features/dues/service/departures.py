@@ -19,11 +19,9 @@ from secretariat.features.dues.queries.due_balances import load_unpaid_dues
 from secretariat.features.dues.queries.due_shares import load_due_shares
 from secretariat.features.dues.queries.enrolments import DueState, load_due_states
 from secretariat.features.dues.queries.record_changes import load_record_changes
-from secretariat.features.dues.rules.settlement import DuesOrigin
 from secretariat.features.dues.rules.shares import DueShare, ShareKey, ShareKind, list_priced_amounts, sum_shares
 from secretariat.features.dues.service.due_changes import set_amount_by_hand
 from secretariat.features.dues.service.stored_shares import add_share_by_hand
-from secretariat.features.ledger.invoicing import credit_active_invoice
 from secretariat.features.ledger.models import ReceivableAdjustment
 from secretariat.features.ledger.rules.kinds import LATEST, ZERO
 from secretariat.features.members.models import Membership
@@ -53,8 +51,9 @@ def follow_departures(unit: WriteUnit) -> None:
     if changes.leaver_ids:
         debts = list(_iter_unpaid_debts(unit.session, changes.leaver_ids))
         if debts and _ask_to_write_off(unit.session, debts):
+            # Cancelling a due, instead of lowering it, would take the member off the lists of her season.
             for debt in debts:
-                _write_off(unit, debt)
+                _change_amount(unit, debt, -1, _(_LEFT))
 
     if returning_ids := changes.new_ids | changes.staying_ids:
         debts = list(_iter_written_off_debts(unit.session, returning_ids))
@@ -161,18 +160,6 @@ def _format_debts(session: Session, debts: Sequence[_Debt]) -> str:
     if any(debt.state.is_invoiced for debt in debts):
         lines.append(_("Changing an invoiced due cancels its invoice by a credit note."))
     return "\n".join(lines)
-
-
-def _write_off(unit: WriteUnit, debt: _Debt) -> None:
-    due = debt.state.due
-    # A club's due is lowered, because cancelling it would take the member off the lists of her season.
-    if due.origin is DuesOrigin.AUTOMATIC or debt.amount < debt.state.total:
-        _change_amount(unit, debt, -1, _(_LEFT))
-        return
-
-    credit_active_invoice(unit, due, _(_LEFT), load_today(unit))
-    due.cancelled_on = _choose_date(unit, debt)
-    due.reason = _(_LEFT)
 
 
 def _change_amount(unit: WriteUnit, debt: _Debt, sign: int, reason: str) -> None:

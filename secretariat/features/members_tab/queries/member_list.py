@@ -58,14 +58,15 @@ _FETCH_SIZE = 1_000
 
 
 def load_member_rows(
-    session: Session, on: date, *, archived: bool = False, is_past: bool = False
+    session: Session, on: date, *, archived: bool = False, is_past: bool = False, today: date | None = None
 ) -> tuple[MemberRow, ...]:
     """Load the members as of a date, sorted by name; with ``archived``, the archived ones instead.
 
-    With ``is_past``, those who joined or enrolled after that date do not count.
+    With ``is_past``, those who joined or enrolled after that date do not count. Guardians and their addresses are those
+    of ``today``, by default that date.
     """
     with pause_gc():
-        return tuple(_build_member_rows(session, on, archived, is_past))
+        return tuple(_build_member_rows(session, on, archived, is_past, today or on))
 
 
 def load_joining_details(session: Session, party_ids: Iterable[int], on: date) -> dict[int, tuple[date | None, str]]:
@@ -88,7 +89,7 @@ def _load_listed_members(
     return listed
 
 
-def _build_member_rows(session: Session, on: date, archived: bool, is_past: bool) -> list[MemberRow]:
+def _build_member_rows(session: Session, on: date, archived: bool, is_past: bool, today: date) -> list[MemberRow]:
     is_over = is_past and on == load_period(session, on).ends_on
     members = _load_listed_members(session, on, archived, is_past, is_over)
     categories = load_rate_names(session)
@@ -101,8 +102,8 @@ def _build_member_rows(session: Session, on: date, archived: bool, is_past: bool
     activity_names = load_activity_names(session)
     dues_statuses = load_dues_statuses(session, on, known_members=members)
     households = load_household_names(session)
-    guardians = load_guardians(session, on)
-    family_contacts = load_family_contacts(session, on, mailboxes)
+    guardians = load_guardians(session, today)
+    family_contacts = load_family_contacts(session, today, mailboxes)
     shared_dues = _load_shared_dues(session, on)  # a paid due outlives its household
     reached_ids = load_ids_reached_elsewhere(session, on)
     folded = cache(normalize)

@@ -36,7 +36,7 @@ class MemberOverviewService(BaseService):
         with self._store.read() as unit:
             today = self._today(unit)
             day = on or load_listed_day(unit.session, today, year)
-            return load_member_rows(unit.session, day, archived=archived, is_past=day < today)
+            return load_member_rows(unit.session, day, archived=archived, is_past=day < today, today=today)
 
     def detail(self, party_id: int, on: date | None = None) -> MemberOverview:
         """Return a member with its dues, attendance, mail and history, or raise a not-found error."""
