@@ -56,12 +56,12 @@ def _alter_journal(store: Store, change: str) -> None:
         connection.exec_driver_sql(f"ALTER TABLE journal_entry {change}")
 
 
-def copy_rows(app: Application, old_file: Path) -> None:
+def copy_rows(app: Application, old_file: Path, *more_tables: str) -> None:
     """Copy the members and the money into an older file, as far as it has their columns."""
     members = ("association", "category", "party", "membership", "scale", "scale_line", "campaign")
     money = ("bank_account", "finance_category", "due", "payment", "split", "books_lock")
     with closing(sqlite3.connect(old_file)) as old, old, app.store.engine.connect() as current:
-        for table in (*members, *money):
+        for table in (*members, *money, *more_tables):
             old.execute(f"DELETE FROM {table}")
             columns = [column[1] for column in old.execute(f"PRAGMA table_info({table})")]
             marks = ", ".join("?" * len(columns))

@@ -2,6 +2,7 @@
 
 import sqlite3
 from contextlib import closing
+from datetime import date
 from decimal import Decimal
 from pathlib import Path
 
@@ -10,9 +11,13 @@ import pytest
 from secretariat.application.facade import Application
 from secretariat.core.clock import FixedClock
 from secretariat.db.store import Store
-from secretariat.features.dues.commands import CancelDue, RecordPayment
+from secretariat.features.dues.commands import CancelDue, RecordPayment, StartSeason
+from secretariat.features.dues.rules.pricing import LateJoining
+from secretariat.features.dues.rules.settlement import Prorata
+from secretariat.features.members.rules.discounts import Discount
 from tests.helpers.club import create_club
 from tests.helpers.dance_club import DanceClub
+from tests.helpers.due_shares import LicenceClub, read_lines
 from tests.helpers.families import add_person
 from tests.helpers.revisions import copy_rows, create_at_revision
 
@@ -65,3 +70,26 @@ def test_upgrading_keeps_what_a_record_held_for_next_season(
     club.change_bea(amount=Decimal(300))
     assert club.renewal() == 155
     club.app.close_without_backup()
+
+
+def test_upgrading_gives_dues_their_lines_and_changes_no_amount(
+    app: Application, clock: FixedClock, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    club = LicenceClub(app)
+    half_price = LateJoining(Prorata.FROM_DATE, 50, date(2026, 10, 1))
+    app.dues.start_season(StartSeason(year=2026, rates=app.dues.rates(), late_joining=half_price))
+    lou = club.add("Lou Marin", "Éveil", joined_on=date(2026, 9, 5), discount=Discount(percent=10))
+    club.add("Mia Marin", "Jazz", joined_on=app.today, housemate_id=lou)
+    club.set_amount(lou, 340)
+    club.pay(lou, 100)
+
+    old_file = tmp_path / "old.secretariat"
+    with monkeypatch.context() as patch:
+        create_at_revision("0048", old_file, tmp_path, patch)
+    copy_rows(app, old_file, "activity", "activity_price", "enrolment", "enrolment_activity", "due_line")
+    upgraded = Application(Store.open(old_file, clock=clock))
+
+    assert upgraded.dues.season_totals() == app.dues.season_totals()
+    assert upgraded.dues.season_list().activity_totals == app.dues.season_list().activity_totals
+    assert read_lines(upgraded, lou) == [("Adhésion (Base)", 18), ("Éveil", 180), ("Jazz", 150), ("Ajustement", -8)]
+    upgraded.close_without_backup()

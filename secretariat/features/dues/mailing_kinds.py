@@ -84,7 +84,7 @@ KINDS = (
     _declare(template=FORMAL_NOTICE, stale_checks=_DEBT_CHECKS, on_queued=check_no_concurrent_reminders),
     _declare(template=PAYMENT_REMINDER, stale_checks={has_other_debt_changed: StaleReason.OWED}),
     _declare(template=RECEIPT, stale_checks=_PAYMENT_CHECKS),
-    _declare(template=CERTIFICATE, stale_checks=_PAYMENT_CHECKS),
+    _declare(template=CERTIFICATE, stale_checks={**MEMBERS_ONLY, **_PAYMENT_CHECKS}),
     MailingKind(name=COPY_MAILING_KIND, stale_checks={has_cancelled_invoice: StaleReason.OWED}),
 )
 MAILING_KINDS.add(FEATURE, KINDS, order=20)

@@ -35,6 +35,9 @@ from secretariat.hookspecs.people import PERSONAL_DATA
 LIST_OPERATION_PREFIX = "list:"
 """Start of an imported payment's key, « list:2026:… », by which the next import knows it, credit included."""
 
+DATED_OPERATION_SUFFIX = ":dated"
+"""End of that key if the list gave the payment's date. Otherwise its date may be the import's default."""
+
 
 class Scale(Record):
     """Store a scale of dues, in force from a date on."""

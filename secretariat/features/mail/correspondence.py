@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import enum
+import re
 from abc import ABC, abstractmethod
 from collections import Counter
 from collections.abc import Collection, Mapping, Sequence
@@ -247,10 +248,35 @@ class Correspondence(ABC):
         """Render the documents of the next few hundred addressees together, which is much faster."""
         return
 
+    @property
+    def has_joint_letters(self) -> bool:
+        """Return whether a family gets one letter, which adds up what concerns the addressee's ``joint_ids``."""
+        return False
+
+    def join_addressees(self, group: Sequence[Addressee]) -> list[Addressee]:
+        """Return the one addressee of a family's joint letter, or the group itself if each has a letter."""
+        if len(group) == 1 or group[0].family is None or not self.has_joint_letters:
+            return list(group)
+        names = format_list([addressee.name for addressee in group])
+        party_ids = tuple(addressee.party_id for addressee in group)
+        return [replace(address_together(group)[0], name=names, joint_ids=party_ids)]
+
+    def build_group_attachments(
+        self, group: Sequence[Addressee], keys: Collection[str]
+    ) -> list[tuple[MailAttachment, ...]]:
+        """Build the files of each member of one e-mail. A joint letter is among the files of them all."""
+        joint = self.join_addressees(group)[0]
+        if not joint.joint_ids or self.letter_key not in keys:
+            return [self.build_attachments(addressee, keys) for addressee in group]
+
+        letter = self.build_enclosures(joint, {self.letter_key})
+        other_keys = set(keys) - {self.letter_key}
+        return [(*letter, *self.build_attachments(addressee, other_keys)) for addressee in group]
+
     @document_language()
     def build_email_letter(self, group: Sequence[Addressee]) -> Letter:
         """Build the one e-mail of a group from ``group_addressees``. Raises as ``build_letter`` does."""
-        addressees = address_together(group)
+        addressees = address_together(self.join_addressees(group))
         letters = [(addressee.name, self.build_letter(addressee, by_email=True)) for addressee in addressees]
         is_about_money = len(letters) > 1 and self.kind in BILLING_MAILING_KINDS
         letter = combine_letters(letters, is_about_money=is_about_money)
@@ -332,6 +358,13 @@ class LetterCorrespondence(Correspondence):
     def with_signers(self, signers: tuple[SignatoryRow, ...]) -> Self:
         return replace(self, stationery=replace(self.stationery, signatories=signers))
 
+    @property
+    def has_member_details(self) -> bool:
+        """Return whether the text quotes a field of one member's record, which a joint letter could not fill."""
+        text = f"{self.subject} {self.body}"
+        names = {name for tag in re.findall(r"\{[{%].*?[%}]\}", text) for name in re.findall(r"\w+", tag)}
+        return bool(find_custom_merge_fields(text)) or not names.isdisjoint(("member", "number", *MEMBER_FACT_FIELDS))
+
     def is_member(self, addressee: Addressee) -> bool:
         """Return whether the addressee is greeted as a member."""
         return True
@@ -412,7 +445,8 @@ class LetterCorrespondence(Correspondence):
         return add_children_note(self.build_letter(addressee, by_email=False), addressee.family)
 
     def address_envelope(self, group: Sequence[Addressee]) -> list[Addressee]:
-        """Return one addressee if the letters say the same."""
+        """Return one addressee if the letter is a joint one, or if the letters say the same."""
+        group = self.join_addressees(group)
         if len(group) > 1 and not any(addressee.document_number for addressee in group):
             together = address_together(group)
             if len({self.build_letter(addressee, by_email=False) for addressee in together}) == 1:

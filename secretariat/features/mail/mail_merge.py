@@ -60,7 +60,8 @@ class MailMerge:
         for start in range(0, len(groups), _BATCH_SIZE):
             batch = groups[start : start + _BATCH_SIZE]
             self.text.prerender_attachments(
-                [recipient for recipients in batch for recipient in recipients], self.enclosures
+                [recipient for recipients in batch for recipient in self.text.join_addressees(recipients)],
+                self.enclosures,
             )
             # composing a batch and then storing it is faster than alternating
             emails: list[OutgoingMessage] = []
@@ -114,8 +115,8 @@ class MailMerge:
         letter = self.text.build_email_letter(group)
         text = render_letter_text(letter)
         page = render_letter_html(letter)
-        for recipient, together in zip(group, address_together(group), strict=True):
-            files = self.text.build_attachments(recipient, self.enclosures)
+        attachments = self.text.build_group_attachments(group, self.enclosures)
+        for recipient, together, files in zip(group, address_together(group), attachments, strict=True):
             email = OutgoingMessage(
                 party_id=recipient.record_id,
                 name=recipient.name,

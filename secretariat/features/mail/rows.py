@@ -44,6 +44,7 @@ class Addressee:
     has_bounced: bool = False  # gets a paper letter because the e-mail address bounced
     family: FamilyMail | None = None
     envelope_note: str = ""  # printed on the letters that share an envelope
+    joint_ids: tuple[int, ...] = ()  # the parties of a family whom this one letter serves
     member_id: int | None = None  # set for a further contact of an organisation, whose ``party_id`` is negative
 
     @property

@@ -113,7 +113,7 @@ class NewAssociationDialog(ModalDialog):
         self.name = RequiredTextField("", _("Type the name of the association."))
         self.member_kind = MemberKindField()
         self.month = ComboField([(month, locale_formatting.format_month_number(month)) for month in range(1, 13)])
-        self.rates = RatesEditor(min_rows=3)
+        self.rates = RatesEditor(has_discounts=False, min_rows=3)
         self._rates_hint = label(_("Optional if your list gives the rates and the amounts."), "muted", wrap=True)
         self.actor = RequiredTextField(context.settings.actor, _("Type your name."))
         self.more = button(_("More options"), "link", compact=True, on=self._show_options)

@@ -46,8 +46,8 @@ def test_one_cheque_pays_for_several_companies(app: Application) -> None:
     pay(app, "900", party_id=members["Nacelle"], allocation=parts)
     assert [row.name for row in app.dues.debts()] == ["Nacelle"]
     assert (latest(app).name, latest(app).allocated_to) == ("Nacelle", "COT-2027-0001, COT-2027-0002")
-    certified = app.dues_letters.prepare_certificates(2027).payers
-    assert {certificate.reader.name: [due.name for due in certificate.dues] for certificate in certified.values()} == {
+    certified = app.dues_letters.prepare_certificates(2027)
+    assert {row.name: [certified.certificates[row.party_id].due.name] for row in certified.addressees} == {
         "Atelier Brume": ["Atelier Brume"],
         "Caillou & Fils": ["Caillou & Fils"],
     }

@@ -59,7 +59,10 @@ def test_activities_are_added_then_repriced_for_one_season(run: Run, demo: Path)
     year = run_json(run, demo, "dues", "list")[0]["year"]
     assert str(year) in run("--db", demo, "dues", "activities", "Salon=90", "Club=10").out
     following = run_json(run, demo, "dues", "activities", "--year", year + 1, "salon=95")
-    assert following == [{"name": "Salon", "amount": "95.00"}, {"name": "Club", "amount": "10.00"}]
+    assert following == [
+        {"name": "Salon", "amount": "95.00", "never_reduced": False},
+        {"name": "Club", "amount": "10.00", "never_reduced": False},
+    ]
     assert run_json(run, demo, "dues", "activities")[0]["amount"] == "90.00"
     for wrong in ("Salon", "Salon=x", "Salon=-1"):
         assert run("--db", demo, "dues", "activities", wrong).code == 1
@@ -73,3 +76,20 @@ def test_a_year_that_is_not_called_lists_those_enrolled_for_it(run: Run, demo: P
     assert str(year) in run("--db", demo, "dues", "enrol", "--year", year, first["number"]).out
     (row,) = run_json(run, demo, "dues", "list", "--year", year)
     assert (row["number"], row.keys()) == (first["number"], first.keys())
+
+
+def test_a_price_stays_never_reduced_until_told_otherwise(run: Run, tmp_path: Path) -> None:
+    club = tmp_path / "club.secretariat"
+    run("new", club, "--name", "Club", "--members", "persons", "--rate", "Licence=20")
+    for command in ("activities", "rates"):
+        assert (
+            "Licence (jamais réduit)"
+            in run("--db", club, "dues", command, "Licence=50", "--never-reduced", "licence").out
+        )
+        assert run_json(run, club, "dues", command, "Licence=55")[0]["never_reduced"]
+        assert not run_json(run, club, "dues", command, "--reducible", "Licence")[0]["never_reduced"]
+        assert run("--db", club, "dues", command, "--never-reduced", "Inconnu").code == 1
+
+    run_json(run, club, "scales", "add", "A", "01/01/2028", "--never-reduced", "Licence")
+    run_json(run, club, "scales", "add", "B", "01/01/2029", "Licence=60")
+    assert run_json(run, club, "scales", "list")[0]["lines"][0]["is_never_reduced"]

@@ -8,7 +8,6 @@ import pytest
 from secretariat.application import Application
 from secretariat.core.errors import ValidationError
 from secretariat.features.dues.commands import CancelPayment
-from secretariat.features.dues.text.dues_phrases import format_payment_dates
 from secretariat.features.ledger.commands import RecordRefund, SaveAccount, SaveTransaction, SplitDraft
 from secretariat.features.ledger.rules.kinds import AccountKind, PaymentMethod, PaymentReversal
 from secretariat.features.ledger.rules.means_names import is_same_means
@@ -25,7 +24,8 @@ def test_a_reimbursement_empties_the_account_and_leaves_the_income(app: Applicat
         pay(app, member_id, 50, method=PaymentMethod.VOUCHER)
     means_id = app.ledger.save_account(SaveAccount(name="Chèques vacances", kind=AccountKind.VOUCHERS))
     pay(app, member_id, 50, date(2027, 5, 1), method=PaymentMethod.VOUCHER, account_id=means_id)
-    assert format_payment_dates(app.dues.payments()).endswith("par Chèques vacances")
+    letters = app.dues_letters.prepare_certificates(2027)
+    assert letters.build_merge_values(letters.addressees[0])["paid"].endswith("par Chèques vacances")
     assert app.closing.accounts(YEAR).net_amount("5118") == 50
     income = app.ledger.report().income
 

@@ -179,9 +179,9 @@ def test_unsubscribed_address_gets_no_newsletter_for_the_spouse(app: Application
         assert load_newsletter_audience(unit.session, app.today).readers == {families.hugo, families.lea}
 
 
-def test_reminder_to_a_couple_states_the_amount_of_each(app: Application, families: Families) -> None:
+def test_reminder_to_a_couple_states_the_amount_of_each_and_one_total(app: Application, families: Families) -> None:
     channels = dict.fromkeys((families.jean_pierre, families.monique), (Channel.EMAIL,))
     queue_mailing(app, app.dues_letters.prepare_reminders(), channels, enclosures=(), sender=SENDER, held_s=0)
     (email,) = send_emails(app)
-    assert email.subject == "Relance de cotisation – Jean-Pierre Barbier et Monique Barbier"
-    assert " ".join(email.text.split()).count("Il reste 40,00 €") == 2
+    assert " ".join(email.subject.split()) == "Cotisations 2026-2027 : il reste 80,00 €"
+    assert " ".join(email.text.split()).count("Barbier Adhésion (Normal) 40,00 €") == 2

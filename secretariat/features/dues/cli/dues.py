@@ -25,6 +25,7 @@ from secretariat.core.locale_formatting import format_money, format_short_date
 from secretariat.core.money import EUR, Currency, get_currency, parse_amount
 from secretariat.core.text_normalization import normalize
 from secretariat.features.dues.cli.enrolments import add_enrolment_commands
+from secretariat.features.dues.cli.never_reduced import add_never_reduced_options, format_price_name, read_never_reduced
 from secretariat.features.dues.commands import AddDueLines, AgreeInstalments, CallDues, RecordPayment, StartSeason
 from secretariat.features.dues.rows.dues import DueRow, format_due_status
 from secretariat.features.dues.rules.expected_payments import ScheduledInstalment
@@ -59,6 +60,7 @@ def add_commands(commands: Subparsers) -> None:
 
     rates_parser = add_command(dues, "rates", set_rates, _("show the rates, or add and change some"), has_json=True)
     rates_parser.add_argument("rates", nargs="*", metavar=_("NAME=AMOUNT[/household]"))
+    add_never_reduced_options(rates_parser)
     rates_parser.add_argument("--year", type=parse_year_argument, metavar="Y")
 
     add_enrolment_commands(dues)
@@ -213,17 +215,25 @@ def set_rates(context: CommandContext, arguments: Namespace) -> None:
         is_per_household = match[3] in ("household", "foyer") if match[3] else rate.is_per_household
         amount = parse_amount(match[2], currency)
         rates[normalize(match[1])] = replace(rate, amount=amount, is_per_household=is_per_household)
-    if arguments.rates:
+
+    marks = read_never_reduced(arguments, rates)
+    for key, is_marked in marks.items():
+        rates[key] = replace(rates[key], is_never_reduced=is_marked)
+
+    if arguments.rates or marks:
         app.dues.start_season(StartSeason(year=period.year, rates=tuple(rates.values())))
     saved = app.dues.rates(period.starts_on)
     if arguments.json:
-        echo_json_rows(saved, "name amount per_household=is_per_household")
+        echo_json_rows(saved, "name amount per_household=is_per_household never_reduced=is_never_reduced")
         return
     amounts = (format_money(rate.amount, currency) for rate in saved)
     echo_table(
         (_("Rates {year}", year=period.label), _("Amount")),
         [
-            (rate.name, _("{amount} for the household", amount=amount) if rate.is_per_household else amount)
+            (
+                format_price_name(rate.name, rate.is_never_reduced),
+                _("{amount} for the household", amount=amount) if rate.is_per_household else amount,
+            )
             for rate, amount in zip(saved, amounts, strict=True)
         ],
     )
@@ -433,7 +443,9 @@ def write_receipts(context: CommandContext, arguments: Namespace) -> None:
     period = app.association.period(date(arguments.year, 12, 31) if arguments.year else None)
     is_duplicate = not (arguments.send or arguments.dry_run)  # a receipt printed without sending is a duplicate
     if arguments.certificate:
-        _print_or_send(context, app.dues_letters.prepare_certificates(period.year, again=is_duplicate), arguments)
+        party_ids = [find_member_id(app, number) for number in arguments.member]
+        letters = app.dues_letters.prepare_certificates(period.year, party_ids, again=is_duplicate)
+        _print_or_send(context, letters, arguments)
         return
     payments = [row.id for row in app.dues.payments() if period.starts_on <= row.paid_on <= period.ends_on]
     _print_or_send(context, app.dues_letters.prepare_receipts(payments, again=is_duplicate), arguments)

@@ -17,6 +17,7 @@ from secretariat.core.i18n import N_, _
 from secretariat.core.locale_formatting import format_money, format_short_date
 from secretariat.core.money import get_currency, parse_amount
 from secretariat.core.text_normalization import normalize
+from secretariat.features.dues.cli.never_reduced import add_never_reduced_options, format_price_name, read_never_reduced
 from secretariat.features.dues.commands import SaveScale, SimulateScale
 from secretariat.features.dues.rules.scale_brackets import ScaleLineRow, format_bracket
 from secretariat.features.dues.rules.settlement import Prorata
@@ -44,6 +45,7 @@ def add_commands(commands: Subparsers) -> None:
     add_parser.add_argument(
         "--prorata", choices=[prorata.value for prorata in Prorata if prorata is not Prorata.FROM_DATE]
     )
+    add_never_reduced_options(add_parser)
     add_parser.add_argument("--dry-run", action="store_true", help=_("show the result without saving"))
 
 
@@ -55,7 +57,11 @@ def list_scales(context: CommandContext, arguments: Namespace) -> None:
         return
     if not context.app.member_kind.has_organisations:
         rows = [
-            (scale.name, line.category, format_money(line.amount, detail.currency))
+            (
+                scale.name,
+                format_price_name(line.category, line.is_never_reduced),
+                format_money(line.amount, detail.currency),
+            )
             for scale in detail.scales
             for line in scale.lines
         ]
@@ -67,7 +73,7 @@ def list_scales(context: CommandContext, arguments: Namespace) -> None:
             (
                 scale.name,
                 format_short_date(scale.effective_on),
-                line.category,
+                format_price_name(line.category, line.is_never_reduced),
                 format_bracket(line.bracket),
                 format_money(line.amount, detail.currency),
             )
@@ -94,10 +100,15 @@ def add_scale(context: CommandContext, arguments: Namespace) -> None:
     changed_category_ids = {line.category_id for line in new_lines}
     latest_lines = latest.lines if latest else ()
     unchanged_lines = [line for line in latest_lines if line.category_id not in changed_category_ids]
+    lines = (*new_lines, *unchanged_lines)
+
+    marks = {normalize(line.category): line.is_never_reduced for line in (*new_lines, *latest_lines)}
+    marks |= read_never_reduced(arguments, marks)
+
     scale = SaveScale(
         name=arguments.name,
         effective_on=parse_date(arguments.day, DateTense.COMING, app.today),
-        lines=(*new_lines, *unchanged_lines),
+        lines=tuple(replace(line, is_never_reduced=marks[normalize(line.category)]) for line in lines),
         prorata=Prorata(arguments.prorata or (latest.prorata if latest else Prorata.NONE)),
         late_percent=latest.late_percent if latest else None,
         late_from=latest.late_from if latest else None,

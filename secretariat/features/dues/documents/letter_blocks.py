@@ -2,7 +2,8 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Iterable, Mapping, Sequence
+from dataclasses import replace
 from datetime import date
 from decimal import Decimal
 
@@ -13,12 +14,14 @@ from secretariat.features.association.rows import AssociationDetail
 from secretariat.features.association.rules.sepa_qr_code import build_sepa_qr_payload
 from secretariat.features.dues.rows.debts import Debtor
 from secretariat.features.dues.rows.dues import DueRow, PaymentRow
+from secretariat.features.dues.rows.shares import NamedShare
 from secretariat.features.dues.rules.headcount_corrections import get_headcount_date
+from secretariat.features.dues.rules.shares import sum_shares
 from secretariat.features.dues.text.dues_phrases import format_payment_method
 from secretariat.features.ledger.rules.kinds import ZERO
 from secretariat.pdf.letter_content import LetterTable, PaymentInstructions, ReplyCoupon
 
-_MAX_REFERENCE_LENGTH = 140
+MAX_REFERENCE_LENGTH = 140
 
 
 def build_dues_table(dues: Sequence[DueRow], currency: str, on: date) -> LetterTable:
@@ -62,6 +65,43 @@ def build_dues_table(dues: Sequence[DueRow], currency: str, on: date) -> LetterT
         total=total_row,
         figures=frozenset({3, 4, 5}),
     )
+
+
+def build_shares_table(
+    shares: Sequence[NamedShare], currency: str, deductions: Sequence[tuple[str, Decimal]] = ()
+) -> LetterTable:
+    """Build a letter table with each person's lines, less the (label, amount) deductions, and one total."""
+    rows = [
+        (share.person or _("Whole household"), share.label, format_money(share.amount, currency)) for share in shares
+    ]
+    rows += [(text, "", format_money(-amount, currency)) for text, amount in deductions if amount]
+
+    total = sum_shares(shares) - sum(amount for _text, amount in deductions)
+    return LetterTable(
+        titles=(_("For"), _("Detail"), _("Amount")),
+        rows=tuple(rows),
+        total=(_("Total to pay") if deductions else _("Total"), "", format_money(total, currency)),
+        figures=frozenset({2}),
+    )
+
+
+def build_owed_shares_table(
+    dues: Sequence[DueRow], shares: Mapping[int, Sequence[NamedShare]], currency: str
+) -> LetterTable:
+    """Build the table of a reminder from the dues' lines, given by due id. Its total is the sum of their balances."""
+    has_several_years = len({due.year for due in dues}) > 1
+    lines = []
+    for due in dues:
+        for share in shares[due.id]:
+            lines.append(replace(share, label=f"{share.label}, {due.label}") if has_several_years else share)
+
+    # A reminder leaves out later instalments, and changes that have not taken effect yet.
+    later = sum_shares(lines) - sum(due.called for due in dues)
+    deductions = [
+        (_("Already received"), sum((due.paid for due in dues), ZERO)),
+        (_("To be paid later") if later > 0 else _("Adjustment"), later),
+    ]
+    return build_shares_table(lines, currency, deductions)
 
 
 def build_payments_table(payments: Sequence[PaymentRow], currency: str) -> LetterTable:
@@ -126,7 +166,7 @@ def join_due_references(dues: Sequence[DueRow]) -> str:
     text = ""
     for due in dues:
         longer = f"{text} {due.reference}".strip()
-        if len(longer) > _MAX_REFERENCE_LENGTH:
+        if len(longer) > MAX_REFERENCE_LENGTH:
             break
         text = longer
     return text

@@ -2,8 +2,8 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Mapping
-from dataclasses import dataclass, field
+from collections.abc import Collection, Mapping, Sequence
+from dataclasses import dataclass, field, replace
 from datetime import date
 from decimal import Decimal
 from typing import Any
@@ -12,15 +12,19 @@ from secretariat.core.i18n import _, ngettext, pgettext
 from secretariat.core.locale_formatting import format_date, format_list, format_long_date, format_money
 from secretariat.core.tones import OptionalTone
 from secretariat.features.dues.documents.letter_blocks import (
+    MAX_REFERENCE_LENGTH,
     build_dues_table,
     build_headcount_coupon,
+    build_owed_shares_table,
     build_payment_instructions,
     build_payments_table,
+    build_shares_table,
     join_due_references,
 )
 from secretariat.features.dues.rows.debts import Debtor
 from secretariat.features.dues.rows.dues import DueRow, Payer
 from secretariat.features.dues.rows.enrolment_plans import PlannedDue
+from secretariat.features.dues.rows.shares import NamedShare
 from secretariat.features.dues.rules.headcount_corrections import HeadcountOutcome, get_headcount_date
 from secretariat.features.dues.rules.pricing import Enrollee
 from secretariat.features.dues.rules.reminder_schedule import REMINDER_GRACE_PERIOD, ReminderLevel, list_reminder_dates
@@ -30,7 +34,7 @@ from secretariat.features.dues.text.dues_phrases import (
     format_dues_phrase,
     format_dues_title,
     format_earlier_dues,
-    format_payment_dates,
+    format_family_dues_phrase,
     format_payments_total,
     format_reminders_phrase,
 )
@@ -38,9 +42,11 @@ from secretariat.features.dues.text.enrolment_phrases import format_activities_p
 from secretariat.features.dues.text.letter_template_types import (
     COUPON,
     DEBTS_TABLE,
+    DUES_REMINDER,
     DUES_TABLE,
     PAYMENT_INSTRUCTIONS,
     PAYMENTS,
+    SHARES_TABLE,
 )
 from secretariat.features.ledger.rules.kinds import ZERO
 from secretariat.features.mail.correspondence import LetterCorrespondence
@@ -57,12 +63,12 @@ class DebtLetters(LetterCorrespondence):
 
     def format_status(self, addressees: Collection[Addressee]) -> tuple[str, OptionalTone]:
         """Return a message giving the total that the addressees owe, and its neutral tone."""
-        owed = sum((self.debtors[addressee.party_id].owed for addressee in addressees), ZERO)
+        owed = sum((self._get_debtor(addressee).owed for addressee in addressees), ZERO)
         return _("{amount} to ask for", amount=self._format_money(owed)), "neutral"
 
     def build_placeholder_part(self, placeholder: Placeholder, addressee: Addressee) -> LetterPart | None:
         """Build the debtor's dues table or payment instructions; return None for other placeholders."""
-        debtor = self.debtors[addressee.party_id]
+        debtor = self._get_debtor(addressee)
         if placeholder in (DUES_TABLE, DEBTS_TABLE):
             return build_dues_table(debtor.dues, self.stationery.association.currency, self.stationery.on)
         if placeholder == PAYMENT_INSTRUCTIONS:
@@ -73,14 +79,27 @@ class DebtLetters(LetterCorrespondence):
 
     def build_extra_values(self, addressee: Addressee) -> Mapping[str, Any]:
         """Build the template values for the debtor's dues and the total owed."""
-        debtor = self.debtors[addressee.party_id]
+        debtor = self._get_debtor(addressee)
         return {**self._build_dues_values(debtor, debtor.dues), "owed": self._format_money(debtor.owed)}
+
+    def _get_debtor(self, addressee: Addressee) -> Debtor:
+        """Return who owes. A family's joint letter has all its dues, and the history of whoever was reminded most."""
+        if not addressee.joint_ids:
+            return self.debtors[addressee.party_id]
+
+        family = [self.debtors[party_id] for party_id in addressee.joint_ids]
+        histories = [list_reminder_dates(debtor.reminder_history, debtor.late_after) for debtor in family]
+        most_reminded = family[histories.index(max(histories, key=len))]
+        dues = sorted((due for debtor in family for due in debtor.dues), key=lambda due: due.year)
+        bounces = tuple(bounce for debtor in family for bounce in debtor.bounces)
+        return replace(most_reminded, dues=tuple(dues), bounces=bounces)
 
     def _build_dues_values(self, debtor: Debtor, dues: Collection[DueRow]) -> dict[str, Any]:
         """Build the merge values that describe some of a debtor's dues."""
         received = sum((due.paid for due in dues), ZERO)
+        is_family = len({due.party_id for due in dues}) > 1
         return {
-            "dues": format_dues_phrase(dues, debtor.reader),
+            "dues": format_family_dues_phrase(dues) if is_family else format_dues_phrase(dues, debtor.reader),
             "dues_title": format_dues_title(dues),
             "received": self._format_money(received) if received else "",
             "due_on": format_date(min(due.due_on for due in dues)),
@@ -102,12 +121,12 @@ class DuesCallLetters(DebtLetters):
         """Build the headcount coupon for a due with a bracket, or else the inherited block."""
         due = self._get_due(addressee)
         if placeholder == COUPON and due.bracket:
-            return build_headcount_coupon(self.stationery.association, self.debtors[addressee.party_id], due)
+            return build_headcount_coupon(self.stationery.association, self._get_debtor(addressee), due)
         return super().build_placeholder_part(placeholder, addressee)
 
     def build_extra_values(self, addressee: Addressee) -> Mapping[str, Any]:
         """Add the due's year, amount, period, headcount, reduction and arrears to the template values."""
-        debtor = self.debtors[addressee.party_id]
+        debtor = self._get_debtor(addressee)
         due = self._get_due(addressee)
         count = due.headcount if due.bracket else 0
         enrollees = self.enrollees.get(due.id, ())
@@ -130,7 +149,7 @@ class DuesCallLetters(DebtLetters):
         }
 
     def _get_due(self, addressee: Addressee) -> DueRow:
-        return next(due for due in self.debtors[addressee.party_id].dues if due.year == self.year)
+        return next(due for due in self._get_debtor(addressee).dues if due.year == self.year)
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -138,39 +157,71 @@ class RenewalLetters(LetterCorrespondence):
     """Render the invitations to renew; ``renewals`` and their members' ``credits`` are by the reader's party id."""
 
     renewals: Mapping[int, PlannedDue]
-    earlier_debts: Mapping[int, Decimal]
+    shares: Mapping[int, tuple[NamedShare, ...]]
+    earlier_debts: Mapping[int, Mapping[int, Decimal]]  # then by due id, since relatives may share one
     credits: Mapping[int, Decimal]
     activity_names: Mapping[int, str]
 
+    @property
+    def has_joint_letters(self) -> bool:
+        return not self.has_member_details
+
+    def join_addressees(self, group: Sequence[Addressee]) -> list[Addressee]:
+        """Join a family's letters, unless rolling years give its members different periods."""
+        if len({self.renewals[addressee.party_id].starts_on for addressee in group}) > 1:
+            return list(group)
+        return super().join_addressees(group)
+
     def build_placeholder_part(self, placeholder: Placeholder, addressee: Addressee) -> LetterPart | None:
-        """Build the payment instructions. No due exists yet, so the reference is the season and the member's name."""
-        due = self.renewals[addressee.party_id]
-        to_pay = due.owed - self.credits[addressee.party_id]
+        """Build the table of the lines if there are several, or the payment instructions."""
+        association = self.stationery.association
+        dues = self._list_dues(addressee)
+        credit = self._sum_credit(dues)
+
+        shares = [share for due in dues for share in self.shares[due.party_id]]
+        if placeholder == SHARES_TABLE and len(shares) > 1:
+            return build_shares_table(shares, association.currency, [(_("Amount paid in advance"), credit)])
+
+        to_pay = sum((due.owed for due in dues), ZERO) - credit
         if placeholder != PAYMENT_INSTRUCTIONS or to_pay <= 0:
             return None
-        subject = pgettext("column", "Dues {year}", year=due.label)
-        reference = f"{subject} {due.enrollees[0].name}"
-        return build_payment_instructions(self.stationery.association, to_pay, reference)
+        # No due exists yet, so the reference is the season and the members' names.
+        subject = pgettext("column", "Dues {year}", year=dues[0].label)
+        names = ", ".join(due.enrollees[0].name for due in dues)
+        return build_payment_instructions(association, to_pay, f"{subject} {names}"[:MAX_REFERENCE_LENGTH])
 
     def build_extra_values(self, addressee: Addressee) -> Mapping[str, Any]:
         """Build the template values for the season, those who would renew and the amount expected."""
-        due = self.renewals[addressee.party_id]
-        credit = self.credits[addressee.party_id]
+        dues = self._list_dues(addressee)
+        first = dues[0]
         currency = self.stationery.association.currency
-        debt = self.earlier_debts[addressee.party_id]
+        credit = self._sum_credit(dues)
+        debts = {due_id: amount for due in dues for due_id, amount in self.earlier_debts[due.party_id].items()}
+        debt = sum(debts.values(), ZERO)
+
+        members = [member for due in dues for member in due.enrollees]
         membership = _("your membership")
-        if len(due.enrollees) > 1 or due.enrollees[0].is_minor or self.readers[addressee.party_id].is_organisation:
-            membership = _("the membership of {member}", member=format_list([member.name for member in due.enrollees]))
+        if len(members) > 1 or members[0].is_minor or self.readers[addressee.party_id].is_organisation:
+            membership = _("the membership of {member}", member=format_list([member.name for member in members]))
+
+        discounts = {format_applied_discount(due.enrollees, due.reduction, currency) for due in dues}
         return {
-            "year": due.label,
-            "period": _("from {start} to {end}", start=format_date(due.starts_on), end=format_date(due.ends_on)),
+            "year": first.label,
+            "period": _("from {start} to {end}", start=format_date(first.starts_on), end=format_date(first.ends_on)),
             "membership": membership,
-            "expected": format_money(due.owed, currency),
+            "expected": format_money(sum((due.owed for due in dues), ZERO), currency),
             "earlier_debt": format_money(debt, currency) if debt else "",
             "credit": format_money(credit, currency) if credit else "",
-            "activities": format_activities_phrase(due.enrollees, self.activity_names),
-            "discount": format_applied_discount(due.enrollees, due.reduction, currency),
+            "activities": format_activities_phrase(members, self.activity_names),
+            "discount": discounts.pop() if len(discounts) == 1 else "",
         }
+
+    def _list_dues(self, addressee: Addressee) -> list[PlannedDue]:
+        return [self.renewals[party_id] for party_id in addressee.joint_ids or (addressee.party_id,)]
+
+    def _sum_credit(self, dues: Sequence[PlannedDue]) -> Decimal:
+        """Return the credit that enrolling would use: a member's pays only her own due."""
+        return sum((min(self.credits[due.party_id], due.owed) for due in dues), ZERO)
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -231,6 +282,19 @@ class ReminderLetters(DebtLetters):
     """
 
     assembly: date | None = None
+    shares: Mapping[int, tuple[NamedShare, ...]] = field(default_factory=dict)  # by due id
+
+    @property
+    def has_joint_letters(self) -> bool:
+        return self.kind == DUES_REMINDER.name and not self.has_member_details
+
+    def build_placeholder_part(self, placeholder: Placeholder, addressee: Addressee) -> LetterPart | None:
+        """Build the inherited block, but list each person's lines for a family or for dues with activities."""
+        dues = self._get_debtor(addressee).dues
+        has_activities = any(share.activity_id for due in dues for share in self.shares.get(due.id, ()))
+        if placeholder == DUES_TABLE and (addressee.joint_ids or has_activities):
+            return build_owed_shares_table(dues, self.shares, self.stationery.association.currency)
+        return super().build_placeholder_part(placeholder, addressee)
 
     def format_variant_name(self, addressee: Addressee) -> str:
         return _(self._get_level(addressee).label)
@@ -244,15 +308,14 @@ class ReminderLetters(DebtLetters):
             **super().build_extra_values(addressee),
             "bounced": self._format_bounced_payment(addressee),
             "earlier_reminders": format_reminders_phrase(self._get_reminder_dates(addressee)),
-            "is_last_reminder": len(self._get_reminder_dates(addressee)) + 1
-            == self.debtors[addressee.party_id].cycle.count,
+            "is_last_reminder": len(self._get_reminder_dates(addressee)) + 1 == self._get_debtor(addressee).cycle.count,
             "answer_by": format_date(self.stationery.on + REMINDER_GRACE_PERIOD),
             "assembly": format_long_date(self.assembly) if self.assembly else "",
         }
 
     def _format_bounced_payment(self, addressee: Addressee) -> str:
         """Name the debtor's bounced payment, if any; without it the reminder would look like a mistake."""
-        if (bounce := self.debtors[addressee.party_id].bounce) is None:
+        if (bounce := self._get_debtor(addressee).bounce) is None:
             return ""
         amount = self._format_money(bounce.amount)
         if bounce.cheque_number:
@@ -260,11 +323,11 @@ class ReminderLetters(DebtLetters):
         return _("the payment of {amount}", amount=amount)
 
     def _get_reminder_dates(self, addressee: Addressee) -> tuple[date, ...]:
-        debtor = self.debtors[addressee.party_id]
+        debtor = self.debtors[self._get_debtor(addressee).reader.party_id]
         return list_reminder_dates(debtor.reminder_history, debtor.late_after)
 
     def _get_level(self, addressee: Addressee) -> ReminderLevel:
-        return self.debtors[addressee.party_id].cycle.get_next_level(len(self._get_reminder_dates(addressee)))
+        return self._get_debtor(addressee).cycle.get_next_level(len(self._get_reminder_dates(addressee)))
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -335,33 +398,3 @@ class ReceiptLetters(LetterCorrespondence):
     def _format_money(self, amount: Decimal) -> str:
         """Format an amount; empty for zero."""
         return format_money(amount, self._currency) if amount else ""
-
-
-@dataclass(frozen=True, kw_only=True)
-class DuesCertificateLetters(ReceiptLetters):
-    """Render certificates stating to third parties that a member has paid one year's dues."""
-
-    year: int
-    enrollees: Mapping[int, tuple[Enrollee, ...]]  # by due id
-    activity_names: Mapping[int, str]
-
-    def build_extra_values(self, addressee: Addressee) -> Mapping[str, Any]:
-        """Build the template values for the due's year, period, amount and payment dates."""
-        due = self._get_due(addressee)
-        amount = self._format_money(due.called)
-        return {
-            "year": due.label,
-            "period": format_due_period(due),
-            "called": _("{amount} for the household", amount=amount) if due.covered else amount,
-            "activities": format_activities_phrase(self.enrollees.get(due.id, ()), self.activity_names),
-            "paid": format_payment_dates(
-                [
-                    payment
-                    for payment in self.payers[addressee.party_id].payments
-                    if due.reference in payment.allocated_to
-                ]
-            ),
-        }
-
-    def _get_due(self, addressee: Addressee) -> DueRow:
-        return next(due for due in self.payers[addressee.party_id].dues if due.year == self.year)

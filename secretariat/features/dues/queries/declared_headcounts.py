@@ -6,6 +6,7 @@ from collections.abc import Mapping, Sequence
 from dataclasses import replace
 from datetime import date
 from decimal import Decimal
+from itertools import chain
 from typing import Any
 
 from sqlalchemy import ColumnElement, func, select
@@ -18,11 +19,12 @@ from secretariat.features.dues.models import Due, Scale
 from secretariat.features.dues.queries.balance_sql import DuesBalanceSql, is_due_active
 from secretariat.features.dues.queries.due_balances import load_due_rows
 from secretariat.features.dues.queries.enrolments import load_enrollees_by_due
+from secretariat.features.dues.queries.rates import load_never_reduced
 from secretariat.features.dues.queries.scales import load_scale_lines
 from secretariat.features.dues.rows.dues import CampaignRow, DueRow, DuesTotal
 from secretariat.features.dues.rows.headcounts import DueHeadcountRow, HeadcountDetail, HeadcountTally
 from secretariat.features.dues.rules.headcount_corrections import DueBasis, HeadcountOutcome, get_headcount_date
-from secretariat.features.dues.rules.pricing import Enrollee
+from secretariat.features.dues.rules.pricing import Enrollee, NeverReduced
 from secretariat.features.dues.rules.scale_brackets import find_scale_line, group_lines_by_category
 from secretariat.features.ledger.rules.kinds import ZERO, AdjustmentKind
 from secretariat.features.members.models import Headcount, Membership, Party
@@ -139,11 +141,17 @@ def _add_rows(
 ) -> HeadcountDetail:
     dues = load_due_rows(session, on, condition, order_by=(Party.sort_key, Due.id))
     enrollees = load_enrollees_by_due(session, on, condition)
-    rows = (_build_row(detail, due, records[due.id], enrollees.get(due.id, ())) for due in dues if due.id in records)
+    assert detail.campaign is not None
+    whole = load_never_reduced(session, detail.campaign.year, chain.from_iterable(detail.lines.values()))
+    rows = (
+        _build_row(detail, due, records[due.id], enrollees.get(due.id, ()), whole) for due in dues if due.id in records
+    )
     return replace(detail, rows=tuple(rows))
 
 
-def _build_row(detail: HeadcountDetail, due: DueRow, record: Any, enrollees: tuple[Enrollee, ...]) -> DueHeadcountRow:
+def _build_row(
+    detail: HeadcountDetail, due: DueRow, record: Any, enrollees: tuple[Enrollee, ...], never_reduced: NeverReduced
+) -> DueHeadcountRow:
     assert detail.campaign is not None
     later = [line for line in due.lines if line.former_headcount is None and not line.is_automatic]
     basis = copy_fields(
@@ -152,6 +160,7 @@ def _build_row(detail: HeadcountDetail, due: DueRow, record: Any, enrollees: tup
         prorata=detail.campaign.prorata,
         late_percent=record.late_percent,
         late_from=record.late_from,
+        never_reduced=never_reduced,
         enrollees=enrollees,
         is_invoiced=bool(due.invoice),
         tax=_sum_lines(due.lines, AdjustmentKind.VAT),

@@ -9,8 +9,10 @@ from decimal import Decimal
 from sqlalchemy import exists, func, select
 from sqlalchemy.orm import Session
 
+from secretariat.db.column_types import Cents
 from secretariat.features.association.queries import load_currency
 from secretariat.features.dues.models import Campaign, Due, Enrolment, EnrolmentActivity, Scale, StoredShare
+from secretariat.features.dues.queries.balance_sql import is_due_active
 from secretariat.features.dues.queries.enrolments import load_enrollees_by_due
 from secretariat.features.dues.queries.rates import get_late_joining
 from secretariat.features.dues.rules.pricing import Enrollee, LateJoining, PriceFormula
@@ -50,6 +52,29 @@ def load_due_shares(session: Session, due_ids: Collection[int]) -> dict[int, tup
         for due_id, parts in _load_parts(session, ids[start : start + _CHUNK_SIZE]).items():
             shares[due_id] = _list_shares(parts)
     return shares
+
+
+def load_activity_totals(session: Session, year: int, on: date) -> dict[int, Decimal]:
+    """Load by activity id what a season's dues ask for it, without the dues cancelled by a date."""
+    dues = select(Due.id).join(Campaign, Campaign.id == Due.campaign_id).where(Campaign.year == year, is_due_active(on))
+    has_rows = exists().where(StoredShare.due_id == Due.id).correlate(Due)
+    is_set_by_hand = has_rows.where(StoredShare.is_by_hand)
+
+    # Most dues are as they were priced, and the database can add them up.
+    sums = (
+        select(StoredShare.activity_id, func.sum(StoredShare.amount, type_=Cents))
+        .where(StoredShare.due_id.in_(dues.where(~is_set_by_hand)))
+        .group_by(StoredShare.activity_id)
+    )
+    totals = {activity_id: total for activity_id, total in session.execute(sums) if activity_id is not None}
+
+    has_activities = exists().where(Enrolment.due_id == Due.id, EnrolmentActivity.enrolment_id == Enrolment.id)
+    other_ids = session.scalars(dues.where(is_set_by_hand | (~has_rows & has_activities))).all()
+    for shares in load_due_shares(session, other_ids).values():
+        for share in shares:
+            if share.activity_id is not None:
+                totals[share.activity_id] = totals.get(share.activity_id, ZERO) + share.amount
+    return totals
 
 
 def load_priced_amounts(session: Session, due_id: int) -> list[tuple[ShareKey, Decimal]]:

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
 from datetime import date, timedelta
 
 from sqlalchemy import select
@@ -11,6 +12,7 @@ from secretariat.core.money import get_currency
 from secretariat.features.dues.commands import SimulateScale
 from secretariat.features.dues.queries.enrolment_plan import group_by_due
 from secretariat.features.dues.queries.enrolments import load_members
+from secretariat.features.dues.queries.rates import load_never_reduced
 from secretariat.features.dues.queries.scales import load_scale_detail
 from secretariat.features.dues.queries.season_prices import SeasonPrices, load_reduction_criteria, load_season_terms
 from secretariat.features.dues.rows.scales import ScaleDetail
@@ -26,6 +28,7 @@ def load_forecast(session: Session, draft: SimulateScale, on: date) -> Forecast:
     scales = load_scale_detail(session)
     tariff = Tariff(starts_on=_find_first_day(scales, draft), lines=draft.lines, reductions=draft.reductions)
     year = scales.get_membership_year(max(tariff.starts_on, on)).year
+    tariff = replace(tariff, never_reduced=load_never_reduced(session, year, draft.lines))
     return compute_forecast(_load_liable_members(session, on, year), tariff, get_currency(scales.currency))
 
 

@@ -85,6 +85,7 @@ class SeasonList:
     credits: Mapping[int, Decimal]  # by party id, listed or not
     rate_names: Mapping[int, str]
     activity_names: Mapping[int, str]  # those offered or taken in the season
+    activity_totals: Mapping[int, Decimal]  # what the dues ask for each, even from those who have stopped it
     calls: tuple[CampaignRow, ...]  # latest first
     call: CampaignRow | None  # that of this season
     uncalled_count: int

@@ -9,7 +9,7 @@ from decimal import Decimal
 from secretariat.core.field_copying import copy_fields
 from secretariat.core.i18n import N_, TextChoices
 from secretariat.core.money import Currency
-from secretariat.features.dues.rules.pricing import Enrollee, LateJoining, PriceFormula
+from secretariat.features.dues.rules.pricing import ALL_REDUCIBLE, Enrollee, LateJoining, NeverReduced, PriceFormula
 from secretariat.features.dues.rules.settlement import Prorata, compute_vat
 from secretariat.features.ledger.rules.kinds import ZERO
 
@@ -56,6 +56,7 @@ class DueBasis:
     prorata: Prorata = Prorata.NONE
     late_percent: int | None = None
     late_from: date | None = None
+    never_reduced: NeverReduced = ALL_REDUCIBLE
     enrollees: tuple[Enrollee, ...]
     starts_on: date
     ends_on: date

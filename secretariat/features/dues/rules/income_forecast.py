@@ -11,7 +11,7 @@ from functools import cached_property
 
 from secretariat.core.errors import UserError
 from secretariat.core.money import Currency
-from secretariat.features.dues.rules.pricing import Enrollee, LateJoining, PriceFormula
+from secretariat.features.dues.rules.pricing import ALL_REDUCIBLE, Enrollee, LateJoining, NeverReduced, PriceFormula
 from secretariat.features.dues.rules.reductions import Reduction, ReductionCriteria, find_best_reduction
 from secretariat.features.dues.rules.scale_brackets import (
     MissingHeadcountError,
@@ -52,6 +52,7 @@ class Tariff:
     starts_on: date
     lines: tuple[ScaleLineRow, ...]
     reductions: tuple[Reduction, ...] = ()
+    never_reduced: NeverReduced = ALL_REDUCIBLE
 
     @cached_property
     def _lines(self) -> Mapping[int, tuple[ScaleLineRow, ...]]:
@@ -65,7 +66,11 @@ class Tariff:
         line = find_scale_line(self._lines.get(member.category_id, ()), member.headcount, member.category)
         rule = find_best_reduction(self.reductions, member.circumstances, self.starts_on, line.amount)
         formula = PriceFormula(
-            late_joining=LateJoining(), starts_on=self.starts_on, ends_on=date.max, currency=currency
+            late_joining=LateJoining(),
+            starts_on=self.starts_on,
+            ends_on=date.max,
+            currency=currency,
+            never_reduced=self.never_reduced,
         )
         before = formula.compute(line.amount, member.enrollees)
         amount = formula.compute(line.amount, member.enrollees, rule.percent) if rule else before

@@ -92,6 +92,9 @@ class NeverReduced:
         return activity_id in self.activity_ids
 
 
+ALL_REDUCIBLE = NeverReduced()
+
+
 @dataclass(frozen=True, slots=True, kw_only=True)
 class PriceFormula:
     """Hold what a price depends on besides the members: the period paid for, its rule and the currency."""
@@ -100,7 +103,7 @@ class PriceFormula:
     starts_on: date
     ends_on: date
     currency: Currency
-    never_reduced: NeverReduced = NeverReduced()
+    never_reduced: NeverReduced = ALL_REDUCIBLE
 
     def compute(self, rate: Decimal, enrollees: Sequence[Enrollee], reduction_percent: int | None = None) -> Decimal:
         """Return the amount of one due, rounded once, half up, to the cent or franc.

@@ -28,7 +28,7 @@ from secretariat.features.dues import queries
 from secretariat.features.dues.commands import RecordPayment
 from secretariat.features.dues.importing.amounts_due import find_amount_due_column
 from secretariat.features.dues.importing.payment_columns import PAYMENT_CHOICES, DuesColumns, ParsedDuesEntry
-from secretariat.features.dues.models import LIST_OPERATION_PREFIX, Due
+from secretariat.features.dues.models import DATED_OPERATION_SUFFIX, LIST_OPERATION_PREFIX, Due
 from secretariat.features.dues.queries.household_dues import select_covered
 from secretariat.features.dues.queries.payments import load_called_dues
 from secretariat.features.dues.queries.rates import (
@@ -774,10 +774,11 @@ class DuesPaymentImporter:
                         rest -= part
                 credit += rest
                 means_id = get_means_account_id(unit, entry.other_means)
+                suffix = DATED_OPERATION_SUFFIX if entry.paid_on else ""
                 commands.append(
                     RecordPayment(
                         party_id=payer_id,
-                        operation=f"{LIST_OPERATION_PREFIX}{account.year}:{uuid4().hex}",
+                        operation=f"{LIST_OPERATION_PREFIX}{account.year}:{uuid4().hex}{suffix}",
                         paid_on=min(entry.paid_on or paid_on, self._today),
                         amount=amount,
                         method=PaymentMethod.VOUCHER if means_id else entry.method,

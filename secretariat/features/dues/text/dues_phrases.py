@@ -62,6 +62,20 @@ def format_dues_phrase(dues: Collection[DueRow], reader: MemberAddressee) -> str
     return format_list([*(_format_member_dues(member_dues, reader) for member_dues in by_member.values()), *others])
 
 
+def format_family_dues_phrase(dues: Collection[DueRow]) -> str:
+    """Format a phrase such as « la cotisation 2027 de Léa Roy et Tom Roy », year by year."""
+    names_by_year: dict[str, list[str]] = {}
+    for due in dues:
+        names_by_year.setdefault(due.label, []).append(due.names)
+    phrases = [
+        ngettext(
+            "the {years} dues of {member}", "the {years} dues of {member}", 1, years=year, member=format_list(names)
+        )
+        for year, names in names_by_year.items()
+    ]
+    return format_list(phrases)
+
+
 def _format_member_dues(dues: Sequence[DueRow], reader: MemberAddressee) -> str:
     years = format_list(list(dict.fromkeys(due.label for due in dues)))
     is_own = dues[0].party_id == reader.party_id
@@ -79,7 +93,8 @@ def _format_member_dues(dues: Sequence[DueRow], reader: MemberAddressee) -> str:
 
 def format_dues_title(dues: Collection[DueRow]) -> str:
     """Format the start of a subject line for the dues, such as « Cotisations 2026 et 2027 »."""
-    return ngettext("{years} dues", "{years} dues", len(dues), years=format_list([due.label for due in dues]))
+    years = format_list(list(dict.fromkeys(due.label for due in dues)))
+    return ngettext("{years} dues", "{years} dues", len(dues), years=years)
 
 
 def format_earlier_dues(dues: Collection[DueRow]) -> str:
@@ -142,15 +157,6 @@ def format_held_cheque(cheque: HeldCheque, today: date, currency: str) -> str:
     text = text.format(amount=format_money(cheque.amount, currency), day=format_short_day_month(cheque.until, today))
     spare = _("{amount} of it no longer owed", amount=format_money(cheque.spare, currency))
     return f"{text} · {spare}" if cheque.spare else text
-
-
-def format_payment_dates(payments: Sequence[PaymentRow]) -> str:
-    """Format the date and method of each payment, such as « le 3 mars 2027 par chèque n° 0042 »."""
-    details = (
-        (format_date(payment.paid_on), format_payment_method(payment.method, payment.cheque_number, payment.means_name))
-        for payment in payments
-    )
-    return format_list([_("on {date} {how}", date=day, how=how).strip() for day, how in details])
 
 
 def format_payments_total(payments: Sequence[PaymentRow], currency: str) -> str:

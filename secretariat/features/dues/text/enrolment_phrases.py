@@ -11,7 +11,11 @@ from secretariat.features.members.text import format_discount_size
 def format_activities_phrase(enrollees: Sequence[Enrollee], activity_names: Mapping[int, str]) -> str:
     """Format a phrase such as « les activités Piano et Solfège »; empty without activities."""
     taken_ids = {activity_id for member in enrollees for activity_id in member.activities}
-    names = [name for activity_id, name in activity_names.items() if activity_id in taken_ids]
+    return format_activity_names([name for activity_id, name in activity_names.items() if activity_id in taken_ids])
+
+
+def format_activity_names(names: Sequence[str]) -> str:
+    """Format the phrase of :func:`format_activities_phrase` from the activities' names."""
     if not names:
         return ""
     return ngettext("the activity {names}", "the activities {names}", len(names), names=format_list(names))

@@ -78,6 +78,9 @@ _OVERDUE_FIELDS = OWED_FIELDS | {
 }
 
 DUES_TABLE = Placeholder(mark="[cotisations]", label=N_("Dues owed"), origin=N_("one line a year, and the total"))
+SHARES_TABLE = Placeholder(
+    mark="[détail]", label=N_("Breakdown of dues"), origin=N_("the rate and each person’s activities")
+)
 DEBTS_TABLE = Placeholder(mark="[sommes]", label=N_("Amounts owed"), origin=N_("one line each, and the total"))
 PAYMENT_INSTRUCTIONS = Placeholder(
     mark="[règlement]", label=N_("How to pay"), origin=N_("taken from the settings of the association")
@@ -138,7 +141,7 @@ RENEWAL = TemplateType(
         },
         MergeFieldOrigin.DUES,
     ),
-    placeholders=(PAYMENT_INSTRUCTIONS,),
+    placeholders=(SHARES_TABLE, PAYMENT_INSTRUCTIONS),
 )
 HEADCOUNT_REQUEST = TemplateType(
     name=REQUEST,
@@ -247,7 +250,31 @@ CERTIFICATE = TemplateType(
             "called": _CALLED,
             "activities": _OPTION_FIELDS["activities"],
             "paid": MergeField(label=N_("Payment date and method"), is_personal=True),
+            "owed": OWED_FIELDS["owed"],
+            "is_paid_at_once": MergeField(
+                is_personal=True,
+                if_so=N_("one payment settled the member’s own dues"),
+                if_not=N_("the payments need a list"),
+            ),
+            "is_past_member": MergeField(
+                is_personal=True,
+                if_so=N_("the membership or the season is over"),
+                if_not=N_("the membership is running"),
+            ),
+            "member_until": MergeField(
+                label=N_("Last day of membership"),
+                is_personal=True,
+                if_so=N_("the member leaves during the season"),
+                if_not=N_("the member stays for the whole season"),
+            ),
+            "household_lines": MergeField(
+                label=N_("Household’s part"),
+                is_personal=True,
+                if_so=N_("a part is common to the household"),
+                if_not=N_("no part is common to the household"),
+            ),
         },
         MergeFieldOrigin.DUES,
     ),
+    placeholders=(SHARES_TABLE, PAYMENTS),
 )

@@ -30,6 +30,7 @@ from secretariat.features.dues.rules.scale_brackets import (
     find_bracket_errors,
 )
 from secretariat.features.dues.text.income_forecast import format_members_count
+from secretariat.features.dues.ui.shared.rates_editor import build_never_reduced_box
 from secretariat.ui.ensure_visible import scroll_into_view
 from secretariat.ui.theme import set_prop
 from secretariat.ui.widgets.basic_controls import (
@@ -69,6 +70,8 @@ class BracketRow(QWidget):
         self.amount = with_accessible_name(
             MoneyEdit(line.amount if line else None, currency=currency), _("Amount of the dues"), width=AMOUNT_WIDTH
         )
+        self.never_reduced = build_never_reduced_box()
+        self.never_reduced.setChecked(line is not None and line.is_never_reduced)
         self.invalid_field: SelectOnFocusEdit = self.amount
         self.remove = icon_button("x", _("Remove this bracket"), on=self.remove_requested.emit)
         self.message: QLabel = label("", "small", tone="bad", wrap=True)
@@ -89,7 +92,7 @@ class BracketRow(QWidget):
         self.split = icon_button("plus", _("Add a bracket"))
         self.effect_label = label("", "small")
         buttons = row(self.remove, self.split, spacing=0)
-        cells = row(self._flat_label, self._bounds, self.amount, buttons, None, self.effect_label)
+        cells = row(self._flat_label, self._bounds, self.amount, buttons, self.never_reduced, None, self.effect_label)
         self.setLayout(column(cells, self.message, spacing=2))
         self.to_edit.textEdited.connect(lambda text: self.upper_bound_changed.emit(int(text)) if text else None)
         for edit in (self.from_edit, self.to_edit, self.amount):
@@ -110,6 +113,7 @@ class BracketRow(QWidget):
             from_headcount=int(self.from_edit.text() or 0),
             to_headcount=int(self.to_edit.text()) if self.to_edit.text() else None,
             amount=Decimal(-1) if amount is None else amount,
+            is_never_reduced=self.never_reduced.isChecked(),
         )
 
     def find_amount_error(self) -> UserError | None:
@@ -148,6 +152,7 @@ class BracketRow(QWidget):
             set_prop(edit, readOnly=is_read_only)  # before setReadOnly, after which nothing is left to restyle
             edit.setReadOnly(is_read_only)
         self.remove.setVisible(not is_read_only)
+        self.never_reduced.setEnabled(not is_read_only)
 
 
 class ScaleCategoryCard(CardPanel):
@@ -196,6 +201,7 @@ class ScaleCategoryCard(CardPanel):
             start = int(last.to_edit.text()) + 1
         bracket = BracketRow(None, self._currency)
         bracket.from_edit.setText(str(start))
+        bracket.never_reduced.setChecked(any(line.is_never_reduced for line in self.lines()))
         self._append_row(bracket)
         bracket.amount.setFocus()
         self._update_hint()
@@ -219,10 +225,17 @@ class ScaleCategoryCard(CardPanel):
         bracket.split.clicked.connect(self.add_row)
         bracket.set_read_only(self._is_read_only)
         bracket.edited.connect(self.changed)
+        bracket.never_reduced.clicked.connect(self._set_never_reduced)
         bracket.upper_bound_changed.connect(lambda count: self._update_next_lower_bound(bracket, count))
         bracket.remove_requested.connect(lambda: self._remove_row(bracket))
         self.rows.append(bracket)
         self._box.addWidget(bracket)
+
+    def _set_never_reduced(self, is_ticked: bool) -> None:
+        """Tick or untick all the brackets, since the choice is that of the rate."""
+        for bracket in self.rows:
+            bracket.never_reduced.setChecked(is_ticked)
+        self.changed.emit()
 
     def _update_next_lower_bound(self, before: BracketRow, count: int) -> None:
         for following in self.rows[self.rows.index(before) + 1 :][:1]:
@@ -531,6 +544,7 @@ class ScaleAmountsEditor(QWidget):
             controls.append(card.add_bracket)
             for bracket in card.rows:
                 controls += [bracket.from_edit, bracket.to_edit, bracket.amount, bracket.remove, bracket.split]
+                controls.append(bracket.never_reduced)
                 bracket.amount.installEventFilter(self)
         controls += [self.add_rate, self.activities_link]
         if self.reductions is not None:

@@ -282,6 +282,12 @@ class SeasonView(QWidget):
         self._page.go_to(DuesScalesRoute())
 
     def _format_totals(self, members: Sequence[SeasonMemberRow]) -> tuple[str, ...]:
+        if (activity_id := self.activity.value()) is not None:
+            # The columns hold whole dues, with rates, other activities and relatives: their sums would mislead.
+            total = format_money(self.season.activity_totals.get(activity_id, ZERO), self.season.currency)
+            name = self.season.activity_names.get(activity_id, "")
+            return (_("total requested for {activity}: {amount}", activity=name, amount=total),)
+
         def format_sum(key: str) -> str:
             return format_money(sum(map(attrgetter(key), members), ZERO), self.column_context.currency)
 
@@ -622,7 +628,8 @@ class SeasonView(QWidget):
                 (_("Remind late dues"), SendRemindersRoute()),
                 (_("Give formal notice to pay"), SendFormalNoticeRoute()),
             ]
-        routes.append((_("Certificates of membership and payment"), SendDuesCertificatesRoute(year)))
+        ticked_ids = tuple(member.id for member in self._get_ticked())
+        routes.append((_("Certificates of membership and payment"), SendDuesCertificatesRoute(year, ticked_ids)))
         return [(text, partial(self._context.go_to, route)) for text, route in routes]
 
     def _list_season_actions(self) -> list[DueMenuAction]:

@@ -15,7 +15,7 @@ from secretariat.core.i18n import _, for_document, ngettext, pgettext
 from secretariat.core.roles import Permission
 from secretariat.core.routes import NewPaymentRoute, Route, SavedListRoute
 from secretariat.core.text_normalization import tidy_name_case
-from secretariat.features.dues.routes import SendRemindersRoute, SendRenewalLettersRoute
+from secretariat.features.dues.routes import SendDuesCertificatesRoute, SendRemindersRoute, SendRenewalLettersRoute
 from secretariat.features.dues.rules.settlement import DuesStatus
 from secretariat.features.mail.routes import WriteToMembersRoute
 from secretariat.features.members.routes import CustomFieldsRoute
@@ -168,6 +168,7 @@ class MemberActions(QObject):
             menu.addAction(_("Renew"), partial(self.enrol, rows))
         if not all(row.has_left for row in rows):
             menu.addAction(_("Discount…"), partial(self.set_discount, rows))
+        menu.addAction(pgettext("dues", "Certificate…"), partial(self.write_certificates, rows))
 
     def _can_be_reminded(self, row: MemberRow) -> bool:
         return row.standing is DuesStatus.LATE or ((row.is_unpaid or row.is_to_renew) and not self._has_organisations)
@@ -320,6 +321,10 @@ class MemberActions(QObject):
             year=self.page.year,
             on_saved=self.page.view.clear_ticks,
         )
+
+    def write_certificates(self, rows: Sequence[MemberRow]) -> None:
+        """Open the members' certificates of membership and payment, for the season on screen."""
+        self.page.context.go_to(SendDuesCertificatesRoute(self.page.setting.season.year, tuple(row.id for row in rows)))
 
     @needs(Permission.MONEY)
     def remind(self, rows: Sequence[MemberRow]) -> None:

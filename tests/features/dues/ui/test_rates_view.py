@@ -7,7 +7,7 @@ from datetime import date
 from decimal import Decimal
 
 import pytest
-from PySide6.QtWidgets import QApplication, QLabel
+from PySide6.QtWidgets import QApplication, QLabel, QWidget
 from pytestqt.qtbot import QtBot
 
 from secretariat.application import Application
@@ -16,6 +16,7 @@ from secretariat.features.dues.rules.pricing import LateJoining
 from secretariat.features.dues.rules.rates import PricedActivity
 from secretariat.features.dues.rules.settlement import Prorata
 from secretariat.features.dues.ui.rates_view import ActivityPricesDialog, NewSeasonDialog, RatesView
+from secretariat.features.dues.ui.scale_amounts_editor import ScaleAmountsEditor
 from secretariat.features.dues.ui.scale_editor import ScaleView
 from secretariat.features.members.rules.discounts import Discount
 from secretariat.ui.context import UiContext, make_context
@@ -138,3 +139,32 @@ def test_a_new_season_saved_by_a_colleague_is_not_overwritten(
     qtbot.waitUntil(dialog.prices.strip.isVisible)
     assert app.dues.rates(season.period.starts_on) == theirs
     dialog.reject()
+
+
+def test_a_rate_and_an_activity_are_ticked_never_reduced(qtbot: QtBot, app: Application, view: RatesView) -> None:
+    view.prices.activities_link.click()
+    line = view.prices.activities.lines[0]
+    qtbot.keyClicks(line.name, "Licence")
+    qtbot.keyClicks(line.amount, "50")
+    line.never_reduced.click()
+    view.prices.rates.lines[0].never_reduced.click()
+    save(qtbot, view)
+
+    assert app.dues.activities()[0].is_never_reduced
+    assert [rate.name for rate in app.dues.rates() if rate.is_never_reduced] == ["Normal"]
+
+
+def test_the_scale_editor_keeps_and_changes_never_reduced(qtbot: QtBot, app: Application, context: UiContext) -> None:
+    app.dues.save_rates([replace(rate, is_never_reduced=True) for rate in app.dues.rates()])
+    detail = app.dues.scale_detail()
+    window = QWidget()
+    qtbot.addWidget(window)
+    editor = ScaleAmountsEditor(window)
+    editor.setParent(window)
+    editor.set_amounts(detail, (detail.scales[0].lines, ()), is_used=False)
+    assert editor.value()[0] == detail.scales[0].lines
+
+    card = editor.cards[0]
+    card.add_row()
+    card.rows[1].never_reduced.click()
+    assert [line.is_never_reduced for line in card.lines()] == [False, False]

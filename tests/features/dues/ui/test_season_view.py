@@ -11,7 +11,7 @@ from zoneinfo import ZoneInfo
 
 import pytest
 from PySide6.QtCore import Qt
-from PySide6.QtWidgets import QApplication, QCheckBox, QPushButton
+from PySide6.QtWidgets import QApplication, QCheckBox, QLabel, QPushButton
 from pytestqt.qtbot import QtBot
 
 from secretariat.application import Application
@@ -25,6 +25,7 @@ from secretariat.features.dues.routes import (
     DuesScalesRoute,
     LateDuesRoute,
     RenewalsRoute,
+    SendDuesCertificatesRoute,
     SendRemindersRoute,
     SendRenewalLettersRoute,
 )
@@ -544,3 +545,26 @@ def test_ticks_are_cleared_once_members_are_enrolled_or_have_paid(club: Club, ac
         club.click(club.page.findChild(EnrolDialog if action == "enrol" else MarkPaidDialog).save_button)
     tick("Emma")
     assert [row.id for row in table.selected_rows()] == [club.ids["Emma"]]
+
+
+def test_the_footer_gives_the_total_of_the_chosen_activity_alone(club: Club) -> None:
+    club.app.dues.save_activities([PricedActivity(name="Piano", amount=Decimal(150))])
+    piano_id = club.app.dues.activities()[0].activity_id
+    add_person(club.app, "Zoé Roux", activity_ids=(piano_id,))
+    club.settle()
+    club.view.activity.set_value(piano_id)
+    club.settle()
+
+    footer = flat(" ".join(part.text() for part in club.view.list.footer.findChildren(QLabel)))
+    assert "total demandé pour Piano : 150,00 €" in footer
+    assert "190" not in footer
+
+
+def test_certificates_follow_the_ticks(club: Club) -> None:
+    table = club.view.list.table
+    club.qtbot.mouseClick(
+        table.viewport(), Qt.MouseButton.LeftButton, pos=table.visualRect(table.model().index(0, 0)).center()
+    )
+    menu = club.view.build_more_menu()
+    next(action for action in list_entries(menu) if action.text().startswith("Attestations")).trigger()
+    assert club.routes == [SendDuesCertificatesRoute(2026, (club.ids["Alice"],))]

@@ -8,7 +8,7 @@ from itertools import pairwise
 
 from PySide6.QtCore import QEvent, QObject, Qt, Signal
 from PySide6.QtGui import QKeyEvent
-from PySide6.QtWidgets import QLineEdit, QWidget
+from PySide6.QtWidgets import QCheckBox, QLineEdit, QWidget
 
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_, _
@@ -31,6 +31,13 @@ from secretariat.ui.widgets.labelled_search_combo_fields import ComboField, Fiel
 from secretariat.ui.widgets.value_edits import MoneyEdit
 
 
+def build_never_reduced_box() -> QCheckBox:
+    """Build the tick that keeps a price whole."""
+    box = QCheckBox(_("never reduced"))
+    box.setToolTip(_("Discounts and late joining leave this price whole, as for a licence."))
+    return box
+
+
 class RateLine(QWidget):
     """Edit one rate, with its error message below."""
 
@@ -47,15 +54,26 @@ class RateLine(QWidget):
         self.amount.setPlaceholderText(_("Amount"))
         self.payer = ComboField([(False, _("per person")), (True, _("per household"))])
         with_accessible_name(self.payer, _("Per person or per household"), min_width=150)
+        self.never_reduced = build_never_reduced_box()
         self.remove = icon_button("x", _(self.remove_tip))
         self.remove.setFocusPolicy(Qt.FocusPolicy.NoFocus)  # emptying both fields also removes the rate
         self._message = FieldMessage()
-        self.setLayout(column(row((self.name, 1), self.amount, self.payer, self.remove), self._message, spacing=2))
+        self.setLayout(
+            column(
+                row((self.name, 1), self.amount, self.payer, self.never_reduced, self.remove), self._message, spacing=2
+            )
+        )
         if rate is not None:
             self.name.setText(rate.name)
             self.amount.set_value(rate.amount)
             self.payer.set_value(rate.is_per_household)
+            self.never_reduced.setChecked(rate.is_never_reduced)
         self.show_error("")
+
+    @property
+    def controls(self) -> tuple[QWidget, ...]:
+        """Return the fields in reading order."""
+        return self.name, self.amount, self.payer, self.never_reduced
 
     @property
     def is_blank(self) -> bool:
@@ -67,6 +85,7 @@ class RateLine(QWidget):
             name=" ".join(self.name.text().split()),
             amount=self.amount.value() or Decimal(0),
             is_per_household=bool(self.payer.value()),
+            is_never_reduced=self.never_reduced.isChecked(),
             category_id=self.category_id,
         )
 
@@ -97,11 +116,14 @@ class RatesEditor(QWidget):
     line_type = RateLine
     add_label = N_("Add a rate")
 
-    def __init__(self, currency: Currency = EUR, *, has_households: bool = True, min_rows: int = 1) -> None:
+    def __init__(
+        self, currency: Currency = EUR, *, has_households: bool = True, has_discounts: bool = True, min_rows: int = 1
+    ) -> None:
         super().__init__()
         self.lines: list[RateLine] = []
         self._currency = currency
         self._has_households = has_households
+        self._has_discounts = has_discounts
         self._min_rows = min_rows
         self._rows = column(spacing=6)
         self.add_button = button(_(self.add_label), "link", icon="plus", on=self.add_rate, compact=True)
@@ -144,7 +166,7 @@ class RatesEditor(QWidget):
 
     def list_tab_stops(self) -> list[QWidget]:
         """List the controls in reading order."""
-        return [*(field for line in self.lines for field in (line.name, line.amount, line.payer)), self.add_button]
+        return [*(field for line in self.lines for field in line.controls), self.add_button]
 
     def set_currency(self, currency: Currency) -> None:
         """Set the currency of the amounts, without converting them."""
@@ -186,17 +208,18 @@ class RatesEditor(QWidget):
 
     def _append_line(self, rate: Rate | None) -> RateLine:
         line = self.line_type(rate, self._currency)
-        previous = self.lines[-1].payer if self.lines else None
+        previous = self.lines[-1].controls[-1] if self.lines else None
         self.lines.append(line)
         self._rows.addWidget(line)
         set_shown(line.payer, self._has_households or bool(line.payer.value()))
+        set_shown(line.never_reduced, self._has_discounts)
         show_added_widgets(self._rows)
-        for control in (line.name, line.amount, line.payer):
+        for control in line.controls:
             control.installEventFilter(self)
-        for signal in (line.name.textEdited, line.amount.textEdited, line.payer.activated):
+        for signal in (line.name.textEdited, line.amount.textEdited, line.payer.activated, line.never_reduced.clicked):
             signal.connect(self._on_edited)
         line.remove.clicked.connect(self._on_remove_clicked)
-        stops = (previous, line.name, line.amount, line.payer, self.add_button)
+        stops = (previous, *line.controls, self.add_button)
         for before, after in pairwise(stop for stop in stops if stop is not None):
             QWidget.setTabOrder(before, after)
         self.setFocusProxy(self.lines[0].name)
@@ -241,12 +264,25 @@ class ActivitiesEditor(RatesEditor):
 
     def set_activities(self, activities: Sequence[PricedActivity]) -> None:
         """Replace the rows."""
-        self.set_rates([Rate(name=item.name, amount=item.amount, category_id=item.activity_id) for item in activities])
+        self.set_rates(
+            [
+                Rate(
+                    name=item.name,
+                    amount=item.amount,
+                    is_never_reduced=item.is_never_reduced,
+                    category_id=item.activity_id,
+                )
+                for item in activities
+            ]
+        )
 
     def activities(self) -> tuple[PricedActivity, ...]:
         """Return the activities of the rows that are not blank."""
         return tuple(
-            PricedActivity(name=rate.name, amount=rate.amount, activity_id=rate.category_id) for rate in self.rates()
+            PricedActivity(
+                name=rate.name, amount=rate.amount, is_never_reduced=rate.is_never_reduced, activity_id=rate.category_id
+            )
+            for rate in self.rates()
         )
 
     def _find_errors(self) -> dict[int, UserError]:

@@ -172,9 +172,11 @@ def build_attachment_previews(request: MailPreviewRequest) -> tuple[AttachmentPr
     previews = []
     for enclosure in list_enclosures(request.text):
         if enclosure.key in request.keys:
+            is_letter = enclosure.key == request.text.letter_key
+            group = request.text.join_addressees(request.group) if is_letter else request.group
             files = {
                 file.content: (file, addressee.name if enclosure.is_personal and addressee.family else "")
-                for addressee in request.group
+                for addressee in group
                 for file in request.text.build_attachments(addressee, (enclosure.key,))
             }
             for file, owner in files.values():

@@ -1,0 +1,134 @@
+"""Render the certificates of membership and payment."""
+
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass, replace
+from decimal import Decimal
+from typing import Any
+
+from secretariat.core.i18n import _
+from secretariat.core.locale_formatting import NOTHING, format_date, format_list, format_money, format_short_date
+from secretariat.core.money import get_currency
+from secretariat.features.dues.documents.letter_blocks import build_shares_table
+from secretariat.features.dues.rows.shares import CertifiedPayment, DuesCertificate, NamedShare
+from secretariat.features.dues.rules.shares import ShareKey, ShareKind, round_to_total, sum_shares
+from secretariat.features.dues.text.dues_phrases import format_due_period, format_payment_method
+from secretariat.features.dues.text.enrolment_phrases import format_activity_names
+from secretariat.features.dues.text.letter_template_types import PAYMENTS, SHARES_TABLE
+from secretariat.features.ledger.rules.kinds import ZERO
+from secretariat.features.mail.correspondence import LetterCorrespondence
+from secretariat.features.mail.rows import Addressee
+from secretariat.features.mail.text.template_engine import Placeholder
+from secretariat.pdf.letter_content import LetterPart, LetterTable
+
+
+@dataclass(frozen=True, kw_only=True)
+class DuesCertificateLetters(LetterCorrespondence):
+    """State to third parties what one person's season costs and what was paid; ``certificates`` are by party id."""
+
+    certificates: Mapping[int, DuesCertificate]
+
+    def build_placeholder_part(self, placeholder: Placeholder, addressee: Addressee) -> LetterPart | None:
+        """Build the table of her lines or that of the payments, unless a sentence says it all."""
+        certificate = self.certificates[addressee.party_id]
+        own, _common = self._split_shares(addressee.party_id)
+        if placeholder == SHARES_TABLE and own and len(certificate.shares) > 1:
+            return build_shares_table(own, self.stationery.association.currency)
+        if placeholder == PAYMENTS and certificate.payments and not _is_paid_at_once(certificate):
+            return self._build_payments_table(certificate)
+        return None
+
+    def build_extra_values(self, addressee: Addressee) -> Mapping[str, Any]:
+        """Build the template values for the membership, the amounts and the payments."""
+        certificate = self.certificates[addressee.party_id]
+        due = certificate.due
+        left_on = certificate.left_on
+        today = self.stationery.on
+        has_left = certificate.is_archived or (left_on is not None and left_on <= today)
+
+        own, common = self._split_shares(addressee.party_id)
+        amount = self._format_money(sum_shares(certificate.shares))
+        common_lines = [
+            _("{amount} for “{line}”", amount=self._format_money(line.amount), line=line.label) for line in common
+        ]
+        return {
+            "year": due.label,
+            "period": format_due_period(due),
+            "is_past_member": has_left or due.ends_on < today,
+            "member_until": format_date(left_on) if left_on else "",
+            "called": _("{amount} for the household", amount=amount) if certificate.is_shared else amount,
+            "household_lines": format_list(common_lines),
+            "activities": format_activity_names([share.label for share in own if share.activity_id]),
+            "is_paid_at_once": _is_paid_at_once(certificate),
+            "paid": format_list([self._describe_payment(part) for part in certificate.payments]),
+            "owed": self._format_money(certificate.unpaid) if certificate.unpaid else "",
+        }
+
+    def _split_shares(self, party_id: int) -> tuple[list[NamedShare], list[NamedShare]]:
+        """Return a person's own lines, and those of her household."""
+        shares = self.certificates[party_id].shares
+        personal = [share for share in shares if share.person]
+        own = [share for share in personal if share.party_id == party_id]
+        common = [share for share in shares if share.amount and not share.person]
+        if sum_shares(common) >= 0:
+            return own, common
+
+        # More than the household's rate was taken off. Each person bears a part of the rest, or else the family's
+        # certificates would add up to more than it paid.
+        if sum_shares(own):
+            part = self._spread(sum_shares(common), personal)[ShareKey(party_id)]
+            own.append(replace(own[0], kind=ShareKind.ADJUSTMENT, activity_id=None, label=_("Adjustment"), amount=part))
+        return own, []
+
+    def _spread(self, amount: Decimal, shares: Sequence[NamedShare]) -> dict[ShareKey, Decimal]:
+        """Spread an amount among persons, in proportion to their lines."""
+        exact: dict[ShareKey, Decimal] = {}
+        for share in shares:
+            key = ShareKey(share.party_id)
+            exact[key] = exact.get(key, ZERO) + amount * share.amount / sum_shares(shares)
+        return round_to_total(exact, amount, get_currency(self.stationery.association.currency))
+
+    def _build_payments_table(self, certificate: DuesCertificate) -> LetterTable:
+        """Build one row per payment, without the columns that would be empty."""
+        parts = certificate.payments
+        columns = {}
+        if any(part.payer for part in parts):
+            columns[_("Paid by")] = [part.payer or NOTHING for part in parts]
+        columns[_("Method")] = [_format_method(part) or _("Unknown method") for part in parts]
+        if any(part.paid_on for part in parts):
+            columns[_("Date")] = [format_short_date(part.paid_on) if part.paid_on else NOTHING for part in parts]
+        columns[_("Amount")] = [self._format_money(part.amount) for part in parts]
+
+        blanks = [""] * (len(columns) - 2)
+        total = (_("Total"), *blanks, self._format_money(sum((part.amount for part in parts), ZERO)))
+        return LetterTable(
+            title=_("Payments of the household") if certificate.is_shared else _("Payments"),
+            titles=tuple(columns),
+            rows=tuple(zip(*columns.values(), strict=True)),
+            total=total if len(parts) > 1 else (),
+            figures=frozenset({len(columns) - 1}),
+        )
+
+    def _describe_payment(self, part: CertifiedPayment) -> str:
+        """Format a phrase such as « le 3 mars 2027 par chèque n° 0042 »."""
+        if part.paid_on is None:
+            return _format_method(part) or _("by a payment of {amount}", amount=self._format_money(part.amount))
+        return _("on {date} {how}", date=format_date(part.paid_on), how=_format_method(part)).strip()
+
+    def _format_money(self, amount: Decimal) -> str:
+        return format_money(amount, self.stationery.association.currency)
+
+
+def _is_paid_at_once(certificate: DuesCertificate) -> bool:
+    """Return whether one ordinary payment settled a due that is hers alone."""
+    if certificate.is_shared or certificate.unpaid or len(certificate.payments) != 1:
+        return False
+    (part,) = certificate.payments
+    return not part.payer and part.payment.kept_until is None
+
+
+def _format_method(part: CertifiedPayment) -> str:
+    payment = part.payment
+    how = format_payment_method(payment.method, payment.cheque_number, payment.means_name)
+    if payment.kept_until is None:
+        return how
+    return _("{how}, to be banked from {day}", how=how, day=format_short_date(payment.kept_until))

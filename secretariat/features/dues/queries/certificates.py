@@ -1,0 +1,85 @@
+"""Load what the certificates of a season state: each member's lines, payments and departure."""
+
+from collections import defaultdict
+from collections.abc import Collection, Mapping
+from datetime import date
+
+from sqlalchemy import ColumnElement, select
+from sqlalchemy.orm import Session
+
+from secretariat.features.dues.models import DATED_OPERATION_SUFFIX, LIST_OPERATION_PREFIX, Campaign, Due
+from secretariat.features.dues.queries.balance_sql import is_due_active, select_payments_of_dues
+from secretariat.features.dues.queries.due_balances import load_due_rows
+from secretariat.features.dues.queries.household_dues import is_due_of
+from secretariat.features.dues.queries.payments import load_payment_rows
+from secretariat.features.dues.queries.share_names import load_named_shares
+from secretariat.features.dues.rows.dues import DueRow
+from secretariat.features.dues.rows.shares import CertifiedPayment, DuesCertificate
+from secretariat.features.ledger.models import Payment, Split
+from secretariat.features.ledger.queries.allocations import load_allocations
+from secretariat.features.members.models import Party
+from secretariat.features.members.queries.season_members import load_season_members
+from secretariat.features.members.rules.members import PartyKind
+
+
+def load_certificates(
+    session: Session, year: int, on: date, party_ids: Collection[int] = ()
+) -> dict[int, DuesCertificate]:
+    """Load by party id the certificates of the given members, or of all for whom something was handed over."""
+    condition = Due.campaign_id.in_(select(Campaign.id).where(Campaign.year == year).correlate(None)) & is_due_active(
+        on
+    )
+    if party_ids:
+        condition &= is_due_of(party_ids)
+    dues = {due.id: due for due in load_due_rows(session, on, condition)}
+    payments = _load_payments(session, dues, condition)
+    certified = [due for due in dues.values() if party_ids or due.id in payments]
+
+    shares = load_named_shares(session, certified)
+    members = load_season_members(session, year, party_ids or None)
+    certificates = {}
+    for due in certified:
+        for party_id in due.party_ids:
+            if (member := members.get(party_id)) is None:
+                continue
+            leaves_early = member.left_on is not None and member.left_on <= due.ends_on
+            certificates[party_id] = DuesCertificate(
+                due=due,
+                shares=shares[due.id],
+                payments=tuple(payments.get(due.id, ())),
+                left_on=member.left_on if leaves_early else None,
+                is_archived=member.is_archived and on <= due.ends_on,
+            )
+    return certificates
+
+
+def _load_payments(
+    session: Session, dues: Mapping[int, DueRow], condition: ColumnElement[bool]
+) -> dict[int, list[CertifiedPayment]]:
+    """Load by due id what stays paid or handed over, oldest first, for the dues that match the condition."""
+    allocations = load_allocations(session, Split.receivable_id.in_(select(Due.id).where(condition).correlate(None)))
+    rows = {row.id: row for row in load_payment_rows(session, ids={part.payment_id for part in allocations})}
+
+    payment_ids = select(Payment.id).where(Payment.id.in_(select_payments_of_dues(condition)))
+    is_undated = Payment.operation.startswith(LIST_OPERATION_PREFIX) & ~Payment.operation.endswith(
+        DATED_OPERATION_SUFFIX
+    )
+    undated_ids = set(session.scalars(payment_ids.where(is_undated)))
+    of_organisations = payment_ids.join(Party, Party.id == Payment.party_id).where(Party.kind == PartyKind.ORGANISATION)
+    organisation_payment_ids = set(session.scalars(of_organisations))
+
+    by_due = defaultdict(list)
+    for part in sorted(allocations, key=lambda part: (rows[part.payment_id].paid_on, part.payment_id)):
+        assert part.receivable_id is not None
+        payment = rows[part.payment_id]
+        # A payment is filed under a member even if a relative made it, so her name does not say who paid.
+        names_payer = not payment.member_number or payment.id in organisation_payment_ids
+        is_third_party = names_payer and payment.party_id != dues[part.receivable_id].party_id
+        certified = CertifiedPayment(
+            payment=payment,
+            amount=part.amount,
+            payer=payment.name if is_third_party else "",
+            paid_on=None if payment.id in undated_ids else payment.paid_on,
+        )
+        by_due[part.receivable_id].append(certified)
+    return by_due

@@ -1,0 +1,66 @@
+"""Name the lines of dues for letters."""
+
+from collections.abc import Collection, Sequence
+
+from sqlalchemy import select
+from sqlalchemy.orm import Session
+
+from secretariat.core.i18n import N_, _
+from secretariat.features.dues.queries.due_shares import load_due_shares
+from secretariat.features.dues.rows.dues import DueRow
+from secretariat.features.dues.rows.enrolment_plans import PlannedDue
+from secretariat.features.dues.rows.shares import NamedShare
+from secretariat.features.dues.rules.shares import DueShare, ShareKind
+from secretariat.features.members.models import Party
+from secretariat.features.members.queries.dues_options import load_activity_names
+from secretariat.features.members.queries.season_members import narrow_to_parties
+
+_LABELS = {ShareKind.ENTRY_FEE: N_("Entry fee"), ShareKind.ADJUSTMENT: N_("Adjustment"), ShareKind.TAX: N_("VAT")}
+
+
+def load_named_shares(session: Session, dues: Collection[DueRow]) -> dict[int, tuple[NamedShare, ...]]:
+    """Load the lines of dues by due id."""
+    by_due = load_due_shares(session, [due.id for due in dues])
+    namer = _ShareNamer(session, {share.party_id for shares in by_due.values() for share in shares})
+    return {due.id: namer.name(by_due[due.id], due.category, is_shared=bool(due.covered)) for due in dues}
+
+
+def name_planned_shares(session: Session, dues: Collection[PlannedDue]) -> dict[int, tuple[NamedShare, ...]]:
+    """Name the lines of planned dues, by the party id of their first enrollee."""
+    namer = _ShareNamer(session, {share.party_id for due in dues for share in due.shares})
+    return {
+        due.party_id: namer.name(due.shares, due.category, is_shared=len(due.enrollees) > 1 or due.due_id is not None)
+        for due in dues
+    }
+
+
+class _ShareNamer:
+    def __init__(self, session: Session, party_ids: Collection[int]) -> None:
+        self._activities = load_activity_names(session)
+        self._people = dict(
+            session.execute(select(Party.id, Party.name).where(narrow_to_parties(Party.id, party_ids))).all()
+        )
+
+    def name(self, shares: Sequence[DueShare], rate_name: str, *, is_shared: bool) -> tuple[NamedShare, ...]:
+        """Name the lines of one due: the rate, the activities person by person, then the rest."""
+        is_shared = is_shared or len({share.party_id for share in shares}) > 1
+        named = []
+        for share in sorted(shares, key=lambda share: (share.kind.value, share.party_id, share.activity_id or 0)):
+            is_common = is_shared and share.activity_id is None
+            line = NamedShare(
+                party_id=share.party_id,
+                kind=share.kind,
+                activity_id=share.activity_id,
+                amount=share.amount,
+                person="" if is_common else self._people[share.party_id],
+                label=self._format_label(share, rate_name),
+            )
+            named.append(line)
+        return tuple(named)
+
+    def _format_label(self, share: DueShare, rate_name: str) -> str:
+        if share.activity_id is not None:
+            return self._activities[share.activity_id]
+        if share.kind is ShareKind.RATE:
+            return _("Membership ({rate})", rate=rate_name)
+        return _(_LABELS[share.kind])

@@ -1,0 +1,47 @@
+"""Define the lines of dues as letters print them, and what a certificate states."""
+
+from dataclasses import dataclass
+from datetime import date
+from decimal import Decimal
+
+from secretariat.features.dues.rows.dues import DueRow, PaymentRow
+from secretariat.features.dues.rules.shares import DueShare, sum_shares
+from secretariat.features.ledger.rules.kinds import ZERO
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class NamedShare(DueShare):
+    """Hold a line of a due with its wording. A household's line belongs to no ``person``."""
+
+    person: str
+    label: str
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class CertifiedPayment:
+    """Hold the part of a payment that went to a due. The payer and the date are empty unless somebody entered them."""
+
+    payment: PaymentRow
+    amount: Decimal
+    payer: str
+    paid_on: date | None
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class DuesCertificate:
+    """Hold what can be certified of one member for a season. ``left_on`` is a departure before its end."""
+
+    due: DueRow
+    shares: tuple[NamedShare, ...]  # of the whole due
+    payments: tuple[CertifiedPayment, ...]
+    left_on: date | None
+    is_archived: bool
+
+    @property
+    def is_shared(self) -> bool:
+        return bool(self.due.covered) or any(not share.person for share in self.shares)
+
+    @property
+    def unpaid(self) -> Decimal:
+        """Return what was neither paid nor handed over."""
+        return max(sum_shares(self.shares) - sum(part.amount for part in self.payments), ZERO)

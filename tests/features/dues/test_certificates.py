@@ -1,0 +1,95 @@
+"""Test what certificates say of one person, her household and their payments."""
+
+from datetime import date
+from pathlib import Path
+
+import pytest
+
+from secretariat.application import Application
+from secretariat.core.errors import NotFoundError
+from secretariat.features.ledger.rules.kinds import PaymentMethod
+from secretariat.features.mail.correspondence import Correspondence
+from secretariat.features.members.commands import ChangeState
+from secretariat.features.members.rules.members import State
+from tests.helpers.due_shares import LicenceClub
+from tests.helpers.dues_status import reason_text
+from tests.helpers.pdf.pdf_samples import flat
+from tests.helpers.services.dues_letters_sample import addressee, read_letter_texts
+
+
+def read_exclusion(letters: Correspondence, party_id: int) -> str:
+    reason = addressee(letters, party_id).exclusion_reason
+    return flat(reason_text(reason)) if reason else ""
+
+
+def read_certificate(app: Application, party_id: int) -> str:
+    return read_letter_texts(app.dues_letters.prepare_certificates(2026, [party_id]), party_id)[0]
+
+
+@pytest.mark.both_databases
+def test_a_childs_certificate_gives_her_lines_and_the_households_payments(app: Application) -> None:
+    club = LicenceClub(app)
+    lou, mia = club.add_sisters()
+    club.pay(lou, 270, method=PaymentMethod.CHEQUE, deposit_from=date(2027, 8, 10))
+    club.pay(mia, 400, keep_credit=True)
+    text = read_certificate(app, mia)
+
+    assert read_exclusion(app.dues_letters.prepare_certificates(2026), mia) == ""
+    assert "Mia Marin Jazz 300,00 € Mia Marin Licence 50,00 € Total 350,00 €" in text
+    assert "séparément : 20,00 € pour « Adhésion (Base) »" in text
+    assert "Paiements du foyer" in text
+    assert "à encaisser à partir du 10/08/2027" in text
+    assert "Total 620,00 €" in text
+    assert not [word for word in ("Lou", "Éveil", "400", "Payé par") if word in text]
+
+
+def test_a_familys_certificates_add_up_to_no_more_than_it_paid(app: Application) -> None:
+    club = LicenceClub(app)
+    lou, mia = club.add_sisters()
+    club.pay(lou, 120)
+    text = read_certificate(app, mia)
+    assert "Il reste 500,00 € à payer" in text
+    assert "à jour" not in text
+
+    club.set_amount(lou, 120)
+    assert "Total 50,00 €" in read_certificate(app, lou)
+    assert "Total 70,00 €" in read_certificate(app, mia)
+
+
+def test_a_former_member_gets_a_certificate_only_when_chosen_and_in_the_past_tense(app: Application) -> None:
+    club = LicenceClub(app)
+    bea = club.add("Bea Noel", joined_on=date(2026, 9, 5))
+    club.pay(bea, 20)
+    app.members.change_state(
+        ChangeState(
+            party_id=bea, state=State.EXCLUDED, since=date(2026, 12, 15), decided_by="Le conseil", reason="Motif"
+        )
+    )
+
+    assert "15 décembre 2026" in read_exclusion(app.dues_letters.prepare_certificates(2026), bea)
+    assert read_exclusion(app.dues_letters.prepare_certificates(2026, [bea]), bea) == ""
+    assert "a été membre de l’association Chorale La Clé des Champs jusqu’au 15 décembre 2026" in read_certificate(
+        app, bea
+    )
+
+
+def test_a_certificate_dates_an_imported_payment_only_if_the_list_did(app: Application, tmp_path: Path) -> None:
+    LicenceClub(app)
+    path = tmp_path / "liste.csv"
+    lines = [
+        "Nom;Prénom;Tarif;Payé;Mode de paiement;Date de paiement",
+        "Noel;Bea;Base;20;chèque;",
+        "Ozan;Cyril;Base;20;chèque;06/09/2026",
+    ]
+    path.write_text("\n".join(lines), encoding="utf-8")
+    app.imports.import_file(path)
+    bea, cyril = app.dues.season_list().rows
+
+    assert "a été réglée par chèque." in read_certificate(app, bea.id)
+    assert "a été réglée le 6 septembre 2026 par chèque." in read_certificate(app, cyril.id)
+
+
+def test_a_certificate_for_a_season_without_a_due_is_refused(app: Application) -> None:
+    bea = LicenceClub(app).add("Bea Noel")
+    with pytest.raises(NotFoundError, match="2027-2028"):
+        app.dues_letters.prepare_certificates(2027, [bea])

@@ -1,0 +1,56 @@
+"""Test that a family's reminder and renewal letter give each child's lines and one total."""
+
+import io
+from dataclasses import replace
+
+import pytest
+
+from secretariat.application import Application
+from secretariat.features.mail.mail_merge import queue_mailing
+from secretariat.features.members.rules.members import Channel
+from tests.helpers.due_shares import LicenceClub
+from tests.helpers.families import SENDER, send_emails
+from tests.helpers.pdf.pdf_samples import flat, texts
+
+
+@pytest.mark.parametrize("is_reminder", [True, False])
+@pytest.mark.parametrize(("is_per_household", "price"), [(True, 620), (False, 640)])
+def test_a_family_gets_one_total_by_email_and_on_paper(
+    app: Application, is_reminder: bool, is_per_household: bool, price: int
+) -> None:
+    club = LicenceClub(app, is_per_household=is_per_household)
+    lou, _mia = club.add_sisters()
+    club.pay(lou, 100)
+    letters = app.dues_letters.prepare_reminders() if is_reminder else app.dues_letters.prepare_renewals(2027)
+    total = price - 100 if is_reminder else price
+
+    channels = {row.party_id: (Channel.EMAIL,) for row in letters.addressees}
+    queue_mailing(app, letters, channels, enclosures=("letter",), sender=SENDER, held_s=0)
+    (email,) = send_emails(app)
+    (attachment,) = email.all_files
+    paper = io.BytesIO()
+    letters.write_pages(paper, [replace(row, channel=Channel.PAPER) for row in letters.addressees], ())
+
+    for pages in ([email.text], texts(attachment.content), texts(paper.getvalue())):
+        text = flat(" ".join(pages))
+        assert "Lou Marin Éveil 200,00 €" in text
+        assert "Mia Marin Jazz 300,00 €" in text
+        assert f"Total à payer {total},00 €" in text
+        assert text.casefold().count("comment payer") == 1
+
+
+def test_a_joint_reminder_is_withdrawn_when_either_child_pays(app: Application) -> None:
+    club = LicenceClub(app, is_per_household=False)
+    lou, mia = club.add_sisters()
+    channels = dict.fromkeys((lou, mia), (Channel.EMAIL,))
+    queue_mailing(app, app.dues_letters.prepare_reminders(), channels, enclosures=(), sender=SENDER, held_s=0)
+    assert all(row.exclusion_reason for row in app.dues_letters.prepare_reminders().addressees)
+
+    club.pay(mia, 370)
+    assert not send_emails(app)
+
+
+def test_a_text_that_quotes_a_members_record_stays_one_letter_each(app: Application) -> None:
+    LicenceClub(app, is_per_household=False).add_sisters()
+    letters = app.dues_letters.prepare_reminders().with_body("{{ member }} doit {{ owed }}.")
+    assert len(letters.address_envelope(letters.addressees)) == 2
