@@ -10,6 +10,7 @@ from secretariat.core.clock import FixedClock
 from secretariat.core.member_kind import MemberKind
 from secretariat.features.association.commands import CreateAssociation
 from secretariat.features.association.rules import MembershipYearKind
+from secretariat.features.members.queries.season_members import load_members_on
 from secretariat.features.members.rules.discounts import Discount
 from tests.helpers.club import CHOIR_RATES, give_discount
 from tests.helpers.families import add_person
@@ -41,3 +42,10 @@ def test_a_member_who_joined_in_december_and_is_added_later_owes_her_running_yea
     clock.instant = FEBRUARY
     anne = add_person(app, "Anne Roy", joined_on=date(2027, 12, 20))
     assert [due.starts_on for due in app.dues.member_dues(anne)] == [date(2027, 12, 20)]
+
+
+def test_a_member_is_enrolled_until_her_anniversary(app: Application) -> None:
+    anne = add_person(app, "Anne Roy", joined_on=date(2027, 5, 10))
+    with app.store.read() as unit:
+        assert load_members_on(unit.session, date(2028, 5, 9))[anne].is_enrolled
+        assert load_members_on(unit.session, date(2028, 5, 10))[anne].is_to_renew

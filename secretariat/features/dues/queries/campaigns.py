@@ -111,5 +111,8 @@ def count_uncalled_members(session: Session, campaign: CampaignRow | None, on: d
         )
     )
     members = load_season_members(session, campaign.year, session.scalars(query).all())
+    if not members:
+        return 0
+
     exempt_ids = load_exempt_category_ids(session, on)
     return sum(member.category_id not in exempt_ids for member in members.values())

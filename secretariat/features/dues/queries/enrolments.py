@@ -19,8 +19,8 @@ from secretariat.features.ledger.queries.invoices import select_invoiced
 from secretariat.features.ledger.rules.kinds import ZERO, AdjustmentKind, PaymentReversal, TransactionKind
 from secretariat.features.mail.models import Mailing, Message
 from secretariat.features.mail.rules.message_states import MessageState
-from secretariat.features.members.models import Category, Headcount, HouseholdMember, Membership, Party
-from secretariat.features.members.queries.members import select_absorbed_ids, select_current_memberships
+from secretariat.features.members.models import Headcount, HouseholdMember, Membership, Party
+from secretariat.features.members.queries.members import select_absorbed_ids
 from secretariat.features.members.rules.age import AGE_OF_MAJORITY, is_younger_than
 from secretariat.features.members.rules.members import State
 
@@ -80,42 +80,6 @@ def is_not_enrolled(year: int, *, with_cancelled: bool = False) -> ColumnElement
     if with_cancelled:
         enrolled = enrolled.where(~exists().where(Due.id == Enrolment.due_id, Due.cancelled_on.is_not(None)))
     return ~enrolled
-
-
-def _is_in_force(year: int) -> ColumnElement[bool]:
-    return (Enrolment.year == year) & ~exists().where(Due.id == Enrolment.due_id, Due.cancelled_on.is_not(None))
-
-
-def load_season_rates(session: Session, year: int, *, only_renewed: bool = False) -> dict[int, Category]:
-    """Load by party id the rate of those enrolled for a season whose record has another, such as the next season's.
-
-    With ``only_renewed``, keep only those who are also enrolled for a later season.
-    """
-    query = (
-        select_current_memberships(Membership.party_id, Category)
-        .join(Enrolment, Enrolment.party_id == Membership.party_id)
-        .join(Category, Category.id == Enrolment.category_id)
-        .where(_is_in_force(year), Enrolment.category_id != Membership.category_id)
-    )
-    if only_renewed:
-        renewed = select(Enrolment.party_id).where(Enrolment.year > year).correlate(None)
-        query = query.where(Membership.party_id.in_(renewed))
-    return {row[0]: row[1] for row in session.execute(query)}
-
-
-def load_season_activity_ids(session: Session, year: int) -> dict[int, set[int]]:
-    """Load by party id the activity ids, possibly none, of those enrolled for a season without a cancelled due."""
-    query = (
-        select(Enrolment.party_id, EnrolmentActivity.activity_id)
-        .outerjoin(EnrolmentActivity, EnrolmentActivity.enrolment_id == Enrolment.id)
-        .where(_is_in_force(year))
-    )
-    by_party: dict[int, set[int]] = {}
-    for party_id, activity_id in session.execute(query):
-        activity_ids = by_party.setdefault(party_id, set())
-        if activity_id:
-            activity_ids.add(activity_id)
-    return by_party
 
 
 def load_later_joiner_ids(session: Session, year: int, called_by: date | None = None) -> frozenset[int]:

@@ -40,7 +40,9 @@ from secretariat.features.dues.service.due_changes import (
 from secretariat.features.dues.service.enrolling import build_enrolment_values
 from secretariat.features.dues.service.stored_shares import replace_shares
 from secretariat.features.ledger.rules.kinds import ZERO
-from secretariat.features.members.models import HouseholdMember
+from secretariat.features.members.models import FormerChoice, HouseholdMember
+from secretariat.features.members.mutations.former_choices import find_first_new_id, keep_former_enrolment
+from secretariat.features.members.season_rows import SeasonChoice
 
 _MAX_LISTED_CHANGES = 8
 
@@ -137,6 +139,7 @@ class Repricing:
         session = unit.session
         today = load_today(unit)
         self._unit = unit
+        self._first_new_id = find_first_new_id(unit, Enrolment)
         self._on = min(on or today, today)
         # A due that follows a change is owed from the start of the season, like the one that it replaces.
         self.terms = load_season_terms(session, today, year, date.min if has_automatic_dues(session) else None)
@@ -427,6 +430,7 @@ class Repricing:
 
     def _save_enrolment(self, member: Enrollee, due_id: int | None) -> None:
         enrolment = self._enrolments[member.party_id]
+        self._keep_former_choice(enrolment, member)
         for name, value in build_enrolment_values(member, due_id).items():
             setattr(enrolment, name, value)
         # The user has confirmed it by changing it, and a lower price may turn its whole payment into credit.
@@ -436,6 +440,27 @@ class Repricing:
                 self._unit.delete(link)
             for activity_id, amount in member.activities.items():
                 self._unit.add(EnrolmentActivity(enrolment_id=enrolment.id, activity_id=activity_id, amount=amount))
+
+    def _keep_former_choice(self, enrolment: Enrolment, member: Enrollee) -> None:
+        """Let the days before the change keep what the enrolment held."""
+        original = self._original[member.party_id]
+        before = SeasonChoice(original.category_id, frozenset(original.activities), original.discount)
+        after = SeasonChoice(member.category_id, frozenset(member.activities), member.discount)
+        if before == after or self._on <= self.terms.starts_on:
+            return
+
+        # An undated change to a season that is over corrects all of it.
+        is_correction = self._on == self.terms.today and self.prices.is_over_for(member)
+        is_new = self._first_new_id is not None and enrolment.id >= self._first_new_id
+        if not is_correction and not is_new:
+            former = FormerChoice(
+                party_id=member.party_id,
+                membership_id=member.membership_id,
+                year=enrolment.year,
+                choice=before,
+                changed_on=self._on,
+            )
+            keep_former_enrolment(self._unit, former, after)
 
     def _announce(self, made: Sequence[DuesChange], refused: Sequence[DuesChange]) -> None:
         season = self.terms.label
