@@ -44,16 +44,16 @@ def load_attendance_list(session: Session, event: Event) -> tuple[AttendanceList
             listed.add(member.person_id or name_key(member.name))
             rows.append(member)
     rows.sort(key=lambda row: (row.sort_key, row.name))
-    return _add_groups(session, rows, members, event.activity_id)
+    return _add_groups(session, rows, members, event)
 
 
 def _add_groups(
-    session: Session, rows: list[AttendanceListRow], members: Mapping[int, SeasonMember], activity_id: int | None
+    session: Session, rows: list[AttendanceListRow], members: Mapping[int, SeasonMember], event: Event
 ) -> tuple[AttendanceListRow, ...]:
     """Complete the members' lines with their rate, their activities and whether they are expected."""
     rate_names = {row.id: row.name for row in session.execute(select(Category.id, Category.name))}
     activity_names = load_activity_names(session)
-    search_keys = load_search_details(session, on)
+    search_keys = load_search_details(session, event.first_day)
 
     def complete(row: AttendanceListRow) -> AttendanceListRow:
         member_id = row.organisation_id or row.person_id
@@ -65,7 +65,7 @@ def _add_groups(
         activities = [name for id_, name in activity_names.items() if id_ in member.activity_ids]
         return replace(
             row,
-            is_expected=row.registration_id is not None or activity_id in (None, *member.activity_ids),
+            is_expected=row.registration_id is not None or event.activity_id in (None, *member.activity_ids),
             groups=" · ".join((rate_names[member.category_id], *activities)),
             # Not an organisation's key, by which a contact's name would find all of her colleagues.
             member_search_key="" if row.person_id is None else search_keys.get(row.person_id, ""),
