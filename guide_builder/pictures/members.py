@@ -64,7 +64,7 @@ def import_columns(scene: Scene) -> Subject:
 @picture("reduction")
 def discount(scene: Scene) -> Subject:
     page = _open_list(scene)
-    page.actions_.set_discount(page.view.shown_rows()[:3])
+    page.actions_.change_enrolment(page.view.shown_rows()[:3])
     scene.wait()
     scene.fill("Réduction", "10")
     scene.fill("Motif", "Famille nombreuse")

@@ -73,6 +73,7 @@ class FormPanel(QFrame, FormFrame):
         self.form_footer = FormFooter(margins=(16, 6, 16, 12))
         self.record = self.form_footer.add_form_buttons(verb, on=self.submit, on_close=self.close_keeping)
         self.form_footer.follow_draft(self._draft, self.closed.emit)
+        self._messages = column(self.problems, spacing=4, margins=(16, 0))
         self.setLayout(
             column(
                 head,
@@ -80,11 +81,15 @@ class FormPanel(QFrame, FormFrame):
                 (self.scroller, 1),
                 divider_line(),
                 6,
-                row(self.problems, margins=(16, 0)),
+                self._messages,
                 self.form_footer,
                 spacing=0,
             )
         )
+
+    def add_summary(self, widget: QWidget) -> None:
+        """Show a widget above the buttons, where it stays in view while the form scrolls."""
+        self._messages.insertWidget(0, widget)
 
     def begin(
         self,

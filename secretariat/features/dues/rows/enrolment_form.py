@@ -44,6 +44,7 @@ class EnrolmentQuote:
     before: Decimal = ZERO
     after: Decimal = ZERO
     excess: Decimal = ZERO  # received beyond the new amount
+    has_price: bool = True  # false for a prospect, or while a headcount is missing
     is_protected: bool = False
     is_shared: bool = False  # it also counts other members of the household
     cancels_invoice: bool = False

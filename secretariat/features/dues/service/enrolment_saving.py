@@ -133,7 +133,7 @@ def enrol_new_member(unit: WriteUnit, party_id: int, year: int, amount: Decimal 
         terms = load_season_terms(session, load_today(unit), year)
         check_can_enrol(session, terms)
         joined_on = membership.joined_on or terms.today
-        if terms.ends_on < joined_on:
+        if terms.ends_on < min(joined_on, terms.today):
             message = N_("Enter a joining date in {year}, or choose another season.")
             raise ValidationError({"joined_on": UserError(message, year=terms.label)})
         if terms.today < terms.starts_on:
@@ -264,4 +264,4 @@ def _quote_unenrolled(unit: WriteUnit, party_ids: Collection[int], year: int) ->
     """Return what members would be asked once they are enrolled."""
     terms = load_season_terms(unit.session, load_today(unit), year)
     plan = plan_enrolments(unit.session, terms, party_ids, with_household=False, with_cancelled=True)
-    return EnrolmentQuote(after=plan.build_preview().total)
+    return EnrolmentQuote(after=plan.build_preview().total, has_price=bool(plan.by_party))

@@ -36,7 +36,6 @@ from secretariat.features.dues.rows.enrolment_plans import SEASON_CHOICES, FullP
 from secretariat.features.dues.rows.season_list import SeasonList, SeasonMemberRow
 from secretariat.features.dues.service.payments import PAYMENT_TABLES
 from secretariat.features.dues.ui.campaign_actions import CampaignController
-from secretariat.features.dues.ui.enrolment_forms import open_enrolment_dialog
 from secretariat.features.dues.ui.payment_columns import DuesColumnContext
 from secretariat.features.dues.ui.rates_view import open_new_season_dialog
 from secretariat.features.dues.ui.season_card import SeasonCard
@@ -47,8 +46,8 @@ from secretariat.features.dues.ui.season_columns import (
     build_season_columns,
     build_season_filters,
 )
-from secretariat.features.dues.ui.shared.discount_dialog import open_discount_dialog
 from secretariat.features.dues.ui.shared.enrol_dialog import ask_and_enrol
+from secretariat.features.dues.ui.shared.enrolment_dialog import open_enrolment_dialog
 from secretariat.features.dues.ui.shared.hookspecs import DUE_MENUS, DueMenuAction, DuesView
 from secretariat.features.dues.ui.shared.mark_paid_dialog import ask_and_mark_paid
 from secretariat.features.dues.ui.shared.payment_dialog import open_payment_form
@@ -505,15 +504,9 @@ class SeasonView(QWidget):
         if dues := [due for due in _list_dues(members) if not due.is_cancelled]:
             self._open_form(build_cancel_due_form(dues, self._context.drafts))
 
-    @needs(Permission.MONEY)
-    def _change_enrolment(self, member: SeasonMemberRow) -> None:
-        open_enrolment_dialog(self._page, self.season, member)
-
     @needs(Permission.COMMON)
-    def give_discount(self) -> None:
-        """Open the dialog that gives a discount to the selected members."""
-        if members := self._get_selection(_("Select the members to change first.")):
-            open_discount_dialog(self._page, members, self.season.period, self.season.currency)
+    def _change_enrolment(self, members: Sequence[SeasonMemberRow]) -> None:
+        open_enrolment_dialog(self._page, [member.id for member in members], self.season.year)
 
     # The side panel
 
@@ -581,16 +574,14 @@ class SeasonView(QWidget):
                 (_("Invite to renew"), partial(self._invite_to_renew, to_renew)),
                 (_("Record the departure…"), self.record_departures),
             ]
-        if len(members) == 1 and members[0].is_enrolled:
-            actions.append((_("Change the enrolment…"), partial(self._change_enrolment, members[0])))
+        if members:
+            actions.append((_("Change the enrolment…"), partial(self._change_enrolment, members)))
         return actions
 
     def _list_due_actions(self, members: Sequence[SeasonMemberRow]) -> list[DueMenuAction]:
         actions: list[DueMenuAction] = []
         if cancelled := [member for member in members if member.is_cancelled and not member.has_left]:
             actions.append((_("Request again…"), partial(self._enrol, cancelled)))
-        if members and not self.season.is_over:
-            actions.append((_("Discount…"), self.give_discount))
         dues = [due for due in _list_dues(members) if not due.is_cancelled]
         if dues and len(members) == 1:
             actions += build_due_actions(dues[0], self.season.currency, self.season.on, self._context, self._open_form)

@@ -18,7 +18,7 @@ from secretariat.features.meetings.rows import MeetingRow
 from secretariat.features.meetings.rules.states import MeetingState
 from secretariat.features.members.commands import AdmitMembers, BulkChange
 from secretariat.features.members.rows import AdmissionSummary, BulkSummary
-from secretariat.features.members.rules.members import CHANNEL_LABELS, STATE_LABELS, Channel, State, get_category_title
+from secretariat.features.members.rules.members import CHANNEL_LABELS, STATE_LABELS, Channel, State
 from secretariat.features.members.ui.shared.field_widgets import build_extra_field_widget
 from secretariat.features.members_tab.member_display_status import is_state_offered
 from secretariat.features.members_tab.rows import MemberRow
@@ -147,8 +147,6 @@ class BulkEditDialog(BulkCommandDialog):
         setting = self.page.setting
         no_change = (None, _("No change"))
         form = FormWidget()
-        categories = [no_change, *((category.id, category.name) for category in setting.categories)]
-        form.add("category_id", get_category_title(setting.member_kind), _build_combo(categories), 6)
         if setting.member_kind.has_organisations:
             colleges = [no_change, *((college.id, college.name) for college in setting.colleges), (_NONE, _("None"))]
             form.add("college_id", _("College"), _build_combo(colleges), 6)
@@ -162,12 +160,6 @@ class BulkEditDialog(BulkCommandDialog):
             domain_names = [domain.name for domain in setting.domains]
             for key, title in (("add_domains", _("Domains to add")), ("remove_domains", _("Domains to remove"))):
                 form.add(key, title, TagsEdit(suggestions=domain_names, name=title), 12)
-        if setting.activities:
-            for key, title in (
-                ("add_activity_ids", _("Activity to add")),
-                ("remove_activity_ids", _("Activity to remove")),
-            ):
-                form.add(key, title, _build_combo([no_change, *setting.activities.items()]), 6)
         if setting.custom_fields:
             titles = [no_change, *((field.name, field.title) for field in setting.custom_fields)]
             form.add("custom_field", _("Custom field"), _build_combo(titles), 12)
@@ -209,8 +201,6 @@ class BulkEditDialog(BulkCommandDialog):
             if isinstance(value, date):
                 value = value.isoformat()
             changes["custom_value"] = None if value == "" else value
-        for key in changes.keys() & {"add_activity_ids", "remove_activity_ids"}:
-            changes[key] = (changes[key],)
         if changes.get("college_id") == _NONE:
             changes["college_id"] = None
         return BulkChange(party_ids=self.ids, **changes)

@@ -12,7 +12,6 @@ from secretariat.core import locale_formatting
 from secretariat.core.i18n import _, ngettext
 from secretariat.features.members.rules.field_definitions import LOCATION_FACTS
 from secretariat.features.members.rules.members import CHANNEL_LABELS, Channel
-from secretariat.features.members.text import format_discount
 from secretariat.features.members_tab.ui.form_value_conversion import build_member_form_values
 from secretariat.features.members_tab.ui.page_base import BaseMembersPage
 from secretariat.ui.dialogs.base import ModalDialog
@@ -112,13 +111,7 @@ class MemberConflictDialog(ModalDialog):
 
     def _format_value(self, key: str, value: Any) -> str:
         setting = self._page.setting
-        if key == "category_id":
-            value = next((category.name for category in setting.categories if category.id == value), "")
-        elif key == "activity_ids":
-            value = tuple(name for id_, name in setting.activities.items() if id_ in value)
-        elif key == "discount":
-            value = format_discount(value, setting.currency, setting.season)
-        elif key == "college_id":
+        if key == "college_id":
             value = next((college.name for college in setting.colleges if college.id == value), "")
         elif key in ("parent_id", "housemate_id", "guardian") and isinstance(value, int):
             rows = self._page.model.rows

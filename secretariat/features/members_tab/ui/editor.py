@@ -14,6 +14,7 @@ from secretariat.core.i18n import _
 from secretariat.core.name_matching import NameChoice
 from secretariat.core.postal_addresses import parse_country_code
 from secretariat.core.postcode_lookup import departement_label
+from secretariat.features.members.commands import AddMember
 from secretariat.features.members.rows import SimilarRow
 from secretariat.features.members.rules.field_definitions import (
     CONTACT_DETAIL,
@@ -29,6 +30,7 @@ from secretariat.features.members_tab.ui.form_value_conversion import (
     build_edit_member_command,
     build_member_form_values,
     build_new_member_values,
+    build_quoted_member,
 )
 from secretariat.features.members_tab.ui.page_data import MemberEditorData, format_dues_hint
 from secretariat.features.tasks.rules.task_extraction_from_notes import (
@@ -162,6 +164,15 @@ class MemberEditor(FormPanel):
         self._update_dues_hint()
         self._update_titles()
         self.note_tasks.refresh()
+        if (enrolment := self.member_form.enrolment) is not None:
+            self.add_summary(enrolment.total)
+            enrolment.start(self._context, self._build_quoted_member)
+
+    # A new member's enrolment
+
+    def _build_quoted_member(self, year: int) -> AddMember:
+        assert self.member_form.enrolment is not None
+        return build_quoted_member(self.data, self.form.values(), year, self.member_form.enrolment.read_edit(year))
 
     # Titles
 
@@ -222,11 +233,12 @@ class MemberEditor(FormPanel):
 
     def _set_up_dues_hint(self) -> None:
         self.member_form.set_check("headcount", lambda _value: self._compute_dues_hint())
-        category = self.form.fields["category_id"].control
-        category.activated.connect(lambda _index: self._update_dues_hint())  # type: ignore[attr-defined]
+        if self.member_form.enrolment is not None:
+            self.member_form.enrolment.rate.activated.connect(lambda _index: self._update_dues_hint())
 
     def _compute_dues_hint(self) -> tuple[str, str] | None:
-        hint = format_dues_hint(self.data, self.form.value("category_id"), self.form.value("headcount"))
+        category_id = self.form.value("category_id") if self.data.is_new else self.data.category_id
+        hint = format_dues_hint(self.data, category_id, self.form.value("headcount"))
         return ("ok", hint) if hint else None
 
     def _update_dues_hint(self) -> None:

@@ -19,10 +19,10 @@ from secretariat.core.identifier_validation import (
     check_ridet,
     check_siret,
 )
-from secretariat.core.money import get_currency
 from secretariat.core.name_matching import NameChoice
 from secretariat.core.postcode_lookup import check_postcode
 from secretariat.core.text_normalization import collapse_spaces
+from secretariat.features.dues.ui.shared.enrolment_fields import EnrolmentFields
 from secretariat.features.members.fields.importable_fields import ADDRESS, BY_KEY, IDENTITY, MEMBERSHIP, REACH
 from secretariat.features.members.rules.extra_fields import SECOND_EMAIL, SPONSOR, ExtraField, ExtraKind
 from secretariat.features.members.rules.members import (
@@ -37,7 +37,6 @@ from secretariat.features.members.rules.members import (
     get_category_title,
 )
 from secretariat.features.members.ui.shared.consents import list_unused_purposes
-from secretariat.features.members.ui.shared.dues_option_fields import ActivitiesField, DiscountField
 from secretariat.features.members.ui.shared.field_widgets import (
     FormattedCodeEdit,
     OpenChoiceField,
@@ -55,7 +54,7 @@ from secretariat.ui.widgets.date_time_fields import DateEdit
 from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
 from secretariat.ui.widgets.name_picker import NamePicker
 from secretariat.ui.widgets.tags_edit import TagsEdit
-from secretariat.ui.widgets.validated_form_grid import FormWidget, make_field_validator
+from secretariat.ui.widgets.validated_form_grid import COLUMNS, FormWidget, make_field_validator
 
 CIVILITIES = ("Mme", "M.")
 
@@ -93,6 +92,7 @@ class MemberForm(FormWidget):
         self._has_organisations = data.setting.member_kind.has_organisations
         self._relatives: HouseholdAndGuardianFields | None = None
         self._rare_widgets: list[QWidget] = []
+        self.enrolment = None if data.enrolment is None else EnrolmentFields(self, data.enrolment)
         is_person = data.kind is PartyKind.PERSON
         self._add_extra_widget("kinds")
         self._has_prospect_section = data.is_prospect and not is_person
@@ -183,12 +183,16 @@ class MemberForm(FormWidget):
         self.add("mobile", _("Mobile"), self._build_phone_edit(), 3)
         self.add("email", _("E-mail"), FormattedCodeEdit(check_email), 6)
         self._add_street_and_town("")
+        if self.enrolment is not None:
+            self.enrolment.add_season()
         self._add_category_field(4)
         if setting.member_kind.has_persons:
             self._relatives = HouseholdAndGuardianFields(self, self.data, members)
-        self._add_activities_field()
-        if setting.has_discounts:
-            self._add_discount_field()
+        if self.enrolment is not None:
+            self.enrolment.add_activities()
+            if setting.has_discounts:
+                self.enrolment.add_discount()
+            self.enrolment.add_amount(4)
         self._next_line()
         self._add_extra_fields(setting.custom_fields, span=3)
 
@@ -199,8 +203,8 @@ class MemberForm(FormWidget):
         self._more_row = wrap_layout(row(self.more, None))
         self.add_widget(self._more_row)
         everyday_widgets = set(self._list_child_widgets())
-        if "discount" not in self.fields:
-            self._add_discount_field()
+        if self.enrolment is not None and "discount" not in self.fields:
+            self.enrolment.add_discount()
         self.add_section(_("Other details"))
         self._add_address_details("")
         self._add_departement_field()
@@ -294,9 +298,11 @@ class MemberForm(FormWidget):
         self.add_text("admitted_by", _("Admitted by"), span=8, help=_("For example: board meeting of 12 March"))
         self.add("admitted_on", _("Admitted on"), DateEdit(DateTense.ORIGIN, today=lambda: data.setting.today), 4)
         self._add_declared_fields(MEMBERSHIP)
-        if data.kind is PartyKind.ORGANISATION:
-            self._add_activities_field()
-            self._add_discount_field()
+        if data.kind is PartyKind.ORGANISATION and self.enrolment is not None:
+            self.enrolment.add_season()
+            self.enrolment.add_activities()
+            self.enrolment.add_discount()
+            self.enrolment.add_amount(4)
         self._add_extra_fields([SPONSOR])
         if not data.is_new:
             self.add("former_names", _("Formerly called"), TagsEdit(name=_("Formerly called")), 12)
@@ -307,28 +313,19 @@ class MemberForm(FormWidget):
             self.add("domains", _("Expertise"), TagsEdit(suggestions=domain_names, name=_("Expertise")), 12)
 
     def _add_category_field(self, span: int) -> None:
+        """Add a new member's rate or, in its place, the button that opens a known member's enrolment."""
+        if self.enrolment is None:
+            self._add_extra_widget("enrolment", span)
+            return
+
         setting = self.data.setting
-        categories = [(category.id, category.name) for category in setting.categories]
-        if categories:
+        if setting.categories:
             help_text = ""
         elif self._has_organisations:
             help_text = _("First add a category in Settings › Categories and colleges.")
         else:
             help_text = _("Add a rate in the Dues tab first.")
-        title = get_category_title(setting.member_kind)
-        self.add("category_id", title, ComboField(categories), span, required=True, help=help_text)
-
-    def _add_activities_field(self) -> None:
-        """Offer the association's activities, and any that has ended but is still on this record."""
-        labels = dict(self.data.setting.activities)
-        if (detail := self.data.detail) is not None:
-            labels.update(zip(detail.activity_ids, detail.activities, strict=True))
-        if labels:
-            self.add("activity_ids", _("Activities"), ActivitiesField(labels))
-
-    def _add_discount_field(self) -> None:
-        setting = self.data.setting
-        self.add("discount", _("Discount"), DiscountField(setting.season, get_currency(setting.currency)))
+        self.enrolment.add_rate(get_category_title(setting.member_kind), span, help_text)
 
     def _add_extra_fields(self, fields: Sequence[ExtraField], span: int = 0) -> None:
         """Add inputs for extra fields, which have no database column. Without a ``span``, texts get a long one."""
@@ -405,7 +402,7 @@ class MemberForm(FormWidget):
     def _build_phone_edit(self) -> FormattedCodeEdit:
         return build_phone_edit(self.data.setting.territory)
 
-    def _add_extra_widget(self, key: str) -> None:
+    def _add_extra_widget(self, key: str, span: int = COLUMNS) -> None:
         widget = self._extras.get(key)
         if widget is not None:
-            self.add_widget(widget)
+            self.add_widget(widget, span)

@@ -8,6 +8,7 @@ from typing import Any
 
 from secretariat.core.errors import ValidationError
 from secretariat.core.i18n import _, for_document
+from secretariat.features.dues.rules.enrolment_edits import EnrolmentEdit
 from secretariat.features.members.commands import (
     AddMember,
     EditMember,
@@ -18,15 +19,21 @@ from secretariat.features.members.commands import (
     NewGuardian,
     SetHeadcount,
 )
+from secretariat.features.members.rules.discounts import Discount
 from secretariat.features.members.rules.extra_fields import ExtraKind, convert_extra_to_cell
 from secretariat.features.members.rules.field_definitions import ADDRESS_FACTS, MEMBERSHIP_FACTS, PARTY_FACTS
 from secretariat.features.members.rules.members import DEFAULT_CONSENT_TEXTS, AddressKind, ContactRoleKind, PartyKind
 from secretariat.features.members.rules.name_parsing import split_full_name
 from secretariat.features.members_tab.ui.page_data import MemberEditorData
 
-_CHILD_ROW_FIELDS = ("domains", "former_names", "activity_ids", "discount")
+_CHILD_ROW_FIELDS = ("domains", "former_names")
 # Fields that the form shows exactly as stored; the others need a conversion.
-_PLAIN_FIELDS = frozenset((*PARTY_FACTS, *MEMBERSHIP_FACTS, *_CHILD_ROW_FIELDS)) - {"departement", "extra"}
+_PLAIN_FIELDS = frozenset((*PARTY_FACTS, *MEMBERSHIP_FACTS, *_CHILD_ROW_FIELDS)) - {
+    "departement",
+    "extra",
+    "category_id",
+}
+_ENROLMENT_FIELDS = ("season_year", "category_id", "activity_ids", "discount", "amount")
 _EXTRA_PREFIX = "extra."
 _ADDRESS_KINDS = (AddressKind.POSTAL, AddressKind.BILLING)
 
@@ -38,10 +45,9 @@ def build_member_form_values(data: MemberEditorData) -> dict[str, Any]:
     membership = detail.membership
     values: dict[str, Any] = {name: getattr(detail, name) for name in _PLAIN_FIELDS if hasattr(detail, name)}
     if membership is not None:
-        values |= {name: getattr(membership, name) for name in MEMBERSHIP_FACTS}
+        values |= {name: getattr(membership, name) for name in MEMBERSHIP_FACTS if name in _PLAIN_FIELDS}
     values["country"] = "" if detail.country in ("", "FR") else detail.country
     values["departement"] = detail.departement if detail.is_departement_manual else ""
-    values["activity_ids"] = tuple(sorted(detail.activity_ids))
     values["housemate_id"] = detail.household[0].party_id if detail.household else None
     values["guardian"] = detail.guardian.party_id if detail.guardian else None
     values["guardian_email"] = detail.guardian.email if detail.guardian else ""
@@ -94,7 +100,7 @@ def build_add_member_command(data: MemberEditorData, values: Mapping[str, Any]) 
         for purpose, consent_text in DEFAULT_CONSENT_TEXTS.items()
         if values.get(purpose)
     )
-    plain_values = {name: values[name] for name in _PLAIN_FIELDS if name in values}
+    plain_values = {name: values[name] for name in (*_PLAIN_FIELDS, *_ENROLMENT_FIELDS) if name in values}
     plain_values["country"] = plain_values.get("country") or "FR"
     headcount_values = {}
     if values.get("headcount") is not None:
@@ -117,6 +123,28 @@ def build_add_member_command(data: MemberEditorData, values: Mapping[str, Any]) 
         )
     except ValidationError as validation_error:
         raise _map_errors_to_form_keys(validation_error, keys, [address.kind for address in addresses]) from None
+
+
+def build_quoted_member(data: MemberEditorData, values: Mapping[str, Any], year: int, edit: EnrolmentEdit) -> AddMember:
+    """Build a new member from only what her price depends on, so that an unfinished form has a total."""
+    return AddMember(
+        kind=data.kind,
+        name=_("New member"),
+        last_name=_("New member"),
+        state=values["state"],
+        born_on=values.get("born_on"),
+        founded_on=values.get("founded_on"),
+        joined_on=values["joined_on"],
+        parent_id=values.get("parent_id"),
+        housemate_id=values.get("housemate_id"),
+        headcount=values.get("headcount"),
+        headcount_on=values.get("headcount_on") or data.setting.today,
+        season_year=year,
+        category_id=edit.category_id,
+        activity_ids=tuple(sorted(edit.added_ids)),
+        discount=edit.discount if isinstance(edit.discount, Discount) else None,
+        amount=values["amount"] if year == values["season_year"] else None,
+    )
 
 
 def build_edit_member_command(data: MemberEditorData, values: Mapping[str, Any]) -> EditMember:

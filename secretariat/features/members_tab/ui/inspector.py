@@ -85,6 +85,7 @@ class MemberInspector(Inspector):
     address_clicked = Signal()
     payment_requested = Signal()
     paid_requested = Signal()
+    enrolment_requested = Signal()
     relative_requested = Signal(object)  # a party id
     menu_requested = Signal(QPoint)
     contact_requested = Signal(object)
@@ -141,6 +142,9 @@ class MemberInspector(Inspector):
         self.paid.hide()
         self.more = icon_button("more", _("More actions"), on=self._open_menu, kind="secondary", compact=True)
         self.identity = MemberHeader(self.edit, self.email, self.payment, self.paid, self.more)
+        self.enrolment = button(
+            _("Change the enrolment"), "link", on=self.enrolment_requested.emit, compact=True, needs=Permission.COMMON
+        )
         self.name = self.identity.name
         self.unfinished = MemberDraftList()
         self.pinned_box = PinnedNoteBox(self._page)
@@ -150,7 +154,8 @@ class MemberInspector(Inspector):
         self._to_do = SidePanelSection(_("To do"), link=_("Add"), icon="plus", on_link=self._add_task)
         self._to_do.add(self.tasks)
         self._to_do.content.setContentsMargins(16, 0, 16, 10)
-        self.panel.body.add(self.identity, self._first, self._to_do)
+        enrolment_row = wrap_layout(row(self.enrolment, None, margins=(16, 0, 16, 0)))
+        self.panel.body.add(self.identity, enrolment_row, self._first, self._to_do)
         self._to_do.hide()
         self.pinned_box.hide()
 

@@ -115,17 +115,12 @@ class MemberActions(QObject):
 
     def _add_bulk_changes(self, menu: PlainMenu, rows: Sequence[MemberRow]) -> None:
         if self._has_organisations:
-            menu.addAction(_("Change category…"), partial(self.open_bulk_change, "category_id"))
             menu.addAction(_("Change college…"), partial(self.open_bulk_change, "college_id"))
             menu.addAction(_("Change delivery method…"), partial(self.open_bulk_change, "channel"))
             menu.addAction(_("Add or remove domains…"), partial(self.open_bulk_change, "domains"))
-            menu.addAction(_("Change status…"), partial(self.open_bulk_change, "state"))
-        else:
-            menu.addAction(_("Change rate or status…"), partial(self.open_bulk_change, "category_id"))
+        menu.addAction(_("Change status…"), partial(self.open_bulk_change, "state"))
         if any(row.state in _AWAITING_ADMISSION for row in rows):
             menu.addAction(_("Admit…"), partial(self.admit, rows))
-        if self.page.setting.activities:
-            menu.addAction(_("Add or remove an activity…"), partial(self.open_bulk_change, "add_activity_ids"))
         menu.addAction(_("Change a custom field…"), self.change_custom_field)
         if any(row.kind is PartyKind.PERSON and tidy_name_case(row.name) != row.name for row in rows):
             menu.addAction(_("Tidy the capitals of names"), partial(self.tidy_names, rows))
@@ -166,8 +161,8 @@ class MemberActions(QObject):
             menu.addAction(pgettext("dues", "Remind"), partial(self.remind, rows))
         if any(row.state is State.ACTIVE for row in rows):
             menu.addAction(_("Renew"), partial(self.enrol, rows))
-        if not all(row.has_left for row in rows):
-            menu.addAction(_("Discount…"), partial(self.set_discount, rows))
+        change = menu.addAction(_("Change the enrolment…"), partial(self.change_enrolment, rows))
+        change.setData(_("rate category activity class discount refund"))
         menu.addAction(pgettext("dues", "Certificate…"), partial(self.write_certificates, rows))
 
     def _can_be_reminded(self, row: MemberRow) -> bool:
@@ -266,11 +261,12 @@ class MemberActions(QObject):
         BulkEditDialog(self.page, self._selected_rows(), field).begin()
 
     @needs(Permission.COMMON)
-    def set_discount(self, rows: Sequence[MemberRow]) -> None:
-        """Open the dialog that sets or removes the discount of these members."""
-        from secretariat.features.dues.ui.shared.discount_dialog import open_discount_dialog
+    def change_enrolment(self, rows: Sequence[MemberRow]) -> None:
+        """Open the form of these members' rate, activities and discount, for the season on screen."""
+        from secretariat.features.dues.ui.shared.enrolment_dialog import open_enrolment_dialog
 
-        open_discount_dialog(self.page, rows, self.page.setting.season, self.page.setting.currency)
+        if rows:
+            open_enrolment_dialog(self.page, [row.id for row in rows], self.page.setting.season.year)
 
     @needs(Permission.COMMON)
     def change_custom_field(self) -> None:

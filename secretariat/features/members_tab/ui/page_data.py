@@ -17,6 +17,7 @@ from secretariat.features.association.rules import Territory
 from secretariat.features.association.rules.enums import MembershipYearKind
 from secretariat.features.association.rules.statutory_dates import MembershipPeriod, compute_membership_period
 from secretariat.features.dues.rows.dues import ScaleRow
+from secretariat.features.dues.rows.enrolment_form import EnrolmentDraft
 from secretariat.features.dues.rules.scale_brackets import find_scale_line, format_bracket
 from secretariat.features.members.rows import CategoryRow, CollegeRow, DomainRow, MemberDetail, SavedListRow
 from secretariat.features.members.rules.extra_fields import PROGRAM_FIELDS, ExtraField
@@ -131,6 +132,8 @@ class MemberEditorData:
     detail: MemberDetail | None = None
     next_number: str = ""
     scale: ScaleRow | None = None
+    enrolment: EnrolmentDraft | None = None  # of a new member
+    category_id: int | None = None  # of a known member, in the season on screen
     is_prospect: bool = False  # typed during a phone call: the caller's fields come first
 
     @property
@@ -144,22 +147,28 @@ class MemberEditorData:
 
 
 def load_member_editor_data(
-    app: Application, party_id: int | None, kind: PartyKind = PartyKind.ORGANISATION
+    app: Application, party_id: int | None, kind: PartyKind = PartyKind.ORGANISATION, year: int | None = None
 ) -> MemberEditorData:
     """Load the editor's data for a member, or for a new one of ``kind`` if ``party_id`` is None.
 
-    Do not call from the GUI thread. Raises a not-found error for an unknown member.
+    ``year`` is that of the season on screen. Do not call from the GUI thread.
+    Raises a not-found error for an unknown member.
     """
     setting = load_member_page_settings(app, app.association.detail())
     detail = None if party_id is None else app.members.member(party_id)
     scales = sorted(app.dues.scale_detail().scales, key=lambda scale: scale.effective_on)
     in_force = [scale for scale in scales if scale.effective_on <= setting.today or scale.years]
+
+    enrolment = app.dues.enrolment_draft([] if party_id is None else [party_id], year)
+    choice = enrolment.seasons[enrolment.year].choices.get(party_id or 0)
     return MemberEditorData(
         setting=setting,
         kind=kind if detail is None else detail.kind,
         detail=detail,
         next_number=app.members.next_number() if detail is None else "",
         scale=in_force[-1] if in_force else None,
+        enrolment=enrolment if detail is None else None,
+        category_id=choice.category_id if choice else None,
     )
 
 

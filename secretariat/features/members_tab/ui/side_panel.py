@@ -30,7 +30,7 @@ from secretariat.features.members_tab.ui.table_columns import WIDE_COLUMNS, buil
 from secretariat.ui import theme
 from secretariat.ui.actions import act, submit_form_command
 from secretariat.ui.permissions import needs
-from secretariat.ui.widgets.basic_controls import column
+from secretariat.ui.widgets.basic_controls import button, column, wrap_layout
 from secretariat.ui.widgets.filter_chips import SegmentedControl
 from secretariat.ui.widgets.validated_form_grid import ORIGINAL_VALUES_KEY
 
@@ -90,9 +90,10 @@ class MemberEditorController(QObject):
 
     def _load_and_open(self, party_id: int | None, kind: PartyKind) -> None:
         app = self.page.app
+        year = self.page.year
         act(
             self.page.context,
-            lambda _progress: load_member_editor_data(app, party_id, kind),
+            lambda _progress: load_member_editor_data(app, party_id, kind, year),
             on_done=self._open,
             owner=self,
         )
@@ -125,7 +126,9 @@ class MemberEditorController(QObject):
 
     def _build_extra_widgets(self, data: MemberEditorData) -> dict[str, QWidget]:
         if data.detail is not None:
+            enrolment = button(_("Change the enrolment…"), on=self._change_enrolment)
             boxes: dict[str, QWidget] = {
+                "enrolment": wrap_layout(column(None, enrolment)),
                 "states": MemberStatesBox(self.page, data.detail, self.refresh),
                 "consents": ConsentsBox(self.page, data.detail, self.refresh),
             }
@@ -141,6 +144,12 @@ class MemberEditorController(QObject):
         segment.choose(data.kind.value)
         segment.chosen.connect(self._change_kind)
         return {"kinds": segment}
+
+    def _change_enrolment(self) -> None:
+        from secretariat.features.dues.ui.shared.enrolment_dialog import open_enrolment_dialog
+
+        if self.editor is not None and (detail := self.editor.data.detail) is not None:
+            open_enrolment_dialog(self.page, [detail.id], self.page.setting.season.year, self.refresh)
 
     def _change_kind(self, kind: str) -> None:
         if self.editor is not None:

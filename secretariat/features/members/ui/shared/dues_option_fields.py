@@ -3,7 +3,7 @@
 from collections.abc import Collection, Mapping, Sequence
 from typing import Any
 
-from PySide6.QtCore import Signal
+from PySide6.QtCore import Qt, Signal
 from PySide6.QtWidgets import QCheckBox, QLineEdit, QWidget
 
 from secretariat.core.errors import UserError
@@ -23,7 +23,10 @@ _AMOUNT = "amount"
 
 
 class ActivitiesField(QWidget):
-    """Offer one check box per activity. The value is the ticked ids, sorted."""
+    """Offer one check box per activity. The value is the ticked ids, sorted.
+
+    For several members, the box of an activity that only some of them take is mixed.
+    """
 
     value_changed = Signal(object)
 
@@ -39,11 +42,35 @@ class ActivitiesField(QWidget):
             self.setFocusProxy(next(iter(self.boxes.values())))
 
     def value(self) -> tuple[int, ...]:
-        return tuple(sorted(id_ for id_, box in self.boxes.items() if box.isChecked()))
+        return tuple(sorted(id_ for id_, box in self.boxes.items() if box.checkState() is Qt.CheckState.Checked))
 
-    def set_value(self, activity_ids: Collection[int]) -> None:
+    def get_mixed_ids(self) -> frozenset[int]:
+        return frozenset(id_ for id_, box in self.boxes.items() if box.checkState() is Qt.CheckState.PartiallyChecked)
+
+    def set_value(self, activity_ids: Collection[int], mixed_ids: Collection[int] = ()) -> None:
         for id_, box in self.boxes.items():
-            box.setChecked(id_ in activity_ids)
+            box.setTristate(id_ in mixed_ids)
+            if id_ in mixed_ids:
+                box.setCheckState(Qt.CheckState.PartiallyChecked)
+            else:
+                box.setCheckState(Qt.CheckState.Checked if id_ in activity_ids else Qt.CheckState.Unchecked)
+
+    def get_raw_input(self) -> tuple[int, ...]:
+        """Return for a draft the ticked ids, then the mixed ones negated."""
+        return (*self.value(), *sorted(-id_ for id_ in self.get_mixed_ids()))
+
+    def set_raw_input(self, raw_input: Sequence[int]) -> None:
+        """Show again what :meth:`get_raw_input` returned."""
+        self.set_value(raw_input, [-id_ for id_ in raw_input])
+
+    def show_prices(self, prices: Mapping[int, str]) -> None:
+        """Write prices beside the activities, by id. One without a price is not offered: untick and hide it."""
+        for id_, box in self.boxes.items():
+            box.setVisible(id_ in prices)
+            if id_ in prices:
+                box.setText(f"{self._labels[id_]} ({prices[id_]})".replace("&", "&&"))
+            else:
+                box.setCheckState(Qt.CheckState.Unchecked)
 
     def describe_value(self) -> str:
         return ", ".join(self._labels[id_] for id_ in self.value())
@@ -53,7 +80,7 @@ class ActivitiesField(QWidget):
 
 
 class DiscountField(QWidget):
-    """Edit a discount on one line. It lasts, or is only for ``season`` or the one after; an empty number means none."""
+    """Edit a discount on one line. It lasts, or is only for ``season``; an empty number means none."""
 
     value_changed = Signal(object)
 
@@ -106,6 +133,11 @@ class DiscountField(QWidget):
         else:
             self.set_raw_input((format_number(discount.amount), _AMOUNT, discount.year, discount.reason))
 
+    def set_season(self, season: MembershipPeriod) -> None:
+        """Change the season that a discount which does not last is for."""
+        self._season = season
+        self.set_raw_input(self.get_raw_input())
+
     def describe_value(self) -> str:
         return format_discount(self.value(), self._currency, self._season)
 
@@ -118,10 +150,9 @@ class DiscountField(QWidget):
         number, unit, chosen_year, reason = raw_input
         self.number.setText(number)
         self.unit.set_value(unit)
-        years = sorted({self._season.year, self._season.year + 1, chosen_year} - {None})
-        seasons = [(year, format_only_season(year, self._season)) for year in years]
-        self.duration.set_options([(None, _("Every season")), *seasons])
-        self.duration.set_value(chosen_year)
+        year = self._season.year
+        self.duration.set_options([(None, _("Every season")), (year, format_only_season(year, self._season))])
+        self.duration.set_value(None if chosen_year is None else year)
         self.reason.setText(reason)
 
     def _follow_typed_unit(self, text: str) -> None:

@@ -1,0 +1,302 @@
+"""Provide the fields of an enrolment, with their running total, for its dialog and for a new member's form."""
+
+from collections.abc import Callable, Mapping
+from dataclasses import replace
+from datetime import date
+from decimal import Decimal
+
+from PySide6.QtCore import QObject, Signal
+from PySide6.QtWidgets import QButtonGroup, QRadioButton, QWidget
+
+from secretariat.application import Application
+from secretariat.core.errors import UserError
+from secretariat.core.field_copying import UNCHANGED, Unchanged
+from secretariat.core.i18n import _
+from secretariat.core.locale_formatting import format_money
+from secretariat.core.money import get_currency
+from secretariat.features.dues.commands import SaveEnrolment
+from secretariat.features.dues.rows.enrolment_form import EnrolmentDraft, EnrolmentQuote, SeasonOffer
+from secretariat.features.dues.rules.enrolment_edits import NO_EDIT, EnrolmentEdit
+from secretariat.features.members.commands import AddMember
+from secretariat.features.members.rules.discounts import Discount
+from secretariat.features.members.ui.shared.dues_option_fields import ActivitiesField, DiscountField
+from secretariat.ui.actions import act
+from secretariat.ui.context import UiContext
+from secretariat.ui.debounce import make_debounce_timer
+from secretariat.ui.widgets.flow_layout import FlowLayout
+from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
+from secretariat.ui.widgets.notice_bar import ResultStrip
+from secretariat.ui.widgets.validated_form_grid import FormWidget
+from secretariat.ui.widgets.value_edits import MoneyEdit
+
+QuotedCommand = SaveEnrolment | AddMember
+
+
+class SeasonField(QWidget):
+    """Offer one radio button per season. The value is its starting year, or None until one is chosen."""
+
+    value_changed = Signal(int)
+
+    def __init__(self, labels: Mapping[int, str]) -> None:
+        super().__init__()
+        self._labels = labels
+        self._group = QButtonGroup(self)
+        self.buttons = {year: QRadioButton(text) for year, text in labels.items()}
+
+        layout = FlowLayout(self, spacing=16)
+        for year, radio in self.buttons.items():
+            layout.addWidget(radio)
+            self._group.addButton(radio, year)
+        self.setFocusProxy(self.buttons[max(labels)])
+        self._group.idClicked.connect(self.value_changed)
+
+    def value(self) -> int | None:
+        return self._group.checkedId() if self._group.checkedButton() else None
+
+    def set_value(self, year: int | None) -> None:
+        self._group.setExclusive(False)  # an exclusive group cannot be cleared
+        for offered, radio in self.buttons.items():
+            radio.setChecked(offered == year)
+        self._group.setExclusive(True)
+
+    def show_amounts(self, amounts: Mapping[int, str]) -> None:
+        """Write amounts beside the seasons, by starting year."""
+        for year, text in self._labels.items():
+            self.buttons[year].setText(f"{text} ({amounts[year]})" if year in amounts else text)
+
+
+class EnrolmentFields(QObject):
+    """Keep the season, rate, activities, discount and amount of a form in step.
+
+    The form places each field with an ``add_…`` method, shows ``total``, and calls :meth:`start` once it is filled.
+    ``updated`` is emitted when ``offer`` or ``quote`` has changed.
+    """
+
+    updated = Signal()
+
+    def __init__(self, form: FormWidget, draft: EnrolmentDraft) -> None:
+        super().__init__(form)
+        self._form = form
+        self._draft = draft
+        self._requested: dict[int, QuotedCommand] = {}
+        self._has_chosen_season = False
+        self.offer = draft.seasons[draft.year]
+        self.quote: EnrolmentQuote | None = None
+
+        rates: list[tuple[int | None, str]] = list(draft.rate_names.items())
+        if len(draft.party_ids) > 1:
+            rates.insert(0, (None, _("No change")))
+        offered_ids = {id_ for offer in draft.seasons.values() for id_ in offer.activity_prices}
+        currency = get_currency(draft.currency)
+
+        self.season = SeasonField({year: offer.period.label for year, offer in draft.seasons.items()})
+        self.rate = ComboField(rates)
+        self.activities = ActivitiesField(
+            {id_: name for id_, name in draft.activity_names.items() if id_ in offered_ids}
+        )
+        self.discount = DiscountField(self.offer.period, currency)
+        self.amount = MoneyEdit(currency=currency)
+        self.total = ResultStrip()
+
+        self.season.set_value(None if draft.asks_season else draft.year)
+        self._show_choices(NO_EDIT)
+
+    def add_season(self) -> None:
+        """Add the choice of the season. A new member's total names it anyway, so a lone season is hidden there."""
+        field = self._form.add("season_year", _("Season"), self.season, missing=_("Choose the season."))
+        if len(self._draft.seasons) == 1 and not self._draft.party_ids:
+            field.hide()
+
+    def add_rate(self, title: str, span: int, help_text: str = "") -> None:
+        self._form.add("category_id", title, self.rate, span, required=not self._draft.party_ids, help=help_text)
+
+    def add_activities(self) -> None:
+        if self.activities.boxes:
+            self._form.add("activity_ids", _("Activities"), self.activities)
+
+    def add_discount(self) -> None:
+        help_text = _("Enter 0 to remove all their discounts.") if len(self._list_discounts()) > 1 else ""
+        self._form.add("discount", _("Discount"), self.discount, help=help_text)
+
+    def add_amount(self, span: int) -> None:
+        """Add the field for another amount than the proposed one. It appears when there is a due to set."""
+        self._form.add("amount", _("Other amount"), self.amount, span).hide()
+
+    def start(self, context: UiContext, build_command: Callable[[int], QuotedCommand]) -> None:
+        """Follow the user's input. ``build_command`` says what saving would do in the season of a year."""
+        self._context = context
+        self._build_command = build_command
+        # The other fields react to the same input first, for example by proposing a household.
+        self._timer = make_debounce_timer(self, 0, self._request_quotes)
+        self._form.changed.connect(self._follow_input)
+
+        self._show_offer(self._get_chosen_offer())
+        self._request_quotes()
+
+    def reload_total(self) -> None:
+        """Compute the total again although the input is the same, since somebody else may have changed the due."""
+        self._requested = {}
+        self._request_quotes()
+
+    def read_edit(self, year: int) -> EnrolmentEdit:
+        """Return what the user has changed, as it applies to the season that starts in ``year``."""
+        choices = self.offer.choices.values()
+        category_id = self.rate.value()
+        if {choice.category_id for choice in choices} == {category_id}:
+            category_id = None
+
+        ticked_ids = frozenset(self.activities.value())
+        common_ids, taken_ids = _compare_activities([choice.activity_ids for choice in choices])
+        return EnrolmentEdit(
+            category_id=category_id,
+            added_ids=(ticked_ids - common_ids).intersection(self._draft.seasons[year].activity_prices),
+            removed_ids=taken_ids - ticked_ids - self.activities.get_mixed_ids(),
+            discount=self._read_discount(year),
+        )
+
+    def _read_discount(self, year: int) -> Discount | Unchanged | None:
+        discount = self.discount.value()
+        former = self._list_discounts()
+        if former == {discount} or (len(former) > 1 and not self.discount.number.text().strip()):
+            return UNCHANGED
+        if discount is not None and discount.year is not None:
+            return replace(discount, year=year)
+        return discount
+
+    def _list_discounts(self) -> set[Discount | None]:
+        return {choice.discount for choice in self.offer.choices.values()}
+
+    # Showing a season
+
+    def _get_chosen_offer(self) -> SeasonOffer:
+        return self._draft.seasons[self.season.value() or self._draft.year]
+
+    def _follow_input(self, key: str) -> None:
+        offer = self._get_chosen_offer()
+        if key == "joined_on" and not self._has_chosen_season:
+            self._follow_joining_date(self._form.value(key))
+        elif key == "season_year":
+            self._has_chosen_season = True
+            # What she changed before choosing the season goes with her.
+            edit = self.read_edit(offer.period.year)
+            self._show_offer(offer)
+            self._show_choices(edit)
+            self._requested = {}
+        self._timer.start()
+
+    def _follow_joining_date(self, joined_on: date | None) -> None:
+        """Ask for the season of somebody who joined in another one: she may be typed late, or be a long-time member."""
+        others = [offer.period for offer in self._draft.seasons.values() if offer is not self.offer]
+        if joined_on is not None and any(period.starts_on <= joined_on <= period.ends_on for period in others):
+            self.season.set_value(None)
+
+    def _show_offer(self, offer: SeasonOffer) -> None:
+        self.offer = offer
+        prices = dict(offer.activity_prices)
+        if self.season.value() is None and self._draft.asks_season:
+            prices = {**self._draft.seasons[self._draft.year + 1].activity_prices, **prices}
+
+        self.activities.show_prices({id_: self._format(price) for id_, price in prices.items()})
+        self.discount.set_season(offer.period)
+        self.updated.emit()
+
+    def _show_choices(self, edit: EnrolmentEdit) -> None:
+        choices = [edit.apply_to(choice) for choice in self.offer.choices.values()]
+        if not choices:
+            return
+
+        rate_ids = {choice.category_id for choice in choices}
+        self.rate.set_value(rate_ids.pop() if len(rate_ids) == 1 else None)
+        common_ids, taken_ids = _compare_activities([choice.activity_ids for choice in choices])
+        self.activities.set_value(common_ids, taken_ids - common_ids)
+
+        if isinstance(edit.discount, Unchanged):
+            discounts = self._list_discounts()
+            self.discount.set_value(discounts.pop() if len(discounts) == 1 else None)
+
+    # The running total
+
+    def _request_quotes(self) -> None:
+        app = self._context.app
+        years = {self.offer.period.year}
+        if self._draft.asks_season:
+            years |= {self._draft.year, self._draft.year + 1}
+        try:
+            commands = {year: self._build_command(year) for year in years}
+        except UserError as error:
+            self._requested = {}
+            self.total.set_result("warn", str(error))
+            return
+
+        if app is not None and commands != self._requested:
+            self._requested = commands
+            act(self._context, lambda _progress: _load_quotes(app, commands), on_done=self._show_quotes, owner=self)
+
+    def _show_quotes(self, quotes: Mapping[int, EnrolmentQuote | UserError]) -> None:
+        if self._draft.asks_season:
+            known = {year: quote for year, quote in quotes.items() if isinstance(quote, EnrolmentQuote)}
+            self.season.show_amounts({year: self._format(quote.after) for year, quote in known.items()})
+
+        quote = quotes.get(self.season.value() or 0)
+        self.quote = quote if isinstance(quote, EnrolmentQuote) else None
+        if self.quote is not None and not self.quote.has_price:
+            self.total.set_result("info", "")
+        elif self.quote is not None:
+            self._show_total(self.quote)
+        else:
+            self.total.set_result("warn", str(quote or _("Choose the season.")))
+
+        self._form.fields["amount"].setVisible(self._can_set_amount() or bool(self.amount.text()))
+        self.updated.emit()
+
+    def _can_set_amount(self) -> bool:
+        if self.quote is None or len(self._draft.party_ids) > 1:
+            return False
+        return self.quote.is_protected or self.offer.can_enrol or bool(self.offer.enrolled_ids)
+
+    def _show_total(self, quote: EnrolmentQuote) -> None:
+        amount = self._format(quote.after)
+        if quote.is_shared and len(self._draft.party_ids) <= 1:
+            text = _("Household’s total for {year}: {amount}", year=self.offer.period.label, amount=amount)
+        else:
+            text = _("Total for {year}: {amount}", year=self.offer.period.label, amount=amount)
+        if quote.before != quote.after and (quote.before or quote.is_protected):
+            text = _("{total} instead of {before}", total=text, before=self._format(quote.before))
+
+        self.total.set_result("warn" if quote.cancels_invoice else "info", text, self._explain(quote))
+        self.amount.setPlaceholderText(amount)
+
+    def _explain(self, quote: EnrolmentQuote) -> str:
+        season = self.offer.period.label
+        if quote.cancels_invoice:
+            return _("Changing an invoiced due cancels its invoice by a credit note.")
+        if self.offer.enrolled_ids == self.offer.choices.keys():
+            return ""
+        if self.offer.enrolled_ids:
+            return _(
+                "Those who are not enrolled for {year} stay so. Their renewal will propose these choices.", year=season
+            )
+        return _("There is no enrolment for {year} yet.", year=season)
+
+    def _format(self, amount: Decimal) -> str:
+        return format_money(amount, self._draft.currency)
+
+
+def _compare_activities(activity_ids: list[frozenset[int]]) -> tuple[frozenset[int], frozenset[int]]:
+    """Return the ids of the activities that all members take, and of those that any of them takes."""
+    taken_ids = frozenset[int]().union(*activity_ids)
+    return taken_ids.intersection(*activity_ids), taken_ids
+
+
+def _load_quotes(app: Application, commands: Mapping[int, QuotedCommand]) -> dict[int, EnrolmentQuote | UserError]:
+    """Load by year the amounts that each command would give, or why it would be refused."""
+    quotes: dict[int, EnrolmentQuote | UserError] = {}
+    for year, command in commands.items():
+        try:
+            if isinstance(command, AddMember):
+                quotes[year] = app.dues.quote_new_member(command)
+            else:
+                quotes[year] = app.dues.quote_enrolment(command)
+        except UserError as error:
+            quotes[year] = error
+    return quotes
