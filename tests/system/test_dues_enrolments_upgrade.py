@@ -58,7 +58,7 @@ def test_upgrading_keeps_what_a_record_held_for_next_season(
     old_file = tmp_path / "old.secretariat"
     with monkeypatch.context() as patch:
         create_at_revision("0048", old_file, tmp_path, patch)
-    copy_rows(app, old_file)
+    copy_rows(app, old_file, "activity", "activity_price", "member_activity", "enrolment", "enrolment_activity")
     with closing(sqlite3.connect(old_file)) as old, old:
         old.execute("UPDATE membership SET category_id = ?", (club.rates["Soutien"],))
         old.execute("UPDATE member_activity SET activity_id = ? WHERE activity_id = ?", (club.eveil, club.jazz))

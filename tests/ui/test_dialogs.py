@@ -30,6 +30,7 @@ from secretariat.features.dues.ui.rates_view import (
     open_new_season_dialog,
 )
 from secretariat.features.dues.ui.shared.enrol_dialog import EnrolDialog, ask_and_enrol
+from secretariat.features.dues.ui.shared.enrolment_dialog import EnrolmentDialog
 from secretariat.features.dues.ui.shared.mark_paid_dialog import MarkPaidDialog, ask_and_mark_paid
 from secretariat.features.dues.ui.shared.payment_dialog import PaymentDialog, open_payment_form
 from secretariat.features.events.ui.attendance_dialog import EventAttendanceDialog
@@ -278,7 +279,8 @@ OPENERS: dict[type[QDialog], Callable[[MainWindow], None]] = {
     MembershipCardsDialog: on_members(lambda acts, rows: acts.make_cards(rows)),
     AddressLabelsDialog: on_members(lambda acts, rows: acts.make_labels(rows)),
     AdmissionDialog: on_members(lambda acts, rows: acts.admit([row for row in rows if row.state == "candidate"])),
-    BulkEditDialog: on_members(lambda acts, _rows: acts.open_bulk_change("category_id")),
+    BulkEditDialog: on_members(lambda acts, _rows: acts.open_bulk_change("channel")),
+    EnrolmentDialog: on_members(lambda acts, rows: acts.change_enrolment(rows)),
     RelatedVotersDialog: on_meeting(lambda page, _detail: page.record_actions.open_step_tool(MeetingStep.ROLL)),
     FormDialog: on_members(lambda acts, _rows: acts.change_state()),
     MemberConflictDialog: conflict,
@@ -393,7 +395,8 @@ def test_every_dialog_is_whole_and_closed_by_echap(opened: MainWindow, hands: Si
 
 def test_every_dialog_is_walked() -> None:
     dialogs = find_subclasses(QDialog, UI)
-    assert dialogs - {base for dialog in dialogs for base in dialog.__bases__} == set(OPENERS)
+    bases = {base for dialog in dialogs for base in dialog.__bases__} - {FormDialog}  # it is also used as it is
+    assert dialogs - bases == set(OPENERS)
 
 
 def test_a_sheet_that_is_told_to_stand_in_the_corner_finds_its_place_again(

@@ -24,6 +24,7 @@ from secretariat.features.ledger.commands import clean_cheque_number
 from secretariat.features.ledger.rules.kinds import ZERO, AdjustmentKind, CategoryKey, PaymentMethod, PaymentReversal
 from secretariat.features.members.commands import SetHeadcount
 from secretariat.features.members.rules.discounts import Discount
+from secretariat.features.members.season_rows import SeasonChoice
 
 INVALID_PERCENT_MESSAGE = N_("Enter a whole percentage from 1 to 100, for example 50.")
 
@@ -98,6 +99,7 @@ class SaveEnrolment:
         amount: The total of one member's due, or of her household's, instead of the proposed one.
         refund_method: How the excess that the change leaves was paid back. Without it, that stays as credit.
         seen_amount: The new total that the user saw. A protected due takes no other.
+        over: By party id, what the form started from, so that a colleague's later change is not overwritten.
     """
 
     party_ids: tuple[int, ...]
@@ -108,6 +110,7 @@ class SaveEnrolment:
     amount: Decimal | None = None
     refund_method: PaymentMethod | None = None
     seen_amount: Decimal | None = None
+    over: Mapping[int, SeasonChoice] | None = None
 
     def __post_init__(self) -> None:
         if self.amount is not None and len(self.party_ids) != 1:

@@ -24,6 +24,7 @@ from secretariat.features.members.rules.discounts import Discount
 from tests.helpers.club import CHOIR_RATES, give_discount
 from tests.helpers.dance_club import DanceClub
 from tests.helpers.families import add_person
+from tests.helpers.services.online_orders import import_members_list
 
 pytestmark = pytest.mark.both_databases
 JANUARY = date(2027, 1, 15)
@@ -69,6 +70,12 @@ def test_a_sister_owes_her_class_from_her_joining_date(app: Application, club: D
         app, "Mia Noel", housemate_id=club.bea, activity_ids=(club.eveil,), joined_on=joined_on, season_year=2026
     )
     assert (owed(app, date(2026, 10, 2)), owed(app, joined_on), club.asked()) == (0, 200, {2026: 570})
+
+
+def test_a_sister_who_comes_in_a_list_owes_her_class(app: Application, club: DanceClub) -> None:
+    members = "Nom;Prénom;Tarif;Foyer;Activités\nNoel;Bea;Foyer;Noel;\nNoel;Mia;Foyer;Noel;Éveil\n"
+    import_members_list(app, members.encode())
+    assert (club.asked(), owed(app)) == ({2026: 570}, 200)
 
 
 def test_an_activity_added_by_a_command_on_records_is_owed(app: Application, club: DanceClub) -> None:

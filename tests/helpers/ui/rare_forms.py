@@ -11,17 +11,15 @@ from datetime import timedelta
 from decimal import Decimal
 from typing import Any
 
-from secretariat.core.questions import answering
 from secretariat.core.routes import DuesRoute
 from secretariat.features.accounts_tab.ui.accountant_page import open_account_numbers_dialog
 from secretariat.features.accounts_tab.ui.financial_report_page import open_treasurer_comment_dialog
 from secretariat.features.charters.ui.forms import build_bulk_signature_form, build_withdrawal_form
 from secretariat.features.closing.routes import AccountingRoute
-from secretariat.features.dues.commands import ChangeEnrolment, RecordPayment
+from secretariat.features.dues.commands import RecordPayment
 from secretariat.features.dues.routes import NewDepositSlipRoute, PaymentRoute
 from secretariat.features.dues.ui.deposit_slip_dialog import DepositSlipDialog
-from secretariat.features.dues.ui.enrolment_forms import open_enrolment_dialog
-from secretariat.features.dues.ui.shared.discount_dialog import open_discount_dialog
+from secretariat.features.dues.ui.shared.enrolment_dialog import EnrolmentDialog
 from secretariat.features.dues.ui.shared.mark_paid_dialog import MarkPaidDialog, ask_and_mark_paid
 from secretariat.features.dues.ui.side_forms import (
     build_assign_payment_form,
@@ -49,7 +47,6 @@ from secretariat.features.ledger.rules.invoice_tax import Taxation
 from secretariat.features.ledger.rules.kinds import PaymentMethod
 from secretariat.features.ledger.ui.shared.payment_means_picker import NewPaymentMeansDialog
 from secretariat.features.members.commands import AddMember
-from secretariat.features.members.rules.discounts import Discount
 from secretariat.features.members.rules.members import PartyKind
 from secretariat.features.members_tab.ui.contact_transfer_death_dialogs import open_become_contact_dialog
 from secretariat.features.members_tab.ui.state_dialogs import open_readmission_dialog, open_state_change_dialog
@@ -107,21 +104,6 @@ def _make_due_opener(verb: str, *, is_invoiced: bool = False) -> WindowAction:
         ).trigger()
 
     return opener
-
-
-def _give_a_discount_its_reason(window: MainWindow) -> None:
-    """Change an enrolment without changing its amount, which would raise a question."""
-    page = _go_to(window, DuesRoute())
-    season = page.season.season
-    member = next(row for row in season.rows if row.balance and not row.paid and not row.due.invoice)
-    command = ChangeEnrolment(
-        party_id=member.id, year=season.year, category_id=member.category_id, discount=Discount(percent=10)
-    )
-    with answering(lambda _question: True):
-        window.context.opened.dues.change_enrolment(command)
-    open_enrolment_dialog(page, season, member)
-    settle(window)
-    find_open_form(window).set_values({"discount": Discount(percent=10, reason="Fidélité")})
 
 
 def _mark_a_debtor_paid(window: MainWindow) -> None:
@@ -252,8 +234,7 @@ def open_grant_story(window: MainWindow) -> None:
 RARE: dict[str, list[tuple[FormBuilder, WindowAction]]] = {
     "dues, paid": [(MarkPaidDialog, _mark_a_debtor_paid), (DepositSlipDialog, _date_a_deposit_slip)],
     "dues, enrolment": [
-        (open_enrolment_dialog, _give_a_discount_its_reason),
-        (open_discount_dialog, _with_values(_make_due_opener("Réduction"), discount=Discount(percent=5, year=2099))),
+        (EnrolmentDialog, _with_values(_make_due_opener("Modifier l’inscription"), amount=Decimal(5))),
     ],
     "dues, rare": [
         (build_follow_up_form, _with_values(_make_due_opener("Promesse"), is_disputed=True)),

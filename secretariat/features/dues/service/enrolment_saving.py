@@ -161,6 +161,10 @@ def _check_command(unit: WriteUnit, command: SaveEnrolment, offer: SeasonOffer) 
     edit = command.edit
     if offer.choices.keys() != set(command.party_ids) or edit.added_ids - offer.activity_prices.keys():
         raise NotFoundError(N_("Something that you chose no longer exists. Check your choices."))
+    if command.over is not None and command.over != offer.choices:
+        raise UserError(
+            N_("Somebody else changed this record meanwhile. Close it and open it again: what you typed is kept.")
+        )
     if edit.category_id is not None:
         unit.get(Category, edit.category_id)
     if isinstance(edit.discount, Discount):

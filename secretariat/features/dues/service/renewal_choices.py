@@ -39,15 +39,15 @@ def save_renewal_choices(
         before = offer.choices[party_id]
         after = edit.apply_to(before)
         membership = load_latest_membership(unit, party_id)
+        activity_ids = recorded_activity_ids.get(party_id, set())
         if party_id not in offer.enrolled_ids:
             membership.category_id = after.category_id
-            set_activities(unit, party_id, after.activity_ids)
+            set_activities(unit, party_id, (activity_ids | edit.added_ids) - edit.removed_ids)
             continue
 
         # Where the record differs from the enrolment, it holds a choice for next season.
         if membership.category_id == before.category_id:
             membership.category_id = after.category_id
-        activity_ids = recorded_activity_ids.get(party_id, set())
         if next_offered_ids.isdisjoint(activity_ids ^ before.activity_ids):
             activity_ids |= edit.added_ids
         stopped_ids = before.activity_ids - after.activity_ids

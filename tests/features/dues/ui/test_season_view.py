@@ -322,6 +322,7 @@ def test_an_enrolment_takes_an_activity_and_the_list_filters_on_it(club: Club) -
     club.app.dues.save_activities([PricedActivity(name="Piano", amount=Decimal(150))])
     piano_id = club.app.dues.activities()[0].activity_id
     club.choose_action("Alice", "Modifier l’inscription…")
+    club.settle()
     dialog = club.page.findChild(FormDialog)
     dialog.form.set_values({"activity_ids": [piano_id], "discount": Discount(percent=10, reason="fratrie")})
     club.click(dialog.record)
@@ -335,10 +336,11 @@ def test_an_enrolment_takes_an_activity_and_the_list_filters_on_it(club: Club) -
 
 def test_a_lasting_discount_given_on_next_seasons_list_leaves_this_season_alone(club: Club) -> None:
     club.open_next_season()
-    club.choose_action("Alice", "Réduction…")
+    club.choose_action("Alice", "Modifier l’inscription…")
+    club.settle()
     dialog = club.page.findChild(FormDialog)
     club.qtbot.keyClicks(dialog.form.fields["discount"].control.number, "50")
-    club.click(dialog.record)
+    club.click(dialog.save_choice)
     assert (club.view.season.rows[0].expected, club.totals()) == (20, (0, 130))
 
 
@@ -348,7 +350,7 @@ def test_giving_a_discount_a_reason_keeps_its_size_and_duration(club: Club, app:
     year = None if is_lasting else club.view.season.year
     give_discount(app, alice_id, Discount(percent=50, year=year))
     club.qtbot.waitUntil(lambda: club.view.season.rows[0].discount is not None)
-    club.choose_action("Alice", "Réduction…")
+    club.choose_action("Alice", "Modifier l’inscription…")
     club.settle()
     dialog = club.page.findChild(FormDialog)
     club.qtbot.keyClicks(dialog.form.fields["discount"].control.reason, "Arbitre")

@@ -4,6 +4,7 @@ from collections.abc import Iterator
 from datetime import UTC, datetime
 
 import pytest
+from PySide6.QtTest import QTest
 from PySide6.QtWidgets import QApplication
 
 from secretariat.application import Application
@@ -85,23 +86,27 @@ def club(context: UiContext) -> Iterator[Club]:
         yield club
 
 
-def test_a_new_rate_after_payment_is_announced_and_waits_for_next_season(club: Club) -> None:
-    club.edit("Ava", "category_id", club.rates["Normal"])
-    [question] = club.questions
-    assert "40,00" in question
-    assert club.read_statuses()["Ava"] == "Payé"
-    club.open_in_september(2027)
-    assert club.read_statuses()["Ava"] == "À renouveler (40,00 €)"
+def test_a_new_rate_after_payment_is_shown_then_owed_and_renewed(club: Club) -> None:
+    club.page.actions_.change_enrolment([row for row in club.page.model.rows if row.name == "Ava"])
+    club.wait()
+    fields = QApplication.activeModalWidget().fields
+    QTest.keyClicks(fields.rate, "N")
+    club.wait()
+    assert "40,00" in fields.total.text.text()
+
+    club.submit_dialog()
+    assert (club.questions, club.read_statuses()["Ava"]) == ([], "Doit 15,00 €")
+    assert club.app.dues.preview_enrolment([club.ids["Ava"]], 2027).dues[0].owed == 40
 
 
 def test_cancelling_the_question_keeps_the_form_which_can_then_change_this_season(club: Club) -> None:
     club.answer = None
-    club.edit("Ava", "category_id", club.rates["Normal"])
-    assert club.app.members.member(club.ids["Ava"]).membership.category == "Réduit"
+    club.edit("Michel", "housemate_id", None)
+    assert club.app.members.member(club.ids["Michel"]).household
     club.answer = True
     club.page.editing.editor.submit()
     club.wait()
-    assert club.read_statuses()["Ava"] == "Doit 15,00 €"
+    assert club.read_statuses()["Michel"] == "Doit 65,00 €"
 
 
 def test_leaving_a_household_that_has_paid_asks_and_makes_no_debt(club: Club) -> None:
@@ -113,11 +118,12 @@ def test_leaving_a_household_that_has_paid_asks_and_makes_no_debt(club: Club) ->
 
 def test_a_discount_given_to_ticked_members_is_kept_next_season(club: Club) -> None:
     club.page.view.selectAll()
-    club.page.actions_.set_discount(club.page.view.selected_rows())
+    club.page.actions_.change_enrolment(club.page.view.selected_rows())
+    club.wait()
     dialog = QApplication.activeModalWidget()
-    dialog.form.fields["discount"].control.number.setText("10")
+    QTest.keyClicks(dialog.fields.discount.number, "10")
     club.submit_dialog()
-    assert len(club.questions) == 1
+    assert club.questions == []
     club.open_in_september(2027)
     assert club.read_statuses() == {
         "Annie": "À renouveler (58,50 €)",

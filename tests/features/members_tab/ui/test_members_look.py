@@ -80,7 +80,7 @@ def test_the_dialogs_are_whole(page: MembersPage, qtbot: Any) -> None:
     rows = page.view.shown_rows()[:3]
     row = rows[0]
     for make in (
-        lambda: BulkEditDialog(page, rows, "category_id").begin(),
+        lambda: BulkEditDialog(page, rows, "channel").begin(),
         lambda: open_contact_dialog(page, row.id, row.name, None),
         lambda: open_state_change_dialog(page, row),
         lambda: AddressLabelsDialog(page, rows).begin(),

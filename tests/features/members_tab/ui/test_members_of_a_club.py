@@ -11,7 +11,7 @@ from typing import Any
 
 import pytest
 from PySide6.QtGui import QAction
-from PySide6.QtWidgets import QAbstractButton, QLabel, QMenu
+from PySide6.QtWidgets import QAbstractButton, QApplication, QLabel, QMenu
 from pytestqt.qtbot import QtBot
 
 from secretariat import bootstrap
@@ -19,6 +19,7 @@ from secretariat.core.routes import MemberRoute, MembersRoute
 from secretariat.core.workstation_settings import Settings
 from secretariat.db.idempotency import RetryableOperation
 from secretariat.features.dues.rules.rates import PricedActivity
+from secretariat.features.dues.ui.shared.enrolment_dialog import EnrolmentDialog
 from secretariat.features.ledger.rules.kinds import PaymentMethod
 from secretariat.features.members.commands import (
     AddMember,
@@ -326,24 +327,32 @@ def add_activities(page: MembersPage) -> tuple[int, ...]:
     return tuple(page.setting.activities)
 
 
+def open_enrolment(page: MembersPage, first_name: str) -> EnrolmentDialog:
+    page.actions_.change_enrolment([find_row(page, first_name)])
+    wait(page)
+    return QApplication.activeModalWidget()
+
+
 def test_a_club_without_activities_or_discounts_sees_neither(club: MembersPage) -> None:
     assert not club.toolbar.fields["activity"].isVisible()
     assert {"activities", "discount"}.isdisjoint(column.key for column in club.model.columns)
-    form = open_form(club, "Annie").form
+    club.editing.open_new()
+    wait(club)
+    form = club.editing.editor.form
     assert "activity_ids" not in form.fields
     assert not form.fields["discount"].isVisible()
 
 
 def test_activities_and_a_mistyped_discount_survive_in_a_draft_and_are_saved(club: MembersPage, qtbot: QtBot) -> None:
     piano, _theory = add_activities(club)
-    editor = open_form(club, "Zoé")
+    editor = open_enrolment(club, "Zoé")
     editor.form.fields["activity_ids"].control.boxes[piano].click()
     editor.form.focus("discount")
     qtbot.keyClicks(editor.form.fields["discount"].control.number, "150")
     editor.submit()
     assert editor.form.invalid_keys() == ("discount",)
-    editor.close_keeping()
-    editor = open_form(club, "Zoé")
+    editor.reject()
+    editor = open_enrolment(club, "Zoé")
     discount = editor.form.fields["discount"].control
     assert discount.isVisible()
     discount.number.backspace()
@@ -354,15 +363,19 @@ def test_activities_and_a_mistyped_discount_survive_in_a_draft_and_are_saved(clu
 
 
 def test_a_discount_given_elsewhere_during_an_edit_is_shown_as_a_conflict(club: MembersPage) -> None:
-    editor = open_form(club, "Zoé")
-    editor.form.fields["discount"].control.set_value(Discount(percent=15))
+    editor = open_enrolment(club, "Zoé")
+    editor.fields.discount.number.insert("15")
     with RetryableOperation(device="Autre poste").activate():
         give_discount(club.app, find_row(club, "Zoé").id, Discount(percent=50))
     editor.submit()
     wait(club)
-    dialog = find_dialog(club, MemberConflictDialog)
-    assert dialog.keys == ["discount"]
-    dialog.resolve()
+    assert editor.problems.isVisible()
+
+    editor.reject()
+    editor = open_enrolment(club, "Zoé")
+    editor.submit()
+    assert "50" in editor.form.fields["discount"].message
+    editor.submit()
     wait(club)
     assert find_row(club, "Zoé").discount == Discount(percent=15)
 
@@ -372,10 +385,10 @@ def test_an_activity_given_to_ticked_members_is_a_group_to_search_filter_and_pri
     club.filtering.search("duval")
     club.view.selectAll()
     club.bulk.findChild(QMenu).aboutToShow.emit()
-    next(action for action in club.bulk.findChildren(QAction) if "activité" in action.text()).trigger()
-    dialog = find_dialog(club, BulkEditDialog)
-    dialog.form.set_values({"add_activity_ids": piano})
-    dialog.refresh_preview()
+    next(action for action in club.bulk.findChildren(QAction) if "inscription" in action.text()).trigger()
+    wait(club)
+    dialog = find_dialog(club, EnrolmentDialog)
+    dialog.fields.activities.boxes[piano].click()
     wait(club)
     dialog.submit()
     wait(club)

@@ -14,6 +14,7 @@ from secretariat.core.locale_formatting import format_money, format_short_date
 from secretariat.core.roles import Permission
 from secretariat.features.dues.commands import SaveEnrolment
 from secretariat.features.dues.rows.enrolment_form import EnrolmentDraft
+from secretariat.features.dues.text.dues_phrases import PAYMENT_METHOD_LABELS
 from secretariat.features.dues.ui.shared.enrolment_fields import EnrolmentFields
 from secretariat.features.ledger.rules.kinds import ZERO, PaymentMethod
 from secretariat.features.members.rules.members import get_category_title
@@ -115,6 +116,7 @@ class EnrolmentDialog(FormDialog):
             edit=self.fields.read_edit(year),
             is_choice_only=self._is_choice_only or not self._may_enrol,
             amount=self.fields.amount.value() if is_chosen else None,
+            over=self._enrolment.seasons[year].choices,
         )
 
     def _build_command(self, values: dict[str, Any]) -> SaveEnrolment:
@@ -136,5 +138,5 @@ def _add_fields(form: FormWidget, fields: EnrolmentFields, rate_title: str) -> N
     fields.add_amount(3)
     hint = _("Without a refund, it is kept as credit.")
     form.add_checkbox("is_refunded", _("Excess received"), text="", span=6, help=hint)
-    methods = [(method, _(method.label)) for method in _REFUND_METHODS]
+    methods = [(method, _(PAYMENT_METHOD_LABELS[method])) for method in _REFUND_METHODS]
     form.add_choice("refund_method", _("Refunded by"), PaymentMethod.TRANSFER, methods, span=3)

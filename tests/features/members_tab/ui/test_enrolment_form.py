@@ -1,0 +1,161 @@
+"""Test the form of an enrolment, opened from a record, for ticked members and for a new one."""
+
+from collections.abc import Iterator
+from datetime import date
+
+import pytest
+from PySide6.QtCore import QPoint, Qt
+from PySide6.QtTest import QTest
+from PySide6.QtWidgets import QApplication, QWidget
+
+from secretariat.application import Application
+from secretariat.core.member_kind import MemberKind
+from secretariat.features.dues.ui.shared.enrolment_dialog import EnrolmentDialog
+from secretariat.features.members_tab.ui.editor import MemberEditor
+from secretariat.features.members_tab.ui.page import MembersPage
+from secretariat.ui.background_jobs import JobRunner
+from secretariat.ui.theme import Theme
+from tests.helpers.dance_club import DanceClub
+from tests.helpers.families import add_person
+from tests.helpers.ui.page_setup import make_settle, recording_context, show_page
+
+pytestmark = pytest.mark.gate
+
+
+class Screen:
+    """Drive the members tab with the mouse, and count the clicks."""
+
+    def __init__(self, page: MembersPage) -> None:
+        self.page = page
+        self.wait = make_settle(page.context.runner)
+        self.click_count = 0
+
+    def click(self, widget: QWidget, at: QPoint | None = None) -> None:
+        assert widget.isVisible()
+        QTest.mouseClick(widget, Qt.MouseButton.LeftButton, pos=at or QPoint(10, widget.height() // 2))
+        self.click_count += 1
+        self.wait()
+
+    def type(self, widget: QWidget, text: str) -> None:
+        self.click(widget)
+        QTest.keyClicks(widget, text)
+        self.wait()
+
+    def open_first_member(self) -> EnrolmentDialog:
+        self.page.load_members()
+        self.wait()
+        self.click(self.page.view.viewport(), QPoint(200, 12))
+        self.page.load_current_record()
+        self.wait()
+        self.click(self.page.inspector.enrolment)
+        return QApplication.activeModalWidget()
+
+    def type_sister(self, club: DanceClub) -> MemberEditor:
+        self.page.editing.open_new(name="Mia Noel")
+        self.wait()
+        editor = self.page.editing.editor
+        editor.form.fields["housemate_id"].control.set_value(club.bea)
+        self.click(editor.member_form.enrolment.activities.boxes[club.eveil])
+        return editor
+
+
+def read(widget: QWidget) -> str:
+    return " ".join(widget.text().split())
+
+
+@pytest.fixture
+def club(app: Application) -> DanceClub:
+    return DanceClub(app)
+
+
+@pytest.fixture
+def screen(club: DanceClub, app_theme: Theme) -> Iterator[Screen]:
+    for context in recording_context(club.app, JobRunner(), app_theme, []):
+        context.member_kind = MemberKind.PERSONS
+        screen = Screen(MembersPage(context))
+        for _page in show_page(screen.page, screen.wait):
+            yield screen
+
+
+def test_stopping_a_class_with_a_part_refund_takes_six_clicks(club: DanceClub, screen: Screen) -> None:
+    dialog = screen.open_first_member()
+    screen.click(dialog.fields.activities.boxes[club.jazz])
+    assert read(dialog.fields.total.text) == "Total pour 2026-2027 : 70,00 € au lieu de 370,00 €"
+    screen.type(dialog.fields.amount, "170")
+    assert read(dialog.refund) == "Rembourser 200,00 €"
+    screen.click(dialog.refund)
+    screen.click(dialog.record)
+
+    assert screen.click_count == 6
+    assert (club.asked(), club.app.dues.payment_draft(club.bea).credit, club.renewal()) == ({2026: 170}, 0, 70)
+
+
+def test_the_main_button_charges_an_added_class_this_season(club: DanceClub, screen: Screen) -> None:
+    dialog = screen.open_first_member()
+    screen.click(dialog.fields.activities.boxes[club.eveil])
+    screen.click(dialog.record)
+    assert (club.asked(), club.renewal()) == ({2026: 570}, 570)
+
+
+@pytest.mark.parametrize("enrols", [True, False])
+def test_in_june_the_season_is_asked_with_both_amounts(club: DanceClub, screen: Screen, enrols: bool) -> None:
+    club.open_next_season()
+    dialog = screen.open_first_member()
+    seasons = dialog.fields.season.buttons
+    screen.click(dialog.fields.activities.boxes[club.jazz])
+    screen.click(dialog.record)
+    assert dialog.form.invalid_keys() == ("season_year",)
+    assert list(map(read, seasons.values())) == ["2026-2027 (70,00 €)", "2027-2028 (70,00 €)"]
+
+    screen.click(seasons[2027])
+    assert read(dialog.record) == "Inscrire"
+    if enrols:
+        screen.click(dialog.record)
+        assert club.asked() == {2026: 370, 2027: 70}
+    else:
+        screen.click(dialog.save_choice)
+        assert (club.asked(), club.renewal()) == ({2026: 370}, 70)
+
+
+def test_a_season_that_has_ended_asks_for_the_date(club: DanceClub, screen: Screen) -> None:
+    club.go_to(date(2028, 10, 10))
+    dialog = screen.open_first_member()
+    screen.click(dialog.fields.season.buttons[2026])
+    screen.click(dialog.fields.activities.boxes[club.eveil])
+    screen.click(dialog.record)
+    assert dialog.form.invalid_keys() == ("changed_on",)
+
+    screen.type(dialog.form.fields["changed_on"].control, "15/01/2027")
+    screen.click(dialog.record)
+    assert [due.balance for due in club.app.dues.debts(date(2027, 1, 15))] == [200]
+
+
+def test_ticked_members_keep_what_was_not_changed(club: DanceClub, screen: Screen) -> None:
+    anne = add_person(club.app, "Anne Roy", category_id=club.rates["Soutien"], activity_ids=(club.eveil,))
+    screen.wait()
+    screen.page.actions_.change_enrolment(screen.page.model.rows)
+    screen.wait()
+    dialog = QApplication.activeModalWidget()
+    screen.click(dialog.fields.activities.boxes[club.licence])
+    screen.click(dialog.record)
+    assert (club.asked(), club.asked(anne)) == ({2026: 370}, {2026: 310})
+
+
+def test_a_new_sister_has_a_running_total_and_owes_her_class(club: DanceClub, screen: Screen) -> None:
+    editor = screen.type_sister(club)
+    total = read(editor.member_form.enrolment.total.text)
+    assert total == "Total du foyer pour 2026-2027 : 570,00 € au lieu de 370,00 €"
+    screen.click(editor.record)
+    assert club.asked() == {2026: 570}
+
+
+def test_a_new_member_for_next_season_is_not_enrolled_in_this_one(club: DanceClub, screen: Screen) -> None:
+    club.open_next_season()
+    editor = screen.type_sister(club)
+    screen.click(editor.record)
+    assert editor.form.invalid_keys() == ("season_year",)
+
+    screen.click(editor.member_form.enrolment.season.buttons[2027])
+    screen.click(editor.record)
+    (mia,) = (row.id for row in club.app.overview.rows(year=2027) if row.first_name == "Mia")
+    assert (club.asked(), club.asked(mia)) == ({2026: 370}, {2027: 220})
