@@ -6,6 +6,7 @@ from typing import Any
 import pytest
 
 from secretariat.application import Application
+from secretariat.features.dues.commands import AdjustDue
 from secretariat.features.dues.queries.due_shares import load_due_shares
 from secretariat.features.dues.rules.rates import PricedActivity
 from secretariat.features.ledger.rules.kinds import PaymentMethod
@@ -114,3 +115,32 @@ def test_a_households_due_takes_the_activity_of_a_duplicate(app: Application, sc
 
     app.merge.unmerge(merge_id)
     assert (school.read(old), school.read(new)) == before
+
+
+def test_an_activity_and_its_payment_move_between_the_dues_of_two_housemates(app: Application, school: School) -> None:
+    couple = school.rates["Couple"]
+    eve, ida = (add_person(app, name, category_id=couple) for name in ("Eve Fin", "Ida Fin"))
+    old = school.add_max("Danse", category_id=couple, housemate_id=eve)
+    new = school.add_max("Piano", category_id=couple, housemate_id=ida)
+    school.pay(eve, ida)
+    before = (school.read(old), school.read(new))
+
+    merge_id = app.merge.merge(MergeRecords(kept_id=old, absorbed_id=new))
+    assert school.read(old) == ({"Danse", "Piano"}, [65, 90, 150], 0, 0)
+    assert sum(school.read(ida)[1]) == 65
+
+    app.merge.unmerge(merge_id)
+    assert (school.read(old), school.read(new)) == before
+
+
+def test_activities_stay_with_their_money_if_it_was_used_since_the_merge(app: Application, school: School) -> None:
+    old = school.add_max("Danse")
+    new = school.add_max("Piano")
+    school.pay(old, new)
+    merge_id = app.merge.merge(MergeRecords(kept_id=old, absorbed_id=new))
+    (due,) = (due for due in app.dues.member_dues(old) if not due.is_cancelled)
+    app.dues.adjust_due(AdjustDue(id=due.id, version=due.version, amount=Decimal(290), reason="Costume"))
+
+    app.merge.unmerge(merge_id)
+
+    assert school.read(old)[:3] == ({"Danse", "Piano"}, [10, 40, 90, 150], 0)
