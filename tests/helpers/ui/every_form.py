@@ -145,6 +145,11 @@ def the_limits(window: MainWindow) -> None:
     next(widget for widget in window.findChildren(RelatedVotersDialog) if widget.isVisible()).edit_limits()
 
 
+def open_a_departure(window: MainWindow) -> None:
+    window.context.choose = lambda _parent, _question: False  # unpaid dues stay owed
+    open_departure_dialog(get_members_page(window), [company(window)])
+
+
 def edit_a_person_who_is_no_member(window: MainWindow) -> None:
     page = get_members_page(window)
     person_id = page.app.members.member(company(window).id).contacts[0].person_id
@@ -437,7 +442,7 @@ OPENERS: dict[str, list[tuple[FormBuilder, WindowAction]]] = {
     ],
     "members, guardian and departure": [
         (open_guardian_dialog, edit_a_person_who_is_no_member),
-        (open_departure_dialog, lambda window: open_departure_dialog(get_members_page(window), [company(window)])),
+        (open_departure_dialog, open_a_departure),
     ],
     "members, notes": [
         (open_objective_dialog, rename_an_objective),

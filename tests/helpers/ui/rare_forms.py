@@ -144,7 +144,12 @@ def _open_refund(window: MainWindow) -> None:
 
 
 def _make_member_opener(opener: Callable[..., object], is_fit: Callable[[Any], bool]) -> WindowAction:
-    return lambda window: opener(page := get_members_page(window), next(filter(is_fit, page.model.rows)))
+    def open_form(window: MainWindow) -> object:
+        window.context.choose = lambda _parent, _question: False  # unpaid dues stay owed
+        page = get_members_page(window)
+        return opener(page, next(filter(is_fit, page.model.rows)))
+
+    return open_form
 
 
 def _open_new_contact(window: MainWindow) -> None:

@@ -456,6 +456,10 @@ class SeasonView(QWidget):
             len(members),
             year=season.label,
         )
+        # Housemates share a debt, which counts once.
+        if debts := {due.id: due.unpaid for member in members for due in member.earlier_dues if due.unpaid}:
+            amount = format_money(sum(debts.values(), ZERO), season.currency)
+            text += " " + _("{amount} is still owed for earlier seasons.", amount=amount)
         # Those who are not coming back next season stay members until it starts.
         left_on = max(season.on, season.period.starts_on)
         if self._context.ask(self, title, text, verb=_("Record the departure"), is_final=False):

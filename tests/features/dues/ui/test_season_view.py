@@ -255,6 +255,7 @@ def test_everybody_who_did_not_renew_is_listed_and_can_leave_even_with_a_debt_or
 def test_a_member_who_is_not_coming_back_stays_until_the_next_season(club: Club) -> None:
     club.open_next_season()
     club.view.list.select_filter(TO_RENEW)
+    club.context.choose = Mock(return_value=False)
     club.choose_action("Alice", "Enregistrer le départ…")
     assert "Alice" not in club.statuses()
     assert club.totals() == (0, 130)
@@ -436,10 +437,11 @@ def test_not_paid_means_the_running_season_everywhere(club: Club) -> None:
 
 
 def test_a_departure_names_the_debt_that_remains(club: Club) -> None:
-    club.context.choose = choose = Mock(return_value=False)
+    texts: list[str] = []
+    club.context.ask = lambda _parent, _title, text, **_options: texts.append(flat(text))
     club.move_to(date(2027, 9, 20))
     club.choose_action("Denis", "Enregistrer le départ…")
-    assert flat(choose.call_args.args[1].text).endswith("65,00 € pour 2026-2027")
+    assert texts[0].endswith("Il reste 65,00 € à payer pour les saisons précédentes.")
 
 
 def test_the_home_page_suggests_opening_the_new_season_in_june(club: Club) -> None:

@@ -35,7 +35,6 @@ def test_a_departure_is_proposed_first_and_a_former_member_can_be_archived(
     assert list(open_removal(opened, hands, member.id).choices) == list(Removal)
     hands.press("Return")
     hands.wait()
-    opened.context.choose = lambda _parent, _question: False  # unpaid dues stay owed
     hands.press("Ctrl+Return")
     settle(opened)
     assert app.members.member(member.id).membership.state is State.RESIGNED
