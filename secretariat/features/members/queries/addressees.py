@@ -8,6 +8,7 @@ from dataclasses import dataclass, replace
 from datetime import date
 from functools import cached_property
 from operator import attrgetter
+from typing import Any
 
 from sqlalchemy import Select, and_, case, func, or_, select
 from sqlalchemy.orm import Session
@@ -46,7 +47,7 @@ from secretariat.features.members.rules.family_mail import (
     NamedPerson,
     sort_persons,
 )
-from secretariat.features.members.rules.field_definitions import TEMPLATE_FACTS
+from secretariat.features.members.rules.field_definitions import ADDRESS_FACTS, TEMPLATE_FACTS
 from secretariat.features.members.rules.members import ENDED, AddressKind, Channel, ContactRoleKind, PartyKind, State
 from secretariat.features.members.rules.name_parsing import is_general_email
 
@@ -54,6 +55,10 @@ LETTER_RECIPIENT_ROLES = (ContactRoleKind.CONVOCATIONS, ContactRoleKind.REPRESEN
 """Contact roles that receive an organisation's letters, in order of preference."""
 
 _MIN_PARENT_AGE = 16
+_RELATIVE_COLUMNS = (
+    "id", "kind", "civility", "first_name", "last_name", "born_on", "is_archived", "channel", "email", "phone",
+    "mobile", "extra", *ADDRESS_FACTS,
+)  # fmt: skip
 _People = list[tuple[int, ContactRoleKind | None, str]]
 
 
@@ -295,7 +300,7 @@ def _load_home_country(session: Session) -> str:
         return "FR"
 
 
-@dataclass(frozen=True, eq=False)
+@dataclass(eq=False)
 class _Relative:
     """Hold what a person's own record says; ``email`` and ``street_lines`` are empty if they cannot be used.
 
@@ -307,7 +312,7 @@ class _Relative:
     is_archived: bool
     channel: Channel
     email: str
-    party: Party
+    party: Any  # a row of the ``_RELATIVE_COLUMNS``
     postal: PartyAddress | None
     home_country: str
 
@@ -341,8 +346,11 @@ class FamilyDirectory:
                 for column in (HouseholdMember.party_id, Guardianship.minor_id, Guardianship.guardian_id)
             ),
         )
+        # Plain columns: whole records would slow the list of members.
+        columns = [column for column in Party.__table__.c if column.name in _RELATIVE_COLUMNS]
         query = (
-            select(Party, PartyAddress)
+            select(*columns, PartyAddress)
+            .select_from(Party)
             .outerjoin(PartyAddress, (PartyAddress.party_id == Party.id) & (PartyAddress.kind == AddressKind.POSTAL))
             .where(Party.kind == PartyKind.PERSON, is_concerned, Party.id.not_in(select_deceased_ids()))
         )
@@ -350,7 +358,7 @@ class FamilyDirectory:
             query = query.where(Party.id.in_(self._list_family_ids(only_id)))
 
         self._living: dict[int, _Relative] = {}
-        for party, postal in session.execute(query.order_by(Party.sort_key, Party.id)):
+        for party in session.execute(query.order_by(Party.sort_key, Party.id)):
             self._living[party.id] = _Relative(
                 NamedPerson(party.id, party.civility, party.first_name, party.last_name or party.name),
                 party.born_on,
@@ -358,7 +366,7 @@ class FamilyDirectory:
                 party.channel,
                 _find_first_usable((party.email,)),
                 party,
-                postal,
+                party.PartyAddress,
                 self._home,
             )
         self._by_household: defaultdict[int, list[_Relative]] = defaultdict(list)
