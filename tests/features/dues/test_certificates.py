@@ -31,14 +31,15 @@ def test_a_childs_certificate_gives_her_lines_and_the_households_payments(app: A
     club = LicenceClub(app)
     lou, mia = club.add_sisters()
     club.pay(lou, 270, method=PaymentMethod.CHEQUE, deposit_from=date(2027, 8, 10))
-    club.pay(mia, 400, keep_credit=True)
+    club.pay(mia, 400, keep_credit=True, is_another=True)
     text = read_certificate(app, mia)
 
     assert read_exclusion(app.dues_letters.prepare_certificates(2026), mia) == ""
     assert "Mia Marin Jazz 300,00 € Mia Marin Licence 50,00 € Total 350,00 €" in text
     assert "séparément : 20,00 € pour « Adhésion (Base) »" in text
     assert "Paiements du foyer" in text
-    assert "à encaisser à partir du 10/08/2027" in text
+    assert "par chèque, à encaisser" in text
+    assert "10/08/2027" in text
     assert "Total 620,00 €" in text
     assert not [word for word in ("Lou", "Éveil", "400", "Payé par") if word in text]
 
@@ -82,7 +83,7 @@ def test_a_certificate_dates_an_imported_payment_only_if_the_list_did(app: Appli
         "Ozan;Cyril;Base;20;chèque;06/09/2026",
     ]
     path.write_text("\n".join(lines), encoding="utf-8")
-    app.imports.import_file(path)
+    app.imports.import_file(path, records_dues=True)
     bea, cyril = app.dues.season_list().rows
 
     assert "a été réglée par chèque." in read_certificate(app, bea.id)

@@ -18,6 +18,7 @@ from secretariat import bootstrap
 from secretariat.core.routes import MemberRoute, MembersRoute
 from secretariat.core.workstation_settings import Settings
 from secretariat.db.idempotency import RetryableOperation
+from secretariat.features.dues.routes import SendDuesCertificatesRoute
 from secretariat.features.dues.rules.rates import PricedActivity
 from secretariat.features.dues.ui.shared.enrolment_dialog import EnrolmentDialog
 from secretariat.features.ledger.rules.kinds import PaymentMethod
@@ -422,3 +423,12 @@ def test_concurrent_edits_of_different_fields_ask_only_within_the_address(
         wait(club)
     saved = members.member(zoe.id)
     assert (getattr(saved, key), saved.city, club.editing.is_open) == (typed, "Ailleurs", False)
+
+
+def test_a_record_offers_its_certificate(club: MembersPage, monkeypatch: pytest.MonkeyPatch) -> None:
+    routes: list[object] = []
+    monkeypatch.setattr(club.context, "go_to", routes.append)
+    hugo = find_row(club, "Hugo")
+    menu = club.actions_.build_menu([hugo])
+    next(action for action in list_entries(menu) if action.text() == "Attestation…").trigger()
+    assert routes == [SendDuesCertificatesRoute(club.setting.season.year, (hugo.id,))]
