@@ -31,7 +31,7 @@ def test_a_childs_certificate_gives_her_lines_and_the_households_payments(app: A
     club = LicenceClub(app)
     lou, mia = club.add_sisters()
     club.pay(lou, 270, method=PaymentMethod.CHEQUE, deposit_from=date(2027, 8, 10))
-    club.pay(mia, 400, keep_credit=True, is_another=True)
+    club.pay(mia, 350)
     text = read_certificate(app, mia)
 
     assert read_exclusion(app.dues_letters.prepare_certificates(2026), mia) == ""
@@ -41,7 +41,15 @@ def test_a_childs_certificate_gives_her_lines_and_the_households_payments(app: A
     assert "par chèque, à encaisser" in text
     assert "10/08/2027" in text
     assert "Total 620,00 €" in text
-    assert not [word for word in ("Lou", "Éveil", "400", "Payé par") if word in text]
+    assert not [word for word in ("Lou", "Éveil", "Payé par") if word in text]
+
+
+def test_a_held_cheque_is_certified_only_for_what_is_still_owed(app: Application) -> None:
+    club = LicenceClub(app)
+    lou, mia = club.add_sisters()
+    club.pay(lou, 270, method=PaymentMethod.CHEQUE, deposit_from=date(2027, 8, 10))
+    club.pay(mia, 400, is_another=True)
+    assert "Total 620,00 €" in read_certificate(app, mia)
 
 
 def test_a_familys_certificates_add_up_to_no_more_than_it_paid(app: Application) -> None:

@@ -1,8 +1,10 @@
 """Load what the certificates of a season state: each member's lines, payments and departure."""
 
 from collections import defaultdict
-from collections.abc import Collection, Mapping
+from collections.abc import Collection, Iterable, Mapping
+from dataclasses import replace
 from datetime import date
+from decimal import Decimal
 
 from sqlalchemy import ColumnElement, select
 from sqlalchemy.orm import Session
@@ -82,4 +84,16 @@ def _load_payments(
             paid_on=None if payment.id in undated_ids else payment.paid_on,
         )
         by_due[part.receivable_id].append(certified)
-    return by_due
+    return {due_id: _limit_held_cheques(parts, dues[due_id].balance) for due_id, parts in by_due.items()}
+
+
+def _limit_held_cheques(parts: Iterable[CertifiedPayment], balance: Decimal) -> list[CertifiedPayment]:
+    """Count held cheques only up to a due's balance: another payment may have taken their place."""
+    counted = []
+    for part in parts:
+        if part.payment.kept_until is None:
+            counted.append(part)
+        elif balance > 0:
+            counted.append(replace(part, amount=min(part.amount, balance)))
+            balance -= part.amount
+    return counted
