@@ -23,7 +23,7 @@ from secretariat.ui.dialogs.form import FormDialog
 from secretariat.ui.page_base import Page
 from secretariat.ui.permissions import needs
 from secretariat.ui.widgets.date_time_fields import DateEdit
-from secretariat.ui.widgets.validated_form_grid import FormWidget
+from secretariat.ui.widgets.validated_form_grid import COLUMNS, FormWidget
 
 _REFUND_METHODS = (PaymentMethod.TRANSFER, PaymentMethod.CHEQUE, PaymentMethod.CARD, PaymentMethod.CASH)
 
@@ -135,7 +135,8 @@ def _add_fields(form: FormWidget, fields: EnrolmentFields, rate_title: str) -> N
     fields.add_activities()
     fields.add_discount()
 
-    fields.add_amount(3)
+    # It stays hidden for several members, and must not leave a gap before the refund.
+    fields.add_amount(3 if len(fields.offer.choices) == 1 else COLUMNS)
     hint = _("Without a refund, it is kept as credit.")
     form.add_checkbox("is_refunded", _("Excess received"), text="", span=6, help=hint)
     methods = [(method, _(PAYMENT_METHOD_LABELS[method])) for method in _REFUND_METHODS]
