@@ -63,8 +63,6 @@ ALLOWED = {
         "members/service/bulk_changes.py",
         "members/service/members.py",
         "members_tab/queries/member_change_history.py",
-        "members_tab/ui/editor_form.py",
-        "members_tab/ui/form_value_conversion.py",
         "merge/queries.py",
     ),
 }

@@ -68,15 +68,15 @@ def test_member_with_an_activity_and_a_discount_can_be_deleted(app: Application,
 
 
 def test_history_names_the_activity_and_the_discounts(app: Application, piano: int) -> None:
-    party_id = add_pupil(app, activity_ids=(piano,), discount=Discount(amount=Decimal(5)))
-    discount = Discount(percent=10, reason="Bureau", year=2026)
+    party_id = add_pupil(app, activity_ids=(piano,), discount=Discount(percent=10, reason="Bureau", year=2026))
+    discount = Discount(amount=Decimal(5))
     app.members.edit_member(
         EditMember(party_id=party_id, version=app.members.member(party_id).version, discount=discount, activity_ids=())
     )
     assert [" ".join(line.split()) for line in app.overview.detail(party_id).history[0].details] == [
         "Activité retirée : Piano",
-        "Réduction retirée : 5,00 €",
-        "Réduction ajoutée : 10 % (Bureau, 2026-2027 seulement)",
+        "Réduction retirée : 10 % (Bureau, 2026-2027 seulement)",
+        "Réduction ajoutée : 5,00 €",
     ]
 
 
