@@ -43,6 +43,7 @@ from secretariat.features.member_import.exact_matching import (
     load_previous_matches,
     redirect_merged_numbers,
 )
+from secretariat.features.member_import.exported_seasons import ExportedCells, load_exported_cells
 from secretariat.features.member_import.family_links import FamilyLinks, drop_relative_details
 from secretariat.features.member_import.hookspecs import (
     LISTED_PAYMENTS,
@@ -217,6 +218,12 @@ class MemberImporter:
             self._fill_rate(self._drafts[first], self._drafts[index])
         for index in filter(self._is_known_order, self._members):
             self._drafts[index].values.pop("category", None)
+        known_lines = {party_id: self._get_cells(index) for index, party_id in self._members.items()}
+        self._exported = load_exported_cells(unit.session, source.table.headers, known_lines, self._answers.year)
+        for index, party_id in self._members.items():
+            values = self._drafts[index].values
+            if party_id in self._exported and values.get("category") == self._exported[party_id].rate:
+                del values["category"]
         self.rates = RateMatcher(unit.session, load_rate_names(unit.session), self._answers.rates, RATE_NAMES_KEY)
         activity_names = self._dues.activity_names if self._dues else ()
         self.activities = RateMatcher(unit.session, activity_names, self._answers.activities, ACTIVITY_NAMES_KEY)
@@ -353,10 +360,13 @@ class MemberImporter:
         for index, _position, cell in self._take_cells(ColumnRole.ACTIVITIES):
             activities[self._refs[index]].append(cell)
         for ref, cells in activities.items():
-            self._options.read_activities(ref, cells)
+            if cells != [self._exported.get(ref, ExportedCells()).activities]:
+                self._options.read_activities(ref, cells)
         if self._orders.is_order_list and self._orders.option_names and self._source.member_kind.has_persons:
             self._read_ordered_options()
         for index, position, cell in self._take_cells(ColumnRole.DISCOUNT):
+            if cell == self._exported.get(self._refs[index], ExportedCells()).discount:
+                continue
             title = get_column_title(self._source.table, position)
             try:
                 self._options.read_discount(self._refs[index], cell, title)

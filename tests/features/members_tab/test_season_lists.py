@@ -8,6 +8,8 @@ import pytest
 
 from secretariat.application import Application
 from secretariat.core.clock import FixedClock
+from secretariat.features.dues.commands import SaveEnrolment
+from secretariat.features.dues.rules.enrolment_edits import EnrolmentEdit
 from secretariat.features.dues.rules.settlement import DuesStatus
 from secretariat.features.members.commands import BulkChange, ChangeState
 from secretariat.features.members.rules.members import State
@@ -81,3 +83,14 @@ def test_a_new_member_of_a_cluster_awaits_her_call_and_is_not_to_renew(app: Appl
     (row,) = (row for row in app.overview.rows() if row.id == newcomer)
     assert (row.standing, row.is_to_renew, row.renewal) == (DuesStatus.NOT_CALLED, False, 300)
     assert [row.id for row in app.dues.season_list().rows if row.is_new] == [newcomer]
+
+
+def test_importing_an_export_again_keeps_the_choices_made_for_next_season(club: DanceClub, tmp_path: Path) -> None:
+    club.open_next_season()
+    edit = EnrolmentEdit(category_id=club.rates["Soutien"], removed_ids=frozenset({club.jazz}))
+    club.app.dues.save_enrolment(SaveEnrolment(party_ids=(club.bea,), year=2027, edit=edit, is_choice_only=True))
+
+    club.app.overview.export_members(tmp_path / "members.csv")
+    club.app.imports.import_file(tmp_path / "members.csv")
+    assert club.renewal() == 110
+    assert club.asked() == {2026: 370}
