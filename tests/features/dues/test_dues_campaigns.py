@@ -384,7 +384,7 @@ def test_the_reads_take_a_fixed_number_of_statements(app: Application) -> None:
     count = 0
     with app.store.read() as unit:
         queries.load_dues_statuses(unit.session, TODAY)
-    assert count <= 13, "the dues, then who is to renew"
+    assert count <= 21, "the dues, the season of those who have none, then who is to renew"
 
 
 def _version(app: Application) -> int:

@@ -85,7 +85,8 @@ def test_the_printed_list_adds_up_as_the_one_on_screen(page: MembersPage, qtbot:
     settle(page, qtbot)
     rows = page.view.shown_rows()
     assert candidate in rows
-    filters, totals = page.view.notes(rows)
+    filters, totals, season = page.view.notes(rows)
+    assert season == f"Année {page.setting.season.label}"
     assert candidate.city in filters
     people, jobs = totals.split(" · ")
     assert page.footer.left.text().startswith(people)
