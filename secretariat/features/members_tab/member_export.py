@@ -59,6 +59,7 @@ from secretariat.features.members_tab.queries.member_list import (
     load_household_names,
     load_member_rows,
 )
+from secretariat.features.members_tab.queries.membership_cells import load_membership_cells
 from secretariat.features.members_tab.rows import MemberRow
 from secretariat.formats.table_writer import EXTENSIONS, UnknownExtensionError, Value, write_table
 from secretariat.formats.vcards import VCard, VCardAddress, VCardContactPoint, write_vcards
@@ -142,13 +143,13 @@ def export_members(
         ids = [row.id for row in found if with_former or row.is_listed]
     members = [*load_existing_members(session, ids, on).values()]
     in_season = load_members_on(session, day, list(ids), with_coming=day >= on)
+    dated_cells = {} if day == on else load_membership_cells(session, in_season, day, is_past=day < on)
     rates = load_rate_names(session)
     consents = format_consent_cells(session)
     for member in members:
         then = in_season[member.party_id]
         member.values["category"] = rates[then.category_id]
-        if day != on:
-            member.values.update(state=then.state, joined_on=then.joined_on, left_on=then.left_on)
+        member.values.update(dated_cells.get(member.party_id, {}))
         member.values["consents"] = consents.get(member.party_id)
         member.values["former_names"] = "\n".join(member.former_names)
     keys, extras = _select_columns(members)
