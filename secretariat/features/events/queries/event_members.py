@@ -1,13 +1,13 @@
 """Tell who is a member on the day of an event."""
 
 from collections.abc import Collection
-from datetime import UTC, date, datetime, time, timedelta
+from datetime import date
 
 from sqlalchemy.orm import Session
 
-from secretariat.features.association.queries import load_association
-from secretariat.features.association.rules import compute_membership_period
-from secretariat.features.members.queries.membership_history_completeness import load_member_coverage
+from secretariat.features.members.queries.membership_history_completeness import (
+    precedes_member_list,
+)
 from secretariat.features.members.queries.season_members import load_members_on
 from secretariat.features.members.rules.members import State
 from secretariat.features.members.season_rows import SeasonMember
@@ -35,18 +35,9 @@ def load_event_members(
         elif member.joined_on is not None and member.joined_on > day:
             later_arrivals[party_id] = member
 
-    if not later_arrivals or _precedes_member_list(session, day):
+    if not later_arrivals or precedes_member_list(session, day):
         return members | later_arrivals
 
     if with_later_arrivals:
-        association = load_association(session)
-        season = compute_membership_period(association.year_kind, association.year_start_month, day)
-        members |= {
-            id_: member for id_, member in later_arrivals.items() if (member.joined_on or day) <= season.ends_on
-        }
+        members |= {party_id: member for party_id, member in later_arrivals.items() if not member.joins_later}
     return members
-
-
-def _precedes_member_list(session: Session, day: date) -> bool:
-    next_day = datetime.combine(day + timedelta(days=1), time(12), UTC)
-    return day < load_member_coverage(session, next_day).entered_on

@@ -15,7 +15,6 @@ from secretariat.features.committees.queries.mandates import load_mandate_rows, 
 from secretariat.features.committees.rows import MandateRow
 from secretariat.features.committees.rules import CommitteeKind
 from secretariat.features.dues.queries.dues_status import load_dues_statuses
-from secretariat.features.dues.queries.enrolments import joins_later_season
 from secretariat.features.dues.queries.season_prices import load_season_terms
 from secretariat.features.mail.models import Message
 from secretariat.features.mail.rules.message_states import SENT_STATES
@@ -24,6 +23,7 @@ from secretariat.features.meetings.queries.convocation_send_log import select_cu
 from secretariat.features.meetings.rules.states import MeetingState
 from secretariat.features.meetings.voting.models import Election
 from secretariat.features.members.models import Membership, Party
+from secretariat.features.members.queries.membership_history_completeness import precedes_member_list
 from secretariat.features.members.queries.season_members import load_members_on, narrow_to_parties
 from secretariat.features.members.rules.members import State
 from secretariat.features.members.season_rows import SeasonMember
@@ -78,15 +78,14 @@ CONVENED_STATES = (State.ACTIVE, State.SUSPENDED)
 def keep_meeting_members(session: Session, members: Mapping[int, SeasonMember], day: date) -> dict[int, SeasonMember]:
     """Keep, of the members as they were on a day, those who had neither left nor joined for a later season.
 
-    Archiving a record ends no right. Later arrivals stay too: the roll says why they have no vote.
+    Archiving a record ends no right. The season's later arrivals stay too: the roll says why they have no vote.
     """
     remaining = {party_id: member for party_id, member in members.items() if day < (member.left_on or date.max)}
+    of_season = {party_id: member for party_id, member in remaining.items() if not member.joins_later}
 
-    if doubtful_ids := [party_id for party_id, member in remaining.items() if not member.is_member]:
-        query = select(Membership.id).where(narrow_to_parties(Membership.party_id, doubtful_ids))
-        later_ids = set(session.scalars(query.where(joins_later_season(day))))
-        return {party_id: member for party_id, member in remaining.items() if member.membership_id not in later_ids}
-    return remaining
+    if len(of_season) < len(remaining) and precedes_member_list(session, day):
+        return remaining
+    return of_season
 
 
 def load_assembly_members(

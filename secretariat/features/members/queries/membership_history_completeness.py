@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from datetime import datetime
+from datetime import UTC, date, datetime, time, timedelta
 from zoneinfo import ZoneInfo
 
 from sqlalchemy import select
@@ -36,3 +36,9 @@ def load_member_coverage(session: Session, now: datetime) -> MembershipHistoryCo
         return MembershipHistoryCoverage(entered_on)
     departures = select(Membership.left_on).where(Membership.left_on < entered_on, Membership.joined_on.is_not(None))
     return MembershipHistoryCoverage(entered_on, tuple(filter(None, session.scalars(departures.distinct()))))
+
+
+def precedes_member_list(session: Session, day: date) -> bool:
+    """Return whether a day is older than the first member's entry. Joining dates may then be mere dates of entry."""
+    next_day = datetime.combine(day + timedelta(days=1), time(12), UTC)
+    return day < load_member_coverage(session, next_day).entered_on
