@@ -1,0 +1,120 @@
+"""Read the lists, figures and papers of the past. To add one, write a function and list it below."""
+
+import csv
+
+from secretariat.features.events.models import Event
+from secretariat.features.events.queries.tickets import load_event_prices, load_price_categories
+from secretariat.features.grants.report_figures import load_grant_year_figures
+from secretariat.features.members.queries.membership_cards import load_cards_draft, load_default_card_ids
+from secretariat.features.members.queries.season_members import load_members_on
+from secretariat.pdf.letter_to_email import render_letter_text
+from tests.helpers.past.sample import DAY, YEAR, PastSample
+
+
+def read_member_list(sample: PastSample) -> list[object]:
+    return [
+        (row.name, row.state, row.category, row.activities, row.discount, row.is_enrolled, row.standing, row.balance)
+        for row in sample.app.overview.rows(DAY)
+    ]
+
+
+def read_member_counts(sample: PastSample) -> list[object]:
+    return [sample.app.overview.counts(DAY)]
+
+
+def read_cards(sample: PastSample) -> list[object]:
+    with sample.app.store.read() as unit:
+        return list(load_cards_draft(unit.session, DAY, load_default_card_ids(unit.session, DAY)).cards)
+
+
+def read_roll(sample: PastSample) -> list[object]:
+    roll = sample.app.meetings.detail_and_roll(sample.assembly_id)[1]
+    return [*roll.entries, roll.quorum]
+
+
+def read_convened(sample: PastSample) -> list[object]:
+    letters = sample.app.meetings.convocation_letters(sample.assembly_id, with_candidates=False)
+    return [row.name for row in letters.addressees]
+
+
+def read_attendance_list(sample: PastSample) -> list[object]:
+    rows = sample.app.events.attendance_list(sample.dinner_id)
+    return [(row.name, row.is_member, row.is_expected, row.is_present, row.groups) for row in rows]
+
+
+def read_registrations(sample: PastSample) -> list[object]:
+    return [(row.name, row.member_number, row.price) for row in sample.app.events.registrations(sample.dinner_id)]
+
+
+def read_event_prices(sample: PastSample) -> list[object]:
+    """Read who would pay the member price if she were entered late."""
+    with sample.app.store.read() as unit:
+        event = unit.session.get_one(Event, sample.dinner_id)
+        prices = load_event_prices(unit.session, event)
+        party_ids = list(load_members_on(unit.session, DAY))
+        return list(load_price_categories(unit.session, event, party_ids, DAY, prices).items())
+
+
+def read_export(sample: PastSample) -> list[object]:
+    """Read each cell but the household, which is part of the address."""
+    target = sample.folder / "adherents.csv"
+    sample.app.overview.export_members(target, year=YEAR)
+    rows = csv.DictReader(target.read_text(encoding="utf-8-sig").splitlines(), delimiter=";")
+    return [
+        (index, title, cell)
+        for index, row in enumerate(rows)
+        for title, cell in row.items()
+        if cell and title != "Foyer"
+    ]
+
+
+def read_dues_list(sample: PastSample) -> list[object]:
+    return [
+        (row.name, row.rate, row.activity_ids, row.discount, row.is_enrolled, row.shared_with, row.asked, row.paid)
+        for row in sample.app.dues.season_list(YEAR).rows
+    ]
+
+
+def read_dues_totals(sample: PastSample) -> list[object]:
+    totals = sample.app.dues.season_totals(YEAR)
+    return [totals.asked, totals.received, sample.app.dues.season_list(YEAR).activity_totals]
+
+
+def read_certificates(sample: PastSample) -> list[object]:
+    party_ids = [sample.ids[name] for name in ("Anne", "Bruno", "Chloé", "Emma", "Félix")]
+    letters = sample.app.dues_letters.prepare_certificates(YEAR, party_ids)
+    return [render_letter_text(letters.build_letter(reader, by_email=True)) for reader in letters.addressees]
+
+
+def read_report(sample: PastSample) -> list[object]:
+    detail = sample.app.reports.detail(YEAR)
+    return [*detail.report.figures, *detail.report.sentences.values(), *detail.lines.items()]
+
+
+def read_grant_figures(sample: PastSample) -> list[object]:
+    with sample.app.store.read() as unit:
+        return list(load_grant_year_figures(unit.session, YEAR, sample.app.store.clock.now())[1].items())
+
+
+DAY_READERS = (
+    read_member_list,
+    read_member_counts,
+    read_roll,
+    read_convened,
+    read_attendance_list,
+    read_registrations,
+    read_event_prices,
+)
+"""Readers of one day, which must not move even while its season runs."""
+
+READERS = (
+    *DAY_READERS,
+    read_export,
+    read_cards,
+    read_dues_list,
+    read_dues_totals,
+    read_certificates,
+    read_report,
+    read_grant_figures,
+)
+"""All readers, with those of the whole season."""

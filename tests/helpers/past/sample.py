@@ -1,0 +1,149 @@
+"""Create a club or a cluster that has lived through the spring of 2026-2027."""
+
+from dataclasses import dataclass, field
+from datetime import UTC, date, datetime, time
+from decimal import Decimal
+from pathlib import Path
+from typing import Any
+
+from secretariat.application import Application
+from secretariat.application.initial_setup import InitialSetup
+from secretariat.core.clock import FixedClock
+from secretariat.core.member_kind import MemberKind
+from secretariat.features.association.commands import CreateAssociation
+from secretariat.features.association.rules import MembershipYearKind
+from secretariat.features.dues.commands import CallDues
+from secretariat.features.dues.rules.rates import PricedActivity, Rate
+from secretariat.features.events.commands.events import RegisterParticipant
+from secretariat.features.ledger.rules.kinds import PaymentMethod
+from secretariat.features.members.commands import AddMember, ChangeState, SaveCategory
+from secretariat.features.members.rules.members import State
+from tests.helpers.families import add_person
+from tests.helpers.services.events import draft
+from tests.helpers.services.meetings_sample import build_assembly
+from tests.helpers.statutes import record_usual_statutes
+
+YEAR = 2026
+DAY = date(2027, 3, 13)
+"""The day of the assembly and of the dinner."""
+
+_MEMBERS = {
+    "Anne": ("Normal", "Jazz"),
+    "Bruno": ("Soutien", "Piano"),
+    "Chloé": ("Normal", "Jazz", "Piano"),
+    "David": ("Normal", "Piano"),  # leaves in January
+    "Emma": ("Foyer", "Jazz"),
+    "Félix": ("Foyer", "Piano"),
+    "Gaëlle": ("Normal", "Jazz"),  # never pays
+    "Hugo": ("Soutien",),
+}
+
+
+@dataclass
+class PastSample:
+    """Hold the association, with the ids of its rates, activities and members by name."""
+
+    app: Application
+    folder: Path
+    is_club: bool
+    ids: dict[str, int] = field(default_factory=dict)
+    assembly_id: int = 0
+    dinner_id: int = 0
+
+    def go_to(self, day: date) -> None:
+        self.app.store.clock = FixedClock(datetime.combine(day, time(10), UTC))
+        self.app.members.apply_scheduled_states()
+
+    def add_member(self, name: str, rate: str, *activities: str) -> None:
+        fields: dict[str, Any] = {
+            "category_id": self.ids[rate],
+            "activity_ids": tuple(self.ids[activity] for activity in activities),
+            "joined_on": self.app.today,
+            "admitted_by": "CA",
+            "email": f"membre{len(self.ids)}@example.org",
+        }
+        if self.is_club:
+            self.ids[name] = add_person(self.app, f"{name} Marin", born_on=date(1990, 5, 4), **fields)
+        else:
+            self.ids[name] = self.app.members.add_member(AddMember(name=f"Atelier {name}", **fields))
+
+    def change_state(self, name: str, state: State) -> None:
+        self.app.members.change_state(
+            ChangeState(party_id=self.ids[name], state=state, since=self.app.today, decided_by="CA", reason="Décision")
+        )
+
+    def call_dues(self, year: int) -> None:
+        call = self.app.dues.campaign_draft(year)
+        assert call.scale_id is not None
+        self.app.dues.call_dues(
+            CallDues(
+                year=year,
+                starts_on=call.starts_on,
+                ends_on=call.ends_on,
+                called_on=self.app.today,
+                due_on=date(year, 12, 1),
+                scale_id=call.scale_id,
+            )
+        )
+
+
+def create_past_sample(app: Application, folder: Path, kind: MemberKind) -> PastSample:
+    """Enter each fact on its day. Nothing is frozen or locked, so that every reader has to find the past itself."""
+    sample = PastSample(app, folder, is_club=kind is MemberKind.PERSONS)
+    sample.go_to(date(YEAR, 9, 5))
+    _create_association(sample, kind)
+    _enrol_members(sample)
+
+    sample.go_to(date(2027, 1, 15))
+    sample.change_state("David", State.RESIGNED)
+    sample.assembly_id = app.meetings.save_meeting(build_assembly(held_on=DAY, proxies_due_on=None))
+
+    sample.go_to(DAY)
+    _hold_dinner(sample)
+    return sample
+
+
+def _create_association(sample: PastSample, kind: MemberKind) -> None:
+    app = sample.app
+    association = CreateAssociation(
+        name="Entrechat", member_kind=kind, year_kind=MembershipYearKind.FIXED, year_start_month=9
+    )
+    rates = (
+        Rate(name="Normal", amount=Decimal(40)),
+        Rate(name="Soutien", amount=Decimal(90)),
+        Rate(name="Foyer", amount=Decimal(65), is_per_household=sample.is_club),
+    )
+    InitialSetup(association, rates).perform(app)
+    record_usual_statutes(app)
+    app.dues.save_activities(
+        [PricedActivity(name="Jazz", amount=Decimal(300)), PricedActivity(name="Piano", amount=Decimal(150))]
+    )
+
+    sample.ids |= {rate.name: rate.id for rate in app.members.categories()}
+    sample.ids |= {activity.name: activity.activity_id or 0 for activity in app.dues.activities()}
+    app.members.save_category(SaveCategory(id=sample.ids["Soutien"], name="Soutien", votes=3))
+
+
+def _enrol_members(sample: PastSample) -> None:
+    for name, choices in _MEMBERS.items():
+        sample.add_member(name, *choices)
+    if sample.is_club:
+        sample.app.members.group_into_household([sample.ids["Emma"], sample.ids["Félix"]])
+    else:
+        sample.call_dues(YEAR)
+
+    payer_ids = [sample.ids[name] for name in _MEMBERS if name != "Gaëlle"]
+    sample.app.dues.mark_paid(payer_ids, PaymentMethod.CASH, sample.app.today)
+
+
+def _hold_dinner(sample: PastSample) -> None:
+    events = sample.app.events
+    dinner = draft("Repas", DAY, member_price=Decimal(20), guest_price=Decimal(30), activity_id=sample.ids["Jazz"])
+    sample.dinner_id = events.create_event(dinner)
+
+    for name in ("Bruno", "Chloé", "David"):
+        if sample.is_club:
+            participant = RegisterParticipant(event_id=sample.dinner_id, person_id=sample.ids[name])
+        else:
+            participant = RegisterParticipant(event_id=sample.dinner_id, organisation_id=sample.ids[name], name=name)
+        events.add_walk_in(participant)

@@ -1,0 +1,65 @@
+"""Test that today does not change yesterday. The readers and the changes are in ``tests/helpers/past``."""
+
+from collections.abc import Callable, Sequence
+from datetime import date
+from pathlib import Path
+
+import pytest
+
+from secretariat.application import Application
+from secretariat.core.member_kind import MemberKind
+from tests.helpers.past.changes import CHANGES, RENEWAL_CHANGES, admit_newcomer
+from tests.helpers.past.readers import DAY_READERS, READERS
+from tests.helpers.past.sample import PastSample, create_past_sample
+
+pytestmark = [pytest.mark.gate, pytest.mark.both_databases]
+
+JUNE = date(2027, 6, 15)
+OCTOBER = date(2027, 10, 10)
+
+Reader = Callable[[PastSample], list[object]]
+Change = Callable[[PastSample], None]
+
+
+@pytest.fixture(params=[MemberKind.PERSONS, MemberKind.ORGANISATIONS], ids=["club", "cluster"])
+def sample(request: pytest.FixtureRequest, app: Application, tmp_path: Path) -> PastSample:
+    return create_past_sample(app, tmp_path, request.param)
+
+
+def check_stable(sample: PastSample, readers: Sequence[Reader], changes: Sequence[Change]) -> None:
+    """Make the changes in turn, and fail with every line that one of them moved."""
+    readings = {reader: reader(sample) for reader in readers}
+    assert [reader.__name__ for reader in readers if not readings[reader]] == [], "an empty reading proves nothing"
+
+    differences = []
+    for change in changes:
+        change(sample)
+        for reader, before in readings.items():
+            after = readings[reader] = reader(sample)
+            if after != before:
+                differences.append(f"{change.__name__} changed {reader.__name__}")
+                differences += [f"  - {line!r}" for line in before if line not in after]
+                differences += [f"  + {line!r}" for line in after if line not in before]
+
+    if differences:
+        pytest.fail("\n".join(differences), pytrace=False)
+
+
+def test_a_season_that_has_ended_reads_the_same_after_every_change(sample: PastSample) -> None:
+    sample.go_to(OCTOBER)
+    check_stable(sample, READERS, CHANGES)
+
+
+def test_the_running_season_reads_the_same_after_renewals(sample: PastSample) -> None:
+    sample.go_to(JUNE)
+    check_stable(sample, READERS, RENEWAL_CHANGES)
+
+
+def test_a_past_day_of_the_running_season_reads_the_same(sample: PastSample) -> None:
+    # The season's later arrivals are offered on rolls and attendance lists, in case they were only typed in late.
+    sample.go_to(JUNE)
+    check_stable(sample, DAY_READERS, [change for change in CHANGES if change is not admit_newcomer])
+
+
+def test_a_day_reads_the_same_once_the_season_has_turned(sample: PastSample) -> None:
+    check_stable(sample, DAY_READERS, [lambda past: past.go_to(OCTOBER)])
