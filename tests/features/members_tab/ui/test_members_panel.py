@@ -13,6 +13,7 @@ from PySide6.QtWidgets import QApplication, QPushButton
 
 from secretariat.core.i18n import _
 from secretariat.core.locale_formatting import format_money, format_short_date
+from secretariat.features.dues.commands import ChangeEnrolment
 from secretariat.features.members.commands import EditMember, SaveCustomField
 from secretariat.features.members.rules.members import PartyKind, State
 from secretariat.features.members_tab.ui.page import MembersPage
@@ -55,8 +56,10 @@ def test_notes_stand_beside_the_list(page: MembersPage, qtbot: Any) -> None:
 def test_the_category_that_decides_the_dues_is_shown(page: MembersPage, qtbot: Any) -> None:
     row = page.view.current_row()
     other = next(category for category in page.app.members.categories() if category.id != row.category_id)
-    edit(page, qtbot, category_id=other.id)
-    assert other.name in page.inspector.identity.pills.accessibleName()
+    page.app.dues.change_enrolment(
+        ChangeEnrolment(party_id=row.id, year=page.setting.season.year, category_id=other.id)
+    )
+    qtbot.waitUntil(lambda: other.name in page.inspector.identity.pills.accessibleName())
 
 
 def test_a_click_shows_the_member_again_after_escape(page: MembersPage, qtbot: Any, hands: SimulatedUser) -> None:
