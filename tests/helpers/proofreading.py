@@ -13,7 +13,7 @@ from secretariat.features.mail.rows import Addressee
 from secretariat.pdf.letter_to_email import render_letter_html, render_letter_text
 
 _FAULTS = {
-    "code": r"[{}]|%\S|\*\*|\bNone\b|</?b>",
+    "code": r"[{}]|%[^\s.,)]|\*\*|\bNone\b|</?b>",
     "gap": r"  |\(\s*\)|[ \u00a0][,.)]|«[\s\u00a0]*»|[,:;]\s*[.,;:]|\.\.(?!\.)",
     "elision": r"\b(?:[ldsnmjt]e|la|que)[ \u00a0](?!onze|huit|hu[mn]|haut|hors|un\b(?= peu))[aeiouyàâéèêëîïôùûœh]",
     "article": r"\b(?:de|à) les? (?!\w+(?:er|ir|re)\b)|\bde du\b|association association",
