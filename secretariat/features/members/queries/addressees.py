@@ -56,8 +56,9 @@ LETTER_RECIPIENT_ROLES = (ContactRoleKind.CONVOCATIONS, ContactRoleKind.REPRESEN
 
 _MIN_PARENT_AGE = 16
 _RELATIVE_COLUMNS = (
-    "id", "kind", "civility", "first_name", "last_name", "born_on", "is_archived", "channel", "email", "phone",
-    "mobile", "extra", *ADDRESS_FACTS,
+    Party.id, Party.kind, Party.civility, Party.first_name, Party.last_name, Party.born_on, Party.is_archived,
+    Party.channel, Party.email, Party.phone, Party.mobile, Party.extra,
+    *(getattr(Party, name) for name in ADDRESS_FACTS if name in Party.__table__.c),
 )  # fmt: skip
 _People = list[tuple[int, ContactRoleKind | None, str]]
 
@@ -347,9 +348,8 @@ class FamilyDirectory:
             ),
         )
         # Plain columns: whole records would slow the list of members.
-        columns = [column for column in Party.__table__.c if column.name in _RELATIVE_COLUMNS]
         query = (
-            select(*columns, PartyAddress)
+            select(*_RELATIVE_COLUMNS, PartyAddress)
             .select_from(Party)
             .outerjoin(PartyAddress, (PartyAddress.party_id == Party.id) & (PartyAddress.kind == AddressKind.POSTAL))
             .where(Party.kind == PartyKind.PERSON, is_concerned, Party.id.not_in(select_deceased_ids()))

@@ -24,16 +24,17 @@ from secretariat.features.members.rules.extra_fields import ExtraKind, convert_e
 from secretariat.features.members.rules.field_definitions import ADDRESS_FACTS, MEMBERSHIP_FACTS, PARTY_FACTS
 from secretariat.features.members.rules.members import DEFAULT_CONSENT_TEXTS, AddressKind, ContactRoleKind, PartyKind
 from secretariat.features.members.rules.name_parsing import split_full_name
+from secretariat.features.members.season_rows import SeasonChoice
 from secretariat.features.members_tab.ui.page_data import MemberEditorData
 
+_ENROLMENT_FIELDS = ("season_year", "amount", *SeasonChoice._fields)
 _CHILD_ROW_FIELDS = ("domains", "former_names")
 # Fields that the form shows exactly as stored; the others need a conversion.
 _PLAIN_FIELDS = frozenset((*PARTY_FACTS, *MEMBERSHIP_FACTS, *_CHILD_ROW_FIELDS)) - {
     "departement",
     "extra",
-    "category_id",
+    *_ENROLMENT_FIELDS,
 }
-_ENROLMENT_FIELDS = ("season_year", "category_id", "activity_ids", "discount", "amount")
 _EXTRA_PREFIX = "extra."
 _ADDRESS_KINDS = (AddressKind.POSTAL, AddressKind.BILLING)
 
@@ -140,7 +141,7 @@ def build_quoted_member(data: MemberEditorData, values: Mapping[str, Any], year:
         headcount=values.get("headcount"),
         headcount_on=values.get("headcount_on") or data.setting.today,
         season_year=year,
-        category_id=edit.category_id,
+        category_id=values["category_id"],
         activity_ids=tuple(sorted(edit.added_ids)),
         discount=edit.discount if isinstance(edit.discount, Discount) else None,
         amount=values["amount"] if year == values["season_year"] else None,
