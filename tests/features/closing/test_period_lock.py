@@ -63,6 +63,7 @@ NO_FIGURES = {
     "enrolment",
     "enrolment_activity",
     "due_share",
+    "former_choice",
     "member_discount",
     "order_item",
     "order_refund",

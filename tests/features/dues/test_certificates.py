@@ -1,12 +1,15 @@
 """Test what certificates say of one person, her household and their payments."""
 
 from datetime import date
+from decimal import Decimal
 from pathlib import Path
 
 import pytest
 
 from secretariat.application import Application
 from secretariat.core.errors import NotFoundError
+from secretariat.features.dues.commands import SaveEnrolment
+from secretariat.features.dues.rules.enrolment_edits import EnrolmentEdit
 from secretariat.features.ledger.rules.kinds import PaymentMethod
 from secretariat.features.mail.correspondence import Correspondence
 from secretariat.features.members.commands import ChangeState
@@ -102,3 +105,18 @@ def test_a_certificate_for_a_season_without_a_due_is_refused(app: Application) -
     bea = LicenceClub(app).add("Bea Noel")
     with pytest.raises(NotFoundError, match="2027-2028"):
         app.dues_letters.prepare_certificates(2027, [bea])
+
+
+def test_a_certificate_shows_a_stopped_class_and_a_partly_refunded_cheque(app: Application) -> None:
+    club = LicenceClub(app)
+    _lou, mia = club.add_sisters()
+    club.pay(mia, 620, method=PaymentMethod.CHEQUE)
+    stop = EnrolmentEdit(removed_ids=frozenset({club.activity_ids["Jazz"]}))
+    app.dues.save_enrolment(
+        SaveEnrolment(party_ids=(mia,), year=2026, edit=stop, amount=Decimal(420), refund_method=PaymentMethod.CASH)
+    )
+
+    text = read_certificate(app, mia)
+
+    assert "Jazz (une partie de la saison) 100,00 €" in text
+    assert "par chèque (sur 620,00 €) 01/06/2027 420,00 €" in text

@@ -11,6 +11,7 @@ from secretariat.features.members.rules.members import Channel
 from tests.helpers.due_shares import LicenceClub
 from tests.helpers.families import SENDER, send_emails
 from tests.helpers.pdf.pdf_samples import flat, texts
+from tests.helpers.services.dues_letters_sample import read_letter_texts
 
 
 @pytest.mark.parametrize("is_reminder", [True, False])
@@ -54,3 +55,21 @@ def test_a_text_that_quotes_a_members_record_stays_one_letter_each(app: Applicat
     LicenceClub(app, is_per_household=False).add_sisters()
     letters = app.dues_letters.prepare_reminders().with_body("{{ member }} doit {{ owed }}.")
     assert len(letters.address_envelope(letters.addressees)) == 2
+
+
+def test_a_renewal_letter_asks_what_its_payment_records_when_a_sister_is_enrolled(app: Application) -> None:
+    lou, mia = LicenceClub(app).add_sisters()
+    app.dues.enrol([lou], 2027, with_household=False)
+
+    text = read_letter_texts(app.dues_letters.prepare_renewals(2027), mia)[0]
+
+    assert app.dues.preview_mark_paid([mia], 2027).total == 620
+    assert "Lou Marin Inscription restant à régler 270,00 € Total à payer 620,00 €" in text
+
+
+def test_a_childs_letter_goes_to_her_address_when_her_guardian_has_none(app: Application) -> None:
+    LicenceClub(app).add_sisters()
+
+    (addressee,) = app.dues_letters.prepare_renewals(2027).addressees
+
+    assert "5 RUE DES LILAS" in addressee.address_lines

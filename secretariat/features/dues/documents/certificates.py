@@ -93,7 +93,7 @@ class DuesCertificateLetters(LetterCorrespondence):
         columns = {}
         if any(part.payer for part in parts):
             columns[_("Paid by")] = [part.payer or NOTHING for part in parts]
-        columns[_("Method")] = [_format_method(part) or _("Unknown method") for part in parts]
+        columns[_("Method")] = [self._format_payment_cell(part) for part in parts]
         if any(part.paid_on for part in parts):
             columns[_("Date")] = [format_short_date(part.paid_on) if part.paid_on else NOTHING for part in parts]
         columns[_("Amount")] = [self._format_money(part.amount) for part in parts]
@@ -107,6 +107,13 @@ class DuesCertificateLetters(LetterCorrespondence):
             total=total if len(parts) > 1 else (),
             figures=frozenset({len(columns) - 1}),
         )
+
+    def _format_payment_cell(self, part: CertifiedPayment) -> str:
+        """Name the method, with the whole amount if some of it was refunded or paid for something else."""
+        how = _format_method(part) or _("Unknown method")
+        if part.amount == part.payment.amount:
+            return how
+        return _("{how} (out of {amount})", how=how, amount=self._format_money(part.payment.amount))
 
     def _describe_payment(self, part: CertifiedPayment) -> str:
         """Format a phrase such as « le 3 mars 2027 par chèque n° 0042 »."""

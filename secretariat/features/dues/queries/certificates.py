@@ -9,6 +9,7 @@ from decimal import Decimal
 from sqlalchemy import ColumnElement, select
 from sqlalchemy.orm import Session
 
+from secretariat.core.i18n import _
 from secretariat.features.dues.models import DATED_OPERATION_SUFFIX, LIST_OPERATION_PREFIX, Campaign, Due
 from secretariat.features.dues.queries.balance_sql import is_due_active, select_payments_of_dues
 from secretariat.features.dues.queries.due_balances import load_due_rows
@@ -16,7 +17,7 @@ from secretariat.features.dues.queries.household_dues import is_due_of
 from secretariat.features.dues.queries.payments import load_payment_rows
 from secretariat.features.dues.queries.share_names import load_named_shares
 from secretariat.features.dues.rows.dues import DueRow
-from secretariat.features.dues.rows.shares import CertifiedPayment, DuesCertificate
+from secretariat.features.dues.rows.shares import CertifiedPayment, DuesCertificate, NamedShare
 from secretariat.features.ledger.models import Payment, Split
 from secretariat.features.ledger.queries.allocations import load_allocations
 from secretariat.features.members.models import Party
@@ -47,12 +48,19 @@ def load_certificates(
             leaves_early = member.left_on is not None and member.left_on <= due.ends_on
             certificates[party_id] = DuesCertificate(
                 due=due,
-                shares=shares[due.id],
+                shares=tuple(_mark_if_stopped(share, party_id, member.activity_ids) for share in shares[due.id]),
                 payments=tuple(payments.get(due.id, ())),
                 left_on=member.left_on if leaves_early else None,
                 is_archived=member.is_archived and on <= due.ends_on,
             )
     return certificates
+
+
+def _mark_if_stopped(share: NamedShare, party_id: int, taken_ids: Collection[int]) -> NamedShare:
+    """Say of a member's line that she no longer takes its activity, since a certificate names the whole season."""
+    if share.party_id != party_id or share.activity_id is None or share.activity_id in taken_ids:
+        return share
+    return replace(share, label=_("{activity} (part of the season)", activity=share.label))
 
 
 def _load_payments(

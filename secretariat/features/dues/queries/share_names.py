@@ -1,11 +1,15 @@
 """Name the lines of dues for letters."""
 
 from collections.abc import Collection, Sequence
+from datetime import date
 
 from sqlalchemy import select
 from sqlalchemy.orm import Session
 
 from secretariat.core.i18n import N_, _
+from secretariat.core.locale_formatting import format_list
+from secretariat.features.dues.models import Due
+from secretariat.features.dues.queries.due_balances import load_due_rows
 from secretariat.features.dues.queries.due_shares import load_due_shares
 from secretariat.features.dues.rows.dues import DueRow
 from secretariat.features.dues.rows.enrolment_plans import PlannedDue
@@ -32,6 +36,22 @@ def name_planned_shares(session: Session, dues: Collection[PlannedDue]) -> dict[
         due.party_id: namer.name(due.shares, due.category, is_shared=len(due.enrollees) > 1 or due.due_id is not None)
         for due in dues
     }
+
+
+def load_joined_balances(session: Session, on: date, renewals: Collection[PlannedDue]) -> dict[int, NamedShare]:
+    """Load as one line what is unpaid on the household's due that a renewal joins, by its first enrollee's id."""
+    joiner_ids = {due.due_id: due.party_id for due in renewals if due.due_id is not None}
+    lines = {}
+    for due in load_due_rows(session, on, Due.id.in_(joiner_ids)):
+        if due.unpaid > 0:
+            lines[joiner_ids[due.id]] = NamedShare(
+                party_id=due.party_id,
+                kind=ShareKind.ADJUSTMENT,
+                amount=due.unpaid,
+                person=format_list([due.name, *(member.name for member in due.covered)]),
+                label=_("Enrolment still to be paid"),
+            )
+    return lines
 
 
 class _ShareNamer:

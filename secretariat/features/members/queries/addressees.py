@@ -618,9 +618,13 @@ def _build_address(party: Party, postal: PartyAddress | None, person: str) -> Po
     """Return the postal address if there is one, else the main address, for the attention of the person."""
     is_organisation = party.kind is PartyKind.ORGANISATION
     source: Party | PartyAddress = postal or party
-    return copy_fields(
-        PostalAddress,
-        source,
+    return PostalAddress(
+        building=source.building,
+        street=source.street,
+        locality=source.locality,
+        postcode=source.postcode,
+        city=source.city,
+        country=source.country,
         name=(postal.name if postal else "") or (party.name if is_organisation else person or party.name),
         attention=(postal.attention if postal else "") or (person if is_organisation else ""),
     )
