@@ -11,7 +11,7 @@ from PySide6.QtCore import QObject, QPoint
 from PySide6.QtWidgets import QMenu
 
 from secretariat.core.file_names import safe_file_name
-from secretariat.core.i18n import _, for_document, ngettext, pgettext
+from secretariat.core.i18n import _, document_language, ngettext, pgettext
 from secretariat.core.roles import Permission
 from secretariat.core.routes import NewPaymentRoute, Route, SavedListRoute
 from secretariat.core.text_normalization import tidy_name_case
@@ -474,7 +474,17 @@ class MemberActions(QObject):
         """Export the rows to a file, with the visible columns, the season and who is enrolled for it."""
         table = build_exportable_list(self.page.view, rows)
         columns = (*table.columns, *build_season_columns(self.page.setting.season.label))
-        export_list_to_file(self.page.context, self.page, replace(table, columns=columns))
+        export_list_to_file(
+            self.page.context, self.page, replace(table, title=self._format_export_title(), columns=columns)
+        )
+
+    @document_language()
+    def _format_export_title(self) -> str:
+        """Name an export. Another season's must not be taken for today's list, since its debts may be paid."""
+        setting = self.page.setting
+        if setting.is_season_running:
+            return _("Members")
+        return f"{_('Members')} {setting.season.label} ({setting.format_listed_day()})"
 
     def export_records(self, rows: Sequence[MemberRow]) -> None:
         """Ask for a file and export the members' complete records, as a table or as vCards."""
@@ -482,7 +492,7 @@ class MemberActions(QObject):
         directory = self.page.app.overview
         ids = {row.id for row in rows}
         year = self.page.year
-        name = safe_file_name(for_document(_("Members")) + f" {context.today().isoformat()}.xlsx")
+        name = safe_file_name(f"{self._format_export_title()} {context.today().isoformat()}.xlsx")
         kinds = (*get_spreadsheet_file_types(), (_("vCard contacts"), "*.vcf"))
         target = context.ask_save(self.page, _("Export full records"), name, kinds)
         if target is not None:

@@ -263,6 +263,7 @@ class MembersPage(BaseMembersPage):
             self.filtering.format_active_filters(self.toolbar.search.text().strip()),
             *format_print_summary(rows, self.setting.member_kind),
             self._format_season(self.setting.season.label),
+            self.setting.format_listed_day(),
         )
         self.footer = StatusFooter()
         self.bulk = BulkActionBar(self.actions_.build_bulk_bar_actions(), self.actions_.fill_selection_menu)
@@ -465,6 +466,13 @@ class MembersPage(BaseMembersPage):
         """Save the state of the columns and the panel in the workstation's settings."""
         self.page_layout.save()
 
+    def export_rows(self) -> None:
+        """Export the list on screen with its season."""
+        if self.view.isVisible():
+            self.actions_.export(self.view.shown_rows())
+        else:
+            super().export_rows()
+
     # Loading
 
     def show_season(self, year: int | None) -> None:
@@ -485,8 +493,7 @@ class MembersPage(BaseMembersPage):
         self.seasons.set_value(season.year)
         self.seasons.setVisible(len(labels) > 1)
 
-        day = season.ends_on if season.ends_on < self.setting.today else season.starts_on
-        self.season_note.setText(_("Situation on {date}", date=locale_formatting.format_short_date(day)))
+        self.season_note.setText(self.setting.format_listed_day())
         self.season_note.setVisible(not self.setting.is_season_running)
 
     def load_members(self) -> None:

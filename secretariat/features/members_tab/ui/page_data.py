@@ -10,7 +10,7 @@ from secretariat.application import Application
 from secretariat.core.clock import read_system_date
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import _
-from secretariat.core.locale_formatting import format_money
+from secretariat.core.locale_formatting import format_money, format_short_date
 from secretariat.core.member_kind import MemberKind
 from secretariat.features.association.rows import AssociationDetail
 from secretariat.features.association.rules import Territory
@@ -49,6 +49,13 @@ class MemberPageSettings:
     @property
     def is_season_running(self) -> bool:
         return self.season.starts_on <= self.today <= self.season.ends_on
+
+    def format_listed_day(self) -> str:
+        """Say for which day another season's statuses and amounts are given; empty for the running season."""
+        if self.is_season_running:
+            return ""
+        day = self.season.ends_on if self.season.ends_on < self.today else self.season.starts_on
+        return _("Situation on {date}", date=format_short_date(day))
 
     @property
     def custom_fields(self) -> tuple[ExtraField, ...]:

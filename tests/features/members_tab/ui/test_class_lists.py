@@ -2,6 +2,7 @@
 
 from collections.abc import Iterator
 from datetime import date
+from pathlib import Path
 
 import pytest
 
@@ -10,6 +11,7 @@ from secretariat.core.member_kind import MemberKind
 from secretariat.features.members.commands import SaveList
 from secretariat.features.members_tab.member_filter_evaluation import NOT_RENEWED
 from secretariat.features.members_tab.ui.page import MembersPage
+from secretariat.formats.table_reader import read_table
 from secretariat.ui.background_jobs import JobRunner
 from secretariat.ui.theme import Theme
 from tests.helpers.dance_club import DanceClub
@@ -80,3 +82,17 @@ def test_a_record_outside_the_chosen_season_brings_back_the_running_one(page: Me
     page.show_record(cyril.id)
     assert read_names(page) == ["Bea", "Cyril"]
     assert page.view.current_row().id == cyril.id
+
+
+def test_a_past_seasons_print_and_export_say_which_day_they_describe(page: MembersPage, tmp_path: Path) -> None:
+    page.context.ask_save = lambda _parent, _title, name, _kinds: tmp_path / name
+    page.show_season(2026)
+    assert read_names(page) == ["Bea"]
+
+    page.export_rows()
+    make_settle(page.context.runner)()
+
+    (file,) = tmp_path.glob("*.xlsx")
+    assert "2026-2027 (Situation au 31-08-2027)" in file.name
+    assert "Inscrit pour la saison" in read_table(file).headers
+    assert "Situation au 31/08/2027" in page.get_exportable_list().notes

@@ -1,16 +1,18 @@
 """Test the form of an enrolment, opened from a record, for ticked members and for a new one."""
 
 from collections.abc import Iterator
+from dataclasses import replace
 from datetime import date
 
 import pytest
 from PySide6.QtCore import QPoint, Qt
 from PySide6.QtTest import QTest
-from PySide6.QtWidgets import QApplication, QWidget
+from PySide6.QtWidgets import QApplication, QLabel, QWidget
 
 from secretariat.application import Application
 from secretariat.core.member_kind import MemberKind
-from secretariat.features.dues.ui.shared.enrolment_dialog import EnrolmentDialog
+from secretariat.features.dues.ui.shared.enrolment_dialog import EnrolmentDialog, open_enrolment_dialog
+from secretariat.features.members.rules.discounts import Discount
 from secretariat.features.members_tab.ui.editor import MemberEditor
 from secretariat.features.members_tab.ui.page import MembersPage
 from secretariat.ui.background_jobs import JobRunner
@@ -159,3 +161,28 @@ def test_a_new_member_for_next_season_is_not_enrolled_in_this_one(club: DanceClu
     screen.click(editor.record)
     (mia,) = (row.id for row in club.app.overview.rows(year=2027) if row.first_name == "Mia")
     assert (club.asked(), club.asked(mia)) == ({2026: 370}, {2027: 220})
+
+
+def test_a_childs_birth_date_replaces_the_proposed_adult_rate(club: DanceClub, screen: Screen) -> None:
+    first, second = club.app.dues.rates()
+    club.app.dues.save_rates([replace(first, name="Adulte"), replace(second, name="Enfant")])
+    screen.page.editing.open_new(name="Tom Roy")
+    screen.wait()
+    editor = screen.page.editing.editor
+
+    screen.type(editor.form.fields["born_on"].control, "05/05/2018")
+
+    assert editor.member_form.enrolment.rate.currentText() == "Enfant"
+    assert read(editor.member_form.enrolment.total.text) == "Total pour 2026-2027 : 60,00 €"
+
+
+def test_a_groups_discount_warns_that_it_replaces_somebodys_own(club: DanceClub, screen: Screen) -> None:
+    lea = add_person(club.app, "Lea Roy", discount=Discount(percent=10))
+    open_enrolment_dialog(screen.page, [club.bea, lea], 2026)
+    screen.wait()
+    dialog = QApplication.activeModalWidget()
+
+    screen.type(dialog.fields.discount.number, "5")
+
+    assert any("1 adhérent a déjà une réduction" in read(text) for text in dialog.findChildren(QLabel))
+    screen.click(dialog.record)

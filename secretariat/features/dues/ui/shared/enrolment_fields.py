@@ -11,13 +11,15 @@ from PySide6.QtWidgets import QButtonGroup, QRadioButton, QWidget
 from secretariat.application import Application
 from secretariat.core.errors import UserError
 from secretariat.core.field_copying import UNCHANGED, Unchanged
-from secretariat.core.i18n import _
-from secretariat.core.locale_formatting import format_money
+from secretariat.core.i18n import _, ngettext
+from secretariat.core.locale_formatting import format_money, join_texts
 from secretariat.core.money import get_currency
 from secretariat.features.dues.commands import SaveEnrolment
 from secretariat.features.dues.rows.enrolment_form import EnrolmentDraft, EnrolmentQuote, SeasonOffer
 from secretariat.features.dues.rules.enrolment_edits import NO_EDIT, EnrolmentEdit
+from secretariat.features.dues.rules.rates import propose_rate_for_age
 from secretariat.features.members.commands import AddMember
+from secretariat.features.members.rules.age import is_minor
 from secretariat.features.members.rules.discounts import Discount
 from secretariat.features.members.ui.shared.dues_option_fields import ActivitiesField, DiscountField
 from secretariat.ui.actions import act
@@ -80,6 +82,7 @@ class EnrolmentFields(QObject):
         self._draft = draft
         self._requested: dict[int, QuotedCommand] = {}
         self._has_chosen_season = False
+        self._has_chosen_rate = False
         self.offer = draft.seasons[draft.year]
         self.quote: EnrolmentQuote | None = None
 
@@ -129,6 +132,7 @@ class EnrolmentFields(QObject):
         # The other fields react to the same input first, for example by proposing a household.
         self._timer = make_debounce_timer(self, 0, self._request_quotes)
         self._form.changed.connect(self._follow_input)
+        self.rate.activated.connect(self._keep_rate)
 
         self._show_offer(self._get_chosen_offer())
         self._request_quotes()
@@ -175,6 +179,8 @@ class EnrolmentFields(QObject):
         offer = self._get_chosen_offer()
         if key == "joined_on" and not self._has_chosen_season:
             self._follow_joining_date(self._form.value(key))
+        elif key == "born_on" and not self._has_chosen_rate:
+            self._follow_birth_date(self._form.value(key))
         elif key == "season_year":
             self._has_chosen_season = True
             # What she changed before choosing the season goes with her.
@@ -183,6 +189,14 @@ class EnrolmentFields(QObject):
             self._show_choices(edit)
             self._requested = {}
         self._timer.start()
+
+    def _keep_rate(self) -> None:
+        self._has_chosen_rate = True
+
+    def _follow_birth_date(self, born_on: date | None) -> None:
+        if born_on is not None and self.rate.value() is not None:
+            is_child = is_minor(born_on, self._context.today())
+            self.rate.set_value(propose_rate_for_age(self._draft.rate_names, self.rate.value(), is_child=is_child))
 
     def _follow_joining_date(self, joined_on: date | None) -> None:
         """Ask for the season of somebody who joined in another one: she may be typed late, or be a long-time member."""
@@ -263,8 +277,25 @@ class EnrolmentFields(QObject):
         if quote.before != quote.after and (quote.before or quote.is_protected):
             text = _("{total} instead of {before}", total=text, before=self._format(quote.before))
 
-        self.total.set_result("warn" if quote.cancels_invoice else "info", text, self._explain(quote))
+        warning = self._warn_of_replaced_discounts()
+        detail = join_texts(warning, self._explain(quote))
+        self.total.set_result("warn" if warning or quote.cancels_invoice else "info", text, detail)
         self.amount.setPlaceholderText(amount)
+
+    def _warn_of_replaced_discounts(self) -> str:
+        """Say that a group's discount takes the place of some that the form cannot show, or return nothing."""
+        discount = self._read_discount(self.offer.period.year)
+        if len(self._list_discounts()) < 2 or not isinstance(discount, Discount):
+            return ""
+
+        count = sum(choice.discount not in (None, discount) for choice in self.offer.choices.values())
+        if not count:
+            return ""
+        return ngettext(
+            "{count} member already has a discount. This one replaces it, even if it is smaller.",
+            "{count} members already have a discount. This one replaces it, even if it is smaller.",
+            count,
+        )
 
     def _explain(self, quote: EnrolmentQuote) -> str:
         season = self.offer.period.label

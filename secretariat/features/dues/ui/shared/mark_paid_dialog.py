@@ -18,7 +18,7 @@ from secretariat.core.roles import Permission
 from secretariat.features.association.rules import MembershipPeriod
 from secretariat.features.dues.rows.enrolment_plans import SEASON_CHOICES, FullPaymentChoices, FullPaymentPlan
 from secretariat.features.dues.ui.shared.payment_dialog import open_payment_form
-from secretariat.features.ledger.rules.kinds import PaymentMethod
+from secretariat.features.ledger.rules.kinds import ZERO, PaymentMethod
 from secretariat.features.ledger.ui.shared.payment_means_picker import PaymentMeansPicker
 from secretariat.ui.actions import act, submit_form_command
 from secretariat.ui.context import UiContext
@@ -248,6 +248,9 @@ def _format_summary(plan: FullPaymentPlan) -> str:
     text = _("Dues for {years}.", years=format_list([plan.labels[year] for year in plan.years]))
     if plan.debts and plan.season_years:
         text = _("Tick what was paid.")
+    if (joined := sum((due.charge.amount - due.plan.owed for due in plan.renewals), ZERO)) > 0:
+        amount = format_money(joined, plan.currency)
+        text += " " + _("This includes {amount} owed for relatives who are already enrolled.", amount=amount)
     if plan.credit_used:
         text += " " + _("A credit of {amount} is deducted.", amount=format_money(plan.credit_used, plan.currency))
     return text
