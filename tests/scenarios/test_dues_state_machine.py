@@ -23,7 +23,6 @@ from hypothesis.stateful import (
 
 from secretariat.application.facade import Application
 from secretariat.core.clock import FixedClock
-from secretariat.core.i18n import _
 from secretariat.core.questions import ActionQuestion, answering
 from secretariat.db.store import Store
 from secretariat.features.bank.service import BankService
@@ -87,10 +86,11 @@ class SeasonMachine(RuleBasedStateMachine):
         self.app.close_without_backup()
 
     @contextmanager
-    def action(self, *, adds_enrolments: bool = False) -> Iterator[list[bool]]:
+    def action(self, *, adds_enrolments: bool = False, adds_activity: bool = False) -> Iterator[list[bool]]:
         """Yield the list to fill with the expected answers, and check that paid dues change only after a yes.
 
         Enrolling somebody on her household's paid due is such a yes: the user asks for it, knowing the amount.
+        So is adding an activity, for the latest open season.
         """
         before = deepcopy(self.model)
         last_entry_id = self.app.undo_log.next_undo()
@@ -99,8 +99,6 @@ class SeasonMachine(RuleBasedStateMachine):
         asked: list[ActionQuestion] = []
 
         def respond(question: ActionQuestion) -> bool:
-            if question.title == _("For which season?"):
-                return False  # it is about unpaid dues, which follow in the model
             asked.append(question)
             assert len(asked) <= len(answers), f"unexpected question: {question}"
             return answers[len(asked) - 1]
@@ -112,7 +110,8 @@ class SeasonMachine(RuleBasedStateMachine):
             now = {due.id: due for due in self.load_dues()}
             for due_id, due in paid.items():
                 has_grown = adds_enrolments and len(now[due_id].party_ids) > len(due.party_ids)
-                assert has_grown or now[due_id].called == due.called
+                is_charged = adds_activity and due.year == self.model.find_latest_open_year()
+                assert has_grown or is_charged or now[due_id].called == due.called
         if self.app.undo_log.next_undo() != last_entry_id:
             self.before_last_action = before
 
@@ -239,7 +238,7 @@ class SeasonMachine(RuleBasedStateMachine):
     def change_record(self, name: str, agrees: bool, command: dict[str, Any], **values: Any) -> None:
         if replace(self.model.records[name], **values) == self.model.records[name]:
             return
-        with self.action() as answers:
+        with self.action(adds_activity=values.get("has_piano", False)) as answers:
             answers += self.model.change(name, agrees=agrees, **values)
             version = self.app.members.member(self.ids[name]).version
             self.app.members.edit_member(EditMember(party_id=self.ids[name], version=version, **command))

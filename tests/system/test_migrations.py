@@ -309,13 +309,15 @@ def test_the_register_of_convocations_joins_the_outbox_with_every_fact(
     create_at_revision("0010", target, tmp_path, monkeypatch)
     store = open_old_store(target, actor="Yasmine", workstation="here")
     with store.write("Convocations made") as unit:
-        party = unit.add(Party(kind=PartyKind.ORGANISATION, name="Abeille", sort_key="abeille", folded_name="abeille"))
 
         def build_old_table(table: sa.Table) -> sa.Table:
             """Leave out the model's columns that this revision lacks."""
             names = {column["name"] for column in sa.inspect(unit.session.connection()).get_columns(table.name)}
             return sa.Table(table.name, sa.MetaData(), *(column._copy() for column in table.c if column.name in names))
 
+        names = {"name": "Abeille", "sort_key": "abeille", "folded_name": "abeille"}
+        parties = build_old_table(Party.__table__)
+        unit.session.execute(parties.insert().values(id=1, version=1, kind=PartyKind.ORGANISATION, **names))
         bodies = build_old_table(Committee.__table__)
         meetings = build_old_table(Meeting.__table__)
         unit.session.execute(bodies.insert().values(id=1, version=1, kind=CommitteeKind.ASSEMBLY, name="AG"))
@@ -338,7 +340,7 @@ def test_the_register_of_convocations_joins_the_outbox_with_every_fact(
         shared = {
             "version": 1,
             "meeting_id": 1,
-            "party_id": party.id,
+            "party_id": 1,
             "address": "rue Haute",
             "digest": "d",
             "issued_at": _stored(created_at, backend),

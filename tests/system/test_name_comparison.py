@@ -12,6 +12,7 @@ import secretariat.core.text_normalization
 import secretariat.features.bank.cli
 import secretariat.features.dues.cli.dues
 import secretariat.features.dues.cli.enrolments
+import secretariat.features.dues.cli.never_reduced
 import secretariat.features.dues.cli.scales
 import secretariat.features.dues.service.activities
 import secretariat.features.dues.service.member_list_enrolments
@@ -70,6 +71,7 @@ ALLOWED = {
     secretariat.features.dues.service.rates: 3,
     secretariat.features.member_import.importer: 1,
     secretariat.features.dues.cli.scales: 1,
+    secretariat.features.dues.cli.never_reduced: 2,
     secretariat.features.events.rules.participant_import.table_parser: 1,
     secretariat.formats.workbook_reader: 1,  # the name of a sheet
     secretariat.formats.workbook_writer: 1,

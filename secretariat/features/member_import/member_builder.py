@@ -30,9 +30,11 @@ from secretariat.features.members.rules.field_definitions import ADDRESS_FACTS, 
 from secretariat.features.members.rules.members import (
     AddressKind,
     ContactRoleKind,
+    Gender,
     PartyKind,
     State,
     adapt_state_to_kind,
+    read_sex_field,
 )
 from secretariat.features.members.rules.name_parsing import (
     FullName,
@@ -44,11 +46,6 @@ from secretariat.importing.cells import is_building, is_street
 
 _SEVERAL_PHONES = re.compile(r":::|[;|\n]| / | ou |(?<=\d\d)\s?[,/-] ?(?=0\d(?:\W?\d\d){4}$)")
 _DIALLED = re.compile(r"\+?\d[\d\s./()-]{4,}\d")
-_SEX_TITLES = frozenset({"sexe", "genre", "sex", "gender"})
-_CIVILITY_BY_SEX = {
-    **dict.fromkeys(("f", "femme", "feminin", "fille", "female"), "Mme"),
-    **dict.fromkeys(("m", "h", "g", "homme", "masculin", "garcon", "male"), "M."),
-}
 _REMARK = re.compile(r"(.{1,80}?) ?\((.+)\)")
 MOBILE_PREFIXES = ("+336", "+337")
 _WITHOUT_LEADING_ZERO = re.compile(r"[1-9](?: ?\d){8}")  # a spreadsheet read it as a number
@@ -238,12 +235,8 @@ def _infer_civility(draft: MemberImportDraft) -> None:
     """Give a person without a civility that of her « Sexe » cell, which is also kept as it was written."""
     if draft.kind is not PartyKind.PERSON or draft.values.get("civility"):
         return
-    for title, cell in draft.values["extra"].items():
-        # HelloAsso puts « Champ additionnel: » before the title.
-        if normalize(title.rpartition(":")[2].strip()) not in _SEX_TITLES:
-            continue
-        if civility := _CIVILITY_BY_SEX.get(normalize(str(cell))):
-            draft.values["civility"] = civility
+    if (gender := read_sex_field(draft.values["extra"])) is not None:
+        draft.values["civility"] = "Mme" if gender is Gender.WOMAN else "M."
 
 
 def _clean_family_names(draft: MemberImportDraft) -> str:

@@ -78,6 +78,9 @@ class SeasonModel:
     def find_bill(self, name: str, year: int) -> Bill | None:
         return next((bill for bill in self.bills if bill.year == year and name in bill.members), None)
 
+    def find_latest_open_year(self) -> int:
+        return max(self.year, *self.prices, *(bill.year for bill in self.bills))
+
     def sum_season(self, year: int) -> tuple[int, int]:
         """Return what was (asked, received) for a season."""
         bills = [bill for bill in self.bills if bill.year == year]
@@ -120,7 +123,9 @@ class SeasonModel:
             is_altered = any(
                 old.payers and (not new.members or self.price(new) != self.price(old)) for old, new in pairs
             )
-            if is_altered or (own.payers and len(after) > len(before)):
+            # An added activity is owed for the latest open season, without a question.
+            is_owed = values.get("has_piano") and year == self.find_latest_open_year()
+            if not is_owed and (is_altered or (own.payers and len(after) > len(before))):
                 answers.append(agrees and all(bill.paid <= self.price(bill) for bill in after if bill.members))
                 if not answers[-1]:
                     continue

@@ -138,6 +138,20 @@ class Gender(enum.Enum):
 
 _WOMEN = frozenset({"madame", "mme", "mme.", "mademoiselle", "mlle", "mrs", "ms"})
 _MEN = frozenset({"monsieur", "m", "m.", "mr"})
+_SEX_TITLES = frozenset({"sexe", "genre", "sex", "gender"})
+_GENDER_BY_SEX = {
+    **dict.fromkeys(("f", "femme", "feminin", "fille", "female"), Gender.WOMAN),
+    **dict.fromkeys(("m", "h", "g", "homme", "masculin", "garcon", "male"), Gender.MAN),
+}
+
+
+def read_sex_field(custom_values: Mapping[str, object]) -> Gender | None:
+    """Read the « Sexe » among a record's custom values by title; None if it is missing or not understood."""
+    for title, value in custom_values.items():
+        # HelloAsso puts « Champ additionnel: » before the title.
+        if normalize(title.rpartition(":")[2].strip()) in _SEX_TITLES:
+            return _GENDER_BY_SEX.get(normalize(str(value)))
+    return None
 
 
 def format_civility_salutation(civility: str) -> str:

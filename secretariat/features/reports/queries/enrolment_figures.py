@@ -16,7 +16,7 @@ from secretariat.features.ledger.rules.periods import AccountingPeriod
 from secretariat.features.members.models import Guardianship, Party
 from secretariat.features.members.queries.dues_options import load_activity_names
 from secretariat.features.members.rules.age import is_minor
-from secretariat.features.members.rules.members import Gender, infer_gender
+from secretariat.features.members.rules.members import Gender, infer_gender, read_sex_field
 from secretariat.features.reports.queries.figure_builders import (
     UNKNOWN,
     CountedFigure,
@@ -29,11 +29,6 @@ from secretariat.features.reports.queries.figure_builders import (
 _AGE_LABELS = {"minor": N_("Under 18"), "adult": N_("18 and over"), UNKNOWN: N_("Age not specified")}
 _SEX_LABELS = {"female": N_("Women and girls"), "male": N_("Men and boys"), UNKNOWN: N_("Sex not specified")}
 _SEX_BY_GENDER = {Gender.WOMAN: "female", Gender.MAN: "male", Gender.NONE: UNKNOWN}
-_SEX_FIELDS = ("sexe", "genre")
-_SEX_BY_WORD = {
-    **dict.fromkeys(("f", "femme", "fille", "feminin"), "female"),
-    **dict.fromkeys(("m", "h", "g", "homme", "garcon", "masculin"), "male"),
-}
 _TOWN_ABBREVIATIONS = {"st": "saint", "ste": "sainte"}
 
 
@@ -140,7 +135,5 @@ def _find_age_group(born_on: date | None, on: date) -> str:
 
 def _find_sex(civility: str, custom_values: Mapping[str, object]) -> str:
     """Read a custom field « Sexe », since children are seldom given a civility, or else the civility."""
-    for name, value in custom_values.items():
-        if normalize(name) in _SEX_FIELDS and (sex := _SEX_BY_WORD.get(normalize(str(value)))):
-            return sex
-    return _SEX_BY_GENDER[infer_gender(civility)]
+    gender = read_sex_field(custom_values)
+    return _SEX_BY_GENDER[infer_gender(civility) if gender is None else gender]
