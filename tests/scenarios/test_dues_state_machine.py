@@ -23,6 +23,7 @@ from hypothesis.stateful import (
 
 from secretariat.application.facade import Application
 from secretariat.core.clock import FixedClock
+from secretariat.core.i18n import _
 from secretariat.core.questions import ActionQuestion, answering
 from secretariat.db.store import Store
 from secretariat.features.bank.service import BankService
@@ -99,6 +100,8 @@ class SeasonMachine(RuleBasedStateMachine):
         asked: list[ActionQuestion] = []
 
         def respond(question: ActionQuestion) -> bool:
+            if question.title == _("For which season?"):
+                return False  # a new record joins the running season
             asked.append(question)
             assert len(asked) <= len(answers), f"unexpected question: {question}"
             return answers[len(asked) - 1]

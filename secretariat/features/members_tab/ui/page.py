@@ -262,8 +262,9 @@ class MembersPage(BaseMembersPage):
         self.view.notes = lambda rows: (
             self.filtering.format_active_filters(self.toolbar.search.text().strip()),
             *format_print_summary(rows, self.setting.member_kind),
-            self._format_season(self.setting.season.label),
-            self.setting.format_listed_day(),
+            locale_formatting.join_details(
+                self._format_season(self.setting.season.label), self.setting.format_listed_day()
+            ),
         )
         self.footer = StatusFooter()
         self.bulk = BulkActionBar(self.actions_.build_bulk_bar_actions(), self.actions_.fill_selection_menu)

@@ -95,4 +95,4 @@ def test_a_past_seasons_print_and_export_say_which_day_they_describe(page: Membe
     (file,) = tmp_path.glob("*.xlsx")
     assert "2026-2027 (Situation au 31-08-2027)" in file.name
     assert "Inscrit pour la saison" in read_table(file).headers
-    assert "Situation au 31/08/2027" in page.get_exportable_list().notes
+    assert "Saison 2026-2027 · Situation au 31/08/2027" in page.get_exportable_list().notes
