@@ -31,7 +31,7 @@ NAME_KEYS = re.compile(
 # What people mean by the day of a field, whatever the program made of it.
 MEANING = {
     **dict.fromkeys(
-        ("headcount_on", "counted_on", "paid_on", "refunded_on", "given_on", "on"),
+        ("headcount_on", "counted_on", "paid_on", "refunded_on", "changed_on", "given_on", "on"),
         DateTense.PAST,
     ),
     **dict.fromkeys(("received_on", "answered_on", "granted_on"), DateTense.PAST),

@@ -318,6 +318,7 @@ class MemberActions(QObject):
             on_saved=self.page.view.clear_ticks,
         )
 
+    @needs(Permission.COMMON)
     def write_certificates(self, rows: Sequence[MemberRow]) -> None:
         """Open the members' certificates of membership and payment, for the season on screen."""
         self.page.context.go_to(SendDuesCertificatesRoute(self.page.setting.season.year, tuple(row.id for row in rows)))
