@@ -85,8 +85,13 @@ _COUNTS = {
     "left": "count(*) FROM stay WHERE left_on BETWEEN :first AND :last",
     "balance": "(SELECT count(*) FROM member) - count(*) FROM starter",
     "loyalty": "sum(party_id IN (SELECT id FROM member)), count(*) FROM starter",
+    # Somebody who was a paying member at the call and has no due did not renew, whether or not she has left since.
     "up_to_date": """count(*) FROM member
-        WHERE id NOT IN (SELECT party_id FROM owed WHERE paid < called AND due_on < :last)""",
+        WHERE id NOT IN (SELECT party_id FROM owed WHERE paid < called AND due_on < :last)
+        AND id NOT IN (
+            SELECT party_id FROM stay JOIN category ON category.id = category_id JOIN campaign ON starts_on = :first
+            WHERE NOT is_honorary AND joined_on <= called_on
+            AND party_id NOT IN (SELECT party_id FROM due WHERE campaign_id = campaign.id))""",
     "jobs_known": "count(jobs) FROM member",
     "areas": "count(DISTINCT departement) FROM member",
     "year:": """year, count(*) FROM stay, (SELECT :year - column1 AS year FROM (VALUES (0), (1), (2), (3), (4), (5)))
