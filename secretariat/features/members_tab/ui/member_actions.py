@@ -483,9 +483,10 @@ class MemberActions(QObject):
     def _format_export_title(self) -> str:
         """Name an export. Another season's must not be taken for today's list, since its debts may be paid."""
         setting = self.page.setting
+        title = _("Members")
         if setting.is_season_running:
-            return _("Members")
-        return f"{_('Members')} {setting.season.label} ({setting.format_listed_day()})"
+            return title
+        return f"{title} {setting.season.label} ({setting.format_listed_day()})"
 
     def export_records(self, rows: Sequence[MemberRow]) -> None:
         """Ask for a file and export the members' complete records, as a table or as vCards."""
