@@ -139,8 +139,8 @@ def export_members(
     day = load_listed_day(session, on, year)
     ids = only
     if ids is None:
-        found = search_member_rows(session, day, search, is_past=day < on)
-        ids = [row.id for row in found if with_former or row.is_listed]
+        matching_rows = search_member_rows(session, day, search, is_past=day < on)
+        ids = [row.id for row in matching_rows if with_former or row.is_listed]
     members = [*load_existing_members(session, ids, on).values()]
     in_season = load_members_on(session, day, list(ids), with_coming=day >= on)
     dated_cells = {} if day == on else load_membership_cells(session, in_season, day, is_past=day < on)

@@ -56,10 +56,20 @@ LETTER_RECIPIENT_ROLES = (ContactRoleKind.CONVOCATIONS, ContactRoleKind.REPRESEN
 
 _MIN_PARENT_AGE = 16
 _RELATIVE_COLUMNS = (
-    Party.id, Party.kind, Party.civility, Party.first_name, Party.last_name, Party.born_on, Party.is_archived,
-    Party.channel, Party.email, Party.phone, Party.mobile, Party.extra,
+    Party.id,
+    Party.kind,
+    Party.civility,
+    Party.first_name,
+    Party.last_name,
+    Party.born_on,
+    Party.is_archived,
+    Party.channel,
+    Party.email,
+    Party.phone,
+    Party.mobile,
+    Party.extra,
     *(getattr(Party, name) for name in ADDRESS_FACTS if name in Party.__table__.c),
-)  # fmt: skip
+)
 _People = list[tuple[int, ContactRoleKind | None, str]]
 
 
@@ -450,13 +460,13 @@ class FamilyDirectory:
         family_ids = {party_id}
         while True:
             homes = {self._household_ids.get(id_) for id_ in family_ids}
-            found = {id_ for id_, home in self._household_ids.items() if home in homes}
+            linked_ids = {id_ for id_, home in self._household_ids.items() if home in homes}
             for link in self._guardian_ids.items():
                 if not family_ids.isdisjoint(link):
-                    found.update(link)
-            if found <= family_ids:
+                    linked_ids.update(link)
+            if linked_ids <= family_ids:
                 return family_ids
-            family_ids |= found
+            family_ids |= linked_ids
 
     def _find_readers(self, own: _Relative) -> tuple[list[_Relative], list[_Relative]]:
         """Return (the adults who read a person's mail, the persons whose addresses may be used, best first)."""
