@@ -88,6 +88,7 @@ FROZEN = {
     "0047_event_series.py": "6f49bd0bde54311b",
     "0048_drop_office_closing.py": "baba77f637669727",
     "0049_due_shares.py": "b2cb032011433404",
+    "0050_record_history.py": "c808817a1942d99f",
 }
 
 

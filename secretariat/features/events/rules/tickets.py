@@ -26,6 +26,14 @@ class RegistrationChannel(TextChoices):
     FILE = "file", N_("Imported file")
 
 
+class PriceSource(enum.StrEnum):
+    """Say what set the price of a place. Only ``RATE`` follows the event's prices; an offered place is ``HAND``."""
+
+    RATE = "rate"
+    HAND = "hand"
+    ORDER = "order"
+
+
 class ParticipantPriceCategory(enum.IntEnum):
     """Rank a participant's membership on a date; the higher of two wins. ``LATE`` pays as a guest."""
 
