@@ -54,6 +54,8 @@ class Association(Record):
         EnumType(MembershipYearKind), default=MembershipYearKind.CIVIL
     )
     year_start_month: Mapped[int] = mapped_column(default=1)
+    # The first days of consecutive financial years, in ISO form. Empty while they are the seasons (decision 081).
+    financial_year_starts: Mapped[list[str]] = mapped_column(Json, default=list)
     card_key: Mapped[str] = mapped_column(default="")
     # The keys of the member fields that are printed on membership cards.
     card_fields: Mapped[list[str]] = mapped_column(Json, default=list)

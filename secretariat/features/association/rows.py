@@ -10,6 +10,7 @@ from secretariat.core.field_copying import copy_fields
 from secretariat.core.member_kind import MemberKind
 from secretariat.core.postal_addresses import PostalAddress
 from secretariat.features.association.rules import MeetingKind, MembershipYearKind, Territory
+from secretariat.features.association.rules.financial_years import FinancialYears
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -54,6 +55,11 @@ class AssociationDetail:
     reminder_after_days: int
     reminder_every_days: int
     reminder_count: int
+    financial_year_starts: tuple[str, ...] = ()
+
+    @property
+    def financial_years(self) -> FinancialYears:
+        return FinancialYears.from_settings(self.year_kind, self.year_start_month, self.financial_year_starts)
 
     @property
     def address(self) -> PostalAddress:

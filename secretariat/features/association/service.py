@@ -57,6 +57,7 @@ class AssociationService(BaseService):
     """Read and change the association's identity, statutes, signatories and letter templates."""
 
     detail = query_method(queries.load_association_detail)
+    financial_years = query_method(queries.load_financial_years)
     logo = query_method(queries.load_logo)
     statutes = query_method(queries.load_statutes_on)
     statute_rows = query_method(queries.load_statute_rows)
