@@ -242,6 +242,7 @@ class RecordPayment:
 
     party_id: int | None = None
     payer: str = ""
+    payer_name: str = ""  # who paid for the member; by default herself or, for a child, her guardian
     account_id: int | None = None  # by default the account of the method
     is_online: bool = False  # the default account is then the online one
     operation: str | None = None
@@ -305,6 +306,40 @@ class CorrectPayment:
     id: int
     version: int
     payment: RecordPayment
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class EditPayment:
+    """Correct a payment as if it had been right from the start; None leaves a value as it is.
+
+    ``payer_name`` is the name on the cheque or the transfer, ``party_id`` the member for whom it was paid, and ``year``
+    the season that it pays first. Raises ``ValidationError``.
+    """
+
+    id: int
+    version: int | None = None
+    amount: Decimal | None = None
+    paid_on: date | None = None
+    method: PaymentMethod | None = None
+    account_id: int | None = None  # by default the same or, with another method, the account of that method
+    cheque_number: str | None = None
+    bank: str | None = None
+    reference: str | None = None
+    deposit_from: date | None = None
+    payer_name: str | None = None
+    party_id: int | None = None
+    year: int | None = None
+
+    def __post_init__(self) -> None:
+        check = FieldValidator(self)
+        check.collapse_all_spaces()
+        if self.cheque_number is not None:
+            check.parse("cheque_number", clean_cheque_number)
+        if self.method is not None:
+            check.parse_choice("method", PaymentMethod)
+        if self.amount is not None and self.amount <= 0:
+            check.add_error("amount", N_("Enter the amount received."))
+        check.finish()
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
