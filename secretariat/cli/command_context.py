@@ -157,6 +157,15 @@ def unlock_on_terminal(error: KeyRequiredError) -> bool:
     return True
 
 
+def ask_consent_on_terminal(question: ActionQuestion) -> bool:
+    """Return whether the user chooses the alternative. Without a terminal, raises ``UserError`` to name ``--yes``."""
+    if sys.stdin is not None and sys.stdin.isatty():
+        return _ask_on_terminal(question)
+
+    echo_error(f"{question.title}\n{question.text}")
+    raise UserError(N_("The command was not run. To agree, start it with “secretariat --yes”."))
+
+
 def _ask_on_terminal(question: ActionQuestion) -> bool:
     """Return whether the user chooses the alternative. Raises ``UserError`` if nobody answers."""
     echo_error(f"{question.title}\n{question.text}")

@@ -17,7 +17,8 @@ class ActionQuestion:
     """Hold a question and the labels of its two answers, all translated.
 
     With ``highlights_alternative``, the window puts the alternative forward: it is the likelier answer, but must not
-    be taken unless somebody chooses it.
+    be taken unless somebody chooses it. With ``needs_consent``, the proposed answer cannot be undone, so the command
+    line asks too.
     """
 
     title: str
@@ -25,6 +26,7 @@ class ActionQuestion:
     proposed: str
     alternative: str
     highlights_alternative: bool = False
+    needs_consent: bool = False
 
     def __post_init__(self) -> None:
         # A question is built during an action, whose other texts are in the language of documents.

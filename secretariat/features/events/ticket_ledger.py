@@ -241,7 +241,7 @@ class TicketLedger:
         if owed:
             check_not_invoiced(self._unit, receivable)
         else:
-            credit_active_invoice(self._unit, receivable, _("Place cancelled"), self._today)
+            credit_active_invoice(self._unit, receivable, _("Place cancelled"))
         self.adjust(receivable, owed - former, "" if owed else _("Place cancelled"), is_automatic=True)
         if (manual := self._sum_manual_adjustments(receivable.id)) < 0:
             self.adjust(receivable, -manual)

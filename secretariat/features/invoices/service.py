@@ -283,7 +283,7 @@ class InvoicesService(LetterServiceBase):
                 raise InvoiceImmutableError(
                     N_("{number} is already cancelled, or is itself a credit note."), number=invoice.number
                 )
-            note = issue_credit_note(unit, invoice, command.reason, self._today(unit))
+            note = issue_credit_note(unit, invoice, command.reason, is_confirmed=True)
             if not command.is_still_owed:
                 for receivable_id in row.receivable_ids:
                     _end_debt(unit, unit.get(Receivable, receivable_id), command.reason, note.issued_on)

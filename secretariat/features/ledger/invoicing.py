@@ -8,19 +8,25 @@ from typing import Any
 
 from sqlalchemy import select
 
-from secretariat.core.errors import UserError
-from secretariat.core.i18n import N_, _, ngettext
+from secretariat.core.errors import OperationCancelledError, UserError
+from secretariat.core.i18n import N_, _, ngettext, screen_language
+from secretariat.core.locale_formatting import format_money
 from secretariat.core.questions import ActionQuestion, chooses_alternative
 from secretariat.db.change_journal import RowChange
+from secretariat.db.idempotency import get_current_operation
 from secretariat.db.undo import NothingToUndoError
 from secretariat.db.unit_of_work import WriteUnit
-from secretariat.features.association.queries import add_switch_hint, load_today
+from secretariat.features.association.queries import add_switch_hint, load_currency, load_today
 from secretariat.features.ledger.models import Invoice, InvoiceItem, Receivable
 from secretariat.features.ledger.queries.invoices import load_invoice_rows
 from secretariat.features.ledger.queries.receivable_balances import load_amount_and_paid
+from secretariat.features.ledger.rules.kinds import ZERO
 from secretariat.features.ledger.rules.numbering import format_serial_number
 
 INVOICES_COUNTER = "dues.credit_invoices"
+
+_UNCONFIRMED_KEY = "invoices_credited_unasked"
+_MAX_LISTED_INVOICES = 8
 
 
 class InvoiceImmutableError(UserError):
@@ -32,18 +38,11 @@ def undo_invoices(unit: WriteUnit, values: Mapping[str, Any]) -> None:
     active_ids = [row.id for row in load_invoice_rows(unit.session, values["ids"]) if row.is_active]
     if not active_ids:
         raise NothingToUndoError(N_("This invoice was already cancelled."))
-    question = ActionQuestion(
-        title=ngettext("Cancel the invoice?", "Cancel the {count} invoices?", len(active_ids)),
-        text=_("An invoice cannot be deleted. It is cancelled by a credit note, and both stay in the accounts."),
-        proposed=ngettext("Issue {count} credit note", "Issue {count} credit notes", len(active_ids)),
-        alternative=ngettext("Keep the invoice", "Keep the invoices", len(active_ids)),
-        highlights_alternative=True,
-    )
-    if chooses_alternative(question):
+    if not _ask_to_credit(unit, active_ids):
         raise NothingToUndoError(N_("No invoice was cancelled."))
+
     reason = _("Issued by mistake")
-    today = load_today(unit)
-    notes = [issue_credit_note(unit, unit.load(Invoice, invoice_id), reason, today).number for invoice_id in active_ids]
+    notes = [issue_credit_note(unit, unit.load(Invoice, id_), reason, is_confirmed=True).number for id_ in active_ids]
     unit.label(N_("Invoicing, by the credit note {notes}"), notes=" … ".join(sorted({notes[0], notes[-1]})))
 
 
@@ -66,11 +65,11 @@ def check_not_invoiced(unit: WriteUnit, receivable: Receivable) -> None:
             raise add_switch_hint(unit.session, "invoices", error)
 
 
-def credit_active_invoice(unit: WriteUnit, receivable: Receivable, reason: str, today: date) -> None:
+def credit_active_invoice(unit: WriteUnit, receivable: Receivable, reason: str) -> None:
     """Issue the credit note for the invoice of a debt that ends, if it has one. The action then cannot be undone."""
     for row in load_invoice_rows(unit.session, receivable_ids=(receivable.id,)):
         if row.is_active:
-            issue_credit_note(unit, unit.get(Invoice, row.id), reason, today)
+            issue_credit_note(unit, unit.get(Invoice, row.id), reason)
             unit.is_undoable = False
 
 
@@ -95,8 +94,15 @@ def build_credit_note_notices(unit: WriteUnit) -> Iterator[str]:
             )
 
 
-def issue_credit_note(unit: WriteUnit, invoice: Invoice, reason: str, today: date) -> Invoice:
-    """Create the year's next credit note, which cancels an active invoice in full."""
+def issue_credit_note(unit: WriteUnit, invoice: Invoice, reason: str, *, is_confirmed: bool = False) -> Invoice:
+    """Create the year's next credit note, dated today, which cancels an active invoice in full.
+
+    Unless the user asked for this very note (``is_confirmed``), she is asked before the action is saved.
+    """
+    if not is_confirmed:
+        unit.session.info.setdefault(_UNCONFIRMED_KEY, []).append(invoice.id)
+
+    today = load_today(unit)
     overrides = {
         "number": take_invoice_number(unit, "AV", today),
         "issued_on": today,
@@ -108,6 +114,51 @@ def issue_credit_note(unit: WriteUnit, invoice: Invoice, reason: str, today: dat
     for item in unit.session.scalars(items).all():
         unit.add(InvoiceItem(**InvoiceItem.column_values(item) | {"invoice_id": note.id}))
     return note
+
+
+def confirm_credit_notes(unit: WriteUnit) -> None:
+    """Ask one question about all the credit notes of an action. A refusal cancels the action, and uses no number."""
+    invoice_ids = unit.session.info.get(_UNCONFIRMED_KEY)
+    if not invoice_ids:
+        return
+
+    if get_current_operation().device:  # a phone at the door cannot be asked
+        raise InvoiceImmutableError(N_("This would cancel an invoice. Do it on the computer."))
+    if not _ask_to_credit(unit, invoice_ids):
+        raise OperationCancelledError
+
+
+@screen_language()
+def _ask_to_credit(unit: WriteUnit, invoice_ids: Sequence[int]) -> bool:
+    """Name invoices with their sums, and return whether the user agrees to cancel them."""
+    invoices = load_invoice_rows(unit.session, invoice_ids)
+    currency = load_currency(unit.session)
+    count = len(invoices)
+
+    lines = []
+    for invoice in invoices[:_MAX_LISTED_INVOICES]:
+        parts = [invoice.number, invoice.name, format_money(invoice.total, currency)]
+        if len(invoice.receivable_ids) > 1:
+            parts.append(ngettext("{count} place", "{count} places", len(invoice.receivable_ids)))
+        lines.append(" · ".join(parts))
+    if count > _MAX_LISTED_INVOICES:
+        lines.append(ngettext("and {count} more", "and {count} more", count - _MAX_LISTED_INVOICES))
+
+    consequence = ngettext(
+        "A credit note of {total} will cancel the whole invoice, for good. If you keep the invoice, nothing changes.",
+        "Credit notes of {total} in all will cancel these invoices, for good. If you keep them, nothing changes.",
+        count,
+        total=format_money(sum((invoice.total for invoice in invoices), ZERO), currency),
+    )
+    question = ActionQuestion(
+        title=ngettext("Cancel the invoice?", "Cancel the {count} invoices?", count),
+        text="\n".join((*lines, "", consequence)),
+        proposed=ngettext("Issue {count} credit note", "Issue {count} credit notes", count),
+        alternative=ngettext("Keep the invoice", "Keep the invoices", count),
+        highlights_alternative=True,
+        needs_consent=True,
+    )
+    return not chooses_alternative(question)
 
 
 def take_invoice_number(unit: WriteUnit, series: str, today: date) -> str:

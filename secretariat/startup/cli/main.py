@@ -12,11 +12,18 @@ from functools import partial
 from typing import TYPE_CHECKING
 
 from secretariat import __version__
-from secretariat.cli.command_context import CommandContext, CommandFailedError, NoDatabaseGivenError, unlock_on_terminal
+from secretariat.cli.command_context import (
+    CommandContext,
+    CommandFailedError,
+    NoDatabaseGivenError,
+    ask_consent_on_terminal,
+    unlock_on_terminal,
+)
 from secretariat.cli.console import echo_error
 from secretariat.core.encryption import KeyRequiredError
 from secretariat.core.errors import OperationCancelledError, SecretariatError, UserError
 from secretariat.core.i18n import N_, _
+from secretariat.core.questions import ActionQuestion, UnansweredQuestionError, answering
 from secretariat.core.registry import find_feature
 from secretariat.core.workstation_settings import Settings
 from secretariat.hookspecs.cli import CLI_COMMANDS, Subparsers
@@ -76,6 +83,9 @@ def build_parser(command_name: str = "") -> argparse.ArgumentParser:
         "--user", dest="present_user", metavar=_("NAME"), default="", help=_("work as this user, for this command only")
     )
     parser.add_argument(
+        "--yes", dest="consents", action="store_true", help=_("agree to the credit notes that the command issues")
+    )
+    parser.add_argument(
         "--self-test", metavar="FILE", nargs="?", const="", default=None, help=_("check the program’s installation")
     )
     parser.add_argument("--quit", action="store_true", help=_("close the window that is open, keeping what is typed"))
@@ -110,7 +120,7 @@ def run(
     has_screen: Callable[[], bool],
 ) -> CommandResult:
     """Run one command line (without the program's name)."""
-    command_args = argv
+    command_args = [argument for argument in argv if argument != "--yes"]
     while command_args and command_args[0] in ("--db", "--user"):
         command_args = command_args[2:]
     parser = build_parser(command_args[0] if command_args else "")
@@ -160,12 +170,24 @@ def run(
 
 
 def _run_command(context: CommandContext, arguments: argparse.Namespace) -> None:
-    """Run a command, and again whenever it stopped at a protected file whose key the terminal could provide."""
+    """Run a command, and again whenever it stopped for a key or a consent that the terminal could provide."""
     unlocked: set[bytes] = set()
+    answers: dict[ActionQuestion, bool] = {}
+
+    def get_answer(question: ActionQuestion) -> bool:
+        if arguments.consents or not question.needs_consent:
+            return False
+        if question not in answers:
+            raise UnansweredQuestionError(question)
+        return answers[question]
+
     while True:
         try:
             _check_feature_enabled(context, arguments.run)
-            arguments.run(context, arguments)
+            with answering(get_answer):
+                arguments.run(context, arguments)
+        except UnansweredQuestionError as error:
+            answers[error.question] = ask_consent_on_terminal(error.question)
         except KeyRequiredError as error:
             if error.identifier in unlocked or not unlock_on_terminal(error):
                 raise

@@ -14,7 +14,7 @@ from secretariat.core.locale_formatting import format_money
 from secretariat.core.money import Currency
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.base_service import BaseService
-from secretariat.features.association.queries import load_currency, load_today
+from secretariat.features.association.queries import load_currency
 from secretariat.features.dues import queries
 from secretariat.features.dues.commands import (
     AddDueLines,
@@ -257,7 +257,7 @@ def waive_due(unit: WriteUnit, due: Due, reason: str, on: date) -> None:
 
 
 def _cancel(unit: WriteUnit, due: Due, on: date, reason: str) -> None:
-    credit_active_invoice(unit, due, reason, load_today(unit))
+    credit_active_invoice(unit, due, reason)
     due.cancelled_on = on
     due.reason = reason
 
@@ -297,7 +297,7 @@ def merge_dues(unit: WriteUnit, survivor: Due, other: Due, on: date) -> None:
     reason = _("Called twice: {reference} stays", reference=survivor.reference)
     for row in queries.load_invoice_rows(unit.session, receivable_ids=(other.id,)):
         if row.is_active:
-            issue_credit_note(unit, unit.get(Invoice, row.id), reason, on)
+            issue_credit_note(unit, unit.get(Invoice, row.id), reason)
 
     paid = load_allocations(unit.session, Split.receivable_id == survivor.id)
     balance = load_amount_and_paid(unit, survivor)[0] - sum((allocation.amount for allocation in paid), ZERO)

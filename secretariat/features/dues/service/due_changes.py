@@ -157,7 +157,7 @@ def change_price(unit: WriteUnit, state: DueState, change: Decimal, on: date | N
 
     on = find_change_date(unit, due, on)
     reason = _("Enrolment changed")
-    credit_active_invoice(unit, due, reason, load_today(unit))
+    credit_active_invoice(unit, due, reason)
     total = compute_new_total(state, change, load_currency(unit.session))
     kind = AdjustmentKind.COMPLEMENT if change > 0 else AdjustmentKind.REDUCTION
     for line_kind, amount in ((kind, change), (AdjustmentKind.VAT, total - state.total - change)):
@@ -215,7 +215,7 @@ def set_amount_by_hand(
     change = total - state.total - tax_change
 
     reason = reason or _("Enrolment changed")
-    credit_active_invoice(unit, due, reason, load_today(unit))
+    credit_active_invoice(unit, due, reason)
     kind = AdjustmentKind.COMPLEMENT if change > 0 else AdjustmentKind.REDUCTION
     for line_kind, amount in ((kind, change), (AdjustmentKind.VAT, tax_change)):
         if amount:
@@ -258,7 +258,7 @@ def withdraw_due(unit: WriteUnit, due: Due, reason: str, on: date | None = None)
         return
 
     on = find_change_date(unit, due, on)
-    credit_active_invoice(unit, due, reason, load_today(unit))
+    credit_active_invoice(unit, due, reason)
     release_excess(unit, due, ZERO, on)
     due.cancelled_on = on
     due.reason = reason
