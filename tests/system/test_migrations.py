@@ -90,6 +90,7 @@ FROZEN = {
     "0049_due_shares.py": "b2cb032011433404",
     "0050_record_history.py": "c808817a1942d99f",
     "0051_place_price_source.py": "f7f8db151e3e3841",
+    "0052_financial_years.py": "ee4693bc217a18ad",
 }
 
 

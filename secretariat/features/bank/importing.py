@@ -24,6 +24,7 @@ from secretariat.db.bulk_insert import iter_id_ranges
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.models import Association
 from secretariat.features.association.queries import load_currency, load_first_unlocked_date, load_today
+from secretariat.features.bank.online_details import build_detail_columns, store_refusals, update_details
 from secretariat.features.bank.rows import StatementImportResult
 from secretariat.features.bank.rules.line_text_parsing import TICKET_PATTERN, are_line_texts_compatible
 from secretariat.features.bank.rules.matching_types import BankMovement
@@ -35,6 +36,7 @@ from secretariat.features.ledger.models import Account
 from secretariat.features.ledger.mutations import add_account
 from secretariat.features.ledger.rules.kinds import ZERO, AccountKind
 from secretariat.formats.statements.statement_types import (
+    OnlinePaymentDetails,
     StatementFile,
     StatementLine,
     StatementQuestion,
@@ -427,7 +429,9 @@ class StatementImporter:
                 line.amount for line in lines if line.booked_on > (sections[index].closing_on or date.max)
             )
             self._signs.update(line.amount > 0 for line in lines if line.amount)
-            self._insert_lines(index, detectors[index].filter_new(lines, self._load_ids_by_fingerprint(index, lines)))
+            existing_ids = self._load_ids_by_fingerprint(index, lines)
+            update_details(self._unit, lines, existing_ids)
+            self._insert_lines(index, detectors[index].filter_new(lines, existing_ids))
         for detector in detectors:
             detector.pair_deferred()
             if conflict := detector.find_conflicting_order():
@@ -451,7 +455,8 @@ class StatementImporter:
             for start in range(0, len(rest), _BATCH_SIZE):
                 existing_ids = self._load_ids_by_fingerprint(index, block := rest[start : start + _BATCH_SIZE])
                 self._insert_lines(index, [line for line in block if line.fingerprint not in existing_ids])
-            if detectors[index].is_answered or not (section.count or section.refunded or self._is_known_balance(index)):
+            has_lines = section.count or section.refunded or section.refused
+            if detectors[index].is_answered or not (has_lines or self._is_known_balance(index)):
                 self._get_or_create_statement(index)
             if (statement := self._statements.get(index)) is not None:
                 statement.shared = detectors[index].build_shared_lines()
@@ -459,6 +464,8 @@ class StatementImporter:
                 if totals_after_closing[index] and statement.closing is not None:
                     statement.closing = statement.closing + _from_cents(totals_after_closing[index])
                     statement.closing_on = statement.last_on
+        if self._file.is_online:
+            store_refusals(self._unit, sections)
         for account in dict.fromkeys(self._accounts):
             give_opening_balance(self._unit, account)
         return tuple(self._build_result(index, section) for index, section in enumerate(sections))
@@ -470,6 +477,10 @@ class StatementImporter:
                 "statement_id": self._get_or_create_statement(index).id,
             }
             rows = [line._asdict() | foreign_keys | {"amount": _from_cents(line.amount)} for line in lines]
+            for row in rows:
+                details = row.pop("details")
+                if self._file.is_online:
+                    row.update(build_detail_columns(details or OnlinePaymentDetails()))
             self._unit.insert_rows(BankLine, rows)
             self._added[index] += len(lines)
 

@@ -73,6 +73,27 @@ class BankLine(Record):
     payment_reference: Mapped[str] = mapped_column(default="")  # of an instalment; ``reference`` is then the order's
     fingerprint: Mapped[int] = mapped_column(BigInteger)
 
+    # Only HelloAsso's list of payments gives the following. The address is the payer's.
+    receipt_number: Mapped[str] = mapped_column(default="")  # of the tax receipt that HelloAsso issued
+    street: Mapped[str] = mapped_column(default="")
+    postal_code: Mapped[str] = mapped_column(default="")
+    city: Mapped[str] = mapped_column(default="")
+    country: Mapped[str] = mapped_column(default="")  # as in the file: « FRA »
+    promo_code: Mapped[str] = mapped_column(default="")
+    promo_amount: Mapped[Decimal | None] = mapped_column(Cents, default=None)
+    paid_out_on: Mapped[date | None] = mapped_column(default=None)
+
+
+class RefusedPayment(Record):
+    """Store a payment of the online order ``reference`` that was refused, until a later list calls it paid."""
+
+    __tablename__ = "refused_payment"
+
+    reference: Mapped[str]
+    payment_reference: Mapped[str]
+    refused_on: Mapped[date]
+    amount: Mapped[Decimal] = mapped_column(Cents)
+
 
 class BankLayout(Record):
     """Store the import answers and the default account for files with the same headers."""
@@ -124,6 +145,12 @@ PERSONAL_DATA_SPECS = (
             erased_column(BankLine.email, N_("E-mail")),
             erased_column(BankLine.reference, N_("Reference")),
             erased_column(BankLine.payment_reference, N_("Payment")),
+            kept_column(BankLine.receipt_number, N_("Tax receipt")),
+            erased_column(BankLine.street, N_("Address")),
+            erased_column(BankLine.postal_code, N_("Postcode")),
+            erased_column(BankLine.city, N_("Town")),
+            erased_column(BankLine.country, N_("Country")),
+            erased_column(BankLine.promo_code, N_("Discount")),
         ),
         whose=(BankMatch.line_id,),
         known_by=(BankLine.payer, BankLine.iban, BankLine.email),
@@ -135,6 +162,6 @@ PERSONAL_DATA_SPECS = (
         dated=BankStatement.last_on,
         file=BankStatement.digest,
     ),
-    *ownerless_tables(N_("Dues"), BankLayout),
+    *ownerless_tables(N_("Dues"), BankLayout, RefusedPayment),
 )
 PERSONAL_DATA.add(FEATURE, PERSONAL_DATA_SPECS, order=59)

@@ -15,14 +15,14 @@ _HEADERS = {
     "method": re.compile(r"(?:moyen|mode) de paiement"),
     "rate": re.compile(r"tarif|formule"),
     "price": re.compile(r"montant (?:du )?tarif"),
-    "promo_code": re.compile(r"code promo"),
+    "promo_name": re.compile(r"code promo"),
     "promo": re.compile(r"montant (?:du )?code promo"),
     "gift": re.compile(r"(?:montant (?:du )?)?don(?: supplementaire| libre)?"),
     "payer_first_name": re.compile(r"prenom payeur"),
     "payer_last_name": re.compile(r"nom payeur"),
     "payer_email": re.compile(r"(?:e ?)?mail payeur"),
 }
-_MONEY_KEYS = ("order", "method", "price", "promo_code", "promo", "gift")
+_MONEY_KEYS = ("order", "method", "price", "promo_name", "promo", "gift")
 _GIFT_RATE = re.compile(r"dons?\b(?!.*(?:adhesion|cotisation))")
 
 
@@ -84,7 +84,7 @@ class OrderColumns:
         promo = self.read_amount(cells, "promo")
         if promo is None or not self.get_cell(cells, "price"):
             return None
-        if self.get_cell(cells, "promo_code") and not self.get_cell(cells, "promo"):
+        if self.get_cell(cells, "promo_name") and not self.get_cell(cells, "promo"):
             return None
         total = -abs(promo)
         for amount in (self.read_amount(cells, "price"), *self.read_options(cells).values()):

@@ -180,6 +180,11 @@ def is_refunded(state: str) -> bool:
     return is_booked(state) is False and normalize(state).startswith(("rembourse", "refunded"))
 
 
+def is_refused(state: str) -> bool:
+    """Return whether a status means that the payer's bank refused the payment."""
+    return normalize(state).startswith("refuse")
+
+
 def normalize_bank_status(state: str) -> str:
     """Return the key under which the user's answer about a status is remembered."""
     return "-".join(split_header_words(state))

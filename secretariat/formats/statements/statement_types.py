@@ -18,6 +18,19 @@ class StatementStart(NamedTuple):
     """Whether the file restarts the account, so that these lines do not follow the earlier ones."""
 
 
+class OnlinePaymentDetails(NamedTuple):
+    """Hold what HelloAsso's list of payments adds to a line. A later export may tell more, such as the payout."""
+
+    receipt_number: str = ""
+    street: str = ""
+    postal_code: str = ""
+    city: str = ""
+    country: str = ""
+    promo_code: str = ""
+    promo_amount: int | None = None
+    paid_out_on: date | None = None
+
+
 class ParsedTransaction(NamedTuple):
     """Hold one transaction, positive for money received; ``balance`` is the balance after it."""
 
@@ -31,6 +44,7 @@ class ParsedTransaction(NamedTuple):
     payment_reference: str = ""
     """The reference of one instalment of an order. Not in the fingerprint, which version 1.0.0 made without it."""
     value_on: date | None = None
+    details: OnlinePaymentDetails | None = None
     balance: int | None = None
     tariff: int | None = None
     """An order's price before options and promo code; used in the fingerprint, so that it does not depend on them."""
@@ -61,6 +75,7 @@ class SkippedStatementLine(NamedTuple):
     cell: str = ""
     is_foreign: bool = False
     refunded: ParsedTransaction | None = None
+    refused: ParsedTransaction | None = None
 
 
 StatementEvent = StatementStart | ParsedTransaction | StatementEnd | SkippedStatementLine
@@ -117,6 +132,8 @@ class StatementSection:
     """The first unreadable lines, as (line number, cell)."""
     refunded: list[tuple[str, int, str, str, str, str]] = field(default_factory=list)
     """Refunded orders, as (ISO 8601 date, amount, e-mail, reference, text, payment reference)."""
+    refused: list[tuple[str, int, str, str]] = field(default_factory=list)
+    """Refused payments of orders, as (ISO 8601 date, amount, reference, payment reference)."""
 
 
 class StatementLine(NamedTuple):
@@ -132,6 +149,7 @@ class StatementLine(NamedTuple):
     reference: str
     payment_reference: str
     value_on: date | None
+    details: OnlinePaymentDetails | None = None
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -71,6 +71,7 @@ NO_FIGURES = {
     "scale_reduction",
     "bank_statement",
     "bank_line",
+    "refused_payment",
     "budget",
     "conversion_note",
     "event",

@@ -76,6 +76,7 @@ class StatementColumns:
     ticket: int | None
     campaign_type: int | None
     extra_gift: int | None
+    details: Mapping[str, int | None]
     row_filter: StatementRowFilter
     account: int | None
     is_online: bool
@@ -207,7 +208,8 @@ class StatementColumnDetector:
             value_day=self._get("value_day"),
             email=self._get("email"),
             reference=self._get("reference"),
-            payment_reference=self._find_payment_reference() if is_order_list else None,
+            payment_reference=self._find_by_words({"reference", "paiement"}) if is_order_list else None,
+            details=self._find_online_details() if is_online else {},
             row_filter=row_filter,
             account=self._get("account"),
             is_online=is_online,
@@ -215,9 +217,22 @@ class StatementColumnDetector:
             sale=sale if sale and sale.tariff.position == moves[0].position else None,
         )
 
-    def _find_payment_reference(self) -> int | None:
+    def _find_online_details(self) -> dict[str, int | None]:
+        """Return the column of each field of ``OnlinePaymentDetails``."""
+        return {
+            "receipt_number": self._find_by_words({"numero", "recu"}),
+            "street": self._find_by_words({"adresse", "payeur"}),
+            "postal_code": self._find_by_words({"code", "postal", "payeur"}),
+            "city": self._find_by_words({"ville", "payeur"}),
+            "country": self._find_by_words({"pays", "payeur"}),
+            "promo_code": self._find_by_words({"code", "promo"}),
+            "promo_amount": self._find_by_words({"montant", "code", "promo"}),
+            "paid_out_on": self._find_by_words({"date", "versement"}),
+        }
+
+    def _find_by_words(self, wanted: set[str]) -> int | None:
         titles = (words - {"de", "du"} for words in self._words)
-        return next((position for position, words in enumerate(titles) if words == {"reference", "paiement"}), None)
+        return next((position for position, words in enumerate(titles) if words == wanted), None)
 
     def _list(self, key: str) -> list[int]:
         return [position for position, assigned in enumerate(self._keys) if assigned == key]

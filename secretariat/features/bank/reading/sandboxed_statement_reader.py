@@ -22,6 +22,7 @@ from secretariat.formats.statements.sign_check import confirm_signs
 from secretariat.formats.statements.statement_types import (
     AmbiguousStatementError,
     ParsedTransaction,
+    SkippedStatementLine,
     StatementEnd,
     StatementEvent,
     StatementReader,
@@ -56,7 +57,10 @@ def stream_statement(
     collector = _SectionCollector(reader.newest_first)
     for _line in collector.iter_transactions(reader.events()):
         pass
-    if not any(section.count or section.refunded or section.closing is not None for section in collector.sections):
+    if not any(
+        section.count or section.refunded or section.refused or section.closing is not None
+        for section in collector.sections
+    ):
         raise UnreadableFileError(
             N_("“{file}” contains no readable line. Download the statement again."), file=file_name
         )
@@ -179,12 +183,7 @@ class _SectionCollector:
             elif event.is_foreign:
                 section.foreign += 1
             elif not event.cell:
-                section.pending += 1
-                if (order := event.refunded) is not None:
-                    day = order.booked_on.isoformat()
-                    section.refunded.append(
-                        (day, order.amount, order.email, order.reference, order.text, order.payment_reference)
-                    )
+                _add_pending(section, event)
             else:
                 section.unread_count += 1
                 if len(section.unread) < _MAX_REPORTED_LINES:
@@ -215,6 +214,16 @@ class _SectionCollector:
         section.total += line.amount
         section.first_on = min(section.first_on or line.booked_on, line.booked_on)
         section.last_on = max(section.last_on or line.booked_on, line.booked_on)
+
+
+def _add_pending(section: StatementSection, skipped: SkippedStatementLine) -> None:
+    """Count a line that brought no money, and keep it if it is an order's refunded or refused payment."""
+    section.pending += 1
+    if (order := skipped.refunded) is not None:
+        day = order.booked_on.isoformat()
+        section.refunded.append((day, order.amount, order.email, order.reference, order.text, order.payment_reference))
+    if (order := skipped.refused) is not None and order.reference and 0 < order.amount < _MAX_AMOUNT:
+        section.refused.append((order.booked_on.isoformat(), order.amount, order.reference, order.payment_reference))
 
 
 def _apply_end(section: StatementSection, ended: StatementEnd) -> None:

@@ -12,6 +12,7 @@ from secretariat.core.progress import Progress
 from secretariat.core.sandbox import run_in_sandbox
 from secretariat.formats.sandboxed_readers import translate_sandbox_errors
 from secretariat.formats.statements.statement_types import (
+    OnlinePaymentDetails,
     StatementFile,
     StatementLine,
     StatementQuestion,
@@ -102,9 +103,14 @@ def _decode_section(encoded: dict[str, Any]) -> StatementSection:
 
 def _decode_block(part: Any) -> tuple[int, list[StatementLine]]:
     section_index, lines = part
-    return section_index, [
-        StatementLine._make(
-            (values[0], parse_optional_iso_date(values[1]), *values[2:-1], parse_optional_iso_date(values[-1]))
-        )
-        for values in lines
-    ]
+    return section_index, list(map(_decode_line, lines))
+
+
+def _decode_line(values: list[Any]) -> StatementLine:
+    fingerprint, booked_on, *plain_values, value_on, details = values
+    if details is not None:
+        *plain_details, paid_out_on = details
+        details = OnlinePaymentDetails._make((*plain_details, parse_optional_iso_date(paid_out_on)))
+    return StatementLine._make(
+        (fingerprint, parse_optional_iso_date(booked_on), *plain_values, parse_optional_iso_date(value_on), details)
+    )

@@ -19,6 +19,7 @@ from secretariat.formats.statements.cell_parsing import (
     parse_date_cell,
 )
 from secretariat.formats.statements.statement_types import (
+    OnlinePaymentDetails,
     ParsedTransaction,
     SkippedStatementLine,
     StatementEnd,
@@ -111,7 +112,13 @@ def _parse_row(row: Row, columns: StatementColumns) -> StatementEvent | None:
         date_cell or not text or None in amounts or bank_keywords.MAY_BE_BALANCE.search(join_distinct_texts(cells))
     ):
         return None
-    is_refunded = columns.is_online and bank_keywords.is_refunded(get_cell(cells, columns.row_filter.status))
+
+    online_status = get_cell(cells, columns.row_filter.status) if columns.is_online else ""
+    if online_status and bank_keywords.is_refused(online_status) and day is not None and None not in amounts:
+        refused = _build_transaction(cells, columns, day, amounts, text=text, payer=payer)
+        return SkippedStatementLine(row.line, refused=refused)
+
+    is_refunded = bank_keywords.is_refunded(online_status)
     if not (is_refunded or columns.row_filter.is_booked(row)):
         return SkippedStatementLine(row.line)
     if not is_dated and any(map(is_date_cell, cells)):
@@ -147,8 +154,24 @@ def _build_transaction(
         payment_reference="" if ticket or amount <= 0 else get_cell(cells, columns.payment_reference),
         value_on=parse_date_cell(get_cell(cells, columns.value_day), columns.order),
         balance=columns.balance.read(cells) if columns.balance and get_cell(cells, columns.balance.position) else None,
+        details=_read_details(cells, columns) if columns.details else None,
         tariff=amounts[0] if sale else None,
         campaign_type="" if ticket else _read_campaign_type(cells, columns),
+    )
+
+
+def _read_details(cells: Sequence[str], columns: StatementColumns) -> OnlinePaymentDetails:
+    texts = {key: get_cell(cells, position) for key, position in columns.details.items()}
+    promo_amount = abs(parse_amount_cell(texts["promo_amount"], columns.moves[0].mark) or 0)
+    return OnlinePaymentDetails(
+        receipt_number=texts["receipt_number"],
+        street=texts["street"],
+        postal_code=texts["postal_code"],
+        city=texts["city"],
+        country=texts["country"],
+        promo_code=texts["promo_code"],
+        promo_amount=promo_amount or None,
+        paid_out_on=parse_date_cell(texts["paid_out_on"], columns.order),
     )
 
 

@@ -1,0 +1,50 @@
+"""Test what HelloAsso's list of payments tells besides the money."""
+
+from datetime import date
+
+from sqlalchemy import select
+
+from secretariat.application import Application
+from secretariat.features.bank.service import BankService
+from secretariat.features.ledger.bank_models import BankLine, RefusedPayment
+
+HEADER = (
+    "Référence commande;Référence paiement;Montant total;Date du paiement;Statut du paiement;Date du versement;"
+    "Nom payeur;Prénom payeur;Email payeur;Campagne;Type de campagne;Code Promo;Montant du code promo;"
+    "Numéro de reçu;Adresse payeur;Code Postal payeur;Ville payeur;Pays payeur"
+)
+
+
+def build_gift(number: int, amount: int, day: str, *, status: str = "Payé", payout: str = "") -> str:
+    return (
+        f"1600{number};7000{number};{amount},00;{day} 10:00:00;{status};{payout};Garnier;Odile;odile@example.org;"
+        "Soutenir le club;Don;AMI;5,00;000012;8 rue des Tilleuls;79000;Niort;FRA"
+    )
+
+
+def import_payments(app: Application, *lines: str) -> None:
+    app.service(BankService).import_file("\n".join((HEADER, *lines, "")).encode(), file_name="paiements.csv")
+
+
+def test_a_line_keeps_its_details_and_learns_its_payout_from_a_later_export(app: Application) -> None:
+    for payout in ("", "10/02/2026", ""):
+        import_payments(app, build_gift(1, 20, "15/01/2026", payout=payout))
+
+    with app.store.read() as unit:
+        line = unit.session.scalars(select(BankLine)).one()
+        assert (line.street, line.postal_code, line.city, line.country) == (
+            "8 rue des Tilleuls",
+            "79000",
+            "Niort",
+            "FRA",
+        )
+        assert (line.receipt_number, line.promo_code, line.promo_amount) == ("000012", "AMI", 5)
+        assert line.paid_out_on == date(2026, 2, 10)
+
+
+def test_a_refused_payment_is_kept_once_until_it_is_paid(app: Application) -> None:
+    for status, expected in (("Refusé", [20]), ("Refusé", [20]), ("Payé", []), ("Refusé", [])):
+        import_payments(app, build_gift(1, 20, "15/01/2026", status=status))
+
+        with app.store.read() as unit:
+            assert unit.session.scalars(select(RefusedPayment.amount)).all() == expected
