@@ -91,6 +91,7 @@ FROZEN = {
     "0050_record_history.py": "c808817a1942d99f",
     "0051_place_price_source.py": "f7f8db151e3e3841",
     "0052_financial_years.py": "ee4693bc217a18ad",
+    "0053_online_payment_details.py": "1772d4904c8e3e28",
 }
 
 

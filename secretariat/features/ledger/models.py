@@ -288,6 +288,10 @@ class Transaction(Record):
     ending: Mapped[PaymentReversal | None] = mapped_column(EnumType(PaymentReversal), default=None)
     booked_to: Mapped[int | None] = mapped_column(Identifier, default=None)
     refunded_expense_id: Mapped[int | None] = mapped_column(Identifier, default=None)  # which may be deleted since
+    is_automatic: Mapped[bool] = mapped_column(default=False)  # a reallocation that no user chose, which may be redone
+    # From this date, a payment's credit is kept for the season ``reserved_year`` or, without one, is to be refunded.
+    reserved_on: Mapped[date | None] = mapped_column(default=None)
+    reserved_year: Mapped[int | None] = mapped_column(default=None)
 
 
 class Payment(Transaction):

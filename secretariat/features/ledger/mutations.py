@@ -159,28 +159,39 @@ def get_credit_id(unit: WriteUnit, payment_id: int) -> int:
     )
 
 
-def reallocate(unit: WriteUnit, allocation: Allocation, parts: Mapping[int, Decimal], on: date) -> None:
+def reallocate(
+    unit: WriteUnit, allocation: Allocation, parts: Mapping[int, Decimal], on: date, *, is_automatic: bool = False
+) -> None:
     """Move an allocation to ``parts`` (amounts by receivable id) from a date on; the rest becomes credit."""
     moves = [SplitDraft(amount, receivable_id) for receivable_id, amount in parts.items()]
     rest = SplitDraft(allocation.amount - sum(parts.values(), ZERO))
-    move_amounts(
-        unit, allocation.payment_id, [SplitDraft.from_allocation(allocation, -allocation.amount), *moves, rest], on
-    )
+    taken = SplitDraft.from_allocation(allocation, -allocation.amount)
+    move_amounts(unit, allocation.payment_id, [taken, *moves, rest], on, is_automatic=is_automatic)
 
 
-def move_amounts(unit: WriteUnit, payment_id: int, moves: Collection[SplitDraft], on: date) -> None:
+def move_amounts(
+    unit: WriteUnit, payment_id: int, moves: Collection[SplitDraft], on: date, *, is_automatic: bool = False
+) -> None:
     """Change what a payment pays from a date on; ``moves`` add up to zero. Earlier dates are unaffected.
 
-    The date is never before the payment's last change. A held cheque has counted on no date, so it is changed in place.
+    The date is never before the last change that a user chose; automatic ones are redone around it. A held cheque has
+    counted on no date, so it is changed in place.
     """
     payment = unit.get(Transaction, payment_id)
     if payment.booked_on is None:
         replace_splits(unit, payment, [*_load_net_splits(unit, payment), *moves])
         return
     on = max(on, _load_last_date(unit, payment))
-    change = add_transaction(unit, Reallocation(payment_id=payment_id, paid_on=on, amount=ZERO), moves)
+    change = Reallocation(payment_id=payment_id, paid_on=on, amount=ZERO, is_automatic=is_automatic)
+    add_transaction(unit, change, moves)
     if unit.session.scalar(select(Split.id).where(Split.transaction_id == change.id).limit(1)) is None:
         unit.delete(change)
+
+
+def reserve_credit(payment: Transaction, since: date, year: int | None = None) -> None:
+    """Keep a payment's credit from a date on for the season that starts in ``year`` or, by default, for a refund."""
+    payment.reserved_on = min(since, payment.reserved_on or since)
+    payment.reserved_year = year
 
 
 def allocate_anew(unit: WriteUnit, payment: Payment, splits: Collection[SplitDraft], open_on: date) -> None:
@@ -318,7 +329,7 @@ def _load_net_splits(unit: WriteUnit, payment: Transaction, sign: int = 1) -> li
 
 
 def _load_last_date(unit: WriteUnit, payment: Transaction) -> date:
-    query = select(func.max(Transaction.booked_on)).where(is_of_payments([payment.id]))
+    query = select(func.max(Transaction.booked_on)).where(is_of_payments([payment.id]), ~Transaction.is_automatic)
     return unit.session.scalar(query) or payment.paid_on
 
 

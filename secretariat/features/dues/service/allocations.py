@@ -17,7 +17,7 @@ def apply_credit(unit: WriteUnit, credits: Sequence[PaymentCredit], due_id: int,
     """Allocate credit to a due, oldest first, up to ``limit``."""
     for credit in credits:
         if (part := min(credit.amount, limit)) > 0:
-            reallocate(unit, credit.allocation, {due_id: part}, on)
+            reallocate(unit, credit.allocation, {due_id: part}, on, is_automatic=True)
             limit -= part
 
 
@@ -30,5 +30,5 @@ def keep_as_credit(unit: WriteUnit, due: Due, excess: Decimal, on: date) -> None
     """Turn a due's overpayment into credit for its payers from a date on, latest allocation first."""
     for allocation in reversed(load_allocations(unit.session, Split.receivable_id == due.id, is_booked())):
         if (part := min(allocation.amount, excess)) > 0:
-            reallocate(unit, allocation, {due.id: allocation.amount - part}, on)
+            reallocate(unit, allocation, {due.id: allocation.amount - part}, on, is_automatic=True)
             excess -= part

@@ -279,5 +279,5 @@ def release_excess(unit: WriteUnit, due: Due, amount: Decimal, on: date) -> None
     allocations = load_allocations(unit.session, Split.receivable_id == due.id)
     for allocation in sorted(allocations, key=lambda allocation: allocation.is_held):
         if (part := min(allocation.amount, amount)) < allocation.amount:
-            reallocate(unit, allocation, {due.id: part}, on)
+            reallocate(unit, allocation, {due.id: part}, on, is_automatic=True)
         amount -= part

@@ -1,0 +1,143 @@
+"""Load the dues and payments between which members' advances move."""
+
+from collections import defaultdict
+from collections.abc import Collection
+from dataclasses import dataclass, field
+from datetime import date
+from typing import Any
+
+from sqlalchemy import ColumnElement, select, union
+from sqlalchemy.orm import InstrumentedAttribute, Session
+
+from secretariat.features.dues.models import Campaign, Due, Enrolment
+from secretariat.features.dues.queries.household_dues import is_due_of
+from secretariat.features.dues.rules.advances import AdvanceSource, DueTimeline, HeldCover, MoneyMove
+from secretariat.features.ledger.models import Receivable, ReceivableAdjustment, Split, Transaction
+from secretariat.features.ledger.queries.allocations import (
+    is_booked,
+    is_held,
+    is_of_payments,
+    original_payment_id,
+    select_splits,
+)
+from secretariat.features.ledger.rules.kinds import ReceivableKind
+
+_MAX_LISTED_IDS = 1_000
+
+
+@dataclass(slots=True)
+class AdvanceHistory:
+    """Hold linked dues and payments, by id. The ``automatic`` moves can be redone, unlike the ``fixed`` ones."""
+
+    dues: dict[int, DueTimeline] = field(default_factory=dict)
+    payments: dict[int, AdvanceSource] = field(default_factory=dict)
+    fixed: list[MoneyMove] = field(default_factory=list)
+    automatic: list[MoneyMove] = field(default_factory=list)
+
+
+def load_advance_holder_ids(
+    session: Session, receivable_ids: Collection[int], transaction_ids: Collection[int]
+) -> set[int]:
+    """Load the parties whom these rows concern, and who ever had an advance or a payment that was changed later."""
+    paying_ids = select_splits(original_payment_id()).where(_is_among(Split.receivable_id, receivable_ids))
+    is_changed = Transaction.id.in_(paying_ids.correlate(None)) | _is_among(Transaction.id, transaction_ids)
+    concerned_ids = union(
+        select(Receivable.party_id).where(_is_among(Receivable.id, receivable_ids)),
+        select(Enrolment.party_id).where(_is_among(Enrolment.due_id, receivable_ids)),
+        select(Transaction.party_id).where(is_changed).correlate(None),
+    )
+
+    followed_ids = union(
+        select(Receivable.payment_id).where(Receivable.payment_id > 0),
+        select(Transaction.payment_id).where(Transaction.payment_id > 0).correlate(None),
+    )
+    query = select(Transaction.party_id).where(
+        Transaction.party_id.in_(concerned_ids), Transaction.id.in_(followed_ids)
+    )
+    return set(filter(None, session.scalars(query)))
+
+
+def _is_among(column: InstrumentedAttribute[Any], ids: Collection[int]) -> ColumnElement[bool]:
+    """Build an SQL condition that holds for these ids and, if there are too many to list, for those in between."""
+    return column.in_(ids) if len(ids) <= _MAX_LISTED_IDS else column.between(min(ids), max(ids))
+
+
+def load_advance_history(session: Session, party_ids: Collection[int], open_on: date, today: date) -> AdvanceHistory:
+    """Load the history of some parties, and of all who share a due or a payment with them."""
+    due_ids_by_party, payments = _load_linked(session, party_ids)
+    due_ids = set[int]().union(*due_ids_by_party.values())
+
+    history = AdvanceHistory(dues=_load_timelines(session, due_ids, today))
+    for payment in payments:
+        history.payments[payment.id] = AdvanceSource(
+            id=payment.id,
+            paid_on=payment.paid_on,
+            reserved_on=payment.reserved_on,
+            reserved_year=payment.reserved_year,
+            due_ids=set(due_ids_by_party.get(payment.party_id or 0, ())),
+        )
+    _add_moves(session, history, open_on)
+    return history
+
+
+def _load_linked(session: Session, party_ids: Collection[int]) -> tuple[dict[int, set[int]], list[Transaction]]:
+    """Load the ids of the linked dues by debtor, and the linked payments."""
+    linked_ids = set(party_ids)
+    while True:
+        own_due_ids = select(Due.id).where(is_due_of(linked_ids)).correlate(None)
+        paying_ids = select_splits(original_payment_id()).where(Split.receivable_id.in_(own_due_ids)).correlate(None)
+        is_linked = Transaction.party_id.in_(linked_ids) | Transaction.id.in_(paying_ids)
+        payments = list(session.scalars(select(Transaction).where(is_linked)))
+
+        paid_ids = select_splits(Split.receivable_id).where(is_of_payments([payment.id for payment in payments]))
+        debtors = select(Due.id, Due.party_id, Enrolment.party_id).outerjoin(Enrolment, Enrolment.due_id == Due.id)
+        debtors = debtors.where(Due.id.in_(own_due_ids) | Due.id.in_(paid_ids))
+        due_ids_by_party = defaultdict[int, set[int]](set)
+        for due_id, holder_id, enrollee_id in session.execute(debtors):
+            due_ids_by_party[holder_id].add(due_id)
+            due_ids_by_party[enrollee_id or holder_id].add(due_id)
+
+        found_ids = {*due_ids_by_party, *(payment.party_id for payment in payments if payment.party_id)}
+        if found_ids <= linked_ids:
+            return due_ids_by_party, payments
+        linked_ids |= found_ids
+
+
+def _load_timelines(session: Session, due_ids: Collection[int], today: date) -> dict[int, DueTimeline]:
+    timelines = {}
+    for due, year in session.execute(select(Due, Campaign.year).join(Campaign).where(Due.id.in_(due_ids))):
+        timelines[due.id] = DueTimeline(
+            id=due.id,
+            year=year,
+            amount=due.amount,
+            exists_on=min(due.called_on, today),
+            called_on=due.called_on,
+            cancelled_on=due.cancelled_on,
+        )
+
+    for line in session.scalars(select(ReceivableAdjustment).where(ReceivableAdjustment.receivable_id.in_(due_ids))):
+        timelines[line.receivable_id].changes.append((line.noted_on, line.amount))
+    return timelines
+
+
+def _add_moves(session: Session, history: AdvanceHistory, open_on: date) -> None:
+    query = (
+        select_splits(Transaction, Split.receivable_id, Split.amount)
+        .join(Receivable, Receivable.id == Split.receivable_id)
+        .where(is_of_payments(list(history.payments)), is_booked() | is_held())
+        .where(Receivable.kind.in_((ReceivableKind.DUE, ReceivableKind.CREDIT)))
+    )
+    for transaction, receivable_id, amount in session.execute(query):
+        payment = history.payments[transaction.payment_id or transaction.id]
+        booked_on = transaction.booked_on
+        due = history.dues.get(receivable_id)
+
+        if due is not None:
+            payment.due_ids.add(due.id)
+            due.exists_on = min(due.exists_on, transaction.paid_on)  # a renewal is paid before its season
+            if booked_on != transaction.paid_on:
+                due.covers.append(HeldCover(transaction.paid_on, booked_on or date.max, amount))
+
+        if booked_on is not None:
+            moves = history.automatic if transaction.is_automatic and booked_on >= open_on else history.fixed
+            moves.append(MoneyMove(booked_on, payment.id, due.id if due else None, amount))

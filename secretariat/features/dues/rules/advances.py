@@ -1,0 +1,182 @@
+"""Work out, day by day, when money moves between dues and their payers' advances (decision 035)."""
+
+from collections import defaultdict
+from collections.abc import Iterable, Mapping, Sequence
+from dataclasses import dataclass, field
+from datetime import date
+from decimal import Decimal
+from typing import NamedTuple
+
+from secretariat.features.ledger.rules.kinds import ZERO
+
+DailyMoves = dict[tuple[date, int], dict[int, Decimal]]
+"""By (day, payment id), what goes from the payment's advance to each due; negative for what comes back."""
+
+
+class MoneyMove(NamedTuple):
+    """Hold what a payment adds on a day to a due or, without ``due_id``, to its advance."""
+
+    on: date
+    payment_id: int
+    due_id: int | None
+    amount: Decimal
+
+
+class HeldCover(NamedTuple):
+    """Hold what a cheque covers from the day it is handed in to that of its deposit."""
+
+    handed_on: date
+    deposited_on: date
+    amount: Decimal
+
+
+@dataclass(slots=True, kw_only=True)
+class DueTimeline:
+    """Hold what a due asks over time. It can be paid from ``exists_on``, which may be before it is called."""
+
+    id: int
+    year: int
+    amount: Decimal
+    exists_on: date
+    called_on: date
+    cancelled_on: date | None
+    changes: list[tuple[date, Decimal]] = field(default_factory=list)
+    covers: list[HeldCover] = field(default_factory=list)
+
+    def compute_amount(self, on: date) -> Decimal:
+        """Return the amount on a day. The lines of the day of its call count from the start."""
+        if self.cancelled_on is not None and self.cancelled_on <= on:
+            return ZERO
+        changes = (change for day, change in self.changes if day <= on or day == self.called_on)
+        return max(sum(changes, self.amount), ZERO)
+
+    def compute_held(self, on: date) -> Decimal:
+        return sum((cover.amount for cover in self.covers if cover.handed_on <= on < cover.deposited_on), ZERO)
+
+    def list_days(self) -> list[date]:
+        """List the days on which what it asks changes."""
+        return [self.exists_on, self.cancelled_on or self.exists_on, *(day for day, _change in self.changes)]
+
+
+@dataclass(slots=True, kw_only=True)
+class AdvanceSource:
+    """Hold a payment with the dues that its advance may pay, and its reservation as in ``Transaction``."""
+
+    id: int
+    paid_on: date
+    reserved_on: date | None
+    reserved_year: int | None
+    due_ids: set[int]
+
+    def is_reserved(self, on: date) -> bool:
+        return self.reserved_on is not None and self.reserved_on <= on
+
+    def may_pay(self, due: DueTimeline, on: date) -> bool:
+        if on < due.exists_on:
+            return False
+        return not self.is_reserved(on) or (self.reserved_year is not None and self.reserved_year <= due.year)
+
+
+def plan_automatic_moves(
+    dues: Mapping[int, DueTimeline], payments: Mapping[int, AdvanceSource], fixed: Iterable[MoneyMove], open_on: date
+) -> DailyMoves:
+    """Return the moves by which, from ``open_on``, no due is overpaid and no advance waits beside an open due.
+
+    ``fixed`` holds all other moves: payments, refunds, reversals and what users chose.
+    """
+    moves_by_day = defaultdict[date, list[MoneyMove]](list)
+    for move in fixed:
+        moves_by_day[max(move.on, open_on)].append(move)
+
+    due_ids_by_day = defaultdict[date, set[int]](set)
+    for due in dues.values():
+        for day in due.list_days():
+            due_ids_by_day[max(day, open_on)].add(due.id)
+
+    replay = _Replay(dues, payments)
+    for day in sorted({*moves_by_day, *due_ids_by_day}):
+        replay.play_day(day, moves_by_day[day], due_ids_by_day[day])
+    return sum_daily_moves(replay.moves)
+
+
+def sum_daily_moves(moves: Iterable[MoneyMove]) -> DailyMoves:
+    """Add up the moves to and from dues, leaving out those that offset each other."""
+    totals = defaultdict[tuple[date, int, int], Decimal](Decimal)
+    for move in moves:
+        if move.due_id is not None:
+            totals[move.on, move.payment_id, move.due_id] += move.amount
+
+    daily: DailyMoves = {}
+    for (day, payment_id, due_id), amount in totals.items():
+        if amount:
+            daily.setdefault((day, payment_id), {})[due_id] = amount
+    return daily
+
+
+class _Replay:
+    """Follow where the money of each payment is, and collect the automatic ``moves``."""
+
+    def __init__(self, dues: Mapping[int, DueTimeline], payments: Mapping[int, AdvanceSource]) -> None:
+        self.moves: list[MoneyMove] = []
+        self._dues = dues
+        self._payments = payments
+        self._day = date.min
+        self._advances = defaultdict[int, Decimal](Decimal)
+        self._paid = {due_id: defaultdict[int, Decimal](Decimal) for due_id in dues}  # by due, then by payment
+
+    def play_day(self, day: date, fixed: Sequence[MoneyMove], changed_due_ids: Iterable[int]) -> None:
+        self._day = day
+        due_ids = set(changed_due_ids)
+        for move in fixed:
+            if move.due_id is None:
+                self._advances[move.payment_id] += move.amount
+            else:
+                self._paid[move.due_id][move.payment_id] += move.amount
+                due_ids.add(move.due_id)
+
+        for due_id in sorted(due_ids):
+            self._release_excess(self._dues[due_id])
+
+        payments = [self._payments[id_] for id_, advance in self._advances.items() if advance]
+        payments.sort(key=lambda payment: (payment.paid_on, payment.id))
+        for payment in payments:
+            self._take_back_shortfall(payment)
+        for payment in payments:
+            self._pay_open_dues(payment)
+
+    def _release_excess(self, due: DueTimeline) -> None:
+        """Turn into advances what a due has beyond its amount, latest payment first."""
+        paid = self._paid[due.id]
+        for payment_id, amount in paid.items():
+            # A reversal names the dues that its payment paid when it was entered, which may since be corrected.
+            self._use(payment_id, due.id, max(-amount, ZERO))
+
+        payments = [self._payments[payment_id] for payment_id in paid]
+        payments.sort(key=lambda payment: (payment.is_reserved(self._day), payment.paid_on, payment.id))
+        for payment in reversed(payments):
+            excess = max(-self._compute_balance(due), ZERO)
+            self._use(payment.id, due.id, -min(excess, paid[payment.id]))
+
+    def _take_back_shortfall(self, payment: AdvanceSource) -> None:
+        """Reopen the latest dues that a payment pays, if more has left its advance than was there."""
+        for due in reversed(self._list_dues(payment)):
+            shortfall = max(-self._advances[payment.id], ZERO)
+            self._use(payment.id, due.id, -min(shortfall, self._paid[due.id][payment.id]))
+
+    def _pay_open_dues(self, payment: AdvanceSource) -> None:
+        for due in self._list_dues(payment):
+            part = min(self._advances[payment.id], self._compute_balance(due) - due.compute_held(self._day))
+            if part > 0 and payment.may_pay(due, self._day):
+                self._use(payment.id, due.id, part)
+
+    def _list_dues(self, payment: AdvanceSource) -> list[DueTimeline]:
+        return sorted((self._dues[id_] for id_ in payment.due_ids), key=lambda due: (due.year, due.called_on, due.id))
+
+    def _compute_balance(self, due: DueTimeline) -> Decimal:
+        return due.compute_amount(self._day) - sum(self._paid[due.id].values(), ZERO)
+
+    def _use(self, payment_id: int, due_id: int, amount: Decimal) -> None:
+        if amount:
+            self._advances[payment_id] -= amount
+            self._paid[due_id][payment_id] += amount
+            self.moves.append(MoneyMove(self._day, payment_id, due_id, amount))

@@ -1,0 +1,60 @@
+"""Date a change: a mistake counts from the date of what it corrects, a new fact from its own (decision 035)."""
+
+from datetime import date
+
+from secretariat.core.errors import UserError, ValidationError
+from secretariat.core.i18n import N_, _
+from secretariat.core.locale_formatting import format_short_date
+from secretariat.core.questions import ActionQuestion, chooses_alternative
+from secretariat.db.unit_of_work import WriteUnit
+from secretariat.features.association.queries import load_financial_years, load_first_unlocked_date, load_today
+
+
+def find_correction_date(unit: WriteUnit, fact_on: date) -> date:
+    """Return the date of the corrected fact or, if that is locked, the first open day, which a notice then gives."""
+    open_on = load_first_unlocked_date(unit.session)
+    if fact_on >= open_on:
+        return fact_on
+
+    notice = _("The accounts are locked, so this change is dated {date}.", date=format_short_date(open_on))
+    if notice not in unit.notices:
+        unit.notices.append(notice)
+    return open_on
+
+
+def is_new_fact(unit: WriteUnit, fact_on: date) -> bool:
+    """Ask whether a change corrects a mistake made on a date or happens today, if the financial year would differ.
+
+    Otherwise, and with nobody to ask, it is a mistake.
+    """
+    today = load_today(unit)
+    corrected_on = max(fact_on, load_first_unlocked_date(unit.session))
+    if corrected_on >= today or load_financial_years(unit.session).find(today).starts_on <= corrected_on:
+        return False
+
+    question = ActionQuestion(
+        title=_("Are you correcting a mistake?"),
+        text=_(
+            "A mistake is corrected as of {date}, in the accounts of that financial year. "
+            "A change that happens today counts in the current financial year.",
+            date=format_short_date(corrected_on),
+        ),
+        proposed=_("Correct a mistake"),
+        alternative=_("Change from today"),
+    )
+    return chooses_alternative(question)
+
+
+def choose_change_date(unit: WriteUnit, fact_on: date, changed_on: date | None = None) -> date:
+    """Return the date of a change to what dates from ``fact_on``: the one typed, else as :func:`is_new_fact` decides.
+
+    Raises ``ValidationError`` on ``changed_on`` if it is before ``fact_on`` or in the future.
+    """
+    today = load_today(unit)
+    fact_on = min(fact_on, today)
+    if changed_on is None:
+        changed_on = today if is_new_fact(unit, fact_on) else fact_on
+    elif not fact_on <= changed_on <= today:
+        message = N_("This amount dates from {date}. Enter a date between then and today.")
+        raise ValidationError({"changed_on": UserError(message, date=format_short_date(fact_on))})
+    return find_correction_date(unit, changed_on)
