@@ -43,7 +43,13 @@ class InitialSetup:
 
     @classmethod
     def from_answers(
-        cls, name: str, member_kind: MemberKind, start_month: int, territory: Territory, rates: tuple[Rate, ...]
+        cls,
+        name: str,
+        member_kind: MemberKind,
+        start_month: int,
+        territory: Territory,
+        rates: tuple[Rate, ...],
+        accounts_start_month: int | None = None,
     ) -> InitialSetup:
         """Build the setup, with the territory's currency and time zone. Raises ``UserError``."""
         association = CreateAssociation(
@@ -51,6 +57,7 @@ class InitialSetup:
             member_kind=member_kind,
             year_kind=MembershipYearKind.CIVIL if start_month == 1 else MembershipYearKind.FIXED,
             year_start_month=start_month,
+            accounts_start_month=accounts_start_month,
             territory=territory,
             currency=CURRENCIES[territory],
             time_zone=_ZONES[territory],

@@ -231,6 +231,13 @@ def parse_year_argument(text: str) -> int:
     return int(text)
 
 
+def parse_financial_year_argument(text: str) -> int:
+    """Parse the year in which a financial year starts, with its month if needed: « 2027-09 » gives 202709."""
+    if match := re.fullmatch(r"(\d{4})-(0[1-9]|1[0-2])", text):
+        return parse_year_argument(match[1]) * 100 + int(match[2])
+    return parse_year_argument(text)
+
+
 def parse_positive_int(text: str) -> int:
     """Parse a positive integer of at most nine digits, or raise ``ArgumentTypeError``."""
     if text.isdigit() and len(text) > 9:  # nine digits always fit a database integer

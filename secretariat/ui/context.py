@@ -112,7 +112,7 @@ class UiContext:
     zone: tzinfo | None = None  # the association's time zone, used for all displayed times
     features: frozenset[str] = field(default_factory=lambda: frozenset(get_features()))  # names of those in use
     member_kind: MemberKind = MemberKind.BOTH  # pages are rebuilt when this or the features change
-    year_start_month: int = 1  # first month of the association's year
+    year_start_month: int = 1  # first month of the season
     is_demonstration: bool = False
     drafts: FormDrafts = field(default_factory=FormDrafts)
     notices: NoticeBoard = field(default_factory=NoticeBoard)

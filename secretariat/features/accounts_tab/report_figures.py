@@ -6,6 +6,7 @@ from collections.abc import Iterator
 
 from secretariat.core.i18n import N_
 from secretariat.features.accounts_tab import FEATURE
+from secretariat.features.association.queries import load_association_detail
 from secretariat.features.ledger.queries.financial_report import load_category_totals
 from secretariat.features.ledger.routes import FinancialReportRoute
 from secretariat.features.ledger.rules.kinds import CategoryKey, CategoryKind
@@ -28,9 +29,11 @@ def count_income_and_expenses(context: ReportContext, span: AccountingPeriod) ->
     totals = load_category_totals(context.session, span)
     if all(category.key in (CategoryKey.DUES, CategoryKey.BAD_DEBTS) for category in totals):
         return
+
+    year = load_association_detail(context.session).financial_years.find(span.first_on)
     income, expenses = (
         sort_by_amount(
-            FigureSourceLine(category.name, _LINK, span.first_on.year, amount=to_hundredths(amount))
+            FigureSourceLine(category.name, _LINK, year.key, amount=to_hundredths(amount))
             for category, amount in totals.items()
             if category.kind is kind
         )

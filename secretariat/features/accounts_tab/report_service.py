@@ -14,19 +14,21 @@ from sqlalchemy.orm import Session
 from secretariat.core.i18n import document_language
 from secretariat.core.text_normalization import name_key, normalize
 from secretariat.features.association.base_service import BaseService
-from secretariat.features.association.queries import load_locked_until
+from secretariat.features.association.queries import load_association_detail, load_locked_until
+from secretariat.features.association.rules.financial_years import FinancialYear
 from secretariat.features.closing.queries.closing_checks import find_balance_issues
 from secretariat.features.closing.rows import ClosingIssue
 from secretariat.features.ledger.queries.financial_report import load_book_years, load_financial_report
 from secretariat.features.ledger.report_tables import format_report_title
 from secretariat.features.ledger.rows.financial_report import FinancialReport
-from secretariat.features.ledger.rules.periods import choose_default_year
+from secretariat.features.ledger.rules.periods import AccountingPeriod, choose_default_year
 from secretariat.features.ledger.service import render_financial_report
 from secretariat.features.meetings.commands import SaveDocument
-from secretariat.features.meetings.models import MeetingDocument
-from secretariat.features.meetings.rules.agenda_subjects import AgendaSubject, guess_subject
+from secretariat.features.meetings.models import MeetingAgendaItem, MeetingDocument
+from secretariat.features.meetings.rules.agenda_subjects import AgendaSubject, find_accounts_year, guess_subject
 from secretariat.features.meetings.service.meetings import MeetingsService
 from secretariat.features.reports.queries.report_versions import find_next_report_assembly
+from secretariat.features.reports.rows import ReportAssembly
 
 _AUDITOR = re.compile(r"commissaire|verificat|control|auditor")
 
@@ -37,7 +39,7 @@ class AccountsAssembly:
 
     id: int
     held_on: date
-    year: int
+    year: FinancialYear
     file_name: str
     is_up_to_date: bool
 
@@ -45,7 +47,7 @@ class AccountsAssembly:
 @dataclass(frozen=True, slots=True, kw_only=True)
 class FinancialReportDetail:
     report: FinancialReport
-    years: tuple[int, ...]
+    years: tuple[FinancialYear, ...]
     assembly: AccountsAssembly | None
     warnings: tuple[ClosingIssue, ...]
 
@@ -58,9 +60,11 @@ class FinancialReportService(BaseService):
             today = self._today(unit)
             years = load_book_years(session, today)
             assembly = find_next_report_assembly(session, today)
-            if assembly is not None and any(year.first_on.year == assembly.year for year in years):
-                return assembly.year
-            return choose_default_year(today, years, load_locked_until(session)).first_on.year
+            if assembly is not None and (approved := _find_approved_year(session, assembly)) in years:
+                return approved.key
+
+            keys = {AccountingPeriod.from_year(year): year.key for year in years}
+            return keys[choose_default_year(today, list(keys), load_locked_until(session))]
 
     def detail(self, year: int) -> FinancialReportDetail:
         """Load a year's report with the years to choose from and the assembly to which it can be attached."""
@@ -69,20 +73,21 @@ class FinancialReportService(BaseService):
             today = self._today(unit)
             report = load_financial_report(session, year, today)
             assembly = None
-            if (meeting := find_next_report_assembly(session, today)) is not None and year >= meeting.year:
+            meeting = find_next_report_assembly(session, today)
+            if meeting and (approved := _find_approved_year(session, meeting)).starts_on <= report.period.first_on:
                 document = _find_document(session, meeting.id, report)
                 digest = document and document.digest
                 assembly = AccountsAssembly(
                     id=meeting.id,
                     held_on=meeting.held_on,
-                    year=meeting.year,
+                    year=approved,
                     file_name=document.file_name if document and digest else "",
                     is_up_to_date=bool(digest) and digest == hashlib.sha256(_render(session, report)).hexdigest(),
                 )
-            years = {year, *(period.first_on.year for period in load_book_years(session, today))}
+            years = {report.financial_year, *load_book_years(session, today)}
             return FinancialReportDetail(
                 report=report,
-                years=tuple(sorted(years, reverse=True)),
+                years=tuple(sorted(years, key=lambda other: other.starts_on, reverse=True)),
                 assembly=assembly,
                 warnings=find_balance_issues(session, report.period, today),
             )
@@ -103,6 +108,17 @@ class FinancialReportService(BaseService):
                 version=document.version if document else None,
             )
         MeetingsService(self._store).save_document(command)
+
+
+def _find_approved_year(session: Session, assembly: ReportAssembly) -> FinancialYear:
+    """Find the financial year on which an assembly votes: that of its activity report if years are the seasons."""
+    association = load_association_detail(session)
+    if not association.financial_year_starts:
+        return association.financial_years.get(assembly.year)
+
+    titles = select(MeetingAgendaItem.title).filter_by(meeting_id=assembly.id, subject=AgendaSubject.ACCOUNTS)
+    title = session.scalar(titles.order_by(MeetingAgendaItem.position).limit(1))
+    return find_accounts_year(title or "", association.financial_years, assembly.held_on)
 
 
 def _render(session: Session, report: FinancialReport) -> bytes:

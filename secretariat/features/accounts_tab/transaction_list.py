@@ -25,7 +25,7 @@ from secretariat.features.accounts_tab.transaction_rows import (
     BookOverview,
 )
 from secretariat.features.association.base_service import BaseService
-from secretariat.features.association.queries import load_currency, load_today
+from secretariat.features.association.queries import load_currency, load_financial_years, load_today
 from secretariat.features.dues.queries import load_payer_rows
 from secretariat.features.events.models import Event
 from secretariat.features.ledger.commands import ReceiptFile, SaveTransaction
@@ -178,6 +178,7 @@ class TransactionListService(BaseService):
         with self._store.read() as unit:
             session = unit.session
             return BookOverview(
+                financial_years=load_financial_years(session),
                 currency=load_currency(session),
                 accounts=load_account_rows(session),
                 categories=load_category_rows(session),

@@ -9,6 +9,7 @@ from decimal import Decimal
 from secretariat.core.i18n import ngettext
 from secretariat.core.money import Currency
 from secretariat.core.name_matching import NameChoice
+from secretariat.features.association.rules.financial_years import FinancialYears
 from secretariat.features.ledger.rows.book import AccountRow, FinanceCategoryRow, ReceivableRow, TransactionRow
 from secretariat.features.ledger.rules.kinds import ZERO, AccountKind
 from secretariat.features.members.rows import PayerRow
@@ -53,6 +54,7 @@ class BookOverview:
     categories: tuple[FinanceCategoryRow, ...]
     owed: tuple[ReceivableRow, ...]
     first_on: date | None
+    financial_years: FinancialYears
     conversion_notes: tuple[str, ...]
     cleared_balance: Decimal = ZERO  # of the main bank account
 

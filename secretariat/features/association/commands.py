@@ -46,6 +46,7 @@ class CreateAssociation:
     member_kind: MemberKind = MemberKind.BOTH
     year_kind: MembershipYearKind = MembershipYearKind.CIVIL
     year_start_month: int = 1
+    accounts_start_month: int | None = None  # by default the financial years are the seasons
     short_name: str = ""
     tagline: str = ""
     purpose: str = ""
@@ -70,11 +71,12 @@ class CreateAssociation:
         check = FieldValidator(self)
         check.parse_choice("territory", Territory)
         _check_identity(check, self.territory)
+        check.check_range("accounts_start_month", 1, 12)
         check.finish()
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-@with_optional_fields(CreateAssociation, exclude=("is_demonstration",))
+@with_optional_fields(CreateAssociation, exclude=("is_demonstration", "accounts_start_month"))
 class UpdateAssociation:
     """Change the given fields; ``territory`` determines how phone numbers and identifiers are parsed."""
 

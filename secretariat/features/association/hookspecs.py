@@ -13,6 +13,7 @@ if TYPE_CHECKING:
 
     from secretariat.core.member_kind import MemberKind
     from secretariat.db.unit_of_work import WriteUnit
+    from secretariat.features.association.rules import MembershipYearKind
 
 
 HAS_AMOUNTS: Hook[Callable[[Session], bool]] = Hook()
@@ -23,3 +24,9 @@ MEMBER_KIND_CHECKS: Hook[Callable[[Session, MemberKind], None]] = Hook()
 
 STATUTE_CHANGES: Hook[Callable[[WriteUnit], AbstractContextManager[None]]] = Hook()
 """Return a context manager that wraps a change of the statutes, to adapt the feature's rows to it."""
+
+SEASON_CHANGE_CHECKS: Hook[Callable[[WriteUnit, MembershipYearKind, int], bool]] = Hook()
+"""Prepare a change to this kind of season and first month, or return False to leave the seasons as they are."""
+
+FINANCIAL_YEAR_CHANGES: Hook[Callable[[WriteUnit], None]] = Hook()
+"""Adapt the feature's rows after the closing date of the accounts has changed."""

@@ -20,6 +20,7 @@ from secretariat.db.personal_data import (
 )
 from secretariat.features.association import FEATURE
 from secretariat.features.association.rules import MeetingKind, MembershipYearKind, Territory
+from secretariat.features.association.rules.financial_years import FinancialYears
 from secretariat.hookspecs.people import PERSONAL_DATA
 
 
@@ -75,6 +76,11 @@ class Association(Record):
     automatic_dues_from: Mapped[date | None] = mapped_column(default=None)
     # An ``AccountingBasis`` of the ledger feature; by default it follows the kind of members.
     accounting_basis: Mapped[str | None] = mapped_column(String(32), default=None, info=needs(Permission.MONEY))
+
+    def set_financial_years(self, years: FinancialYears) -> None:
+        """Store the financial years, or let them follow the seasons if they have the same dates."""
+        seasons = FinancialYears.from_settings(self.year_kind, self.year_start_month, ())
+        self.financial_year_starts = [] if years == seasons else years.format_starts()
 
 
 class UserAccount(Record):

@@ -30,7 +30,12 @@ from secretariat.features.association.commands import (
     UpdateAssociation,
 )
 from secretariat.features.association.default_letter_texts import load_default_subject, load_default_template
-from secretariat.features.association.hookspecs import HAS_AMOUNTS, MEMBER_KIND_CHECKS, STATUTE_CHANGES
+from secretariat.features.association.hookspecs import (
+    HAS_AMOUNTS,
+    MEMBER_KIND_CHECKS,
+    SEASON_CHANGE_CHECKS,
+    STATUTE_CHANGES,
+)
 from secretariat.features.association.models import (
     Association,
     AssociationSignatory,
@@ -38,6 +43,7 @@ from secretariat.features.association.models import (
     StatuteParameter,
 )
 from secretariat.features.association.rules import PARAMETERS_BY_NAME, MembershipPeriod, compute_membership_period
+from secretariat.features.association.rules.financial_years import FinancialYears
 from secretariat.features.association.save_statute_rules import save_statute_rules
 from secretariat.pdf.image_sanitizing import clean_picture
 
@@ -99,6 +105,8 @@ class AssociationService(BaseService):
             association = copy_fields(
                 Association, command, id=1, card_key=key, departements=departements, enabled_features=features
             )
+            if command.accounts_start_month is not None:
+                association.set_financial_years(FinancialYears.from_month(command.accounts_start_month))
             # In a club everyone owes from the first day of the season, so lateness must not raise ticket prices.
             association.late_pay_as_guests = command.member_kind.has_organisations
             self._update_automatic_dues_start(unit, unit.add(association))
@@ -131,9 +139,13 @@ class AssociationService(BaseService):
             if command.member_kind not in (UNCHANGED, row.member_kind):
                 for check_member_kind in MEMBER_KIND_CHECKS.all():
                     check_member_kind(unit.session, command.member_kind)
+
+            skipped = {"version"}
+            if not _may_change_season(unit, row, command):
+                skipped |= {"year_kind", "year_start_month"}
             for field in fields(command):
                 value = getattr(command, field.name)
-                if field.name == "version" or value is UNCHANGED:
+                if field.name in skipped or value is UNCHANGED:
                     continue
                 setattr(row, field.name, list(value) if isinstance(value, tuple) else value)
             self._update_automatic_dues_start(unit, row)
@@ -234,6 +246,14 @@ class AssociationService(BaseService):
             else:
                 row.body = body
                 row.subject = subject
+
+
+def _may_change_season(unit: WriteUnit, association: Association, command: UpdateAssociation) -> bool:
+    kind = association.year_kind if command.year_kind is UNCHANGED else command.year_kind
+    month = association.year_start_month if command.year_start_month is UNCHANGED else command.year_start_month
+    if (kind, month) == (association.year_kind, association.year_start_month):
+        return True
+    return all(check(unit, kind, month) for check in SEASON_CHANGE_CHECKS.all())
 
 
 class TemplateConflictError(UserError):

@@ -13,8 +13,8 @@ from secretariat.cli.command_context import (
     CommandFailedError,
     add_command,
     add_command_group,
+    parse_financial_year_argument,
     parse_positive_int,
-    parse_year_argument,
 )
 from secretariat.cli.console import ConsoleProgress, echo, echo_error, echo_json, echo_json_rows, echo_table
 from secretariat.core.errors import NotFoundError, SecretariatError
@@ -96,7 +96,7 @@ def add_matching_commands(bank: Subparsers) -> None:
     list_parser = add_command(
         bank, "explained", list_matched_lines, _("list the matched, categorised and ignored lines"), has_json=True
     )
-    list_parser.add_argument("--year", type=parse_year_argument, metavar="Y")
+    list_parser.add_argument("--year", type=parse_financial_year_argument, metavar="Y")
 
 
 def list_unmatched_lines(context: CommandContext, arguments: Namespace) -> None:
@@ -329,7 +329,7 @@ def add_commands(commands: Subparsers) -> None:
     state_help = _("whether to import lines with this status: yes or no")
     import_parser.add_argument("--state", nargs=2, action="append", metavar=(_("NAME"), "yes|no"), help=state_help)
     list_parser = add_command(bank, "list", list_bank_lines, _("the lines of the statements"), has_json=True)
-    list_parser.add_argument("--year", type=parse_year_argument, metavar="Y")
+    list_parser.add_argument("--year", type=parse_financial_year_argument, metavar="Y")
     for parser in (import_parser, list_parser):
         parser.add_argument("--account", metavar=_("NAME"), help=_("the account, by its name or number"))
     add_command(bank, "check", check_statements, _("check for missing statements and lines"), has_json=True)

@@ -18,7 +18,7 @@ from secretariat.db.change_journal import RowChange
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.base_service import BaseService, query_method
 from secretariat.features.association.models import Association
-from secretariat.features.association.queries import load_currency, load_year_starting_in
+from secretariat.features.association.queries import load_currency, load_financial_years
 from secretariat.features.bank.commands import MatchLine
 from secretariat.features.bank.importing import (
     StatementImporter,
@@ -77,7 +77,7 @@ class ReconciliationActions(BaseService):
     def matched_lines(self, year: int | None = None) -> tuple[ReconciliationLineRow, ...]:
         """Return the matched, categorised or ignored bank lines, optionally for one year."""
         with self._store.read() as unit:
-            period = None if year is None else load_year_starting_in(unit.session, year)
+            period = None if year is None else load_financial_years(unit.session).get(year)
             conditions = () if period is None else (BankLine.booked_on.between(period.starts_on, period.ends_on),)
             return reconciliation_lines.load_matched_lines(unit.session, *conditions)
 

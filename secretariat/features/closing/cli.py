@@ -11,10 +11,10 @@ from secretariat.cli.command_context import (
     add_command,
     add_command_group,
     check_document_path,
-    parse_year_argument,
+    parse_financial_year_argument,
 )
 from secretariat.cli.console import ConsoleProgress, echo, echo_error, echo_json, echo_json_rows, echo_table
-from secretariat.core.date_parsing import DateTense, add_months, parse_date
+from secretariat.core.date_parsing import DateTense, parse_date
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_, _, document_language, pgettext
 from secretariat.core.locale_formatting import format_money, format_short_date
@@ -51,7 +51,7 @@ def add_commands(commands: Subparsers) -> None:
         help=_("leave out this document"),
     )
     for parser in (show_parser, journal_parser, file_parser):
-        parser.add_argument("--year", type=parse_year_argument, metavar="Y")
+        parser.add_argument("--year", type=parse_financial_year_argument, metavar="Y")
         parser.add_argument("--from", dest="first", metavar=_("DATE"), default="")
         parser.add_argument("--to", dest="last", metavar=_("DATE"), default="")
     lock_parser = add_command(accounts, "lock", lock_accounts, _("lock the accounts up to a date"), has_json=True)
@@ -185,8 +185,7 @@ def _parse_period(app: Application, arguments: Namespace) -> AccountingPeriod | 
             *(parse_date(text, DateTense.PAST, app.today) for text in (arguments.first, arguments.last))
         )
     if arguments.year:
-        begun_on = app.association.period().starts_on
-        return AccountingPeriod.from_months(add_months(begun_on, 12 * (arguments.year - begun_on.year)), 12)
+        return AccountingPeriod.from_year(app.association.financial_years().get(arguments.year))
     return None
 
 
@@ -196,9 +195,9 @@ def add_report_command(commands: Subparsers) -> None:
     report = add_command(finance, "report", print_report, _("show the financial report of a year"), has_json=True)
     report.add_argument(
         "--year",
-        type=parse_year_argument,
+        type=parse_financial_year_argument,
         metavar="Y",
-        help=_("the calendar year in which the association’s year starts"),
+        help=_("the year in which the financial year starts, or YYYY-MM if two start in it"),
     )
     report.add_argument("--basis", choices=[basis.value for basis in AccountingBasis])
     report.add_argument("--pdf", metavar=_("FILE"))
@@ -238,7 +237,7 @@ def print_report(context: CommandContext, arguments: Namespace) -> None:
 def _build_report_json(report: FinancialReport) -> dict[str, object]:
     totals = ("income", "expenses", "result", "owed", "to_pay", "credits", "vat", "deferred", "advance_dues")
     return {
-        "year": report.year,
+        "year": report.period.first_on.year,
         "basis": report.basis.value,
         "currency": report.currency,
         "comment": report.comment,

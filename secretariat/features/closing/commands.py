@@ -10,7 +10,9 @@ from datetime import date
 from secretariat.core.errors import UserError, ValidationError
 from secretariat.core.field_validation import FieldValidator
 from secretariat.core.i18n import N_
+from secretariat.features.association.rules.financial_years import FinancialYears
 from secretariat.features.closing.rules.chart_of_accounts import LedgerAccount
+from secretariat.features.closing.rules.closing_dates import MAX_YEAR_MONTHS
 from secretariat.features.ledger.rules.periods import AccountingPeriod
 
 
@@ -50,3 +52,25 @@ def build_accounting_period(first_on: date, last_on: date) -> AccountingPeriod:
     if last_on < first_on:
         raise ValidationError({"last_on": UserError(N_("The end date is before the start date. Correct one of them."))})
     return AccountingPeriod(first_on, last_on)
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class SetClosingDate:
+    """Close the accounts at the end of ``month``. Raises ``ValidationError``.
+
+    ``transition`` is the first year that does so: it starts when an existing year does. None redraws all the years.
+    """
+
+    month: int
+    transition: AccountingPeriod | None
+    over: FinancialYears | None = None  # years as displayed, to detect concurrent changes
+
+    def __post_init__(self) -> None:
+        check = FieldValidator(self)
+        check.check_range("month", 1, 12, is_required=True)
+        if self.transition is not None:
+            first_on, last_on = self.transition
+            possible = (AccountingPeriod.from_months(first_on, count) for count in range(1, MAX_YEAR_MONTHS + 1))
+            if last_on.month != self.month or self.transition not in possible:
+                check.add_error("transition", N_("Choose the first new closing date."))
+        check.finish()

@@ -20,8 +20,11 @@ from secretariat.core.locale_formatting import format_date, format_short_date
 from secretariat.db.change_journal import RowChange, from_journal_value
 from secretariat.db.model_base import Record
 from secretariat.db.unit_of_work import WriteUnit
-from secretariat.features.association.models import PeriodLock
+from secretariat.features.association.models import Association, PeriodLock
 from secretariat.features.association.queries import load_and_hold_active_locks, load_enabled_features
+from secretariat.features.association.rules import MembershipYearKind
+from secretariat.features.association.rules.financial_years import FinancialYears
+from secretariat.features.closing.rules.closing_dates import moves_locked_year
 from secretariat.features.closing.rules.errors import LockedDateError, PeriodLockedError
 from secretariat.features.dues.models import Campaign, Instalment
 from secretariat.features.ledger.models import (
@@ -165,6 +168,25 @@ def check_period_unlocked(unit: WriteUnit) -> None:
             if fact.field and unit.kind == "do" and not -added:
                 raise _build_locked_date_error(unit, fact.field, until)
             raise _add_unlocking_advice(unit, _build_lock_error(kind, rows[fact], fact.on or until))
+
+
+def check_locked_years_unmoved(unit: WriteUnit) -> None:
+    """Raise ``PeriodLockedError`` if a unit of work changes the dates of a locked financial year."""
+    if not unit.find_changed_rows(Association, "year_kind", "year_start_month", "financial_year_starts"):
+        return
+    if not (locks := load_and_hold_active_locks(unit.session, is_exclusive=False)):
+        return
+
+    for rows in _iter_changed_rows(unit, Association):
+        before, after = (
+            FinancialYears.from_settings(
+                MembershipYearKind(row.year_kind), row.year_start_month, row.financial_year_starts
+            )
+            for row in rows
+        )
+        if moves_locked_year(before, after, locks[-1].until):
+            error = PeriodLockedError(N_("The dates of a locked financial year cannot change. Unlock it first."))
+            raise _add_unlocking_advice(unit, error)
 
 
 def _add_unlocking_advice(unit: WriteUnit, error: PeriodLockedError) -> PeriodLockedError:

@@ -26,10 +26,11 @@ from secretariat.features.association.models import PeriodLock
 from secretariat.features.association.queries import (
     load_and_hold_active_locks,
     load_currency,
+    load_financial_years,
     load_locked_until,
     load_logo,
 )
-from secretariat.features.closing.commands import SetAccountNumbers, UnlockAccounts
+from secretariat.features.closing.commands import SetAccountNumbers, SetClosingDate, UnlockAccounts
 from secretariat.features.closing.documents.accountant_archive import AccountantArchive
 from secretariat.features.closing.models import AccountantExport, AccountNumber
 from secretariat.features.closing.queries.closing_checks import find_balance_issues
@@ -41,7 +42,9 @@ from secretariat.features.closing.queries.period_accounts import (
     load_period_exports,
 )
 from secretariat.features.closing.rows import AccountantExportResult, AccountingDocumentKind, PeriodAccounts
+from secretariat.features.closing.rules.closing_dates import ClosingSettings
 from secretariat.features.closing.text import format_accounting_period, format_closing_issue
+from secretariat.features.closing.year_changes import change_closing_date
 from secretariat.features.ledger.models import Account
 from secretariat.features.ledger.queries.accounts import load_account_balances
 from secretariat.features.ledger.queries.entries import load_accounting_basis
@@ -142,6 +145,23 @@ class ClosingService(PeriodLockActions):
         """Return the accounts of a period; by default last year while it awaits closing, else this year."""
         with self._store.read() as unit:
             return load_period_accounts(unit.session, span, self._today(unit))
+
+    def settings(self) -> ClosingSettings:
+        """Return the financial years and what limits their change."""
+        with self._store.read() as unit:
+            today = self._today(unit)
+            return ClosingSettings(
+                years=load_financial_years(unit.session),
+                first_on=load_first_date(unit.session) or today,
+                locked_until=load_locked_until(unit.session),
+                today=today,
+            )
+
+    def set_closing_date(self, command: SetClosingDate) -> None:
+        """Move the closing date of the accounts. Raises ``PeriodLockedError`` if a locked year would move."""
+        with self._store.write(N_("Closing date of the accounts changed")) as unit:
+            change_closing_date(unit, command)
+            unit.require_permission(Permission.MONEY)
 
     def set_account_numbers(self, command: SetAccountNumbers) -> None:
         """Save the account numbers used by the accountant; they apply to all periods."""

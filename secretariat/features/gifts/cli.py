@@ -4,7 +4,12 @@ from __future__ import annotations
 
 from argparse import Namespace
 
-from secretariat.cli.command_context import CommandContext, add_command, add_command_group, parse_year_argument
+from secretariat.cli.command_context import (
+    CommandContext,
+    add_command,
+    add_command_group,
+    parse_financial_year_argument,
+)
 from secretariat.cli.console import echo, echo_json, echo_json_rows, echo_table
 from secretariat.core.i18n import _
 from secretariat.core.locale_formatting import format_money, format_short_date
@@ -21,7 +26,9 @@ def add_commands(commands: Subparsers) -> None:
         ("receipts", list_receipts, _("the tax receipts for the gifts of a year")),
         ("declaration", show_declaration, _("the figures to declare; by default those of the last closed year")),
     ):
-        add_command(gifts, name, run, text, has_json=True).add_argument("--year", type=parse_year_argument, metavar="Y")
+        add_command(gifts, name, run, text, has_json=True).add_argument(
+            "--year", type=parse_financial_year_argument, metavar="Y"
+        )
 
 
 def _load_book(context: CommandContext, year: int | None) -> GiftBook:
@@ -81,12 +88,13 @@ def show_declaration(context: CommandContext, arguments: Namespace) -> None:
     """Print the number and total of a year's receipts, and the deadline. Raises ``TaxReceiptError`` outside France."""
     from secretariat.features.gifts.summaries import format_declaration, format_declaration_deadline
 
-    book = _load_book(context, arguments.year or context.app.association.period().year - 1)
+    years = context.app.association.financial_years()
+    book = _load_book(context, arguments.year or years.find_previous(years.find(context.app.today)).key)
     if book.entitlement is None:
         raise TaxReceiptError(NOT_IN_NEW_CALEDONIA)
     row = book.declaration
     if arguments.json:
         figures = {"count": row.count, "total": row.total, "deadline": row.deadline, "is_declared": row.is_declared}
-        echo_json({"year": row.period.year} | figures)
+        echo_json({"year": row.period.starts_on.year} | figures)
     else:
         echo(f"{row.period.label} · {format_declaration(row)}\n{format_declaration_deadline(row)}")

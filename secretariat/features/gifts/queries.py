@@ -16,7 +16,8 @@ from secretariat.core.text_normalization import search_key, sort_name
 from secretariat.db.column_types import Cents
 from secretariat.db.statement_cache import alias
 from secretariat.features.association.queries import load_association_detail, load_signatories
-from secretariat.features.association.rules import MembershipPeriod, Territory, compute_membership_period
+from secretariat.features.association.rules import Territory
+from secretariat.features.association.rules.financial_years import FinancialYear
 from secretariat.features.gifts.models import TaxEntitlement, TaxReceipt, TaxReceiptLine
 from secretariat.features.gifts.rows import (
     DonorDetails,
@@ -225,7 +226,7 @@ def load_entitlement(session: Session) -> EntitlementRow | None:
     )
 
 
-def load_declaration(session: Session, period: MembershipPeriod) -> GiftDeclaration:
+def load_declaration(session: Session, period: FinancialYear) -> GiftDeclaration:
     """Load the figures to declare for a financial year."""
     query = select(func.count(TaxReceiptLine.receipt_id.distinct()), func.sum(TaxReceiptLine.amount, type_=Cents))
     query = query.join(TaxReceipt).where(TaxReceipt.cancelled_on.is_(None))
@@ -241,14 +242,12 @@ def load_declaration(session: Session, period: MembershipPeriod) -> GiftDeclarat
 
 
 def load_gift_book(session: Session, today: date, year: int | None = None) -> GiftBook:
-    """Load the gifts of the association's year that starts in ``year``, by default the current one."""
+    """Load the gifts of the financial year whose key is ``year``, by default the current one."""
     association = load_association_detail(session)
     gifts = load_gifts(session)
 
-    def find_period(day: date) -> MembershipPeriod:
-        return compute_membership_period(association.year_kind, association.year_start_month, day)
-
-    period = find_period(today if year is None else date(year, 12, 31))
+    years = association.financial_years
+    period = years.find(today) if year is None else years.get(year)
     chosen = TransactionFilter(
         first_on=period.starts_on, last_on=period.ends_on, category_id=load_category_id(session, CategoryKey.GIFTS)
     )
@@ -264,12 +263,12 @@ def load_gift_book(session: Session, today: date, year: int | None = None) -> Gi
     days = {today, period.starts_on, *(day for _id, day in gifts), *(row.gifts[0].given_on for row in receipts)}
     listed_keys = {build_donor_key(row.party_id, row.name) for row in transactions}
     return GiftBook(
-        years=tuple(sorted({*map(find_period, days)}, key=lambda other: -other.year)),
+        years=tuple(sorted({*map(years.find, days)}, key=lambda other: other.starts_on, reverse=True)),
         gifts=tuple(_build_gift_row(row, donors, pending, in_force) for row in transactions),
         donors=tuple(donor for key, donor in donors.items() if key in listed_keys),
         all_donors=tuple(donors.values()),
         receipts=tuple(
-            row for row in reversed(receipts) if any(find_period(line.given_on) == period for line in row.gifts)
+            row for row in reversed(receipts) if any(years.find(line.given_on) == period for line in row.gifts)
         ),
         declaration=load_declaration(session, period),
         entitlement=load_entitlement(session),
@@ -293,7 +292,7 @@ def _build_donor_rows(
     details: Mapping[DonorKey, DonorDetails],
     transactions: Sequence[TransactionRow],
     pending: Collection[Gift],
-    period: MembershipPeriod,
+    period: FinancialYear,
     record_ids: Mapping[int | None, int | None],
 ) -> dict[DonorKey, DonorRow]:
     """Build the donors by name. The id of one who is no party is the opposite of the first transaction's."""

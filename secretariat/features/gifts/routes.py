@@ -11,7 +11,7 @@ from secretariat.features.mail.routes import ComposerRoute
 
 @dataclass(frozen=True)
 class GiftsRoute(Route):
-    """List the gifts of the association's year that starts in ``year``, by default the current one."""
+    """List the gifts of the financial year whose key is ``year``, by default the current one."""
 
     year: int | None = None
 

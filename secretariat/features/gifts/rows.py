@@ -11,7 +11,7 @@ from typing import NamedTuple
 from secretariat.core.postal_addresses import format_country_name
 from secretariat.core.text_normalization import name_key
 from secretariat.features.association.rows import SignatoryRow
-from secretariat.features.association.rules import MembershipPeriod
+from secretariat.features.association.rules.financial_years import FinancialYear
 from secretariat.features.gifts.rules import BeneficiaryQuality, ReceiptNeed
 from secretariat.features.ledger.rules.kinds import ZERO, PaymentMethod
 
@@ -179,7 +179,7 @@ class EntitlementRow:
 class GiftDeclaration:
     """Hold the number of receipts in force for a financial year's gifts, and those gifts' total (CGI art. 222 bis)."""
 
-    period: MembershipPeriod
+    period: FinancialYear
     count: int
     total: Decimal
     deadline: date
@@ -193,7 +193,7 @@ class GiftBook:
     ``all_donors`` also has those of other years. ``entitlement`` is None where French tax receipts do not exist.
     """
 
-    years: tuple[MembershipPeriod, ...]
+    years: tuple[FinancialYear, ...]
     gifts: tuple[GiftRow, ...]
     donors: tuple[DonorRow, ...]
     all_donors: tuple[DonorRow, ...]

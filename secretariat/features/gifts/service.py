@@ -24,9 +24,9 @@ from secretariat.features.association.queries import (
     load_association,
     load_association_detail,
     load_currency,
+    load_financial_years,
     load_signatories,
     load_today,
-    load_year_starting_in,
 )
 from secretariat.features.association.service import build_image_attachment
 from secretariat.features.gifts import queries
@@ -76,7 +76,7 @@ class GiftsService(LetterServiceBase):
     receipts = query_method(queries.load_receipt_rows)
 
     def book(self, year: int | None = None) -> GiftBook:
-        """Load the association's year that starts in ``year``, by default the current one."""
+        """Load the financial year whose key is ``year``, by default the current one."""
         with self._store.read() as unit:
             return queries.load_gift_book(unit.session, self._today(unit), year)
 
@@ -155,9 +155,9 @@ class GiftsService(LetterServiceBase):
             unit.label(N_("Tax receipt {number} cancelled"), number=receipt.number)
 
     def mark_declared(self, year: int) -> None:
-        """Note that the receipts of the association's year that starts in ``year`` were declared."""
+        """Note that the receipts of the financial year whose key is ``year`` were declared."""
         with self._store.write("") as unit:
-            period = load_year_starting_in(unit.session, year)
+            period = load_financial_years(unit.session).get(year)
             unit.label(N_("Gifts of {year} declared"), year=period.label)
             for entitlement in unit.session.scalars(select(TaxEntitlement)):
                 entitlement.declared_until = max(period.ends_on, entitlement.declared_until or date.min)

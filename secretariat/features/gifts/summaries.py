@@ -10,8 +10,7 @@ from sqlalchemy.orm import Session
 from secretariat.core.i18n import _, ngettext, pgettext
 from secretariat.core.locale_formatting import format_date, format_day_month, format_money, join_details
 from secretariat.core.money import EUR
-from secretariat.features.association.queries import load_association_detail, load_year_starting_in
-from secretariat.features.association.rules import compute_membership_period
+from secretariat.features.association.queries import load_association_detail
 from secretariat.features.gifts.models import TaxReceipt
 from secretariat.features.gifts.queries import load_declaration, load_receipt_rows
 from secretariat.features.gifts.routes import TaxReceiptsRoute
@@ -62,9 +61,14 @@ def iter_todo_items(session: Session, today: date) -> Iterator[TodoItem]:
             verb=_("Open"),
             route=route,
         )
-    detail = load_association_detail(session)
-    current = compute_membership_period(detail.year_kind, detail.year_start_month, today)
-    last = load_declaration(session, load_year_starting_in(session, current.year - 1))
+
+    years = load_association_detail(session).financial_years
+    last = load_declaration(session, years.find_previous(years.find(today)))
+    if last.period.month_count < 12:  # a short year can end before the previous one is declared
+        earlier = load_declaration(session, years.find_previous(last.period))
+        if earlier.count and not earlier.is_declared:
+            last = earlier
+
     if last.count and not last.is_declared and today >= last.deadline - _NOTICE:
         yield TodoItem(
             key="gift-declaration",
@@ -76,7 +80,7 @@ def iter_todo_items(session: Session, today: date) -> Iterator[TodoItem]:
             when=format_day_month(last.deadline),
             is_late=today > last.deadline,
             verb=_("Open"),
-            route=TaxReceiptsRoute(last.period.year),
+            route=TaxReceiptsRoute(last.period.key),
         )
 
 
@@ -95,5 +99,5 @@ def iter_routed_receipts(session: Session, party_id: int = 0) -> Iterator[tuple[
     if rows := load_receipt_rows(session, *([TaxReceipt.party_id == party_id] if party_id else [])):
         detail = load_association_detail(session)
         for row in rows:
-            period = compute_membership_period(detail.year_kind, detail.year_start_month, row.gifts[0].given_on)
-            yield row, TaxReceiptsRoute(period.year, row.id)
+            period = detail.financial_years.find(row.gifts[0].given_on)
+            yield row, TaxReceiptsRoute(period.key, row.id)

@@ -157,13 +157,13 @@ def _is_non_expense(label: str, account: str, previous_account: str) -> bool:
 def _iter_years(text: str, grant: GrantRow) -> Iterator[int]:
     """Yield the financial years mentioned in a text.
 
-    « 2026-2027 » is a single year only if the financial year does not end in December.
+    « 2026-2027 » is a single year only if the financial year spans both.
     """
     for match in _DATE_OR_YEAR.finditer(text):
         year = _parse_financial_year(text, match["day"], grant) if match["day"] else int(match["first"])
         yield year
         if match["last"]:
-            yield int(f"20{match['last']}") - bool(grant.closed_on.month % 12)
+            yield grant.find_year(date(int(f"20{match['last']}"), 1, 1))
 
 
 def _parse_day(label: str, text: str, grant: GrantRow) -> date:
@@ -173,7 +173,7 @@ def _parse_day(label: str, text: str, grant: GrantRow) -> date:
 
 def _parse_financial_year(label: str, text: str, grant: GrantRow) -> int:
     day = _parse_day(label, text, grant)
-    return day.year - (day.month <= grant.closed_on.month % 12)
+    return grant.find_year(day)
 
 
 def _find_line_years(label: str, line: dict[str, str], grant: GrantRow) -> list[tuple[str, int]]:

@@ -14,12 +14,12 @@ from secretariat.core.i18n import N_, _
 from secretariat.core.locale_formatting import format_money, format_short_date
 from secretariat.core.text_normalization import name_key
 from secretariat.db.unit_of_work import WriteUnit
-from secretariat.features.association.queries import load_first_unlocked_date, load_year_starting_in
+from secretariat.features.association.queries import load_first_unlocked_date
 from secretariat.features.grants.expense_import import ImportedExpense
 from secretariat.features.grants.mutations import add_notice, check_changeable
 from secretariat.features.grants.queries.book import load_costs
 from secretariat.features.grants.rows import GrantExpenseRow, GrantRow
-from secretariat.features.grants.rules import ZERO
+from secretariat.features.grants.rules import ZERO, compute_grant_period
 from secretariat.features.ledger.commands import SaveTransaction, SplitDraft
 from secretariat.features.ledger.models import FinanceCategory, MemoTransaction, Transaction
 from secretariat.features.ledger.mutations import replace_splits
@@ -110,7 +110,7 @@ class ExpenseMatcher:
         if matches or not line.paid:
             return [cost.id for cost in matches]
         self._check_not_in_book(line)
-        period = load_year_starting_in(self._unit.session, line.year)
+        period = compute_grant_period(self._row.financial_years, line.year, line.year)
         open_on = load_first_unlocked_date(self._unit.session)
         on = line.on or max(period.starts_on, min(period.ends_on, self._row.today))
         if on < open_on and not self._is_lock_told:

@@ -6,6 +6,7 @@ from collections.abc import Iterator
 from typing import TYPE_CHECKING
 
 from secretariat.core.i18n import N_
+from secretariat.features.association.hookspecs import FINANCIAL_YEAR_CHANGES
 from secretariat.features.grants import FEATURE
 from secretariat.features.grants.routes import GrantsRoute, NewGrantRoute
 from secretariat.hookspecs.database import NOTICES
@@ -24,6 +25,13 @@ if TYPE_CHECKING:
 @NOTICES.implement(FEATURE, order=70)
 def _iter_notices(unit: WriteUnit) -> Iterator[str]:
     yield from unit.session.info.get("grant_notices", ())
+
+
+@FINANCIAL_YEAR_CHANGES.implement(FEATURE)
+def _follow_financial_years(unit: WriteUnit) -> None:
+    from secretariat.features.grants.mutations import follow_financial_years
+
+    follow_financial_years(unit)
 
 
 def _count_near_deadlines(app: Application) -> int:

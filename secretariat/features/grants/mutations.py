@@ -15,12 +15,16 @@ from secretariat.core.locale_formatting import format_short_date
 from secretariat.core.money import check_amount, round_half_up
 from secretariat.core.text_normalization import name_key
 from secretariat.db.unit_of_work import WriteUnit
-from secretariat.features.association.queries import load_first_unlocked_date
+from secretariat.features.association.queries import load_financial_years, load_first_unlocked_date, load_today
 from secretariat.features.grants.models import ActionBudget, Funder, Grant
 from secretariat.features.grants.queries import book
-from secretariat.features.grants.queries.grants import IS_FUNDABLE, load_financial_year, load_grant_currency
+from secretariat.features.grants.queries.grants import (
+    IS_FUNDABLE,
+    load_grant_currency,
+    load_grants,
+)
 from secretariat.features.grants.rows import GrantRow
-from secretariat.features.grants.rules import ZERO, AidType, GrantStepKind
+from secretariat.features.grants.rules import ZERO, AidType, GrantStepKind, compute_grant_period
 from secretariat.features.ledger.commands import SaveTransaction, SplitDraft
 from secretariat.features.ledger.duplicates import check_not_duplicate_payment
 from secretariat.features.ledger.models import GrantReceivable, ReceivableAdjustment, Split, Transaction
@@ -77,7 +81,9 @@ def set_budget(unit: WriteUnit, action_id: int, year: int, amounts: Mapping[int,
 def copy_budget(unit: WriteUnit, grant: Grant) -> bool:
     """Copy the previous year's budget of a grant's action to the categories that have none; return whether any was."""
     query = select(ActionBudget.category_id, ActionBudget.amount).filter_by(action_id=grant.action_id)
-    before, now = (dict(unit.session.execute(query.filter_by(year=grant.year_from - age)).all()) for age in (1, 0))
+    years = load_financial_years(unit.session)
+    previous = years.find_previous(years.get(grant.year_from)).starts_on.year
+    before, now = (dict(unit.session.execute(query.filter_by(year=year)).all()) for year in (previous, grant.year_from))
     set_budget(unit, grant.action_id, grant.year_from, before | now)
     return bool(before.keys() - now.keys())
 
@@ -121,7 +127,8 @@ def set_award(unit: WriteUnit, row: GrantRow, granted: Decimal | None) -> None:
         if not amount and not changes and not session.scalar(select(Split.id).filter_by(receivable_id=receivable.id)):
             unit.delete(receivable)
             continue
-        period = load_financial_year(session, min(year, row.year_to))
+        covered = min(year, row.year_to)
+        period = compute_grant_period(row.financial_years, covered, covered)
         receivable.amount += difference
         receivable.counterparty = row.funder
         receivable.description = f"{row.action} {period.label}"
@@ -132,6 +139,16 @@ def set_award(unit: WriteUnit, row: GrantRow, granted: Decimal | None) -> None:
     if is_corrected:
         message = N_("The decision is in a locked period, so the change of amount is dated {date}.")
         add_notice(unit, _(message, date=format_short_date(max(row.today, open_on))))
+
+
+def follow_financial_years(unit: WriteUnit) -> None:
+    """Give what funders owe the new dates of its financial years, outside locked periods."""
+    rows = load_grants(unit.session, load_today(unit))
+    for row in rows:
+        if row.granted:
+            set_award(unit, row, row.granted)
+    if rows:
+        add_notice(unit, _("Grants follow the new financial years. Check their years and deadlines."))
 
 
 def _cover_payments(amounts: list[Decimal], paid: list[Decimal]) -> list[Decimal]:

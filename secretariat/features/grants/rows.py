@@ -8,6 +8,7 @@ from datetime import date
 from decimal import Decimal
 
 from secretariat.core.money import Currency, round_half_up
+from secretariat.features.association.rules.financial_years import FinancialYears
 from secretariat.features.grants import rules as shares_and_funding_limits
 from secretariat.features.grants.rules import (
     AHEAD_DAYS,
@@ -76,6 +77,7 @@ class GrantRow:
     year_to: int
     years: str
     closed_on: date
+    financial_years: FinancialYears
     asked: Decimal
     granted: Decimal | None
     given_up: Decimal
@@ -92,6 +94,23 @@ class GrantRow:
     @property
     def title(self) -> str:
         return self.action if self.action.endswith(self.years) else f"{self.action} {self.years}"
+
+    @property
+    def previous_year(self) -> int:
+        """Return the year in which the financial year before the grant starts."""
+        return self.financial_years.find_previous(self.financial_years.get(self.year_from)).starts_on.year
+
+    @property
+    def next_year(self) -> int:
+        """Return the year in which the financial year after the grant starts."""
+        return self.financial_years.find_next(self.financial_years.find(self.closed_on)).starts_on.year
+
+    def find_year(self, day: date) -> int:
+        """Return the year for which a day counts, which may be outside the grant's."""
+        year = self.financial_years.find(day)
+        if year == self.financial_years.get(self.year_from):  # a long year may have started the year before
+            return self.year_from
+        return year.starts_on.year
 
     @property
     def amount(self) -> Decimal:
@@ -307,6 +326,7 @@ class AccountsVote:
     meeting_id: int
     held_on: date
     year: int
+    ends_on: date
     label: str
     is_approved: bool
 

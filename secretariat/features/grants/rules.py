@@ -14,6 +14,7 @@ from typing import NamedTuple
 from secretariat.core.date_parsing import add_months
 from secretariat.core.i18n import N_, TextChoices
 from secretariat.core.money import EUR, Currency, round_half_up
+from secretariat.features.association.rules.financial_years import FinancialYear, FinancialYears
 
 # Days before a deadline from which it is shown, and from which it is shown as urgent.
 AHEAD_DAYS = 60
@@ -65,6 +66,13 @@ class GrantStatus(enum.StrEnum):
     RUNNING = "running"
     SETTLED = "settled"
     REFUSED = "refused"
+
+
+def compute_grant_period(years: FinancialYears, year_from: int, year_to: int) -> FinancialYear:
+    """Join the financial years that a grant covers: all those that start in its calendar years (decision 081)."""
+    first = years.get(year_from)
+    last = years.find(date(year_to, 12, 31))
+    return FinancialYear(key=first.key, starts_on=first.starts_on, ends_on=last.ends_on)
 
 
 def compute_report_due_date(closed_on: date) -> date:

@@ -30,7 +30,12 @@ from secretariat.db.attachments import (
 )
 from secretariat.db.unit_of_work import ReadUnit, WriteUnit
 from secretariat.features.association.base_service import BaseService
-from secretariat.features.association.queries import load_association_detail, load_first_unlocked_date, load_logo
+from secretariat.features.association.queries import (
+    load_association_detail,
+    load_first_unlocked_date,
+    load_logo,
+    load_year_starting_in,
+)
 from secretariat.features.committees.queries.officers import load_officers
 from secretariat.features.grants.commands import (
     RecordGrantAgreement,
@@ -58,7 +63,7 @@ from secretariat.features.grants.mutations import (
 from secretariat.features.grants.queries import book, dossier_readiness
 from secretariat.features.grants.queries.grants import (
     get_grant_row,
-    load_financial_year,
+    load_activity_season,
     load_grant_deadlines,
     load_grant_detail,
     load_grants,
@@ -342,7 +347,7 @@ class GrantDossierActions(GrantServiceBase):
     def _load_activity(self, session: Session, year: int) -> YearActivitySummary:
         is_frozen, counts = load_grant_year_figures(session, year, self._store.clock.now())
         return YearActivitySummary(
-            label=load_financial_year(session, year).label,
+            label=load_year_starting_in(session, year).label,
             is_frozen=is_frozen,
             members=counts["came"],
             events=counts["events"],
@@ -368,7 +373,8 @@ class GrantDossierActions(GrantServiceBase):
             answers = {**grant.answers, **command.answers}
             if story := command.answers.get(STORY_KEY):
                 detail = load_grant_detail(unit.session, grant.id, self._today(unit))
-                proposed = draft_grant_narrative(detail, self._load_activity(unit.session, detail.row.year_to))
+                season = load_activity_season(unit.session, detail.row)
+                proposed = draft_grant_narrative(detail, self._load_activity(unit.session, season))
                 answers[REVIEWED_COST_KEY] = (
                     PROPOSED if story.split() == proposed.split() else f"{detail.actual_cost:.2f}"
                 )
@@ -613,16 +619,17 @@ class GrantsService(GrantDossierActions, ExpenseActions):
         """
         with self._store.write("") as unit:
             old = unit.get(Grant, subsidy_id)
-            identity = {"funder_id": old.funder_id, "action_id": old.action_id, "year_from": old.year_to + 1}
+            next_year = self._load_row(unit, subsidy_id).next_year
+            identity = {"funder_id": old.funder_id, "action_id": old.action_id, "year_from": next_year}
             if unit.session.scalar(select(Grant.id).filter_by(**identity).limit(1)):
                 raise UserError(
-                    N_("This application already exists for {year}. Open it from the list."), year=str(old.year_to + 1)
+                    N_("This application already exists for {year}. Open it from the list."), year=str(next_year)
                 )
             question_keys = {question.key for question in QUESTIONS[GrantStepKind.REQUEST] if not question.is_lasting}
             new = unit.add(
                 Grant(
                     **identity,
-                    year_to=2 * old.year_to + 1 - old.year_from,
+                    year_to=next_year + old.year_to - old.year_from,
                     aid=old.aid,
                     asked=old.asked,
                     answers={key: text for key, text in old.answers.items() if key in question_keys},

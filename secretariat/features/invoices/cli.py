@@ -11,7 +11,7 @@ from secretariat.cli.command_context import (
     add_command,
     add_command_group,
     check_document_path,
-    parse_year_argument,
+    parse_financial_year_argument,
 )
 from secretariat.cli.console import ConsoleProgress, echo_error, echo_json_rows, echo_saved, echo_table
 from secretariat.core.errors import NotFoundError, UserError
@@ -34,7 +34,7 @@ def add_commands(commands: Subparsers) -> None:
     list_parser = add_command(
         invoices, "list", list_invoices, _("all of them, in the order of their issue"), has_json=True
     )
-    list_parser.add_argument("--year", type=parse_year_argument, metavar="Y")
+    list_parser.add_argument("--year", type=parse_financial_year_argument, metavar="Y")
     issue_parser = add_command(
         invoices, "issue", issue_invoices, _("invoice dues, places or sales, dated today"), has_json=True
     )
@@ -62,13 +62,10 @@ def add_commands(commands: Subparsers) -> None:
 def list_invoices(context: CommandContext, arguments: Namespace) -> None:
     """Print the invoices and credit notes, optionally of one year."""
     rows = _get_service(context.app).invoices().rows
+    years = context.app.association.financial_years()
     _echo_invoices(
         context.app,
-        [
-            row.id
-            for row in rows
-            if not arguments.year or context.app.association.period(row.issued_on).year == arguments.year
-        ],
+        [row.id for row in rows if not arguments.year or years.find(row.issued_on) == years.get(arguments.year)],
         arguments,
     )
 

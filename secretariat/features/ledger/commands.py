@@ -170,7 +170,7 @@ class SaveReceivable:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class SaveTreasurerComment:
-    """Set the comment on the financial report of the year that starts in ``year``; an empty text removes it."""
+    """Set the comment on the financial report of the year whose key is ``year``; an empty text removes it."""
 
     year: int
     text: str

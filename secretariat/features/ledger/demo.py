@@ -73,9 +73,7 @@ def create_demo_book(app: Application, *, is_club: bool) -> None:
     payments = ledger.transactions(TransactionFilter())
     if not payments:
         return
-    years = list_years_since(
-        payments[-1].booked_on, AccountingPeriod.from_months(app.association.period().starts_on, 12)
-    )
+    years = list_years_since(app.association.financial_years(), payments[-1].booked_on, today)
     categories = {row.key: row.id for row in ledger.categories()}
     dues = ledger.transactions(TransactionFilter(category_id=categories[CategoryKey.DUES]))
     unit = sum((row.share for row in dues), ZERO) / len(years) / 1000

@@ -84,7 +84,7 @@ class FinanceCategory(Record):
 
 
 class Budget(Record):
-    """Store the amount, always positive, planned for a category in the financial year that starts in ``year``."""
+    """Store the amount, always positive, planned for a category in the financial year whose key is ``year``."""
 
     __tablename__ = "budget"
     __extra__ = (UniqueConstraint("category_id", "year"),)
@@ -95,7 +95,7 @@ class Budget(Record):
 
 
 class TreasurerComment(Record):
-    """Store the text printed under the financial report of the year that starts in ``year``."""
+    """Store the text printed under the financial report of the year whose key is ``year``."""
 
     __tablename__ = "treasurer_comment"
     __extra__ = (UniqueConstraint("year"),)

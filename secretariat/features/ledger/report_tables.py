@@ -7,7 +7,7 @@ from dataclasses import replace
 from decimal import Decimal
 from typing import NamedTuple
 
-from secretariat.core.i18n import _, pgettext
+from secretariat.core.i18n import _, ngettext, pgettext
 from secretariat.core.locale_formatting import format_date, format_short_date
 from secretariat.features.ledger.rows.book import ReceivableFilter, TransactionFilter
 from secretariat.features.ledger.rows.financial_report import CategoryFigures, FinancialReport
@@ -35,7 +35,7 @@ class ReportTable(NamedTuple):
 
 
 def format_report_title(report: FinancialReport) -> str:
-    return _("Financial report {past_year}", past_year=report.format_year())
+    return _("Financial report {past_year}", past_year=report.financial_year.label)
 
 
 def format_report_dates(report: FinancialReport) -> str:
@@ -44,12 +44,16 @@ def format_report_dates(report: FinancialReport) -> str:
 
 
 def describe_basis(report: FinancialReport) -> str:
-    """Say in plain words when income and expenses count."""
+    """Say in plain words when income and expenses count, and which years are shorter or longer."""
     if report.basis is AccountingBasis.CASH:
         rule = _("Income and expenses count on the day when they are paid (cash basis).")
     else:
         rule = _("Income and expenses count as soon as they are owed, even if unpaid (accrual basis).")
     sentences = [rule]
+    for year in (report.previous_year, report.financial_year):
+        if year.month_count != 12:
+            length = ngettext("{count} month", "{count} months", year.month_count)
+            sentences.append(_("The financial year {year} covers {length}.", year=year.label, length=length))
     if report.previous_basis is not report.basis and any(row.previous for row in report.categories):
         sentences.append(_("The previous year was locked with the other method, and keeps its figures."))
     if report.opening_advance_dues or report.advance_dues or report.deferred:
@@ -65,10 +69,10 @@ def build_result_tables(report: FinancialReport, shown_ids: Collection[int] = ()
     Last year has a column only if it has figures.
     """
     headers = (
-        report.format_year(),
-        report.format_year(-1),
-        _("Budget {year}", year=report.format_year()),
-        _("Budget {year}", year=report.format_year(1)),
+        report.financial_year.label,
+        report.previous_year.label,
+        _("Budget {year}", year=report.financial_year.label),
+        _("Budget {year}", year=report.next_year.label),
     )
     tables = []
     for kind, title, total_label in (
@@ -162,7 +166,7 @@ def _build_category_line(report: FinancialReport, row: CategoryFigures) -> Repor
     actual = _build_cells(report, TransactionFilter(category_id=row.id), (row.amount, row.previous or None))
     budgets = (
         ReportCell(row.budget, budget_key=(row.id, report.year)),
-        ReportCell(row.next_budget, budget_key=(row.id, report.year + 1)),
+        ReportCell(row.next_budget, budget_key=(row.id, report.next_year.key)),
     )
     return ReportLine(row.name, (*actual, *budgets))
 

@@ -29,7 +29,7 @@ class NewTransactionRoute(TransactionsRoute):
 
 @dataclass(frozen=True)
 class FinancialReportRoute(Route):
-    """Open the financial report of the association's year that starts in ``year``."""
+    """Open the financial report of the financial year whose key is ``year``."""
 
     year: int | None = None
 

@@ -28,10 +28,10 @@ from secretariat.features.association.queries import (
     load_association,
     load_association_detail,
     load_currency,
+    load_financial_years,
     load_first_unlocked_date,
     load_logo,
     load_today,
-    load_year_starting_in,
 )
 from secretariat.features.ledger.bank_matches import release_lines
 from secretariat.features.ledger.commands import (
@@ -323,10 +323,10 @@ class LedgerService(BaseService):
                 unit.touch(receivable)
 
     def report(self, year: int | None = None, basis: AccountingBasis | None = None) -> FinancialReport:
-        """Load the financial report of the year that starts in ``year``, by default the current one."""
+        """Load the financial report of the year whose key is ``year``, by default the current one."""
         with self._store.read() as unit:
             today = self._today(unit)
-            year = load_book_years(unit.session, today)[0].first_on.year if year is None else year
+            year = load_book_years(unit.session, today)[0].key if year is None else year
             return load_financial_report(unit.session, year, today, basis)
 
     @document_language()
@@ -342,10 +342,10 @@ class LedgerService(BaseService):
         write_financial_report_workbook(target, for_document(report))
 
     def set_budget(self, category_id: int, year: int, amount: Decimal | None) -> None:
-        """Set or, with None, remove a category's budget for the year that starts in ``year``. Raises ``UserError``."""
+        """Set or, with None, remove a category's budget for the year whose key is ``year``. Raises ``UserError``."""
         with self._store.write("") as unit:
             category = unit.get(FinanceCategory, category_id)
-            label = load_year_starting_in(unit.session, year).label
+            label = load_financial_years(unit.session).get(year).label
             unit.label(N_("Budget {year} saved: {name}"), year=label, name=category.display_name)
             budget = unit.session.scalar(select(Budget).filter_by(category_id=category_id, year=year))
             if amount is None:

@@ -16,7 +16,12 @@ from secretariat.core.date_parsing import compute_end_datetime
 from secretariat.core.field_copying import copy_fields
 from secretariat.core.text_normalization import search_key
 from secretariat.db.statement_cache import alias
-from secretariat.features.association.queries import load_currency, load_time_zone, load_year_starting_in
+from secretariat.features.association.queries import (
+    load_currency,
+    load_financial_years,
+    load_time_zone,
+    load_year_starting_in,
+)
 from secretariat.features.association.rules import ASSEMBLIES, MembershipPeriod
 from secretariat.features.closing.rows import VolunteerPeriodRow
 from secretariat.features.committees.models import Committee, Mandate
@@ -99,8 +104,13 @@ def load_hours_by_member(session: Session, year: int) -> tuple[MemberVolunteerTo
 
 
 def load_hours_year(session: Session, year: int) -> AnnualVolunteerHours:
-    """Load an association year's volunteer hours with the totals per member and the hourly rates."""
-    entries = load_hours_rows(session, year)
+    """Load a season's volunteer hours with the totals per member and the hourly rates."""
+    return load_period_hours(session, load_year_starting_in(session, year))
+
+
+def load_period_hours(session: Session, period: MembershipPeriod) -> AnnualVolunteerHours:
+    """Load any period's volunteer hours with the totals per member and the hourly rates."""
+    entries = load_hours_between(session, period.starts_on, period.ends_on)
     sums = Counter[int]()
     for row in entries:
         sums[row.organisation_id or row.person_id] += row.minutes
@@ -113,7 +123,8 @@ def load_hours_year(session: Session, year: int) -> AnnualVolunteerHours:
         ]
     member_totals.sort(key=lambda member_total: (-member_total.minutes, member_total.sort_key))
     return AnnualVolunteerHours(
-        period=load_year_starting_in(session, year),
+        period=period,
+        financial_years=load_financial_years(session),
         currency=load_currency(session).code,
         entries=entries,
         sums=tuple(member_totals),

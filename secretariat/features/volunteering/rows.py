@@ -7,6 +7,7 @@ from datetime import date
 from decimal import Decimal
 
 from secretariat.features.association.rules import MembershipPeriod
+from secretariat.features.association.rules.financial_years import FinancialYears
 from secretariat.features.volunteering.rules import VolunteerRate
 
 
@@ -50,6 +51,7 @@ class AnnualVolunteerHours:
     """Hold an association year's volunteer entries (latest first), totals per member and all known rates."""
 
     period: MembershipPeriod
+    financial_years: FinancialYears
     currency: str
     entries: tuple[HoursRow, ...]
     sums: tuple[MemberVolunteerTotal, ...]

@@ -13,7 +13,12 @@ from secretariat.core.money import InvalidAmountError, check_amount
 from secretariat.core.progress import Progress
 from secretariat.db.statement_cache import find_record_by
 from secretariat.features.association.base_service import BaseService, query_method
-from secretariat.features.association.queries import load_currency, load_stationery, load_year_starting_in
+from secretariat.features.association.queries import (
+    load_currency,
+    load_financial_years,
+    load_stationery,
+)
+from secretariat.features.association.rules import MembershipPeriod
 from secretariat.features.meetings.live_meeting.queries import load_meeting_durations
 from secretariat.features.members.models import Party
 from secretariat.features.volunteering import documents, queries
@@ -116,15 +121,17 @@ class VolunteeringService(BaseService):
     def print_hours_annex(self, target: Path, year: int) -> int:
         """Write the volunteering annex to the accounts as a PDF and return the number of pages.
 
-        Covers the financial year starting in ``year``, or the current one if that has not begun. Raises
+        Covers the financial year whose key is ``year``, or the current one if that has not begun. Raises
         ``NoHoursError``.
         """
         with self._store.read() as unit:
-            this_year = load_year_starting_in(unit.session, (today := self._today(unit)).year)
-            year_hours = queries.load_hours_year(
-                unit.session, min(year, this_year.year - (today < this_year.starts_on))
+            years = load_financial_years(unit.session)
+            covered = years.find(min(years.get(year).starts_on, self._today(unit)))
+            period = MembershipPeriod(
+                year=covered.starts_on.year, starts_on=covered.starts_on, ends_on=covered.ends_on, label=covered.label
             )
-            period = year_hours.period
+
+            year_hours = queries.load_period_hours(unit.session, period)
             days = period.starts_on, period.ends_on
             periods = queries.load_hours_by_rate(unit.session, *days)
             letter_stationery = load_stationery(unit.session, self._today(unit), self._store.person)

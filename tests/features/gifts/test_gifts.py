@@ -92,7 +92,7 @@ def test_every_split_to_the_category_is_a_gift_of_its_payer(app: Application, gi
         move_amounts(unit, payment_id, [SplitDraft(Decimal(-60)), given], app.today)
     give(app, "30", date(2026, 12, 31))
     book = gifts.book()
-    assert (book.total, gifts.book(2026).total, [period.year for period in book.years]) == (280, 30, [2027, 2026])
+    assert (book.total, gifts.book(2026).total, [period.key for period in book.years]) == (280, 30, [2027, 2026])
     assert sorted((donor.count, donor.total) for donor in book.donors) == [(1, 60), (2, 215)]
     assert [gift.amount for gift in gifts.party_gifts(member)] == [60]
     assert next(row.balance for row in app.ledger.accounts() if row.kind is AccountKind.CHEQUES) == 230

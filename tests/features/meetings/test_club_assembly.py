@@ -11,7 +11,8 @@ from secretariat.core.i18n import get_language, set_language
 from secretariat.core.member_kind import MemberKind
 from secretariat.core.questions import answering
 from secretariat.features.association.commands import CompleteSender
-from secretariat.features.association.rules import MeetingKind, MembershipYearKind
+from secretariat.features.association.rules import MeetingKind
+from secretariat.features.association.rules.financial_years import FinancialYears
 from secretariat.features.committees.commands import NameOfficers
 from secretariat.features.committees.rules import MandateFunction
 from secretariat.features.ledger.rules.kinds import PaymentMethod
@@ -195,7 +196,7 @@ def test_usual_agenda_names_the_seasons(app: Application, families: Families) ->
     ],
 )
 def test_agenda_years_follow_the_season(start_month: int, held_on: date, labels: list[str]) -> None:
-    assert list(compute_agenda_years(MembershipYearKind.FIXED, start_month, held_on).values()) == labels
+    assert list(compute_agenda_years(FinancialYears.from_month(start_month), held_on).values()) == labels
 
 
 def test_questions_follow_the_kind_of_members() -> None:

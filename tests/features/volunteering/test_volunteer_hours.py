@@ -16,6 +16,7 @@ from secretariat.core.money import EUR
 from secretariat.features.association.commands import CreateAssociation
 from secretariat.features.association.models import Association
 from secretariat.features.association.rules import MeetingKind, MembershipYearKind
+from secretariat.features.closing.commands import SetClosingDate
 from secretariat.features.closing.documents.export_tables import build_accounting_tables
 from secretariat.features.closing.rows import AccountingDocumentKind
 from secretariat.features.committees.commands import SaveCommittee, SaveMandate
@@ -252,3 +253,15 @@ def test_the_annex_values_the_whole_time_of_a_rate_at_once(app: Application, tmp
         AccountingDocumentKind.HOURS
     ]
     assert table.build_totals_row()[-1] == Decimal("2120.40")
+
+
+def test_the_annex_follows_the_closing_date_and_the_list_the_season(app: Application, tmp_path: Path) -> None:
+    create_board(app)
+    give(app, person(app, "Ali Zeller"), (date(2026, 8, 31), 100), (date(2026, 9, 1), 3), (date(2027, 2, 1), 4))
+    app.closing.set_closing_date(SetClosingDate(month=8, transition=None))
+
+    service = app.service(VolunteeringService)
+    service.print_hours_annex(tmp_path / "a.pdf", 2026)
+
+    assert "7 heures" in read(tmp_path / "a.pdf")
+    assert sum(row.minutes for row in service.hours_year(2026).entries) == 103 * 60

@@ -78,12 +78,15 @@ class PeriodField(ComboField):
 
     def show_accounts(self, accounts: PeriodAccounts) -> None:
         """List the available years and quarters, and select the period of ``accounts``."""
-        names = {span: _("Financial year {year}", year=_format_years(span)) for span in accounts.years}
+        years = accounts.association.financial_years
+        names = {span: _("Financial year {year}", year=years.find(span.first_on).title) for span in accounts.years}
         for quarter in accounts.quarters:
-            year = next((year for year in accounts.years if year.contains(quarter.first_on)), None)
-            if year is not None:
-                rank = (quarter.first_on.month - year.first_on.month) % 12 // 3 + 1
-                names[quarter] = _("Quarter {rank} of {year}", rank=rank, year=_format_years(year))
+            year = years.find(quarter.first_on)
+            if AccountingPeriod.from_year(year) in accounts.years:
+                months = (
+                    (quarter.first_on.year - year.starts_on.year) * 12 + quarter.first_on.month - year.starts_on.month
+                )
+                names.setdefault(quarter, _("Quarter {rank} of {year}", rank=months // 3 + 1, year=year.label))
         names.setdefault(accounts.span, " – ".join(map(format_short_date, accounts.span)))
         self._spans = list(names)
         self._current_index = self._spans.index(accounts.span)
@@ -115,10 +118,6 @@ class PeriodField(ComboField):
             size=QSize(520, 260),
             draft_name="period",
         ).begin()
-
-
-def _format_years(span: AccountingPeriod) -> str:
-    return "-".join(dict.fromkeys(str(day.year) for day in span))
 
 
 @needs(Permission.MONEY)
@@ -211,9 +210,14 @@ class AccountingExportView(Page):
         With None, the default year is resolved once and stays selected across refreshes.
         """
         current_span = [span]
+        known_years: set[AccountingPeriod] = set()
 
         def load(app: Application) -> tuple[PeriodAccounts, dict[AccountingDocumentKind, AccountingTable]]:
             accounts = app.closing.accounts(current_span[0])
+            if accounts.span in known_years and not accounts.year:  # the closing date has changed
+                year = accounts.association.financial_years.find(accounts.span.first_on)
+                accounts = app.closing.accounts(AccountingPeriod.from_year(year))
+            known_years.update(accounts.years)
             current_span[0] = accounts.span
             return accounts, build_accounting_tables(accounts)
 

@@ -313,7 +313,7 @@ class FinancialReportPage(Page):
         elif isinstance(self.focusWidget(), BudgetEdit):
             self._shown_ids |= {category.id for category in self.detail.report.categories if category.is_used}
         self.detail = detail
-        self.years.set_options([(year, report.format_year(year - report.year)) for year in detail.years])
+        self.years.set_options([(year.key, year.title) for year in detail.years])
         self.years.set_value(report.year)
         self.dates.setText(format_report_dates(report))
         self.basis_text.setText(describe_basis(report))
@@ -362,9 +362,9 @@ class FinancialReportPage(Page):
         if assembly.is_up_to_date:
             context.go_to(MeetingRoute(assembly.id))
             return
-        years = {"shown": report.format_year(), "approved": report.format_year(assembly.year - report.year)}
+        years = {"shown": report.financial_year.label, "approved": assembly.year.label}
         if (
-            assembly.year != report.year
+            assembly.year.key != report.year
             and not assembly.file_name
             and not context.ask(
                 self,

@@ -12,7 +12,7 @@ from pathlib import Path
 from secretariat.application import Application
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_, _, ngettext, pgettext
-from secretariat.core.locale_formatting import format_short_date, format_year_containing, join_details
+from secretariat.core.locale_formatting import format_short_date, join_details
 from secretariat.core.roles import Permission
 from secretariat.core.routes import PaymentsRoute
 from secretariat.features.accounts_tab.transaction_routes import AccountListRoute, ReceivablesRoute
@@ -25,6 +25,7 @@ from secretariat.features.accounts_tab.ui.transaction_forms import (
     TransferForm,
     ask_new_category,
 )
+from secretariat.features.association.rules.financial_years import FinancialYears
 from secretariat.features.dues.routes import BouncedPaymentRoute, PaymentRoute, SendReceiptsRoute
 from secretariat.features.dues.ui.shared.payment_dialog import IncomeOptions, open_payment_form
 from secretariat.features.ledger.commands import SaveTransaction
@@ -78,13 +79,13 @@ class TransactionsList(BookList[BookLine]):
         assert isinstance(table, CheckableTableView)
         table.ticked.connect(self._tick)
         table.notes = lambda rows: self.list.build_print_notes(*self._describe_filter(), self.format_footer(rows))
+        self._years = FinancialYears.from_month(self.context.year_start_month)  # until the book is loaded
         self.filter = self._build_usual_filter()
 
     # Filters
 
     def get_year(self, day: date) -> AccountingPeriod:
-        month = self.context.year_start_month
-        return AccountingPeriod.from_months(date(day.year - (day.month < month), month, 1), 12)
+        return AccountingPeriod.from_year(self._years.find(day))
 
     def _build_usual_filter(self) -> TransactionFilter:
         year = self.get_year(self.context.today())
@@ -98,7 +99,11 @@ class TransactionsList(BookList[BookLine]):
         )
 
     def show_book(self) -> None:
-        if not self._is_started:
+        was_usual = self.filter == self._build_usual_filter()
+        self._years = self.host.book.financial_years
+        if was_usual and self.filter != self._build_usual_filter():
+            self.set_filter(self._build_usual_filter())
+        elif not self._is_started:
             self.set_filter(self.filter)
         elif not self.live.is_loading:
             self._show_listing(self._listing)
@@ -132,7 +137,7 @@ class TransactionsList(BookList[BookLine]):
         groups = list[list[MenuItem]]()
         if key == "year":
             today = self.context.today()
-            years = list_years_since(book.first_on or today, self.get_year(today))
+            years = list_years_since(self._years, book.first_on or today, today)
             groups = [[build_item(self._format_year(year), **year._asdict()) for year in years]]
         elif key == "by_account":
             groups = [[build_item(account.name, account_id=account.id) for account in book.accounts]]
@@ -144,7 +149,7 @@ class TransactionsList(BookList[BookLine]):
         self.list.chips.chip(key).open_menu(build_grouped_menu(self, [everything], *groups))
 
     def _format_year(self, year: AccountingPeriod) -> str:
-        return format_year_containing(year.first_on, self.context.year_start_month)
+        return self._years.find(year.first_on).title
 
     def _describe_filter(self) -> tuple[str, str, str, str]:
         """Name the chosen period, account and category, and the rest of the filter; empty where there is none."""

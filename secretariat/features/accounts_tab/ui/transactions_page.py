@@ -31,6 +31,7 @@ from secretariat.features.accounts_tab.ui.categories_list import FinanceCategori
 from secretariat.features.accounts_tab.ui.receivables_list import ReceivablesList
 from secretariat.features.accounts_tab.ui.transaction_forms import FormSetting
 from secretariat.features.accounts_tab.ui.transactions_list import TransactionsList
+from secretariat.features.association.rules.financial_years import FinancialYears
 from secretariat.features.dues.routes import NewDepositSlipRoute
 from secretariat.features.dues.ui.shared.payment_dialog import open_payment_form
 from secretariat.features.ledger.routes import NewTransactionRoute, TransactionsRoute
@@ -64,7 +65,15 @@ from secretariat.ui.widgets.page_header import PageHeader
 
 L = TypeVar("L", bound=BookList[Any])
 
-_UNLOADED_BOOK = BookOverview(currency=EUR, accounts=(), categories=(), owed=(), first_on=None, conversion_notes=())
+_UNLOADED_BOOK = BookOverview(
+    currency=EUR,
+    accounts=(),
+    categories=(),
+    owed=(),
+    first_on=None,
+    financial_years=FinancialYears.from_month(1),
+    conversion_notes=(),
+)
 
 
 class TransactionsPage(Page):

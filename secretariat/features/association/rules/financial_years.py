@@ -8,7 +8,7 @@ from dataclasses import dataclass
 from datetime import date, timedelta
 
 from secretariat.core.errors import UserError
-from secretariat.core.i18n import N_
+from secretariat.core.i18n import N_, ngettext
 from secretariat.features.association.rules.enums import MembershipYearKind
 
 _DAY = timedelta(days=1)
@@ -36,6 +36,14 @@ class FinancialYear:
         return f"{self.starts_on.year}-{self.ends_on.year}"
 
     @property
+    def title(self) -> str:
+        """Return the label, with the length of a shorter or longer year: « 2026 (4 mois) »."""
+        if self.month_count == 12:
+            return self.label
+        length = ngettext("{count} month", "{count} months", self.month_count)
+        return f"{self.label} ({length})"
+
+    @property
     def month_count(self) -> int:
         return (self.ends_on.year - self.starts_on.year) * 12 + self.ends_on.month - self.starts_on.month + 1
 
@@ -57,6 +65,10 @@ class FinancialYears:
         if stored:
             return cls(tuple(date.fromisoformat(day) for day in stored))
         return cls.from_month(season_month if kind is MembershipYearKind.FIXED else 1)
+
+    def format_starts(self) -> list[str]:
+        """Return the first days as they are stored."""
+        return [day.isoformat() for day in self.starts]
 
     @property
     def closing_month(self) -> int:

@@ -166,7 +166,9 @@ class IdentitySection(FormSection):
         self.run_query(lambda app: app.association.detail(), self._show)
 
     def _show(self, detail: AssociationDetail) -> None:
-        if detail == self._detail:
+        # A change of season that the user gave up leaves a saved form that differs from the settings.
+        is_given_up = bool(self.form.build_draft()) and self.context.drafts.get(self.draft_name()) is None
+        if detail == self._detail and not is_given_up:
             return
         self._detail = detail
         self.delete_example.setVisible(detail.is_demonstration and self.app.store.file is not None)

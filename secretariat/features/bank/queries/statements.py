@@ -8,7 +8,7 @@ from sqlalchemy import ColumnElement, func, select
 from sqlalchemy.orm import Session
 
 from secretariat.core.field_copying import copy_fields
-from secretariat.features.association.queries import load_year_starting_in
+from secretariat.features.association.queries import load_financial_years
 from secretariat.features.bank.rows import AccountFinding, BankAccountRow, BankLineRow, StatementRow
 from secretariat.features.bank.rules.matching_types import BankMovement
 from secretariat.features.bank.rules.statement_checks import (
@@ -73,7 +73,7 @@ def load_bank_lines(
     if account_id is not None:
         query = query.where(BankLine.account_id == account_id)
     if year is not None:
-        period = load_year_starting_in(session, year)
+        period = load_financial_years(session).get(year)
         query = query.where(BankLine.booked_on.between(period.starts_on, period.ends_on))
     rows = session.execute(query)
     return tuple(

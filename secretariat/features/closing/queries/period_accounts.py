@@ -13,7 +13,6 @@ from sqlalchemy.orm import Session
 from secretariat.core.field_copying import copy_fields
 from secretariat.db.attachments import load_attachment_content
 from secretariat.features.association.queries import load_active_locks, load_association_detail, load_enabled_features
-from secretariat.features.association.rules import compute_membership_period
 from secretariat.features.closing.hookspecs import PERIOD_DETAILS
 from secretariat.features.closing.models import AccountantExport, AccountNumber
 from secretariat.features.closing.queries.closing_checks import find_closing_issues
@@ -55,13 +54,10 @@ def load_period_accounts(session: Session, span: AccountingPeriod | None, today:
     """
     association = load_association_detail(session)
     locks = load_active_locks(session)
-    this_year = compute_membership_period(association.year_kind, association.year_start_month, today)
-    years = list_years_since(
-        load_first_date(session) or today, AccountingPeriod(this_year.starts_on, this_year.ends_on)
-    )
+    years = list_years_since(association.financial_years, load_first_date(session) or today, today)
     until = locks[-1].until if locks else None
     span = span or choose_default_year(today, years, until)
-    year = compute_membership_period(association.year_kind, association.year_start_month, span.first_on)
+    year = association.financial_years.find(span.first_on)
     lock = next((lock for lock in locks if lock.until >= span.last_on), None)
     basis = load_period_basis(session, span.last_on)
     numbers = load_account_numbers(session)
@@ -81,7 +77,7 @@ def load_period_accounts(session: Session, span: AccountingPeriod | None, today:
         year=year.label if span == (year.starts_on, year.ends_on) else "",
         today=today,
         years=tuple(years),
-        quarters=tuple(list_recent_quarters(today, years[0])),
+        quarters=tuple(list_recent_quarters(association.financial_years, today)),
         basis=basis,
         entries=entries,
         members=members,

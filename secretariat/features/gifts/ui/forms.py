@@ -168,8 +168,8 @@ def _mark_required_fields(form: FormWidget, country: str) -> None:
 
 def build_yearly_receipts_form(context: UiContext, book: GiftBook) -> FormPanel:
     """Build the form that issues one receipt per donor; its command is the calendar year."""
-    period = book.declaration.period
-    years = {gift.given_on.year for donor in book.all_donors for gift in donor.pending} or {period.year}
+    shown_year = book.declaration.period.starts_on.year
+    years = {gift.given_on.year for donor in book.all_donors for gift in donor.pending} or {shown_year}
     form = FormWidget()
     choice = ComboField([(year, str(year)) for year in sorted(years, reverse=True)])
     form.add("year", _("Gifts of the calendar year"), choice)
@@ -197,7 +197,7 @@ def build_yearly_receipts_form(context: UiContext, book: GiftBook) -> FormPanel:
         )
         warning.setText(text if names else "")
 
-    form.set_values({"year": period.year if period.year in years else max(years)})
+    form.set_values({"year": shown_year if shown_year in years else max(years)})
     choice.currentIndexChanged.connect(lambda _index: update_summary())
     update_summary()
     return FormPanel(

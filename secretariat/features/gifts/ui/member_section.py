@@ -25,7 +25,7 @@ def load_gift_entries(app: Application, party_id: int) -> list[tuple[ListEntry, 
                 detail=format_means(gift.method, gift.means_name),
                 right=format_money(gift.amount, app.association.detail().currency),
             ),
-            GiftsRoute(app.association.period(gift.given_on).year),
+            GiftsRoute(app.association.financial_years().find(gift.given_on).key),
         )
         for gift in app.service(GiftsService).party_gifts(party_id)[:_MAX_ENTRIES]
     ]

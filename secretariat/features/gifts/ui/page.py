@@ -263,6 +263,7 @@ class GiftsPage(ListGroupPage):
         self.year = ComboField()
         self.year.setAccessibleName(_("Year"))
         self.year.setMinimumContentsLength(9)
+        self.year.setSizeAdjustPolicy(ComboField.SizeAdjustPolicy.AdjustToContents)
         self.issue_button = button(_("Receipts of the year…"), on=self.issue_yearly_receipts)
         self.settings_button = icon_button("settings", _("Settings of tax receipts"), on=self.edit_entitlement)
         self.enable_button = button(_("Switch on tax receipts…"), on=self.edit_entitlement)
@@ -287,8 +288,8 @@ class GiftsPage(ListGroupPage):
 
     def _show_book(self, book: GiftBook) -> None:
         self.book = self.gifts.book = self.donors.book = self.receipts.book = book
-        self.year.set_options([(period.year, period.label) for period in book.years])
-        self.year.set_value(book.declaration.period.year)
+        self.year.set_options([(period.key, period.title) for period in book.years])
+        self.year.set_value(book.declaration.period.key)
         self.gifts.show_rows(book.gifts)
         self.donors.show_rows(book.donors)
         self.receipts.show_rows(book.receipts)
@@ -323,7 +324,12 @@ class GiftsPage(ListGroupPage):
     def _show_gift(self, payment_id: int, paid_on: date) -> None:
         """Select a new gift, in the year that lists it."""
         association = self.context.opened.association
-        act(self.context, lambda _progress: association.period(paid_on).year, on_done=self._load, owner=self)
+        act(
+            self.context,
+            lambda _progress: association.financial_years().find(paid_on).key,
+            on_done=self._load,
+            owner=self,
+        )
         self.gifts.select_row(payment_id)
 
     @needs(Permission.MONEY)

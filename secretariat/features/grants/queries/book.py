@@ -16,7 +16,7 @@ from secretariat.core.date_parsing import add_months
 from secretariat.core.field_copying import copy_fields
 from secretariat.core.money import round_half_up
 from secretariat.db.column_types import Cents
-from secretariat.features.association.queries import load_year_starting_in
+from secretariat.features.association.rules.financial_years import FinancialYear
 from secretariat.features.grants.models import ActionBudget, ExpenseShare
 from secretariat.features.grants.rows import (
     ExpenseShareRow,
@@ -98,9 +98,8 @@ def load_grant_payments(session: Session) -> dict[int | None, list[GrantIncomeRo
     return payments
 
 
-def load_year_expenses(session: Session, year: int) -> Decimal:
+def load_year_expenses(session: Session, period: FinancialYear) -> Decimal:
     """Load the total paid for expenses in a financial year, those of an earlier version included."""
-    period = load_year_starting_in(session, year)
     query = (
         select_splits(func.sum(Split.amount, type_=Cents))
         .outerjoin(Receivable, Receivable.id == Split.receivable_id)
@@ -117,7 +116,7 @@ def load_costs(session: Session, row: GrantRow) -> tuple[tuple[GrantExpenseRow, 
     by_expense = defaultdict(list)
     for share, name in session.execute(select(ExpenseShare, Task.text).join(Task).order_by(ExpenseShare.id)):
         by_expense[share.expense_id].append((share, name))
-    starts_on = load_year_starting_in(session, row.year_from).starts_on
+    starts_on = row.financial_years.get(row.year_from).starts_on
     expense_ids = set(session.scalars(select(FinanceCategory.id).filter_by(kind=CategoryKind.EXPENSE)))
     empty_share = ExpenseShareRow(action_id=row.action_id, action=row.action, percent=0, kept=ZERO)
     costs: list[GrantExpenseRow] = []
@@ -131,7 +130,7 @@ def load_costs(session: Session, row: GrantRow) -> tuple[tuple[GrantExpenseRow, 
             for (share, name), amount in zip(records, split_expense(paid, percents, row.currency), strict=True)
         )
         own = next((share for share in shares if share.action_id == row.action_id), empty_share)
-        year = expense.booked_on.year - (expense.booked_on.month < starts_on.month)
+        year = row.find_year(expense.booked_on)
         year = records[0][0].year if records else min(year, row.year_to)
         if not row.year_from <= year <= row.year_to:
             continue

@@ -13,7 +13,7 @@ from sqlalchemy.orm import Session
 from secretariat.core import locale_formatting
 from secretariat.core.i18n import _, ngettext
 from secretariat.core.text_normalization import is_same_name, normalize
-from secretariat.features.association.queries import load_association, load_statute_text
+from secretariat.features.association.queries import load_association, load_statute_text, load_year_starting_in
 from secretariat.features.association.rules import MeetingKind
 from secretariat.features.association.rules.statutes_in_force import SINCE_ALWAYS
 from secretariat.features.committees.queries.officers import load_officers
@@ -22,8 +22,7 @@ from secretariat.features.grants.models import Funder, GrantFile
 from secretariat.features.grants.queries.grants import (
     compute_grant_year_total,
     load_accounts_votes,
-    load_financial_year,
-    load_financial_year_containing,
+    load_activity_season,
     load_grants,
 )
 from secretariat.features.grants.rows import DossierDocumentRow, GrantDetail, GrantDossier, YearActivitySummary
@@ -42,6 +41,7 @@ from secretariat.features.grants.rules import (
 from secretariat.features.meetings.models import Annex, Meeting, MeetingDocument
 from secretariat.features.meetings.rules.agenda_subjects import AgendaSubject, guess_subject
 from secretariat.features.meetings.rules.states import MeetingState
+from secretariat.features.reports.queries.report_versions import find_association_year
 
 ActivityLoader = Callable[[Session, int], YearActivitySummary]
 _AUDITOR_KEYWORDS = ("commissaire", "auditor")
@@ -94,10 +94,16 @@ class _DossierDocumentFinder:
         self._is_request = step is GrantStepKind.REQUEST
         self._association = load_association(session)
         self._officers = load_officers(session, self._today)
+
+        # The activity report is that of a season, and the accounts those of a financial year.
+        self._years = grant_detail.row.financial_years
         if self._is_request:
-            self.year = load_financial_year_containing(session, self._today).year - 1
+            self.year = find_association_year(session, self._today) - 1
+            self._accounts_year = self._years.find_previous(self._years.find(self._today))
         else:
-            self.year = grant_detail.row.year_to
+            self.year = load_activity_season(session, grant_detail.row)
+            self._accounts_year = self._years.find(grant_detail.row.closed_on)
+
         self._votes = load_accounts_votes(session)
         self._vote = (
             next((vote for vote in self._votes if vote.is_approved), None) if self._is_request else grant_detail.vote
@@ -138,7 +144,7 @@ class _DossierDocumentFinder:
         """Reuse a document attached to another application this year, unless accounts were voted since."""
         if row.kind not in _REUSABLE_KINDS:
             return row
-        since = load_financial_year_containing(self._session, self._today).starts_on
+        since = self._years.find_start(self._today)
         if self._vote is not None and row.kind in (GrantDocumentKind.ACCOUNTS, GrantDocumentKind.AUDITOR):
             since = max(since, self._vote.held_on)
         query = select(GrantFile).filter_by(step=GrantStepKind.REQUEST, paper=row.kind)
@@ -266,7 +272,7 @@ class _DossierDocumentFinder:
         )
 
     def _build_accounts_row(self) -> DossierDocumentRow:
-        year = self._vote.label if self._vote else load_financial_year(self._session, self.year).label
+        year = self._vote.label if self._vote else self._accounts_year.label
         return self._find_assembly_document(GrantDocumentKind.ACCOUNTS, _("Approved accounts of {year}", year=year))
 
     def _build_auditor_row(self) -> DossierDocumentRow | None:
@@ -274,9 +280,8 @@ class _DossierDocumentFinder:
 
         An existing report is always included.
         """
-        year = compute_grant_year_total(
-            self._session, load_grants(self._session, self._today), self._vote.year if self._vote else self.year
-        )
+        period = self._years.get(self._vote.year) if self._vote else self._accounts_year
+        year = compute_grant_year_total(self._session, load_grants(self._session, self._today), period)
         row = self._find_assembly_document(GrantDocumentKind.AUDITOR, "", is_wanted=year.needs_auditor)
         return row if self._is_request or row.is_wanted else None
 
@@ -284,7 +289,7 @@ class _DossierDocumentFinder:
         title = _("Activity report of {year}", year=self._activity.label)
         readiness = DocumentReadiness.READY if self._activity.is_frozen else DocumentReadiness.TO_FREEZE
         detail = _("from the activity report")
-        ends_on = load_financial_year(self._session, self.year).ends_on
+        ends_on = load_year_starting_in(self._session, self.year).ends_on
         # a partial year is not enough, even frozen
         if not self._activity.is_frozen and self._today < ends_on:
             detail = _("the whole year, after {day}", day=grants_text.format_grant_date(ends_on, self._today))

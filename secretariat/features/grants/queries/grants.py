@@ -15,8 +15,9 @@ from secretariat.core.field_copying import copy_fields
 from secretariat.core.i18n import N_
 from secretariat.core.money import Currency, get_currency, round_half_up
 from secretariat.core.text_normalization import normalize
-from secretariat.features.association.queries import load_association, load_first_unlocked_date
-from secretariat.features.association.rules import ASSEMBLIES, MembershipPeriod, compute_membership_period
+from secretariat.features.association.queries import load_association, load_association_detail, load_first_unlocked_date
+from secretariat.features.association.rules import ASSEMBLIES, compute_membership_period
+from secretariat.features.association.rules.financial_years import FinancialYear
 from secretariat.features.grants import rules as shares_and_funding_limits
 from secretariat.features.grants.models import ActionBudget, ExpenseShare, Funder, Grant, GrantFile, GrantStep
 from secretariat.features.grants.queries import book
@@ -40,10 +41,11 @@ from secretariat.features.grants.rules import (
     AidType,
     GrantStatus,
     GrantStepKind,
+    compute_grant_period,
 )
 from secretariat.features.ledger.queries.accounts import load_account_rows, load_category_rows
 from secretariat.features.meetings.models import Meeting, MeetingAgendaItem
-from secretariat.features.meetings.rules.agenda_subjects import AgendaSubject, parse_report_year
+from secretariat.features.meetings.rules.agenda_subjects import AgendaSubject, find_accounts_year
 from secretariat.features.meetings.rules.states import MeetingState, MinutesState
 from secretariat.features.meetings.voting.models import Resolution
 from secretariat.features.meetings.voting.rules.enums import ResolutionState
@@ -63,15 +65,12 @@ def load_grant_currency(session: Session) -> Currency:
     return get_currency(load_association(session).currency)
 
 
-def load_financial_year_containing(session: Session, day: date) -> MembershipPeriod:
-    """Return the financial year that contains a date."""
+def load_activity_season(session: Session, row: GrantRow) -> int:
+    """Load the season whose activity report goes with a grant's last financial year: the one that covers most of it."""
     association = load_association(session)
-    return compute_membership_period(association.year_kind, association.year_start_month, day)
-
-
-def load_financial_year(session: Session, year: int) -> MembershipPeriod:
-    """Return the financial year that begins in a calendar year."""
-    return load_financial_year_containing(session, date(year, 12, 31))
+    year = row.financial_years.find(row.closed_on)
+    middle = year.starts_on + (year.ends_on - year.starts_on) / 2
+    return compute_membership_period(association.year_kind, association.year_start_month, middle).year
 
 
 def load_grants(session: Session, today: date) -> tuple[GrantRow, ...]:
@@ -85,9 +84,10 @@ def load_grants(session: Session, today: date) -> tuple[GrantRow, ...]:
         steps[step.subsidy_id].append(step)
     awards = book.load_awards(session)
     payments = book.load_grant_payments(session)
+    years = load_association_detail(session).financial_years
     rows = []
     for grant, funder, action in records:
-        first, last = (load_financial_year(session, year) for year in (grant.year_from, grant.year_to))
+        period = compute_grant_period(years, grant.year_from, grant.year_to)
         granted, given_up = awards.get(grant.id, (grant.granted_in_kind, ZERO))
         is_paid = sum_optional_amounts(payment.amount for payment in payments[grant.id]) + given_up == granted
         rows.append(
@@ -96,10 +96,11 @@ def load_grants(session: Session, today: date) -> tuple[GrantRow, ...]:
                 grant,
                 funder=funder,
                 action=action,
-                closed_on=last.ends_on,
+                closed_on=period.ends_on,
+                financial_years=years,
                 currency=grant_currency,
                 today=today,
-                years=first.label if first == last else f"{first.year}-{last.ends_on.year}",
+                years=period.label,
                 granted=granted,
                 given_up=given_up,
                 steps=tuple(_iter_steps(steps[grant.id], payments[grant.id], is_paid=is_paid)),
@@ -170,16 +171,15 @@ def load_grant_deadlines(session: Session, today: date, days: int = AHEAD_DAYS) 
     return tuple(sorted(upcoming, key=lambda deadline: deadline.due_on))
 
 
-def compute_grant_year_total(session: Session, rows: tuple[GrantRow, ...], year: int) -> GrantYearTotal:
+def compute_grant_year_total(session: Session, rows: tuple[GrantRow, ...], period: FinancialYear) -> GrantYearTotal:
     """Compute the public money received in a financial year and the legal thresholds that it exceeds."""
-    period = load_financial_year(session, year)
     grant_currency = load_grant_currency(session)
     income = [income for income in book.load_grant_income(session) if period.starts_on <= income.on <= period.ends_on]
     counted_ids = {row.id for row in rows if row.aid.is_counted}
     received = sum_optional_amounts(payment.amount for payment in income if payment.subsidy_id in counted_ids)
-    budget = max(received, book.load_year_expenses(session, year))
+    budget = max(received, book.load_year_expenses(session, period))
     return GrantYearTotal(
-        year=year,
+        year=period.key,
         label=period.label,
         received=received,
         loose=sum_optional_amounts(payment.amount for payment in income if payment.subsidy_id is None),
@@ -205,16 +205,17 @@ def load_unlinked_income(session: Session) -> tuple[GrantIncomeRow, ...]:
 def load_grants_overview(session: Session, today: date) -> GrantsOverview:
     """Load all grants with the yearly totals, and what their forms offer."""
     rows = load_grants(session, today)
-    year = load_financial_year_containing(session, today).year
+    years = load_association_detail(session).financial_years
+    year = years.find(today)
     return GrantsOverview(
         rows=rows,
-        totals=tuple(compute_grant_year_total(session, rows, total_year) for total_year in (year - 1, year)),
+        totals=tuple(compute_grant_year_total(session, rows, period) for period in (years.find_previous(year), year)),
         unlinked_income=load_unlinked_income(session),
         accounts=tuple(load_account_rows(session)),
         categories=tuple(load_category_rows(session)),
         funders=tuple(sorted({row.funder for row in rows}, key=normalize)),
         actions=tuple(sorted(set(session.scalars(select(Task.text).where(IS_FUNDABLE))), key=normalize)),
-        year=year,
+        year=year.starts_on.year,
         currency=load_grant_currency(session),
     )
 
@@ -245,7 +246,7 @@ def load_grant_detail(session: Session, subsidy_id: int, today: date) -> GrantDe
     costs, other_costs = book.load_costs(session, row)
     lines = book.load_statement_lines(session, row, costs)
     files = session.scalars(select(GrantFile).where(GrantFile.subsidy_id == row.id).order_by(GrantFile.id))
-    last_budget = select(ActionBudget.id).filter_by(action_id=row.action_id, year=row.year_from - 1)
+    last_budget = select(ActionBudget.id).filter_by(action_id=row.action_id, year=row.previous_year)
     de_minimis_amounts = (
         other.amount
         for other in not_refused
@@ -266,7 +267,7 @@ def load_grant_detail(session: Session, subsidy_id: int, today: date) -> GrantDe
         de_minimis=sum_optional_amounts(de_minimis_amounts) if row.aid is AidType.DE_MINIMIS else ZERO,
         files=tuple(copy_fields(GrantFileRow, file) for file in files),
         answers=_load_answers(session, row.id),
-        vote=next((vote for vote in load_accounts_votes(session) if vote.year == row.year_to), None),
+        vote=next((vote for vote in load_accounts_votes(session) if vote.ends_on == row.closed_on), None),
         can_carry=not any(line.planned for line in lines) and session.scalar(last_budget.limit(1)) is not None,
         party_id=session.scalar(select(Party.id).join(Membership).where(Party.folded_name == row.funder).limit(1)),
     )
@@ -296,6 +297,7 @@ def load_accounts_votes(session: Session) -> list[AccountsVote]:
         .where(Meeting.state.not_in(_VOID_MEETING_STATES))
         .order_by(Meeting.held_on.desc(), Meeting.id.desc())
     )
+    years = load_association_detail(session).financial_years
     votes = []
     for meeting, title, state in session.execute(query).all():
         is_held = meeting.state is MeetingState.CLOSED or meeting.minutes_state not in (
@@ -304,15 +306,15 @@ def load_accounts_votes(session: Session) -> list[AccountsVote]:
         )
         is_approved = state is ResolutionState.ADOPTED or (is_held and state is None)
         if is_approved or not is_held:
-            ended = load_financial_year(session, load_financial_year_containing(session, meeting.held_on).year - 1)
-            year = load_financial_year(session, parse_report_year(title, ended.starts_on) or ended.year)
+            year = find_accounts_year(title, years, meeting.held_on)
             votes.append(
                 AccountsVote(
                     meeting_id=meeting.id,
                     held_on=meeting.held_on,
-                    year=year.year,
+                    year=year.key,
+                    ends_on=year.ends_on,
                     label=year.label,
                     is_approved=is_approved,
                 )
             )
-    return sorted(votes, key=lambda vote: (-vote.year, not vote.is_approved))
+    return sorted(votes, key=lambda vote: (-vote.ends_on.toordinal(), not vote.is_approved))

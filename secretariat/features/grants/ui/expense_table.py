@@ -181,7 +181,7 @@ class ActionBudgetCard(_AmountsCard):
         """Show the budget of a grant."""
         self._show_rows(detail, detail.lines, planned=detail.planned, kept=detail.actual_cost)
         self.edit_button.setVisible(is_editable)
-        self.carry_button.setText(_("Copy from {year}", year=str(detail.row.year_from - 1)))
+        self.carry_button.setText(_("Copy from {year}", year=str(detail.row.previous_year)))
         self.carry_button.setVisible(is_editable and detail.can_carry)
 
 

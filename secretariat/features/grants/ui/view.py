@@ -219,7 +219,7 @@ class GrantList(QFrame):
                 year_total.needs_auditor,
                 year_total.tells_salaries,
                 year_total.received > 0,
-                year_total.year,
+                year_total is overview.totals[-1],
             ),
         )
         first, *rules = grants_text.format_year_total(year, overview.currency)
@@ -421,7 +421,7 @@ class GrantsView(Page):
             self._warnings_layout.addWidget(self.strips[-1])
         for index, strip in enumerate(self.strips):
             strip.set_result(*(warnings[index] if index < len(warnings) else ("info", "")))
-        self.renew_button.setText(_("Apply again for {year}", year=str(grant.year_to + 1)))
+        self.renew_button.setText(_("Apply again for {year}", year=str(grant.next_year)))
         self.renew_button.setVisible(bool(grant.refusal))
         self.budget.show_detail(detail, is_editable=self._is_editable)
         self.costs.show_detail(detail, is_editable=self._is_editable)

@@ -16,8 +16,8 @@ from secretariat.features.association.queries import (
     load_active_locks,
     load_association,
     load_currency,
+    load_financial_years,
     load_member_kind,
-    load_year_starting_in,
 )
 from secretariat.features.ledger.models import (
     Invoice,
@@ -122,8 +122,7 @@ def _derive_entries(
     for split in splits:
         if split.receivable_id is not None:
             receivables[split.receivable_id].splits.append(split)
-    first_month = load_year_starting_in(session, 2000).starts_on.month  # the same in every year
-    settings = EntrySettings(basis, load_currency(session), first_month, bad_debts_id)
+    settings = EntrySettings(basis, load_currency(session), load_financial_years(session), bad_debts_id)
     return build_entries(receivables, splits, settings)
 
 

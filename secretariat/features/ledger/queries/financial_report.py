@@ -10,9 +10,8 @@ from decimal import Decimal
 from sqlalchemy import func, select
 from sqlalchemy.orm import Session
 
-from secretariat.core.errors import UserError
-from secretariat.core.i18n import N_
-from secretariat.features.association.queries import load_currency, load_year_starting_in
+from secretariat.features.association.queries import load_currency, load_financial_years
+from secretariat.features.association.rules.financial_years import FinancialYear
 from secretariat.features.ledger.models import Budget, Receivable, Transaction, TreasurerComment
 from secretariat.features.ledger.queries.accounts import load_account_balances, load_account_rows, load_category_rows
 from secretariat.features.ledger.queries.entries import load_entries, load_period_basis
@@ -21,36 +20,28 @@ from secretariat.features.ledger.rows.book import FinanceCategoryRow
 from secretariat.features.ledger.rows.financial_report import AccountFigures, CategoryFigures, FinancialReport
 from secretariat.features.ledger.rules.entries import FIGURE_TARGETS, BookEntry, PostingTarget, TargetKind
 from secretariat.features.ledger.rules.kinds import ZERO, AccountingBasis, AccountKind, BookFigure, CategoryKind
-from secretariat.features.ledger.rules.periods import AccountingPeriod, list_years_since
-
-_POSSIBLE_YEARS = range(1901, 2200)
+from secretariat.features.ledger.rules.periods import AccountingPeriod
 
 
-def load_financial_year(session: Session, year: int) -> AccountingPeriod:
-    """Load the dates of the association's year that starts in ``year``. Raises ``UserError`` for an absurd year."""
-    if year not in _POSSIBLE_YEARS:
-        raise UserError(N_("Enter the year in four digits, for example 2026."))
-    period = load_year_starting_in(session, year)
-    return AccountingPeriod(period.starts_on, period.ends_on)
-
-
-def load_book_years(session: Session, today: date) -> list[AccountingPeriod]:
+def load_book_years(session: Session, today: date) -> list[FinancialYear]:
     """Load the financial years from the current one back to the first that has a transaction or a receivable."""
-    this_year = load_financial_year(session, today.year)
-    if today < this_year.first_on:
-        this_year = load_financial_year(session, today.year - 1)
     first_days = (session.scalar(select(func.min(day))) for day in (Transaction.booked_on, Receivable.called_on))
-    return list_years_since(min(filter(None, first_days), default=today), this_year)
+    return load_financial_years(session).list_between(min(filter(None, first_days), default=today), today)
 
 
 def load_financial_report(
-    session: Session, year: int, today: date, basis: AccountingBasis | None = None
+    session: Session, key: int, today: date, basis: AccountingBasis | None = None
 ) -> FinancialReport:
-    """Load the report of the year that starts in ``year``, by default on that year's basis."""
-    period = load_financial_year(session, year)
+    """Load the report of a financial year, by default on that year's basis."""
+    years = load_financial_years(session)
+    year = years.get(key)
+    previous_year = years.find_previous(year)
+    next_year = years.find_next(year)
+
+    period = AccountingPeriod.from_year(year)
     previous_basis = basis or load_period_basis(session, period.day_before)
     basis = basis or load_period_basis(session, period.last_on)
-    previous_period = AccountingPeriod(period.first_on.replace(year=year - 1), period.day_before)
+    previous_period = AccountingPeriod.from_year(previous_year)
     if period.contains(today):
         period = period._replace(last_on=today)
     entries = load_entries(session, basis, period.last_on)
@@ -61,16 +52,19 @@ def load_financial_report(
     earlier = _sum_by_target(entries, AccountingPeriod(date.min, period.day_before))
     budgets = {
         (budget.category_id, budget.year): budget.amount
-        for budget in session.scalars(select(Budget).where(Budget.year.in_((year, year + 1))))
+        for budget in session.scalars(select(Budget).where(Budget.year.in_((year.key, next_year.key))))
     }
     unsettled = [row.balance for row in load_unsettled_rows(session, period.last_on)]
 
     return FinancialReport(
+        financial_year=year,
+        previous_year=previous_year,
+        next_year=next_year,
         period=period,
         previous_period=previous_period,
         basis=basis,
         previous_basis=previous_basis,
-        comment=session.scalar(select(TreasurerComment.text).filter_by(year=year)) or "",
+        comment=session.scalar(select(TreasurerComment.text).filter_by(year=year.key)) or "",
         currency=load_currency(session).code,
         categories=tuple(
             CategoryFigures(
@@ -81,8 +75,8 @@ def load_financial_report(
                 is_hidden=row.is_hidden,
                 amount=_get_category_total(current, row),
                 previous=_get_category_total(previous, row),
-                budget=budgets.get((row.id, year)),
-                next_budget=budgets.get((row.id, year + 1)),
+                budget=budgets.get((row.id, year.key)),
+                next_budget=budgets.get((row.id, next_year.key)),
             )
             for row in load_category_rows(session)
         ),

@@ -5,6 +5,7 @@ from __future__ import annotations
 from dataclasses import dataclass
 from decimal import Decimal
 
+from secretariat.features.association.rules.financial_years import FinancialYear
 from secretariat.features.ledger.rules.kinds import ZERO, AccountingBasis, CategoryKey, CategoryKind
 from secretariat.features.ledger.rules.periods import AccountingPeriod
 
@@ -45,6 +46,9 @@ class FinancialReport:
     The two opening amounts are those of the day before the period.
     """
 
+    financial_year: FinancialYear
+    previous_year: FinancialYear
+    next_year: FinancialYear
     period: AccountingPeriod
     previous_period: AccountingPeriod
     basis: AccountingBasis
@@ -64,7 +68,7 @@ class FinancialReport:
 
     @property
     def year(self) -> int:
-        return self.period.first_on.year
+        return self.financial_year.key
 
     @property
     def income(self) -> Decimal:
@@ -77,8 +81,3 @@ class FinancialReport:
     @property
     def result(self) -> Decimal:
         return self.income - self.expenses
-
-    def format_year(self, offset: int = 0) -> str:
-        """Name the report's year, or one ``offset`` years later: « 2026 » or « 2026-2027 »."""
-        year = self.year + offset
-        return str(year) if self.period.first_on.month == 1 else f"{year}-{year + 1}"

@@ -17,6 +17,7 @@ from operator import attrgetter
 from typing import NamedTuple
 
 from secretariat.core.money import Currency, round_half_up
+from secretariat.features.association.rules.financial_years import FinancialYears
 from secretariat.features.ledger.rules.kinds import ZERO, AccountingBasis, BookFigure, ReceivableKind, TransactionKind
 
 
@@ -236,11 +237,11 @@ class ReceivableHistory:
 
 
 class EntrySettings(NamedTuple):
-    """Hold what the entries depend on besides the book; ``first_month`` starts the financial year."""
+    """Hold what the entries depend on besides the book."""
 
     basis: AccountingBasis
     currency: Currency
-    first_month: int
+    years: FinancialYears
     bad_debts_id: int
 
 
@@ -336,7 +337,7 @@ def _iter_accrual_entries(receivable: ReceivableHistory, settings: EntrySettings
     for on in sorted(causes):
         owed = receivable.compute_owed(on)
         tax = receivable.compute_tax(on, owed)
-        if _is_given_up_late(receivable, on, settings.first_month):
+        if _is_given_up_late(receivable, on, settings.years):
             lost += max(ZERO, before[0] + before[1] - (owed - tax))
         issued = [invoice for invoice in receivable.invoices if invoice.on == on and _has_new_rules(receivable, on)]
         # Each of a day's invoices and credit notes has its entry. The last one leads to that day's balances.
@@ -364,10 +365,10 @@ def _has_new_rules(receivable: ReceivableHistory, on: date) -> bool:
     return receivable.former_rules_until is None or on > receivable.former_rules_until
 
 
-def _is_given_up_late(receivable: ReceivableHistory, on: date, first_month: int) -> bool:
+def _is_given_up_late(receivable: ReceivableHistory, on: date, years: FinancialYears) -> bool:
     """Return whether a user gave up some of a debt on a date, in a later financial year than the one that earned it."""
     earned_on = max(receivable.earned_on, receivable.called_on)
-    is_later = on.year - (on.month < first_month) > earned_on.year - (earned_on.month < first_month)
+    is_later = on > earned_on and years.find_start(on) > earned_on
     if not is_later or receivable.amount < 0 or not _has_new_rules(receivable, on):
         return False
     if on == receivable.cancelled_on:

@@ -7,6 +7,7 @@ from typing import NamedTuple
 
 from secretariat.core.date_parsing import add_months
 from secretariat.core.working_days import next_working_day
+from secretariat.features.association.rules.financial_years import FinancialYear, FinancialYears
 
 DAY = timedelta(days=1)
 
@@ -21,6 +22,10 @@ class AccountingPeriod(NamedTuple):
     def from_months(cls, first_on: date, count: int) -> AccountingPeriod:
         """Build the period of ``count`` months starting on a date."""
         return cls(first_on, add_months(first_on, count) - DAY)
+
+    @classmethod
+    def from_year(cls, year: FinancialYear) -> AccountingPeriod:
+        return cls(year.starts_on, year.ends_on)
 
     @property
     def day_before(self) -> date:
@@ -38,17 +43,18 @@ def compute_tax_receipt_deadline(closed_on: date) -> date:
     return AccountingPeriod.from_months(closed_on + DAY, 3).last_on
 
 
-def list_years_since(first: date, this_year: AccountingPeriod) -> list[AccountingPeriod]:
+def list_years_since(years: FinancialYears, first: date, today: date) -> list[AccountingPeriod]:
     """List the financial years from the current one back to the one containing ``first``."""
-    years = [this_year]
-    while years[-1].first_on > first:
-        years.append(AccountingPeriod.from_months(add_months(years[-1].first_on, -12), 12))
-    return years
+    return [AccountingPeriod.from_year(year) for year in years.list_between(first, today)]
 
 
-def list_recent_quarters(today: date, this_year: AccountingPeriod) -> list[AccountingPeriod]:
-    """List the current quarter of the financial year and the four before it."""
-    quarters = [AccountingPeriod.from_months(add_months(this_year.first_on, months), 3) for months in range(9, -13, -3)]
+def list_recent_quarters(years: FinancialYears, today: date) -> list[AccountingPeriod]:
+    """List the current quarter and the four before it. A quarter stops at the end of its financial year."""
+    quarters = []
+    for year in years.list_between(add_months(today, -12), today):
+        for months in reversed(range(0, year.month_count, 3)):
+            length = min(3, year.month_count - months)
+            quarters.append(AccountingPeriod.from_months(add_months(year.starts_on, months), length))
     return [quarter for quarter in quarters if quarter.first_on <= today][:5]
 
 

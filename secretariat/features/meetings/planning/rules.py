@@ -11,13 +11,11 @@ from secretariat.core.i18n import N_, TextChoices, get_choice_labels
 from secretariat.features.association.rules import (
     ASSEMBLIES,
     MeetingKind,
-    MembershipPeriod,
-    MembershipYearKind,
     Statutes,
     Territory,
     compute_earliest_second_meeting_date,
-    compute_membership_period,
 )
+from secretariat.features.association.rules.financial_years import FinancialYears
 from secretariat.features.meetings.rules.agenda_subjects import AgendaSubject, guess_subject
 from secretariat.features.meetings.rules.convocation import compute_convocation_deadline
 from secretariat.features.meetings.rules.states import AssemblyPart, Ballot
@@ -247,20 +245,21 @@ class DefaultAgendaItem:
 _END_OF_SEASON_MONTHS = 3
 
 
-def compute_agenda_years(kind: MembershipYearKind, start_month: int, held_on: date) -> dict[str, str]:
+def compute_agenda_years(years: FinancialYears, held_on: date) -> dict[str, str]:
     """Return the year labels of an assembly's reports (``past_year``), budget (``year``) and dues (``next_year``).
 
     An assembly reports on the last completed year. In the last three months of a season, such as June for a September
     season, it reports on the season that is ending, and votes both the budget and the dues of the next. So does
     an assembly held in December of a calendar year.
     """
+    current = years.find(held_on)
+    previous = years.find_previous(current)
+    following = years.find_next(current)
 
-    def compute_period(months_later: int) -> MembershipPeriod:
-        return compute_membership_period(kind, start_month, add_months(held_on, months_later))
-
-    previous, current, following = (compute_period(months) for months in (-12, 0, 12))
-    closing_months = 1 if current.starts_on.month == 1 else _END_OF_SEASON_MONTHS
-    if compute_period(closing_months) != current:
+    closing_months = 1 if current.ends_on.month == 12 else _END_OF_SEASON_MONTHS
+    # Early in a short year, the accounts of the one before still await their approval.
+    is_early = held_on < add_months(current.starts_on, 6)
+    if add_months(held_on, closing_months) > current.ends_on and not is_early:
         return {"past_year": current.label, "year": following.label, "next_year": following.label}
     return {"past_year": previous.label, "year": current.label, "next_year": following.label}
 

@@ -24,7 +24,6 @@ from secretariat.features.association.rules import (
     MeetingKind,
     Statutes,
     Territory,
-    compute_membership_period,
     resolve_statutes,
 )
 from secretariat.features.committees.models import Committee
@@ -268,7 +267,7 @@ def _compute_latest_date(meeting: Meeting, statutes: Statutes, association: Asso
     """Return the last date that the statutes allow for the annual assembly, or None."""
     if statutes.held_within_months is None or meeting.kind is MeetingKind.EXTRAORDINARY:
         return None
-    year = compute_membership_period(association.year_kind, association.year_start_month, meeting.held_on)
+    year = association.financial_years.find(meeting.held_on)
     return add_months(year.starts_on, statutes.held_within_months) - timedelta(days=1)
 
 

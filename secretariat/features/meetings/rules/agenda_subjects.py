@@ -10,6 +10,7 @@ from datetime import date
 from secretariat.core.i18n import N_, TextChoices, _, document_language
 from secretariat.core.text_normalization import normalize
 from secretariat.features.association.rules import ASSEMBLIES, MeetingKind, Statutes
+from secretariat.features.association.rules.financial_years import FinancialYear, FinancialYears
 from secretariat.features.meetings.rules.states import Ballot
 
 
@@ -168,6 +169,22 @@ def parse_report_year(title: str, last_began_on: date) -> int | None:
         return None
     year = int(match[1])
     return year - (last_began_on.month > 1 and not match[2] and year > last_began_on.year)
+
+
+def find_accounts_year(title: str, years: FinancialYears, held_on: date) -> FinancialYear:
+    """Return the financial year that an item on the accounts names, else the last one that ended before the meeting."""
+    current = years.find(held_on)
+    ended = years.find_previous(current)
+    named = parse_report_year(title, ended.starts_on)
+    if named is None:
+        return ended
+
+    # Around a change of the closing date, only the whole label tells « 2027 » from « 2027-2028 ».
+    labels = re.findall(r"\b20\d\d(?:-20\d\d)?\b", title)
+    for year in (ended, current):
+        if year.label in labels[:1]:
+            return year
+    return years.get(named)
 
 
 def lacks_amended_statutes(text: str, document_titles: Iterable[str]) -> bool:

@@ -21,7 +21,6 @@ from secretariat.core.locale_formatting import format_duration, format_number, f
 from secretariat.core.money import get_currency
 from secretariat.core.progress import Progress
 from secretariat.core.roles import Permission
-from secretariat.features.association.rules import MembershipPeriod
 from secretariat.features.committees.rows import CommitteePersonChoice, CommitteeRow
 from secretariat.features.committees.ui.shared.person_choices import (
     build_person_picker,
@@ -191,23 +190,24 @@ class RateEditor(FormPanel):
 
 
 def build_hours_documents_menu(
-    context: UiContext, owner: QWidget, period: MembershipPeriod, entry: HoursRow | None
+    context: UiContext, owner: QWidget, hours: AnnualVolunteerHours, entry: HoursRow | None
 ) -> PlainMenu:
     """Build the print menu for a year's volunteer documents, starting with those of the entry's person."""
     service = context.opened.service(VolunteeringService)
+    period = hours.period
     menu = PlainMenu(owner)
     menu.aboutToHide.connect(menu.deleteLater)
 
-    def add_entry(title: str, write: PdfWriteFunction) -> None:
+    def add_entry(title: str, write: PdfWriteFunction, year: str = period.label) -> None:
         menu.addAction(
-            title,
+            title if year == period.label else f"{title} {year}",
             lambda: preview_print(
                 context,
                 owner,
                 write,
                 title=title,
                 progress_title=title,
-                file_name=f"{for_document(title)} {period.label}.pdf",
+                file_name=f"{for_document(title)} {year}.pdf",
             ),
         )
 
@@ -215,6 +215,9 @@ def build_hours_documents_menu(
         target: Path, progress: Progress, person_id: int | None = None, is_attestation: bool = False
     ) -> int:
         return service.print_hours(target, period.year, progress, person_id=person_id, is_attestation=is_attestation)
+
+    def write_annex(year: int, target: Path, _progress: Progress) -> int:
+        return service.print_hours_annex(target, year)
 
     if entry is not None:
         add_entry(_("Sheet to sign: {name}", name=entry.person), partial(write_hours, person_id=entry.person_id))
@@ -225,7 +228,10 @@ def build_hours_documents_menu(
         menu.addSeparator()
     add_entry(_("Sheets to sign, one for each person"), write_hours)
     add_entry(_("Volunteering certificates"), partial(write_hours, is_attestation=True))
-    add_entry(_("Notes to the accounts"), lambda target, _progress: service.print_hours_annex(target, period.year))
+
+    # This paper goes with the accounts, and a season may overlap two financial years.
+    for year in reversed(hours.financial_years.list_between(period.starts_on, min(period.ends_on, context.today()))):
+        add_entry(_("Notes to the accounts"), partial(write_annex, year.key), year.label)
     return menu
 
 
@@ -359,7 +365,7 @@ class HoursPage(QWidget):
 
     def _show_documents_menu(self, position: QPoint, entry: HoursRow | None) -> None:
         if self._year_hours is not None:
-            build_hours_documents_menu(self._context, self, self._year_hours.period, entry).popup(position)
+            build_hours_documents_menu(self._context, self, self._year_hours, entry).popup(position)
 
     def set_editor_open(self, is_open: bool) -> None:
         """Hide the totals and the suggested hours while an editor is open beside the entries."""

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from datetime import timedelta
+from datetime import date, timedelta
 from decimal import Decimal
 from pathlib import Path
 
@@ -17,8 +17,9 @@ from secretariat.core.roles import Role
 from secretariat.db.store import Store
 from secretariat.features.accounts_tab.ui.financial_report_page import FinancialReportPage
 from secretariat.features.association.rules import MeetingKind
+from secretariat.features.closing.routes import AccountingRoute
 from secretariat.features.closing.rows import ClosingIssueKind
-from secretariat.features.ledger.routes import FinancialReportRoute
+from secretariat.features.ledger.routes import FinancialReportRoute, TransactionsRoute
 from secretariat.features.ledger.rules.kinds import CategoryKey, PaymentMethod
 from secretariat.features.meetings.commands import SaveDocument, SaveMeeting
 from secretariat.startup.ui.main_window import MainWindow
@@ -145,3 +146,48 @@ def test_a_negative_cash_box_is_shown_above_the_report(window: MainWindow, page:
     settle(window)
     assert page.warnings.isVisible()
     assert [warning.lack for warning in page.detail.warnings] == [ClosingIssueKind.NEGATIVE_CASH]
+
+
+def test_a_new_closing_date_reaches_the_open_pages(window: MainWindow, page: FinancialReportPage) -> None:
+    window.go_to(AccountingRoute())
+    settle(window)
+    dialog = window.show_settings("closing")
+    settle(window)
+    section = dialog.section("closing")
+    section.month.set_value(12)
+    section.save()
+    assert list(section.form.invalid_keys()) == ["transition"]
+
+    section.transition.set_value("2025-09-01/2025-12-31")
+    section.transition.activated.emit(section.transition.currentIndex())
+    assert not section.form.invalid_keys()
+    settle(window)
+    section.save()
+    settle(window)
+    dialog.accept()
+    settle(window)
+    assert window.current_page().accounts.span.last_on.month == 12
+
+    window.go_to(FinancialReportRoute(2025))
+    settle(window)
+    assert page.years.currentText().split() == ["2025", "(4", "mois)"]
+
+    window.go_to(TransactionsRoute())
+    settle(window)
+    assert window.current_page().transactions.filter.first_on == date(window.context.today().year, 1, 1)
+
+
+def test_keeping_a_paid_season_puts_its_month_back_in_the_form(window: MainWindow, page: FinancialReportPage) -> None:
+    questions = []
+    window.context.choose = lambda _parent, question: questions.append(question.text) or False
+    dialog = window.show_settings("association")
+    settle(window)
+    section = dialog.section("association")
+
+    section.month.set_value(1)
+    section.save()
+    settle(window)
+
+    assert "Clôture des comptes" in questions[0]
+    assert section.month.value() == 9
+    dialog.accept()

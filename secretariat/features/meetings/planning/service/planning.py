@@ -17,6 +17,7 @@ from secretariat.db.unit_of_work import ReadUnit, WriteUnit
 from secretariat.features.association import queries as association_queries
 from secretariat.features.association.base_service import BaseService
 from secretariat.features.association.rules import ASSEMBLIES, MeetingKind
+from secretariat.features.association.rules.financial_years import FinancialYears
 from secretariat.features.committees.models import Mandate
 from secretariat.features.committees.queries.mandates import load_mandate_rows
 from secretariat.features.committees.rules import CommitteeKind, MandateOrigin
@@ -363,7 +364,7 @@ def create_default_agenda(unit: WriteUnit, meeting: Meeting, today: date) -> Non
     """Give a new meeting the default agenda of its kind, plus the items left by earlier meetings."""
     unit.session.flush()
     association = association_queries.load_association_detail(unit.session)
-    years = compute_agenda_years(association.year_kind, association.year_start_month, meeting.held_on)
+    seasons = FinancialYears.from_settings(association.year_kind, association.year_start_month, ())
     suggestions = load_agenda_suggestions(unit.session, meeting)
     is_club = not association.member_kind.has_organisations
     default_items = list((CLUB_AGENDAS if is_club else DEFAULT_AGENDAS)[meeting.kind])
@@ -381,6 +382,8 @@ def create_default_agenda(unit: WriteUnit, meeting: Meeting, today: date) -> Non
         default_items.insert(0, PREVIOUS_MINUTES)
     is_secret = load_meeting_statutes(unit.session, meeting).elections_are_secret
     for position, item in enumerate(default_items, start=1):
+        is_financial = item.subject in (AgendaSubject.ACCOUNTS, AgendaSubject.BUDGET)
+        years = compute_agenda_years(association.financial_years if is_financial else seasons, meeting.held_on)
         unit.add(
             MeetingAgendaItem(
                 meeting_id=meeting.id,

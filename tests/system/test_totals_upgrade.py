@@ -1,0 +1,44 @@
+"""Test that upgrading a file changes no total.
+
+``club_0050`` holds a September club's file, written at revision 0050, and the figures that the program then gave. It
+has a locked year, a bounced cheque, a budget, a grant, a due given up a year later and a credit beside an open due.
+"""
+
+import json
+import lzma
+from datetime import date
+from pathlib import Path
+
+from secretariat.application import Application
+from secretariat.core.clock import FixedClock
+from secretariat.db.store import Store
+from secretariat.features.ledger.rules.kinds import AccountingBasis
+
+FOLDER = Path(__file__).parent / "club_0050"
+TOTALS = ("income", "expenses", "owed", "to_pay", "credits", "deferred", "advance_dues")
+
+
+def read_figures(app: Application) -> dict[str, list[str]]:
+    figures = {}
+    for year in (2025, 2026):
+        figures[f"{year} debts"] = [f"{row.reference} {row.balance}" for row in app.dues.debts(date(year, 12, 31))]
+        for basis in AccountingBasis:
+            report = app.ledger.report(year, basis)
+            figures[f"{year} {basis.value}"] = [
+                *(day.isoformat() for day in report.period),
+                *(f"{name} {getattr(report, name):.2f}" for name in TOTALS),
+                *(f"{row.key} {row.amount:.2f} {row.budget}" for row in report.categories if row.is_used),
+                *(f"{row.name} {row.closing:.2f}" for row in report.accounts),
+            ]
+    return figures
+
+
+def test_upgrade_keeps_the_dates_and_totals_of_every_year(tmp_path: Path, clock: FixedClock) -> None:
+    file = tmp_path / "club.secretariat"
+    file.write_bytes(lzma.decompress((FOLDER / "club.secretariat.xz").read_bytes()))
+
+    app = Application(Store.open(file, clock=clock))
+    figures = read_figures(app)
+    app.close_without_backup()
+
+    assert figures == json.loads((FOLDER / "figures.json").read_text("utf-8"))
