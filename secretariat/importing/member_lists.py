@@ -28,7 +28,7 @@ _FIRM_FACTS = ("siret", "siren", "ridet", "legal_form", "vat_number", "ape", "tu
 ADDRESS_KEYS = ("street", "building", "locality", "postcode", "city", "country")
 _PHONES = ("phone", "mobile")
 _CHOICE_KEYS = ("state", "kind", "function")
-_PARENT_WORDS = frozenset(("maman", "mere", "papa", "pere"))
+PARENT_WORDS = frozenset(("maman", "mere", "papa", "pere"))
 _CLUB_WORDS = frozenset(("association", "club"))
 _PERSON_WORDS = frozenset(("individu", "person", "personne", "user", "utilisateur"))
 _CONTACT_WORDS = frozenset(word for word, subject in SUBJECT_BY_WORD.items() if subject is Subject.CONTACT)
@@ -393,7 +393,7 @@ class MemberListRules:
             if column.subject is Subject.CONTACT and column.qualifier & words:
                 column.subject = Subject.GUARDIAN
             if column.subject is Subject.GUARDIAN and column.key and column.cells:
-                own_parent = column.qualifier & _PARENT_WORDS
+                own_parent = column.qualifier & PARENT_WORDS
                 parent = parent or own_parent
                 if "2" in column.words or own_parent - parent:
                     column.subject = Subject.OTHER

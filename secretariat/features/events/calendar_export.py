@@ -7,11 +7,12 @@ from datetime import date, datetime, time, timedelta
 from pathlib import Path
 from zoneinfo import ZoneInfo
 
-from sqlalchemy import select
+from sqlalchemy import func, select
 from sqlalchemy.orm import Session
 
 from secretariat.core.field_copying import copy_fields
 from secretariat.core.i18n import _
+from secretariat.db.change_journal import journal_change, journal_entry
 from secretariat.features.events.models import Event
 from secretariat.features.events.queries.events import load_zone_and_currency
 from secretariat.features.events.rules.events import EventState, local_time_to_utc
@@ -30,16 +31,38 @@ def load_calendar_events(session: Session, starts: date, ends: date) -> tuple[Ca
         )
         .order_by(Event.starts_at, Event.id)
     )
-    return tuple(build_calendar_event(event) for event in session.scalars(query))
+    return build_calendar_events(session, session.scalars(query).all())
 
 
-def build_calendar_event(event: Event) -> CalendarEvent:
+def build_calendar_events(session: Session, events: Sequence[Event]) -> tuple[CalendarEvent, ...]:
+    """Convert events to calendar entries whose sequence number rises with every change, even an undo (RFC 5545)."""
+    change = journal_change.c
+    entry = journal_entry.c
+    query = (
+        select(change.first_id, func.count().filter(entry.kind == "undo"), func.max(entry.at))
+        .join(journal_entry, entry.id == change.entry_id)
+        .where(change.table_name == Event.__tablename__, change.operation == "update", entry.kind != "do")
+        .group_by(change.first_id)
+    )
+    replays = {event_id: (undo_count, at) for event_id, undo_count, at in session.execute(query)}
+
+    entries = []
+    for event in events:
+        # An undo takes one off the stored number, which a calendar may have seen.
+        undo_count, at = replays.get(event.id, (0, event.changed_at))
+        entries.append(_build_calendar_event(event, event.sequence + 2 * undo_count, max(at, event.changed_at)))
+    return tuple(entries)
+
+
+def _build_calendar_event(event: Event, sequence: int, changed_at: datetime) -> CalendarEvent:
     """Convert an event to an iCalendar entry, marked cancelled if it is cancelled or postponed."""
     zone = ZoneInfo(event.time_zone)
     place = ", ".join(part for part in (event.place, event.address, f"{event.postcode} {event.city}".strip()) if part)
     return copy_fields(
         CalendarEvent,
         event,
+        sequence=sequence,
+        changed_at=changed_at,
         starts_at=_to_naive_local(event.starts_at, zone),
         ends_at=_to_naive_local(event.ends_at, zone),
         zone=event.time_zone,

@@ -43,6 +43,17 @@ _FIELDS = add_common_fields(
         "is_waiting": MergeField(
             is_personal=True, if_so=N_("the recipient is on the waiting list"), if_not=N_("the recipient has a place")
         ),
+        "has_no_place": MergeField(
+            is_personal=True,
+            if_so=N_("the recipient withdrew or got no place"),
+            if_not=N_("the recipient is registered or waiting"),
+        ),
+        "refund_due": MergeField(
+            label=N_("Amount to refund"),
+            is_personal=True,
+            if_so=N_("a refund is owed"),
+            if_not=N_("no refund is owed"),
+        ),
         "is_cancelled": MergeField(if_so=N_("the event is cancelled"), if_not=N_("the event is not cancelled")),
         "is_postponed": MergeField(
             if_so=N_("the event is postponed without a date"), if_not=N_("the event has a date")

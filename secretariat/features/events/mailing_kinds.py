@@ -10,7 +10,12 @@ from secretariat.core.i18n import N_
 from secretariat.core.routes import EventRoute, Route
 from secretariat.features.events import FEATURE
 from secretariat.features.events.letter_templates import CHANGE, INVITATION, REGISTRATION, REMINDER, THANKS
-from secretariat.features.events.service.event_mailings import is_event_message_stale, is_registration_cancelled
+from secretariat.features.events.service.event_mailings import (
+    has_place_price_changed,
+    has_standing_changed,
+    is_event_message_stale,
+    is_registration_cancelled,
+)
 from secretariat.features.mail.composer_hookspecs import MAX_SAMPLE_RECORDS, LetterTemplate
 from secretariat.features.mail.correspondence import Correspondence
 from secretariat.features.mail.hookspecs import MAILING_KINDS, StaleChecks
@@ -36,12 +41,16 @@ def _find_field_route(field: MergeField, text: Correspondence, party_id: int) ->
 
 _declare = partial(LetterTemplate, group=N_("Events"), iter_samples=_iter_samples, find_field_route=_find_field_route)
 _EVENT_CHECKS: StaleChecks = {is_event_message_stale: StaleReason.EVENT}
-_REGISTRATION_CHECKS: StaleChecks = {**_EVENT_CHECKS, is_registration_cancelled: StaleReason.PLACE}
+_REGISTRATION_CHECKS: StaleChecks = {
+    **_EVENT_CHECKS,
+    is_registration_cancelled: StaleReason.PLACE,
+    has_standing_changed: StaleReason.STANDING,
+}
 KINDS = (
     _declare(template=INVITATION, stale_checks={**MEMBERS_ONLY, **_EVENT_CHECKS}),
-    _declare(template=REGISTRATION, stale_checks=_REGISTRATION_CHECKS),
+    _declare(template=REGISTRATION, stale_checks={**_REGISTRATION_CHECKS, has_place_price_changed: StaleReason.PRICE}),
     _declare(template=REMINDER, stale_checks=_REGISTRATION_CHECKS),
-    _declare(template=CHANGE, stale_checks=_EVENT_CHECKS),
+    _declare(template=CHANGE, stale_checks=_REGISTRATION_CHECKS),
     _declare(template=THANKS),
 )
 MAILING_KINDS.add(FEATURE, KINDS, order=30)

@@ -18,7 +18,7 @@ from sqlalchemy.orm import Session
 from secretariat.core.field_copying import copy_fields
 from secretariat.core.text_normalization import MAX_SEARCH_LENGTH, normalize
 from secretariat.db.attachment_chunk_deduplication import assemble_blobs, prefetch_small_blob_pieces
-from secretariat.db.change_journal import journal_change
+from secretariat.db.change_journal import journal_change, unpack_row_values
 from secretariat.db.model_base import Record
 from secretariat.db.statement_cache import alias, cache_statement
 from secretariat.features.association.queries import load_time_zone
@@ -403,6 +403,34 @@ def has_changed_since_mailing(
         exists().where(condition, model.id.between(change.first_id, change.last_id)),
     )
     return session.scalar(since.limit(1)) is not None
+
+
+def load_changes_since_mailing(
+    session: Session, mailing_id: int, model: type[Record], condition: ColumnElement[bool]
+) -> dict[int, dict[str, Any]]:
+    """Load by id, for the matching rows, the journal's values at the queuing of the columns that now differ."""
+    change = journal_change.c
+    queued_entry = select(func.min(change.entry_id)).where(
+        change.table_name == Mailing.__tablename__, change.first_id == mailing_id, change.operation == "insert"
+    )
+    query = select(change.first_id, change.before, change.after).where(
+        change.entry_id > queued_entry.correlate(None).scalar_subquery(),
+        change.table_name == model.__tablename__,
+        change.operation.in_(("insert", "update")),
+        change.first_id.in_(select(model.id).where(condition)),
+    )
+
+    former: dict[int, dict[str, Any]] = {}
+    latest: dict[int, dict[str, Any]] = {}
+    for id_, before, after in session.execute(query.order_by(change.id)):
+        written = unpack_row_values(after) or {}
+        former[id_] = {**dict.fromkeys(written), **(unpack_row_values(before) or {}), **former.get(id_, {})}
+        latest.setdefault(id_, {}).update(written)
+
+    return {
+        id_: {name: value for name, value in values.items() if value != latest[id_].get(name)}
+        for id_, values in former.items()
+    }
 
 
 class PendingMessage(NamedTuple):

@@ -38,7 +38,7 @@ from secretariat.importing.columns import ImportColumn
 from secretariat.importing.fields import ImportField, Subject
 from secretariat.importing.headers import get_vocabulary, normalize_header
 from secretariat.importing.matcher import match_columns
-from secretariat.importing.member_lists import MemberListRules
+from secretariat.importing.member_lists import PARENT_WORDS, MemberListRules
 
 _MAX_LISTED_COLUMNS = 12
 _CUSTOM_PREFIX_WORDS = frozenset(("champ", "custom", "field"))
@@ -155,6 +155,24 @@ def detect_column_mapping(
             keys[index] = "" if is_skipped else KEPT_AS_EXTRA
     unsure = frozenset(index for index, match in enumerate(matches) if not match.is_sure and match.key == keys[index])
     return MemberColumnMapping(keys=tuple(keys), roles=roles | option_roles, unsure=unsure)
+
+
+def detect_other_parent_roles(
+    table: ParsedTable, mapping: MemberColumnMapping, member_kind: MemberKind
+) -> dict[int, ColumnRole]:
+    """Return by position the columns that would give the guardian without the chosen ones, such as the mother's."""
+    headers, rows = _build_sample(table, mapping.roles)
+    fields = (*MATCHED_FIELDS, *_GUARDIAN_FIELDS)
+    matches = match_columns(headers, rows, fields, lambda columns: MemberListRules(columns, member_kind, None).apply())
+
+    roles = {}
+    for index, match in enumerate(matches):
+        # Without a parent's column, an emergency contact would pass for the guardian.
+        is_parent = not PARENT_WORDS.isdisjoint(normalize_header(headers[index]).split())
+        is_kept = mapping.keys[index] == KEPT_AS_EXTRA or index in mapping.own
+        if is_parent and is_kept and match.key in _GUARDIAN_ROLES:
+            roles[index] = _GUARDIAN_ROLES[match.key]
+    return roles
 
 
 @document_language()

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections import Counter, defaultdict
-from collections.abc import Callable, Iterable, Iterator, Sequence
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from collections.abc import Mapping as Dictionary
 from dataclasses import replace
 from datetime import date
@@ -32,7 +32,12 @@ from secretariat.features.member_import.apply_import import (
     link_to_parent_groups,
 )
 from secretariat.features.member_import.club_columns import GUARDIAN_ROLES, ColumnRole
-from secretariat.features.member_import.column_mapping import describe_mapping, get_column_title, list_skipped_columns
+from secretariat.features.member_import.column_mapping import (
+    describe_mapping,
+    detect_other_parent_roles,
+    get_column_title,
+    list_skipped_columns,
+)
 from secretariat.features.member_import.deciding_columns import DecidingColumns
 from secretariat.features.member_import.dues_options import ListedOptions, is_blank
 from secretariat.features.member_import.duplicate_detection import match_drafts
@@ -463,6 +468,7 @@ class MemberImporter:
                     self._pop_extra(draft, position)
                     if not is_used and any(map(str.isalnum, cell)):
                         draft.add_note(get_column_title(self._source.table, position), cell)
+            self._read_other_parents(links, indexes)
         if "payer_last_name" in self._orders.positions:
             links.propose_payers({ref: self._get_cells(index) for ref, index in indexes.items()}, self._orders)
         # A couple that was split by an earlier import, and has parted since, is only proposed again.
@@ -475,6 +481,19 @@ class MemberImporter:
         ]
         links.propose_households([*couples, *self._read_households()])
         return links
+
+    def _read_other_parents(self, links: FamilyLinks, indexes: Mapping[int, int]) -> None:
+        """Take the other parent as the guardian on the lines, given by reference, that do not name the first."""
+        refs = [ref for ref in indexes if not links.has_guardian(ref)]
+        if not refs:
+            return
+
+        roles = detect_other_parent_roles(self._source.table, self._mapping, self._source.member_kind)
+        for ref in refs:
+            cells = self._get_cells(indexes[ref])
+            by_role = {role: cells[position] for position, role in roles.items() if cells[position]}
+            if ColumnRole.GUARDIAN in by_role:
+                links.read_guardian(ref, by_role)
 
     def _get_couple(self, index: int) -> tuple[int, int] | None:
         """Return the references of the two people of a split line if both are imported, else None."""

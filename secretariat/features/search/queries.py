@@ -155,7 +155,7 @@ def _iter_dues_lines(session: Session, party_id: int, today: date) -> Iterator[C
 
 def _iter_ticket_lines(session: Session, party_id: int, caller_id: int, today: date) -> Iterator[CallerBriefingLine]:
     """Yield the ticket amounts still to pay or refund, the caller's first."""
-    unsettled = load_party_registration_balances(session, party_id)
+    unsettled = load_party_registration_balances(session, party_id, today)
     for ticket in sorted(unsettled, key=lambda ticket: caller_id not in ticket.party_ids)[:_MAX_EVENTS]:
         yield CallerBriefingLine(
             "euro", "warn", format_ticket_balance(ticket), format_short_day_month(ticket.held_on, today)

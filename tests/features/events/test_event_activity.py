@@ -62,3 +62,10 @@ def test_an_event_keeps_an_activity_that_the_next_season_drops(app: Application,
     offer_activities(app, 2027)
     assert app.events.activities(2027) == ()
     assert app.events.detail(practice).activity == "U11"
+
+
+def test_the_invitation_goes_to_the_group(app: Application, practice: int) -> None:
+    add_person(app, "Maël Roux", activity_ids=(app.events.detail(practice).activity_id,))
+    add_person(app, "Zoé Blanc")
+    addressees = app.event_letters.prepare_mailing(practice).addressees
+    assert [addressee.name for addressee in addressees if not addressee.exclusion_reason] == ["Maël Roux"]

@@ -83,3 +83,22 @@ def test_migration_groups_the_dates_that_one_action_wrote(tmp_path: Path, monkey
         series_by_uid = dict(connection.execute("SELECT uid, series_uid FROM event"))
         assert connection.execute("SELECT event_id FROM registration").fetchall() == [(2,)]
     assert series_by_uid == {"a": "a", "b": "a", "c": "c", "d": "d", "e": "e"}
+
+
+@pytest.mark.parametrize(
+    ("frequency", "first", "days"),
+    [
+        (Frequency.MONTHLY_WEEKDAY, 12, [7, 4, 2]),
+        (Frequency.MONTHLY_WEEKDAY, 29, [26, 30, 28]),
+        (Frequency.MONTHLY_DATE, 31, [15, 15, 15]),
+    ],
+)
+def test_a_moved_monthly_series_takes_the_rule_of_its_new_date(
+    app: Application, frequency: Frequency, first: int, days: list[int]
+) -> None:
+    command = draft("Club", date(2027, 10, first), frequency=frequency, repeat_until=date(2027, 12, 31))
+    event_id = app.events.create_event(command)
+    new = date(2027, 10, days[0])
+    with answering(lambda _question: True):
+        app.events.edit_event(edited(app, event_id, starts_on=new, ends_on=new))
+    assert [row.starts_on.day for row in list_events(app)] == days

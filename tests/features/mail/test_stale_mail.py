@@ -328,3 +328,15 @@ def test_who_has_given_his_headcount_since_is_not_asked_for_it(app: Application)
             headcount.counted_on = date(2026, 1, 1)
     result = held(app, app.dues_letters.prepare_headcount_requests(), lambda: app.members.set_headcount(given))
     assert list(filter(None, result)) == [StaleReason.ANSWERED]
+
+
+@pytest.mark.usefixtures("post")
+@pytest.mark.parametrize("kind", ["registration", "event_change"])
+def test_who_got_a_place_is_not_told_to_wait(app: Application, kind: str) -> None:
+    add_association(app)
+    event_id = app.events.create_event(draft(on=TODAY + timedelta(days=7), capacity=1))
+    for name in ("Zoé", "Yves"):
+        app.events.register(RegisterParticipant(event_id=event_id, name=name, email="famille@ami.example"))
+    text = app.event_letters.prepare_mailing(event_id, kind)
+    larger = edited(app, event_id, capacity=2)
+    assert held(app, text, lambda: app.events.edit_event(larger)) == ["", StaleReason.STANDING]

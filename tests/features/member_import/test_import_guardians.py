@@ -108,3 +108,13 @@ def test_transfer_of_a_guardian_is_proposed_for_whom_it_fits(
     assert {share.name for share in row.proposals[0].shares} == names
     assert not row.is_certain
     accept_first_proposals(app, row)
+
+
+def test_the_mother_is_the_guardian_where_no_father_is_named(app: Application, tmp_path: Path) -> None:
+    text = (
+        "Nom;Prénom;Date de naissance;Nom du père;Nom de la mère;E-mail de la mère\n"
+        "Marin;Lou;02/03/2018;Yves Marin;Anne Marin;anne@example.org\n"
+        "Noel;Tom;04/05/2017;;Bea Noel;bea@example.org\n"
+    )
+    import_list(app, tmp_path, text)
+    assert load_guardians(app) == {"Lou": ("Yves Marin", "", ""), "Tom": ("Bea Noel", "bea@example.org", "")}

@@ -15,7 +15,7 @@ from secretariat.features.events.documents.event_phrases import (
 )
 from secretariat.features.events.letter_templates import LINK
 from secretariat.features.events.rows.events import EventDetail, RegistrationRow
-from secretariat.features.events.rules.events import EventState, RegistrationState
+from secretariat.features.events.rules.events import EventState, EventStatus, PlaceStanding, get_place_standing
 from secretariat.features.events.rules.tickets import ZERO
 from secretariat.features.mail.correspondence import LetterCorrespondence
 from secretariat.features.mail.rows import Addressee, MailAttachment
@@ -37,14 +37,20 @@ class EventLetters(LetterCorrespondence):
     calendar: MailAttachment
 
     def build_placeholder_part(self, placeholder: Placeholder, addressee: Addressee) -> LetterPart | None:
-        """Build the remote attendance link, unless the person is waitlisted or the event is called off."""
-        person = self.people.get(addressee.party_id)
+        """Build the remote attendance link, unless the person has no place or the event is called off."""
         link = self.event_detail.link
-        if placeholder != LINK or not link or (person is not None and person.state is RegistrationState.WAITING):
+        if placeholder != LINK or not link or self._get_standing(addressee) is not PlaceStanding.CONFIRMED:
             return None
         if self.event_detail.row.state in CALLED_OFF_STATES:
             return None
         return LetterLink(label=_("To take part remotely:"), address=link)
+
+    def _get_standing(self, addressee: Addressee) -> PlaceStanding:
+        """Return where the addressee stands; an invited member is given all that a participant is."""
+        person = self.people.get(addressee.party_id)
+        if person is None:
+            return PlaceStanding.CONFIRMED
+        return get_place_standing(person.state, is_over=self.event_detail.row.status is EventStatus.HELD)
 
     def is_member(self, addressee: Addressee) -> bool:
         return addressee.party_id not in self.people
@@ -54,7 +60,8 @@ class EventLetters(LetterCorrespondence):
         detail = self.event_detail
         event = self.event_detail.row
         person = self.people.get(addressee.party_id)
-        price = max(person.price - person.paid, ZERO) if person is not None else ZERO
+        left = person.uncovered if person is not None else ZERO
+        standing = self._get_standing(addressee)
         reader = self.readers[addressee.party_id]
         return {
             "event": event.title,
@@ -68,8 +75,10 @@ class EventLetters(LetterCorrespondence):
             "participant": (person or reader).name,
             "price_account": self._format_price(person),
             "how_to_pay": self._format_payment_instructions(),
-            "price_due": format_money(price, detail.currency) if price else "",
-            "is_waiting": person is not None and person.state is RegistrationState.WAITING,
+            "price_due": format_money(left, detail.currency) if left > 0 else "",
+            "refund_due": format_money(-left, detail.currency) if left < 0 else "",
+            "is_waiting": standing is PlaceStanding.WAITING,
+            "has_no_place": standing is PlaceStanding.NO_PLACE,
             "is_cancelled": event.state is EventState.CANCELLED,
             "is_postponed": event.state is EventState.POSTPONED,
         }
@@ -77,7 +86,8 @@ class EventLetters(LetterCorrespondence):
     def _format_price(self, person: RegistrationRow | None) -> str:
         """Format the price, with the amounts received and left if it is partly paid."""
         currency = self.event_detail.currency
-        price, paid = (person.price, person.paid) if person is not None else (self.event_detail.member_price, ZERO)
+        price = person.price if person else self.event_detail.member_price
+        paid = person.paid + person.held if person else ZERO
         if not 0 < paid < price:
             return format_money(price, currency)
         return _(
@@ -95,4 +105,9 @@ class EventLetters(LetterCorrespondence):
 
     @document_language()
     def build_enclosures(self, addressee: Addressee, keys: Collection[str]) -> tuple[MailAttachment, ...]:
-        return (*super().build_enclosures(addressee, keys), *((self.calendar,) if CALENDAR in keys else ()))
+        """Add the calendar entry for those who have a place. One that calls the event off goes to all."""
+        files = super().build_enclosures(addressee, keys)
+        has_place = self._get_standing(addressee) is PlaceStanding.CONFIRMED
+        if CALENDAR in keys and (has_place or self.event_detail.row.state in CALLED_OFF_STATES):
+            return (*files, self.calendar)
+        return files

@@ -11,7 +11,7 @@ from sqlalchemy.orm import Session, aliased
 from secretariat.core.field_copying import copy_fields
 from secretariat.core.text_normalization import name_key
 from secretariat.features.events.models import Event
-from secretariat.features.events.queries.event_members import load_event_members
+from secretariat.features.events.queries.event_members import load_attendance_members
 from secretariat.features.events.queries.events import load_registration_rows
 from secretariat.features.events.rows.events import AttendanceListRow, last_name_sort_key
 from secretariat.features.events.rules.events import RegistrationState
@@ -38,7 +38,7 @@ def load_attendance_list(session: Session, event: Event) -> tuple[AttendanceList
     ]
 
     listed = {row.person_id or name_key(row.name) for row in rows}
-    members = load_event_members(session, event.first_day, with_later_arrivals=True)
+    members = load_attendance_members(session, event.first_day)
     for member in _load_member_lines(session, members):
         if listed.isdisjoint((member.person_id, name_key(member.name))):
             listed.add(member.person_id or name_key(member.name))

@@ -1,11 +1,13 @@
 """Tell who is a member on the day of an event."""
 
 from collections.abc import Collection
-from datetime import date
+from datetime import UTC, date, datetime
 
 from sqlalchemy.orm import Session
 
+from secretariat.features.association.queries import load_year_starting_in
 from secretariat.features.members.queries.membership_history_completeness import (
+    load_member_coverage,
     precedes_member_list,
 )
 from secretariat.features.members.queries.season_members import load_members_on
@@ -41,3 +43,22 @@ def load_event_members(
     if with_later_arrivals:
         members |= {party_id: member for party_id, member in later_arrivals.items() if not member.joins_later}
     return members
+
+
+def load_attendance_members(session: Session, day: date) -> dict[int, SeasonMember]:
+    """Load by party id the members to tick at an event, with their groups.
+
+    Nothing is known of the groups before the list of members was entered. An earlier event of that season therefore
+    takes those of the day of entry.
+    """
+    members = load_event_members(session, day, with_later_arrivals=True)
+    entered_on = load_member_coverage(session, datetime(day.year + 2, 1, 1, tzinfo=UTC)).entered_on
+    if entered_on <= day:
+        return members
+
+    season = load_year_starting_in(session, day.year)
+    if day < season.starts_on:
+        season = load_year_starting_in(session, day.year - 1)
+    if entered_on > season.ends_on:
+        return members
+    return load_members_on(session, entered_on, members.keys())

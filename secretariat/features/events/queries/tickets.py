@@ -3,8 +3,8 @@
 from __future__ import annotations
 
 from collections import defaultdict
-from collections.abc import Collection, Mapping
-from datetime import date
+from collections.abc import Collection, Mapping, Sequence
+from datetime import UTC, date, datetime, time
 from decimal import Decimal
 from typing import NamedTuple
 from zoneinfo import ZoneInfo
@@ -19,7 +19,7 @@ from secretariat.features.association.queries import load_currency
 from secretariat.features.events.models import Event, EventOption, Registration
 from secretariat.features.events.queries.event_members import load_event_members
 from secretariat.features.events.rows.events import EventMoney, RegistrationBalanceRow
-from secretariat.features.events.rules.events import EventState, RegistrationState
+from secretariat.features.events.rules.events import EventState, RegistrationState, get_registration_day
 from secretariat.features.events.rules.tickets import (
     ZERO,
     EventPrices,
@@ -85,15 +85,28 @@ def load_price_categories(
 def load_registration_price_category(
     session: Session, row: Registration, event: Event, prices: EventPrices
 ) -> ParticipantPriceCategory:
-    """Return the best price category (member, late or guest) of a participant or their organisation.
+    """Return the best price category (member, late or guest) of a participant or their organisation."""
+    return load_place_price_categories(session, [row], event, prices)[0]
 
-    Dues are checked as of the registration date.
-    """
-    on = row.registered_at.astimezone(ZoneInfo(event.time_zone)).date()
-    return max(
-        load_price_categories(session, event, (row.organisation_id, row.person_id), on, prices).values(),
-        default=ParticipantPriceCategory.GUEST,
-    )
+
+def load_place_price_categories(
+    session: Session, places: Sequence[Registration], event: Event, prices: EventPrices
+) -> list[ParticipantPriceCategory]:
+    """Return the best price category of each place, in order. Dues are checked as of its registration date."""
+    days = [get_registration_day(place.registered_at, event.first_day, event.time_zone) for place in places]
+    if len(set(days)) > 1 and not late_pay_as_guests(session):
+        days = [event.first_day] * len(places)  # no due is checked, so one reading serves all
+
+    party_ids: dict[date, set[int | None]] = defaultdict(set)
+    for place, day in zip(places, days, strict=True):
+        party_ids[day] |= {place.organisation_id, place.person_id}
+    by_day = {day: load_price_categories(session, event, ids, day, prices) for day, ids in party_ids.items()}
+
+    categories = []
+    for place, day in zip(places, days, strict=True):
+        found = [by_day[day][id_] for id_ in (place.organisation_id, place.person_id) if id_ and id_ in by_day[day]]
+        categories.append(max(found, default=ParticipantPriceCategory.GUEST))
+    return categories
 
 
 def load_registration_payments(
@@ -123,11 +136,17 @@ def load_registration_payments(
     return payments
 
 
-def load_amounts_left(session: Session, *conditions: ColumnElement[bool]) -> dict[int, AmountLeft]:
+def load_amounts_left(
+    session: Session, *conditions: ColumnElement[bool], now: datetime | None = None
+) -> dict[int, AmountLeft]:
     """Load what the matching registrations have left to pay, or to be refunded if negative, by id.
 
-    Those with nothing left are omitted, and so is the waiting list, which is not refunded yet.
+    Those with nothing left are omitted. So is the waiting list, until its event is cancelled or has ended by ``now``.
     """
+    is_over: ColumnElement[bool] = Event.state.in_((EventState.CANCELLED, EventState.HELD))
+    if now is not None:
+        is_over |= (Event.ends_at <= now) & (Event.state != EventState.POSTPONED)
+
     receivable_ids = select(Registration.receivable_id).where(*conditions).correlate(None)
     balances = BalanceSql(TicketReceivable, LATEST, *([TicketReceivable.id.in_(receivable_ids)] if conditions else ()))
     query = (
@@ -135,7 +154,7 @@ def load_amounts_left(session: Session, *conditions: ColumnElement[bool]) -> dic
         .join(Registration, Registration.receivable_id == TicketReceivable.id)
         .join(Event, Event.id == Registration.event_id)
         .where(balances.balance != ZERO)
-        .where((Registration.state != RegistrationState.WAITING) | (Event.state == EventState.CANCELLED))
+        .where((Registration.state != RegistrationState.WAITING) | is_over)
     )
     return {id_: AmountLeft(balance, held) for id_, balance, held in session.execute(query)}
 
@@ -161,21 +180,15 @@ def load_event_money(session: Session, event_id: int) -> EventMoney:
     )
 
 
-def load_registration_balances(session: Session, *conditions: ColumnElement[bool]) -> list[RegistrationBalanceRow]:
-    """Load the matching registrations that have something left to pay or to be refunded, latest event first."""
-    return _build_balance_rows(session, load_amounts_left(session, *conditions))
+def load_party_registration_balances(session: Session, party_id: int, today: date) -> list[RegistrationBalanceRow]:
+    """Load the unsettled registrations of a person, or of an organisation's people, latest event first."""
+    of_party = (Registration.organisation_id == party_id) | (Registration.person_id == party_id)
+    return _build_balance_rows(session, load_amounts_left(session, of_party, now=datetime.combine(today, time(), UTC)))
 
 
-def load_party_registration_balances(session: Session, party_id: int) -> list[RegistrationBalanceRow]:
-    """Load the unsettled registrations of a person, or of an organisation's people."""
-    return load_registration_balances(
-        session, (Registration.organisation_id == party_id) | (Registration.person_id == party_id)
-    )
-
-
-def load_registrations_to_refund(session: Session) -> tuple[RegistrationBalanceRow, ...]:
+def load_registrations_to_refund(session: Session, now: datetime) -> tuple[RegistrationBalanceRow, ...]:
     """Load the registrations with money to refund, latest event first."""
-    overpaid = {id_: left for id_, left in load_amounts_left(session).items() if left.balance < 0}
+    overpaid = {id_: left for id_, left in load_amounts_left(session, now=now).items() if left.balance < 0}
     return tuple(_build_balance_rows(session, overpaid))
 
 

@@ -128,6 +128,23 @@ _STATUS_BY_STATE = {
 }
 
 
+class PlaceStanding(TextChoices):
+    """List what a message can tell a participant about their place."""
+
+    CONFIRMED = "confirmed", N_("Place confirmed")
+    WAITING = "waiting", N_("On the waiting list")
+    NO_PLACE = "no_place", N_("No place")
+
+
+def get_place_standing(state: RegistrationState, *, is_over: bool = False) -> PlaceStanding:
+    """Return where a participant stands. Nobody waits any longer once the event ``is_over``."""
+    if state is RegistrationState.WAITING and not is_over:
+        return PlaceStanding.WAITING
+    if state in OCCUPYING_STATES or state is RegistrationState.ABSENT:
+        return PlaceStanding.CONFIRMED
+    return PlaceStanding.NO_PLACE
+
+
 def get_event_group(kind: EventKind) -> EventGroup:
     """Return the family of an event kind, ``GATHERING`` by default."""
     return _GROUPS.get(kind, EventGroup.GATHERING)
@@ -153,6 +170,11 @@ def local_time_to_utc(on: date, local_time: time, zone: str) -> datetime:
             N_("This time does not exist on that day, because the clocks go forward. Choose another time."),
         )
     return utc_time
+
+
+def get_registration_day(registered_at: datetime, event_day: date, zone: str) -> date:
+    """Return the day on which a place was taken: at the latest that of its event, whenever it was typed."""
+    return min(event_day, registered_at.astimezone(ZoneInfo(zone)).date())
 
 
 def count_free_places(capacity: int | None, states: Iterable[RegistrationState]) -> int | None:

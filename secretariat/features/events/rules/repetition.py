@@ -7,7 +7,8 @@ from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
 from datetime import date, timedelta
 from enum import StrEnum
-from itertools import count, takewhile
+from itertools import count, pairwise, takewhile
+from statistics import median_high
 
 from secretariat.core.date_parsing import add_months
 from secretariat.core.errors import UserError, ValidationError
@@ -83,6 +84,29 @@ def move_to_next_season(events: Sequence[tuple[str, date]]) -> list[date]:
         return NthWeekday.from_date(day).in_month(add_months(day, 12))
 
     return [move(title, day) for title, day in events]
+
+
+def move_series(former: date, new: date, following: Sequence[date]) -> list[date]:
+    """Return the new dates of the sessions that follow one moved from ``former`` to ``new``.
+
+    No frequency is stored, so the dates tell it. A monthly series takes the rule of the new date, such as « le 1er
+    jeudi ». Any other moves by as many days.
+    """
+    days = [former, *following]
+    gaps = [later - earlier for earlier, later in pairwise(days)]
+    has_one_a_month = len({(day.year, day.month) for day in days}) == len(days)
+    if new == former or not gaps or not has_one_a_month or median_high(gaps) < 4 * WEEK:
+        return [day + (new - former) for day in following]
+
+    months = [add_months(new, 12 * (day.year - former.year) + day.month - former.month) for day in following]
+    if len({day.day for day in days}) < len({day.weekday() for day in days}):
+        return months  # the same date each month
+
+    rule = NthWeekday.from_date(new)
+    has_fifth = any(NthWeekday.from_date(day).number == _LAST_IN_MONTH for day in days)
+    if has_fifth and (new + WEEK).month != new.month:
+        rule = NthWeekday(_LAST_IN_MONTH, new.weekday())
+    return [rule.in_month(month) for month in months]
 
 
 def move_to_date(days: Sequence[date], first: date) -> list[date]:

@@ -79,10 +79,35 @@ class EventPrices:
             return self.member
         return self.guest
 
+    def compute_price(self, category: ParticipantPriceCategory, tariff: str, answers: Mapping[str, str]) -> Decimal:
+        """Return the price of a place with its options."""
+        return self.get_base_price(category, tariff) + self.compute_options_price(answers)
+
+    def lists_choices(self, tariff: str, answers: Mapping[str, str]) -> bool:
+        """Return whether a place's tariff and all that its answers ask for are among these prices."""
+        taken = {name_key(question) for question, answer in answers.items() if is_affirmative_answer(answer)}
+        if tariff:
+            taken.add(name_key(tariff))
+        return taken <= {name_key(ticket_type.name) for ticket_type in self.ticket_types}
+
     def compute_options_price(self, answers: Mapping[str, str]) -> Decimal:
         """Sum the prices of the options selected by ``answers`` ({question: answer})."""
         taken = {name_key(question) for question, answer in answers.items() if is_affirmative_answer(answer)}
         return sum((option.price for option in self.options if name_key(option.name) in taken), ZERO)
+
+
+def carry_ticket_types(
+    own: Sequence[TicketType], before: Sequence[TicketType], after: Sequence[TicketType]
+) -> list[TicketType]:
+    """Apply to a session's ``own`` tariffs and options only what changed in those of another session."""
+    by_name = {name_key(ticket_type.name): ticket_type for ticket_type in own}
+    for name in {name_key(former.name) for former in before} - {name_key(new.name) for new in after}:
+        by_name.pop(name, None)
+
+    for ticket_type in after:
+        if ticket_type not in before:
+            by_name[name_key(ticket_type.name)] = ticket_type
+    return list(by_name.values())
 
 
 def is_affirmative_answer(answer: str) -> bool:

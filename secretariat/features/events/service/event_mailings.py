@@ -4,17 +4,20 @@ from __future__ import annotations
 
 from collections.abc import Collection, Mapping
 from datetime import date, datetime
+from typing import Any
 
-from sqlalchemy import select
+from sqlalchemy import ColumnElement
 from sqlalchemy.orm import Session
 
 from secretariat.core.file_names import safe_file_name
 from secretariat.core.i18n import N_, Reason, _, document_language
+from secretariat.core.locale_formatting import format_money
 from secretariat.db.change_journal import load_journal_history
-from secretariat.features.events.calendar_export import build_calendar_event
+from secretariat.features.events.calendar_export import build_calendar_events
 from secretariat.features.events.documents.letters import CALENDAR, CALLED_OFF_STATES, EventLetters
 from secretariat.features.events.letter_templates import CHANGE, INVITATION, REGISTRATION, REMINDER, TEMPLATES, THANKS
 from secretariat.features.events.models import Event, Registration
+from secretariat.features.events.queries.event_members import load_event_members
 from secretariat.features.events.queries.events import load_event_detail
 from secretariat.features.events.queries.letter_recipients import load_participant_recipients
 from secretariat.features.events.rows.events import EventDetail, RegistrationRow
@@ -23,9 +26,12 @@ from secretariat.features.events.rules.events import (
     OCCUPYING_STATES,
     EventState,
     EventStatus,
+    PlaceStanding,
     RegistrationState,
+    get_place_standing,
 )
-from secretariat.features.mail.queries import PendingMessage, load_previous_messages
+from secretariat.features.mail.models import Message
+from secretariat.features.mail.queries import PendingMessage, load_changes_since_mailing, load_previous_messages
 from secretariat.features.mail.rows import (
     Enclosure,
     MailAttachment,
@@ -36,6 +42,7 @@ from secretariat.features.mail.rows import (
 from secretariat.features.mail.service.common_letter_data import LetterServiceBase
 from secretariat.features.mail.text.template_engine import TemplateType
 from secretariat.features.members.queries.addressees import LETTER_RECIPIENT_ROLES, load_addressees
+from secretariat.features.members.rows import MemberAddressee
 from secretariat.features.members.rules.members import ContactRoleKind
 from secretariat.formats.icalendar_writer import build_calendar_bytes
 
@@ -65,37 +72,30 @@ class EventLettersService(LetterServiceBase):
             kinds = (CHANGE,) if detail.row.state in CALLED_OFF_STATES else TEMPLATES
             kind = kind or _choose_template_type(session, detail, on).name
             chosen = next((template_type for template_type in kinds if template_type.name == kind), CHANGE)
-            already_sent: Mapping[int | str, MessageRow] = {}
-            if chosen != CHANGE:
-                already_sent = load_previous_messages(session, chosen.name, Event.__tablename__, event_id, on)
-            if only and chosen != INVITATION:
-                already_sent = {}
+            event = session.get_one(Event, event_id)
+
             people: dict[int, RegistrationRow] = {}
             exclusions: dict[int, Reason] = {}
             if chosen == INVITATION:
-                registered = {row.organisation_id or row.person_id for row in detail.registrations}
                 recipients = load_addressees(session, on, (ContactRoleKind.COMMUNICATION, *LETTER_RECIPIENT_ROLES))
-                exclusions = {
-                    party_id: (N_("is already registered"), {}) for party_id in recipients if party_id in registered
-                }
+                exclusions = _load_uninvited(session, detail, recipients.keys())
             else:
-                states = _RECIPIENT_STATES.get(chosen.name, EXPECTED)
-                if chosen == THANKS:
-                    states = _PRESENT_STATES if detail.row.counts.present else OCCUPYING_STATES
-                guests_by_registration = load_participant_recipients(session, event_id, on)
-                selected = (row for row in detail.registrations if row.id in only or not only)
-                people = {guests_by_registration[row.id].party_id: row for row in selected if row.state in states}
-                recipients = {party_id: guests_by_registration[row.id] for party_id, row in people.items()}
-            event = session.get_one(Event, event_id)
+                readers = load_participant_recipients(session, event_id, on)
+                selected = [row for row in _list_concerned(detail, chosen) if row.id in only or not only]
+                people = {readers[row.id].party_id: row for row in selected}
+                recipients = {party_id: readers[row.id] for party_id, row in people.items()}
+
+            if chosen == INVITATION or (chosen != CHANGE and not only):
+                previous = load_previous_messages(session, chosen.name, Event.__tablename__, event_id, on)
+                exclusions = _load_already_told(session, detail, previous, recipients, people) | exclusions
+
             frame = self._load_letter_fields(unit, chosen, recipients.values(), attach_letter=False)
             if chosen != THANKS:
                 frame["enclosures"] = (
                     Enclosure(key=CALENDAR, label=_("Date for the calendar"), is_personal=False, is_email_only=True),
                 )
             addressees = [
-                build_addressee(
-                    recipient, exclusion_reason=exclusions.get(id_) or find_already_sent_reason(already_sent, recipient)
-                )
+                build_addressee(recipient, _format_standing(detail, people.get(id_)), exclusions.get(id_))
                 for id_, recipient in recipients.items()
             ]
             return EventLetters(
@@ -106,15 +106,94 @@ class EventLettersService(LetterServiceBase):
                 about_table=Event.__tablename__,
                 about_id=event_id,
                 kinds=kinds,
+                detail_title=_("State") if any(addressee.detail for addressee in addressees) else "",
                 event_detail=detail,
                 people=people,
                 calendar=MailAttachment(
                     name=f"{safe_file_name(event.title)}.ics",
-                    content=build_calendar_bytes([build_calendar_event(event)], name=event.title),
+                    content=build_calendar_bytes(build_calendar_events(session, [event]), name=event.title),
                     media_type="text/calendar",
                 ),
                 addressees=tuple(sorted(addressees, key=lambda recipient: recipient.sort_key)),
             )
+
+
+def _list_concerned(detail: EventDetail, template: TemplateType) -> list[RegistrationRow]:
+    """List the participants whom a message concerns, including those with no place if it tells of their refund."""
+    states = _RECIPIENT_STATES.get(template.name, EXPECTED)
+    if template == THANKS:
+        states = _PRESENT_STATES if detail.row.counts.present else OCCUPYING_STATES
+
+    tells_of_refunds = template == REGISTRATION or detail.row.state is EventState.CANCELLED
+    return [row for row in detail.registrations if row.state in states or (tells_of_refunds and row.left < 0)]
+
+
+def _format_standing(detail: EventDetail, row: RegistrationRow | None) -> str:
+    """Mark among the recipients those who are waiting, have no place or are owed a refund."""
+    if row is None:
+        return ""
+    if row.left < 0:
+        return _("{amount} to refund", amount=format_money(-row.left, detail.currency))
+
+    standing = get_place_standing(row.state, is_over=detail.row.status is EventStatus.HELD)
+    return "" if standing is PlaceStanding.CONFIRMED else _(standing.label)
+
+
+def _load_uninvited(session: Session, detail: EventDetail, party_ids: Collection[int]) -> dict[int, Reason]:
+    """Load by party id why members are left out of an invitation."""
+    reasons: dict[int, Reason] = {}
+    if detail.activity_id is not None:
+        members = load_event_members(session, detail.row.starts_on, with_later_arrivals=True)
+        for party_id in party_ids:
+            if party_id not in members or detail.activity_id not in members[party_id].activity_ids:
+                reasons[party_id] = (N_("does not take the activity “{name}”"), {"name": detail.activity})
+
+    for row in detail.registrations:
+        member_id = row.organisation_id or row.person_id
+        if member_id is not None and row.state is not RegistrationState.CANCELLED:
+            reasons[member_id] = (N_("is already registered"), {})
+    return reasons
+
+
+def _load_already_told(
+    session: Session,
+    detail: EventDetail,
+    previous: Mapping[int | str, MessageRow],
+    recipients: Mapping[int, MemberAddressee],
+    people: Mapping[int, RegistrationRow],
+) -> dict[int, Reason]:
+    """Load by party id the reason to leave out each recipient whose ``previous`` message is still true."""
+    event = detail.row
+    is_over = event.status is EventStatus.HELD
+    place_changes = {}
+    for mailing_id in {message.mailing_id for message in previous.values()}:
+        changed = load_changes_since_mailing(session, mailing_id, Event, Event.id == event.id).get(event.id, {})
+        if is_over or changed.keys().isdisjoint(Event.list_announced_columns()):
+            of_event = Registration.event_id == event.id
+            place_changes[mailing_id] = load_changes_since_mailing(session, mailing_id, Registration, of_event)
+
+    reasons = {}
+    for party_id, recipient in recipients.items():
+        message = previous.get(party_id if party_id > 0 else recipient.email)
+        if message is None or message.mailing_id not in place_changes:
+            continue
+
+        if row := people.get(party_id):
+            former = place_changes[message.mailing_id].get(row.id, {})
+            waited_in_vain = is_over and row.state is _WAITING and message.state_at < event.ends_at
+            has_new_balance = "price" in former and row.left != 0
+            if waited_in_vain or has_new_balance or _stood_elsewhere(former, row.state):
+                continue
+
+        if reason := find_already_sent_reason(previous, recipient):
+            reasons[party_id] = reason
+    return reasons
+
+
+def _stood_elsewhere(former: Mapping[str, Any], state: RegistrationState) -> bool:
+    """Return whether a place stood otherwise before its changes, whose ``former`` values are given."""
+    former_state = former.get("state", state) or RegistrationState.CANCELLED  # None: it did not exist yet
+    return get_place_standing(RegistrationState(former_state)) is not get_place_standing(state)
 
 
 def _choose_template_type(session: Session, detail: EventDetail, on: date) -> TemplateType:
@@ -162,10 +241,31 @@ def is_event_message_stale(message: PendingMessage) -> bool:
 
 
 def is_registration_cancelled(message: PendingMessage) -> bool:
-    """Return whether all event registrations of a queued message's recipients are cancelled."""
-    is_guest = Registration.person_id.is_(None) & (Registration.email == message.address)
-    conditions = (
-        Registration.event_id == message.mailing.about_id,
-        Registration.person_id.in_(message.party_ids) | is_guest,
-    )
-    return set(message.session.scalars(select(Registration.state).where(*conditions))) == {RegistrationState.CANCELLED}
+    """Return whether a place that a queued message is about has been cancelled since."""
+    changes = _load_place_changes(message)
+    return any(state is RegistrationState.CANCELLED and "state" in former for former, state in changes)
+
+
+def has_standing_changed(message: PendingMessage) -> bool:
+    """Return whether somebody has got or lost a place since their message was queued."""
+    return any(_stood_elsewhere(former, state) for former, state in _load_place_changes(message))
+
+
+def has_place_price_changed(message: PendingMessage) -> bool:
+    """Return whether the price of a place has changed since its confirmation was queued."""
+    return any("price" in former for former, _state in _load_place_changes(message))
+
+
+def _load_place_changes(message: PendingMessage) -> list[tuple[dict[str, Any], RegistrationState]]:
+    """Load the former values and the present state of the recipients' places that changed after the queuing."""
+    session = message.session
+    is_theirs: ColumnElement[bool] = Registration.person_id.in_(message.party_ids)
+    if 0 in message.party_ids:
+        is_guest = Registration.person_id.is_(None) & (Registration.email == message.address)
+        if message.message_id and len(message.party_ids) == 1:  # the guests of one buyer share an address
+            is_guest &= Registration.name == session.get_one(Message, message.message_id).name
+        is_theirs |= is_guest
+
+    condition = (Registration.event_id == message.mailing.about_id) & is_theirs
+    changes = load_changes_since_mailing(session, message.mailing.id, Registration, condition)
+    return [(former, session.get_one(Registration, id_).state) for id_, former in changes.items()]

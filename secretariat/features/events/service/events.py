@@ -60,7 +60,7 @@ from secretariat.features.events.queries.events import (
     search_participants_by_details,
 )
 from secretariat.features.events.queries.half_days import load_half_days_to_sign
-from secretariat.features.events.queries.tickets import load_registrations_to_refund
+from secretariat.features.events.queries.tickets import load_event_prices, load_registrations_to_refund
 from secretariat.features.events.rows.events import (
     EventCardHolder,
     EventDefaults,
@@ -69,6 +69,8 @@ from secretariat.features.events.rows.events import (
     EventSlot,
     ParticipantSuggestion,
     PromotedParticipant,
+    RegistrationBalanceRow,
+    RegistrationRow,
     VenueRow,
     YearCounts,
 )
@@ -83,7 +85,12 @@ from secretariat.features.events.rules.events import (
     parse_custom_kind_id,
 )
 from secretariat.features.events.service.registrations import RegistrationActions, promote_waiting
-from secretariat.features.events.service.series import choose_following_events, extend_edit_to_series
+from secretariat.features.events.service.repricing import reprice_places
+from secretariat.features.events.service.series import (
+    choose_edited_sessions,
+    choose_following_events,
+    extend_edit_to_series,
+)
 from secretariat.features.events.ticket_ledger import TicketLedger, TicketMoney
 from secretariat.features.ledger.models import Receivable, Split
 from secretariat.features.ledger.rules.kinds import PaymentMethod
@@ -180,10 +187,18 @@ class InvalidEventTransitionError(UserError):
 class EventsService(EventKindActions, RegistrationActions):
     """Manage events and their registrations."""
 
-    registrations = query_method(load_registration_rows)
     activities = query_method(load_activities)
-    refunds_due = query_method(load_registrations_to_refund)
     comers = query_method(load_attendee_counts)
+
+    def registrations(self, event_id: int) -> tuple[RegistrationRow, ...]:
+        """Return an event's registrations, including cancelled ones, sorted by name."""
+        with self._store.read() as unit:
+            return load_registration_rows(unit.session, event_id, now=self._store.clock.now())
+
+    def refunds_due(self) -> tuple[RegistrationBalanceRow, ...]:
+        """Return the registrations with money to refund, latest event first."""
+        with self._store.read() as unit:
+            return load_registrations_to_refund(unit.session, self._store.clock.now())
 
     def rows(self, starts: date, ends: date) -> tuple[EventRow, ...]:
         """Return the events that overlap the inclusive date range, ordered by start."""
@@ -285,17 +300,24 @@ class EventsService(EventKindActions, RegistrationActions):
     def edit_event(self, command: EditEvent) -> tuple[PromotedParticipant, ...]:
         """Update an event and return the people promoted from the waiting list to any added places.
 
-        In a series, asks whether the following dates change too.
+        In a series, asks whether the following dates change too. Places follow a new price.
         """
         with self._store.write(N_("Event “{title}” changed"), title=command.title.strip()) as unit:
             event = unit.edit(Event, command.event_id, command.version)
             before = Event.column_values(event)
+            former_prices = {event: load_event_prices(unit.session, event)}
             _apply_details(unit, event, command, event.time_zone, load_zone_and_currency(unit.session)[1])
             if event.state is EventState.POSTPONED and event.starts_at != before["starts_at"]:
                 event.state = EventState.OPEN  # the event now has a new date
             _bump_sequence(unit, event)
             unit.session.flush()  # settles which fields the form really changed; see ``WriteUnit.edit``
-            following = extend_edit_to_series(unit.session, event, before)
+
+            following = choose_edited_sessions(unit.session, event, before)
+            if (event.member_price, event.guest_price) != (before["member_price"], before["guest_price"]):
+                former_prices |= {later: load_event_prices(unit.session, later) for later in following}
+            extend_edit_to_series(event, before, following)
+            reprice_places(unit, former_prices)
+
             for later in following:
                 _bump_sequence(unit, later)
             if following:

@@ -54,7 +54,7 @@ from secretariat.features.events.rules.events import (
     count_free_places,
 )
 from secretariat.features.events.rules.half_days import HalfDayHours
-from secretariat.features.events.rules.tickets import ZERO, ParticipantPriceCategory
+from secretariat.features.events.rules.tickets import ZERO, ParticipantPriceCategory, PriceSource
 from secretariat.features.events.ticket_ledger import TicketLedger
 from secretariat.features.members.models import Party
 
@@ -333,8 +333,12 @@ def _apply_tick(
         row.is_walk_in = True
     if known is None or known.state not in CHARGED_STATES:
         if not charges_price:
-            row.price = min(row.price, known.paid) if known else ZERO
+            paid = known.paid if known else ZERO
+            if paid < row.price:
+                row.price = paid
+                row.price_source = PriceSource.HAND
         elif known and not row.price:
+            row.price_source = PriceSource.RATE
             row.price = load_event_prices(unit.session, event).get_base_price(_get_pricing_status(unit, event, row))
     row.state = RegistrationState.PRESENT
     return unit.add(row)

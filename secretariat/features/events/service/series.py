@@ -2,8 +2,8 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
-from datetime import datetime
+from collections.abc import Mapping, Sequence
+from datetime import date, datetime
 from typing import Any
 from zoneinfo import ZoneInfo
 
@@ -16,6 +16,7 @@ from secretariat.core.questions import ActionQuestion, chooses_alternative
 from secretariat.features.events.commands.events import EventFields
 from secretariat.features.events.models import Event
 from secretariat.features.events.rules.events import EventState, local_time_to_utc
+from secretariat.features.events.rules.repetition import move_series
 
 
 def choose_following_events(session: Session, event: Event, title: str, *, after: datetime) -> list[Event]:
@@ -44,34 +45,41 @@ def choose_following_events(session: Session, event: Event, title: str, *, after
     return following if chooses_alternative(question) else []
 
 
-def extend_edit_to_series(session: Session, event: Event, before: Mapping[str, Any]) -> list[Event]:
-    """Offer to repeat an edit on the following dates, and return the events changed.
+def choose_edited_sessions(session: Session, event: Event, before: Mapping[str, Any]) -> list[Event]:
+    """Offer to repeat an edit on the following dates. ``before`` holds the event's former column values."""
+    is_moved = (event.starts_at, event.ends_at) != (before["starts_at"], before["ends_at"])
+    if not is_moved and not _list_changed_fields(event, before):
+        return []
+    return choose_following_events(session, event, _("Change the following sessions too?"), after=before["starts_at"])
 
-    ``before`` holds the event's former column values. Only what differs is copied, so a date keeps its own theme.
-    """
+
+def extend_edit_to_series(event: Event, before: Mapping[str, Any], following: Sequence[Event]) -> None:
+    """Repeat an edit on the following dates. Only what differs is copied, so a date keeps its own theme."""
+    fields = _list_changed_fields(event, before)
+    former_day = before["starts_at"].astimezone(ZoneInfo(event.time_zone)).date()
+    days = move_series(former_day, event.first_day, [later.first_day for later in following])
+
+    for later, day in zip(following, days, strict=True):
+        for name in fields:
+            setattr(later, name, getattr(event, name))
+        _reschedule(later, day, event, before)
+
+
+def _list_changed_fields(event: Event, before: Mapping[str, Any]) -> set[str]:
     changed = {name for name, value in Event.column_values(event).items() if value != before[name]}
     fields = changed & EventFields.__dataclass_fields__.keys()
     if fields & {"kind", "kind_id"}:  # together they name one kind
         fields |= {"kind", "kind_id"}
-    if not fields and changed.isdisjoint(("starts_at", "ends_at")):
-        return []
-    title = _("Change the following sessions too?")
-    following = choose_following_events(session, event, title, after=before["starts_at"])
-    for later in following:
-        for name in fields:
-            setattr(later, name, getattr(event, name))
-        _reschedule(later, event, before)
-    return following
+    return fields
 
 
-def _reschedule(later: Event, edited: Event, before: Mapping[str, Any]) -> None:
-    """Move an event by as many days as the edited one, and give it the same local hours if these changed."""
+def _reschedule(later: Event, day: date, edited: Event, before: Mapping[str, Any]) -> None:
+    """Move an event to a day, and give it the local hours of the edited one if these changed."""
     zone = ZoneInfo(edited.time_zone)
     starts = edited.starts_at.astimezone(zone)
     ends = edited.ends_at.astimezone(zone)
     former_start = before["starts_at"].astimezone(zone)
     shift = starts.date() - former_start.date()
-    day = later.starts_at.astimezone(zone).date() + shift
     if starts == former_start + shift and ends == before["ends_at"].astimezone(zone) + shift:
         starts = later.starts_at.astimezone(zone)
         ends = later.ends_at.astimezone(zone)

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Sequence
 from decimal import Decimal
 
 from sqlalchemy import select
@@ -36,12 +37,15 @@ from secretariat.features.events.rules.participant_import.person_matching import
     ParticipantCandidateKind,
     match_participants,
 )
+from secretariat.features.events.rules.tickets import PriceSource, TicketType, carry_ticket_types
 from secretariat.features.events.service.participant_import import ParticipantImportActions
 from secretariat.features.events.service.registrations import (
     AlreadyRegisteredError,
     find_duplicate_registration,
     lock_event,
 )
+from secretariat.features.events.service.repricing import reprice_places
+from secretariat.features.events.service.series import choose_following_events
 from secretariat.features.events.ticket_ledger import TicketLedger
 from secretariat.features.ledger.commands import SplitDraft
 from secretariat.features.ledger.duplicates import get_payer_name
@@ -85,17 +89,9 @@ class TicketsService(ParticipantImportActions):
             row.name = capitalize_name(command.name)
             row.folded_name = name_key(command.name)
             row.email = email
-            row.tariff = command.tariff
-            row.options = dict(command.options) or None
             row.note = command.note
-            if command.price is None:
-                prices = load_event_prices(unit.session, event)
-                base_price = prices.get_base_price(
-                    load_registration_price_category(unit.session, row, event, prices), command.tariff
-                )
-                row.price = base_price + prices.compute_options_price(command.options)
-            else:
-                row.price = _validate_amount(unit, "price", command.price)
+            with unit.session.no_autoflush:  # an edited row is written once; see ``WriteUnit.edit``
+                _set_price(unit, event, row, command)
 
     def refund(self, command: RefundTicket) -> None:
         """Record a refund for a registration.
@@ -162,16 +158,15 @@ class TicketsService(ParticipantImportActions):
             TicketLedger(unit).adjust(debt, -row.left, _("Kept by the association"))
 
     def set_ticket_types(self, command: SetTicketTypes) -> None:
-        """Replace an event's tariffs and options; existing registrations keep their price.
+        """Replace an event's tariffs and options; places follow their new prices.
 
         Raises ``ValidationError`` for an invalid price.
         """
         with self._store.write("") as unit:
             event = lock_event(unit, command.event_id)
-            check_value_unchanged(
-                command.previous,
-                (load_event_prices(unit.session, event).ticket_types, late_pay_as_guests(unit.session)),
-            )
+            former = load_event_prices(unit.session, event)
+            check_value_unchanged(command.previous, (former.ticket_types, late_pay_as_guests(unit.session)))
+
             unit.label(N_("Ticket types and options of “{title}” changed"), title=event.title)
             ticket_types = [
                 ticket_type._replace(
@@ -181,21 +176,53 @@ class TicketsService(ParticipantImportActions):
                 for index, ticket_type in enumerate(command.ticket_types)
                 if ticket_type.name.strip()
             ]
-            query = select(EventOption).filter_by(event_id=event.id).order_by(EventOption.id)
-            rows = list(unit.session.scalars(query))
-            for row in rows[len(ticket_types) :]:
-                unit.delete(row)
-            for index, ticket_type in enumerate(ticket_types):
-                row = rows[index] if index < len(rows) else EventOption(event_id=event.id)
-                row.name, row.price, row.is_tariff = ticket_type
-                unit.add(row)
             for association in unit.session.scalars(select(Association)):
                 association.late_pay_as_guests = command.late_pay_as_guests
+            if tuple(ticket_types) == former.ticket_types:
+                return
+
+            former_prices = {event: former}
+            _write_ticket_types(unit, event, ticket_types)
+            title = _("Change the following sessions too?")
+            for later in choose_following_events(unit.session, event, title, after=event.starts_at):
+                former_prices[later] = load_event_prices(unit.session, later)
+                own = former_prices[later].ticket_types
+                _write_ticket_types(unit, later, carry_ticket_types(own, former.ticket_types, ticket_types))
+            reprice_places(unit, former_prices)
+
+
+def _write_ticket_types(unit: WriteUnit, event: Event, ticket_types: Sequence[TicketType]) -> None:
+    rows = list(unit.session.scalars(select(EventOption).filter_by(event_id=event.id).order_by(EventOption.id)))
+    for row in rows[len(ticket_types) :]:
+        unit.delete(row)
+
+    for index, ticket_type in enumerate(ticket_types):
+        row = rows[index] if index < len(rows) else EventOption(event_id=event.id)
+        row.name, row.price, row.is_tariff = ticket_type
+        unit.add(row)
+
+
+def _set_price(unit: WriteUnit, event: Event, row: Registration, command: EditRegistration) -> None:
+    """Save a place's tariff, options and price, and note whether that price is the event's."""
+    prices = load_event_prices(unit.session, event)
+    category = load_registration_price_category(unit.session, row, event, prices)
+    former_rate = prices.compute_price(category, row.tariff, row.options or {})
+    rate = prices.compute_price(category, command.tariff, command.options)
+    price = rate if command.price is None else _validate_amount(unit, "price", command.price)
+
+    # The form sends the price back even when only the name or a note was changed.
+    if command.price is None or (price, rate) != (row.price, former_rate):
+        row.price_source = PriceSource.RATE if price == rate else PriceSource.HAND
+    row.tariff = command.tariff
+    row.options = dict(command.options) or None
+    row.price = price
 
 
 def _lock_registration(unit: WriteUnit, registration_id: int) -> RegistrationRow:
     event = lock_event(unit, unit.get(Registration, registration_id).event_id)
-    return next(row for row in load_registration_rows(unit.session, event.id) if row.id == registration_id)
+    return next(
+        row for row in load_registration_rows(unit.session, event.id, now=unit.now) if row.id == registration_id
+    )
 
 
 def _check_not_refunded_yet(row: RegistrationRow, command: RefundTicket, code: str) -> None:

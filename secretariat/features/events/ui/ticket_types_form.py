@@ -76,7 +76,7 @@ def open_ticket_types_form(page: Page, detail: EventDetail, late_pay_as_guests: 
         verb=_("Save"),
         make=build_command,
         size=compute_dialog_size(form, 3),
-        subtitle=_("Add prices other than those for members and guests. People already registered keep their price."),
+        subtitle=_("Add prices other than those for members and guests. Unpaid places follow a change of price."),
         send=page.context.opened.tickets.set_ticket_types,
         draft_name=f"offers:{detail.row.id}",
     ).begin(values)

@@ -88,6 +88,7 @@ class StaleReason(TextChoices):
     EVENT = "event", N_("Not sent: the event was changed or cancelled")
     PROJECT = "project", N_("Not sent: the project was ended, or its label withdrawn")
     PLACE = "place", N_("Not sent: the registration was cancelled since")
+    STANDING = "standing", N_("Not sent: the registration has changed since")
     ANSWERED = "answered", N_("Not sent: the answer has been received")
     RENEWED = "renewed", N_("Not sent: the membership was renewed since")
     PRICE = "price", N_("Not sent: the price has changed since")

@@ -1,0 +1,177 @@
+"""Make the places already taken follow a change of an event's prices (decision 055)."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import replace
+from decimal import Decimal
+from typing import NamedTuple
+
+from sqlalchemy import func, select
+from sqlalchemy.orm import Session
+
+from secretariat.core.i18n import _, ngettext
+from secretariat.core.locale_formatting import format_money
+from secretariat.core.questions import ActionQuestion, chooses_alternative
+from secretariat.core.text_normalization import name_key
+from secretariat.db.unit_of_work import WriteUnit
+from secretariat.features.association.queries import load_currency
+from secretariat.features.events.models import Event, Registration
+from secretariat.features.events.queries.tickets import load_event_prices, load_place_price_categories
+from secretariat.features.events.rules.events import RegistrationState
+from secretariat.features.events.rules.tickets import ZERO, EventPrices, PriceSource
+from secretariat.features.ledger.invoicing import credit_active_invoice
+from secretariat.features.ledger.models import ReceivableAdjustment, TicketReceivable
+from secretariat.features.ledger.queries.invoices import load_invoice_rows
+from secretariat.features.ledger.queries.receivable_balances import BalanceSql
+from secretariat.features.ledger.rules.kinds import LATEST
+
+_MAX_NAMES = 8
+
+
+class _PriceChange(NamedTuple):
+    place: Registration
+    price: Decimal
+    is_fixed: bool  # offered, or priced by hand or by an order
+
+
+def reprice_places(unit: WriteUnit, former_prices: Mapping[Event, EventPrices]) -> None:
+    """Give the events' new prices to their unpaid places, and ask once about those that are paid or invoiced."""
+    session = unit.session
+    session.flush()
+    changes = [change for event, former in former_prices.items() for change in _iter_changes(session, event, former)]
+    if not changes:
+        return
+
+    paid_ids, invoiced_ids = _load_protected_ids(session, [event.id for event in former_prices])
+    following = []
+    protected = []
+    unchanged = []
+    for change in changes:
+        is_protected = change.place.receivable_id in paid_ids or change.place.receivable_id in invoiced_ids
+        if change.place.state is RegistrationState.CANCELLED:
+            # It owes nothing, but a tick on the attendance list may bring it back.
+            if not (change.is_fixed or is_protected):
+                change.place.price = change.price
+        elif change.is_fixed:
+            unchanged.append(change)
+        elif is_protected:
+            protected.append(change)
+        else:
+            following.append(change)
+
+    if protected and chooses_alternative(_build_question(session, protected)):
+        following += protected
+    else:
+        unchanged += protected
+
+    _announce(unit, following, len(unchanged))
+    for place, price, _is_fixed in following:
+        if place.receivable_id is not None and place.receivable_id in invoiced_ids:
+            credit_active_invoice(unit, unit.get(TicketReceivable, place.receivable_id), _("Price changed"))
+        place.price = price
+
+
+def _iter_changes(session: Session, event: Event, former: EventPrices) -> Iterator[_PriceChange]:
+    """Yield the places of an event whose own rate or options have a new price."""
+    prices = load_event_prices(session, event)
+    if prices == former:
+        return
+
+    # A tariff or an option that is no longer sold keeps its price for those who took it.
+    names = {name_key(ticket_type.name) for ticket_type in prices.ticket_types}
+    withdrawn = [ticket_type for ticket_type in former.ticket_types if name_key(ticket_type.name) not in names]
+    prices = replace(prices, ticket_types=(*prices.ticket_types, *withdrawn))
+
+    places = session.scalars(select(Registration).filter_by(event_id=event.id).order_by(Registration.id)).all()
+    former_categories = load_place_price_categories(session, places, event, former)
+    categories = load_place_price_categories(session, places, event, prices)
+    waived_ids = _load_waived_ids(session, event.id)
+
+    for place, former_category, category in zip(places, former_categories, categories, strict=True):
+        answers = place.options or {}
+        former_price = former.compute_price(former_category, place.tariff, answers)
+        price = prices.compute_price(category, place.tariff, answers)
+        if price not in (former_price, place.price):
+            is_fixed = place.receivable_id in waived_ids or not _is_at_rate(place, former, former_price)
+            yield _PriceChange(place, price, is_fixed)
+
+
+def _is_at_rate(place: Registration, prices: EventPrices, rate: Decimal) -> bool:
+    """Return whether the event's prices, which give ``rate`` for a place, are what set its price."""
+    if place.price_source in (PriceSource.HAND, PriceSource.ORDER):
+        return False
+
+    # In an older file, or with a tariff or an option that is gone, only the amount can tell.
+    if place.price_source is None or not prices.lists_choices(place.tariff, place.options or {}):
+        return place.price == rate
+    return True
+
+
+def _load_waived_ids(session: Session, event_id: int) -> set[int]:
+    """Load the receivable ids of an event's places whose debt was given up, even in part."""
+    query = (
+        select(ReceivableAdjustment.receivable_id)
+        .join(Registration, Registration.receivable_id == ReceivableAdjustment.receivable_id)
+        .where(Registration.event_id == event_id, ~ReceivableAdjustment.is_automatic)
+        .group_by(ReceivableAdjustment.receivable_id)
+        .having(func.sum(ReceivableAdjustment.amount) < 0)
+    )
+    return set(session.scalars(query))
+
+
+def _load_protected_ids(session: Session, event_ids: Sequence[int]) -> tuple[set[int], set[int]]:
+    """Load the receivable ids of the places that are paid, even in part or by held cheques, and of those invoiced."""
+    balances = BalanceSql(TicketReceivable, LATEST, TicketReceivable.event_id.in_(event_ids))
+    rows = session.execute(balances.select(TicketReceivable.id, balances.paid, balances.held)).all()
+    paid_ids = {id_ for id_, paid, held in rows if paid or held}
+
+    invoices = load_invoice_rows(session, receivable_ids=[row.id for row in rows])
+    return paid_ids, {id_ for invoice in invoices if invoice.is_active for id_ in invoice.receivable_ids}
+
+
+def _build_question(session: Session, changes: Sequence[_PriceChange]) -> ActionQuestion:
+    names = sorted({change.place.name for change in changes})
+    if len(names) > _MAX_NAMES:
+        names[_MAX_NAMES:] = ["…"]
+
+    before, after = _format_totals(session, changes)
+    text = ngettext(
+        "{count} place is already paid or invoiced ({names}). Its price would go from {before} to {after}.",
+        "{count} places are already paid or invoiced ({names}). Their total would go from {before} to {after}.",
+        len(changes),
+        names=", ".join(names),
+        before=before,
+        after=after,
+    )
+    return ActionQuestion(
+        title=_("Change the price of paid or invoiced places too?"),
+        text=text,
+        proposed=_("Keep the former price"),
+        alternative=_("Apply the new price"),
+    )
+
+
+def _announce(unit: WriteUnit, following: Sequence[_PriceChange], unchanged_count: int) -> None:
+    if following:
+        before, after = _format_totals(unit.session, following)
+        notice = ngettext(
+            "{count} place goes from {before} to {after}.",
+            "{count} places go from {before} to {after} in all.",
+            len(following),
+            before=before,
+            after=after,
+        )
+        unit.notices.append(notice)
+
+    if unchanged_count:
+        unit.notices.append(
+            ngettext("{count} place keeps its price.", "{count} places keep their price.", unchanged_count)
+        )
+
+
+def _format_totals(session: Session, changes: Sequence[_PriceChange]) -> tuple[str, str]:
+    currency = load_currency(session)
+    before = sum((change.place.price for change in changes), ZERO)
+    after = sum((change.price for change in changes), ZERO)
+    return format_money(before, currency), format_money(after, currency)
