@@ -40,6 +40,7 @@ MEANING = {
     "noted_on": DateTense.PAST,
     "opened_on": DateTense.PAST,
     (ReceivableForm, "called_on"): DateTense.PAST,
+    "registered_on": DateTense.PAST,
     "aid_on": DateTense.PAST,
     "voted_on": DateTense.PAST,
     "closes_on": DateTense.COMING,

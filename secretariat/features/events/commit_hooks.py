@@ -65,25 +65,34 @@ def update_tickets_before_commit(unit: WriteUnit) -> None:
     changed = or_(Registration.event_id.in_(event_ids), *spans)
     priced = select(Registration.id).where(changed, (Registration.price > 0) | Registration.receivable_id.is_not(None))
     has_changed_places = bool(spans or event_ids) and session.scalar(priced.limit(1)) is not None
-    kept_ids = _find_receivables_with_kept_amounts(unit)
-    if not (has_changed_places or kept_ids):
+    paid_ids = _find_places_with_moved_money(unit)
+    if not (has_changed_places or paid_ids):
         return
     from secretariat.features.events.ticket_ledger import TicketLedger  # every action comes here, and few need it
 
     ledger = TicketLedger(unit)
     if has_changed_places:
         ledger.sync(changed)
-    ledger.limit_kept_amounts(kept_ids)
+    if paid_ids:
+        ledger.date_debts(paid_ids)
+        ledger.limit_kept_amounts(_find_receivables_with_kept_amounts(unit, paid_ids))
     if unit.journal_entry_id is not None:
         unit.append_to_journal(unit.journal_entry_id, unit.row_changes[first:])
 
 
-def _find_receivables_with_kept_amounts(unit: WriteUnit) -> list[int]:
-    """Return the places with an overpayment kept by the association, if an action moved any money."""
+def _find_places_with_moved_money(unit: WriteUnit) -> set[int]:
+    """Return the receivable ids of the places whose payments an action may have changed."""
     if not any(change.table in (Transaction.__tablename__, Split.__tablename__) for change in unit.row_changes):
-        return []
+        return set()
     if not (ids := unit.touched.get(TicketReceivable.__tablename__)):
-        return []
+        return set()
+
+    query = select(TicketReceivable.id).where(TicketReceivable.id.between(min(ids), max(ids)))
+    return set(unit.session.scalars(query)) & ids
+
+
+def _find_receivables_with_kept_amounts(unit: WriteUnit, ids: set[int]) -> list[int]:
+    """Return the places where the association keeps more than is still overpaid."""
     query = select(TicketReceivable.id).join(
         ReceivableAdjustment, ReceivableAdjustment.receivable_id == TicketReceivable.id
     )

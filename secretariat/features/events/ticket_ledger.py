@@ -5,19 +5,23 @@ from __future__ import annotations
 from collections.abc import Collection, Iterable, Sequence
 from datetime import date
 from decimal import Decimal
+from functools import cached_property
 from types import SimpleNamespace
 from typing import Any, NamedTuple
 from zoneinfo import ZoneInfo
 
 from sqlalchemy import ColumnElement, exists, func, or_, select
 
-from secretariat.core.i18n import _
+from secretariat.core.errors import UserError, ValidationError
+from secretariat.core.i18n import N_, _
 from secretariat.db.column_types import Cents
 from secretariat.db.unit_of_work import WriteUnit
-from secretariat.features.association.queries import load_first_unlocked_date, load_today
+from secretariat.features.association.queries import load_financial_years, load_first_unlocked_date, load_today
+from secretariat.features.association.rules.financial_years import FinancialYears
 from secretariat.features.events.models import Event, Registration
-from secretariat.features.events.rules.events import CHARGED_STATES, EventKind, EventState
+from secretariat.features.events.rules.events import CHARGED_STATES, EventKind, EventState, get_registration_day
 from secretariat.features.ledger.commands import SplitDraft
+from secretariat.features.ledger.corrections import find_correction_date, is_new_fact
 from secretariat.features.ledger.invoicing import check_not_invoiced, credit_active_invoice
 from secretariat.features.ledger.models import (
     Invoice,
@@ -68,6 +72,7 @@ class TicketLedger:
         self.open_on = load_first_unlocked_date(unit.session)
         self._category_ids: dict[CategoryKey, int] = {}
         self._events: dict[int, Event] = {}
+        self._is_new_by_year: dict[date, bool] = {}
 
     def insert_registrations(self, rows: Sequence[dict[str, Any]]) -> list[int]:
         """Bulk-insert registrations, given as column values, with the receivables of those that have a price."""
@@ -85,7 +90,17 @@ class TicketLedger:
             row.receivable_id = id_
         self._session.flush()
 
-    def sync(self, condition: ColumnElement[bool]) -> None:
+    def record_change(self, condition: ColumnElement[bool], changed_on: date | None = None) -> None:
+        """Book what the user changed on the matching registrations as a new fact of a date.
+
+        Without a date it corrects a mistake, and she is asked if the financial year would differ. Raises
+        ``ValidationError`` for a future date.
+        """
+        check_past_date("changed_on", changed_on, self._today)
+        self._session.flush()
+        self.sync(condition, changed_on, may_ask=True)
+
+    def sync(self, condition: ColumnElement[bool], changed_on: date | None = None, *, may_ask: bool = False) -> None:
         """Make the receivables of the matching registrations say what is owed, by whom and when.
 
         Raises ``InvoiceImmutableError`` if that changes the price or the debtor of an invoiced place.
@@ -93,11 +108,8 @@ class TicketLedger:
         changes = select(func.coalesce(func.sum(ReceivableAdjustment.amount), 0, type_=Cents)).where(
             ReceivableAdjustment.receivable_id == TicketReceivable.id, ReceivableAdjustment.is_automatic
         )
-        has_history = or_(
-            *(exists().where(kind.receivable_id == TicketReceivable.id) for kind in (InvoiceItem, ReceivableAdjustment))
-        )
         query = (
-            select(Registration, TicketReceivable, changes.scalar_subquery(), has_history)
+            select(Registration, TicketReceivable, changes.scalar_subquery(), _has_history())
             .outerjoin(TicketReceivable, TicketReceivable.id == Registration.receivable_id)
             .where(condition, (Registration.price > ZERO) | Registration.receivable_id.is_not(None))
             .order_by(Registration.id)
@@ -105,15 +117,58 @@ class TicketLedger:
         )
         records = self._session.execute(query).all()
         self.create_receivables(row for row, *_others in records if self._compute_owed(row))
-        for row, receivable, change, is_invoiced_or_adjusted in records:
+        for row, receivable, change, has_history in records:
             if receivable is None:
                 continue
             self._update_labels(row, receivable)
-            if is_invoiced_or_adjusted or receivable.called_on < self.open_on:
-                self._adjust_to_price(row, receivable, receivable.amount + change)
+            former = receivable.amount + change
+            owed = self._compute_owed(row)
+            if owed == former:
+                continue
+
+            on = receivable.called_on
+            if has_history:
+                self._release_invoice(receivable, owed)
+                on = self._load_last_change_date(receivable)
+            if changed_on is not None:
+                on = changed_on
+            elif may_ask:
+                on = self._choose_date(on)
+
+            if has_history or on != receivable.called_on or on < self.open_on:
+                self._adjust_to_price(receivable, former, owed, on)
             else:
-                receivable.amount = self._compute_owed(row)
+                receivable.amount = owed
         self._session.flush()
+
+    def date_debts(self, receivable_ids: Collection[int]) -> None:
+        """Date the debts of places from their registration or, if it is earlier, from their first payment."""
+        first_paid = select_splits(func.min(Transaction.paid_on)).where(
+            Split.receivable_id == TicketReceivable.id, Transaction.booked_on.is_not(None)
+        )
+        query = (
+            select(Registration.event_id, Registration.registered_at, TicketReceivable.id, TicketReceivable.called_on)
+            .add_columns(first_paid.scalar_subquery().label("paid_on"), _has_history().label("has_history"))
+            .join_from(Registration, TicketReceivable)
+            .where(TicketReceivable.id.between(min(receivable_ids), max(receivable_ids)))
+            .where(TicketReceivable.called_on >= self.open_on)
+        )
+
+        for row in self._session.execute(query).all():
+            if row.id not in receivable_ids:
+                continue
+            event = self._get_event(row)
+            registered_on = get_registration_day(row.registered_at, event.first_day, event.time_zone)
+            day = max(self.open_on, min(registered_on, row.paid_on or date.max))
+            if day < row.called_on or (day > row.called_on and not row.has_history):
+                self._unit.get(TicketReceivable, row.id).called_on = day
+        self._session.flush()
+
+    def keep_overpayment(self, receivable: TicketReceivable, amount: Decimal, kept_on: date | None) -> None:
+        """Keep money that was to be refunded, by default from the day of the event, and never before it came."""
+        check_past_date("changed_on", kept_on, self._today)
+        day = kept_on or min(self._today, receivable.starts_on)
+        self.adjust(receivable, amount, max(day, self._load_last_money_date(receivable)), _("Kept by the association"))
 
     def limit_kept_amounts(self, receivable_ids: Collection[int]) -> None:
         """Lower the overpayments that were kept to what is still overpaid, after a refund or a cancelled payment."""
@@ -121,19 +176,20 @@ class TicketLedger:
             kept = self._sum_manual_adjustments(receivable_id)
             amount, paid = load_amount_and_paid(self._session, receivable_id)
             if (excess := min(kept, amount - paid)) > 0:
-                self.adjust(self._unit.get(TicketReceivable, receivable_id), -excess)
+                receivable = self._unit.get(TicketReceivable, receivable_id)
+                self.adjust(receivable, -excess, self._load_last_money_date(receivable))
 
     def adjust(
-        self, receivable: TicketReceivable, amount: Decimal, reason: str = "", *, is_automatic: bool = False
+        self, receivable: TicketReceivable, amount: Decimal, on: date, reason: str = "", *, is_automatic: bool = False
     ) -> None:
-        """Change what a place owes from today on."""
+        """Change what a place owes from a date on, but not before its last change, invoice or credit note."""
         self._unit.add(
             ReceivableAdjustment(
                 receivable_id=receivable.id,
                 kind=AdjustmentKind.COMPLEMENT if amount > 0 else AdjustmentKind.REDUCTION,
                 amount=amount,
                 reason=reason,
-                noted_on=max(self._today, self.open_on),
+                noted_on=self._find_open_date(max(on, self._load_last_change_date(receivable))),
                 is_automatic=is_automatic,
             )
         )
@@ -185,8 +241,7 @@ class TicketLedger:
         for row, reference in zip(rows, self._take_references(len(rows)), strict=True):
             event = self._get_event(row)
             day = event.first_day
-            zone = ZoneInfo(event.time_zone)
-            called_on = max(self.open_on, min(day, row.registered_at.astimezone(zone).date()))
+            called_on = self._find_open_date(get_registration_day(row.registered_at, day, event.time_zone))
             values.append(
                 {
                     "kind": ReceivableKind.TICKET,
@@ -234,19 +289,47 @@ class TicketLedger:
         if receivable.finance_category_id != self._get_category_id(event) and self._is_unlocked(receivable):
             receivable.finance_category_id = self._get_category_id(event)
 
-    def _adjust_to_price(self, row: Registration, receivable: TicketReceivable, former: Decimal) -> None:
-        """Follow a new price or state. That ends a waiver, and a kept amount stays only as far as it is overpaid."""
-        if (owed := self._compute_owed(row)) == former:
-            return
+    def _release_invoice(self, receivable: TicketReceivable, owed: Decimal) -> None:
+        """Cancel the invoice of a place that is no longer owed, and refuse any other change to an invoiced one."""
         if owed:
             check_not_invoiced(self._unit, receivable)
         else:
             credit_active_invoice(self._unit, receivable, _("Place cancelled"))
-        self.adjust(receivable, owed - former, "" if owed else _("Place cancelled"), is_automatic=True)
+
+    def _adjust_to_price(self, receivable: TicketReceivable, former: Decimal, owed: Decimal, on: date) -> None:
+        """Follow a new price or state. That ends a waiver, and a kept amount stays only as far as it is overpaid."""
+        # A place typed after its event may have been given up before it.
+        receivable.called_on = min(receivable.called_on, max(on, self.open_on))
+        self.adjust(receivable, owed - former, on, "" if owed else _("Place cancelled"), is_automatic=True)
         if (manual := self._sum_manual_adjustments(receivable.id)) < 0:
-            self.adjust(receivable, -manual)
+            self.adjust(receivable, -manual, on)
         elif manual:
             self.limit_kept_amounts([receivable.id])
+
+    def _choose_date(self, fact_on: date) -> date:
+        """Return ``fact_on`` for a mistake, or today. The answer serves all the places of a financial year."""
+        year = self._financial_years.find(max(fact_on, self.open_on)).starts_on
+        if year not in self._is_new_by_year:
+            self._is_new_by_year[year] = is_new_fact(self._unit, fact_on)
+        return self._today if self._is_new_by_year[year] else fact_on
+
+    @cached_property
+    def _financial_years(self) -> FinancialYears:
+        return load_financial_years(self._session)
+
+    def _find_open_date(self, day: date) -> date:
+        return day if day >= self.open_on else find_correction_date(self._unit, day)
+
+    def _load_last_change_date(self, receivable: TicketReceivable) -> date:
+        adjusted = select(ReceivableAdjustment.noted_on).filter_by(receivable_id=receivable.id)
+        invoiced = select(Invoice.issued_on).join(InvoiceItem).where(InvoiceItem.receivable_id == receivable.id)
+        days: list[date] = [receivable.called_on, *self._session.scalars(adjusted.union_all(invoiced))]
+        return max(days)
+
+    def _load_last_money_date(self, receivable: TicketReceivable) -> date:
+        query = select_splits(func.max(Transaction.booked_on)).where(Split.receivable_id == receivable.id)
+        last_on: date | None = self._session.scalar(query)
+        return last_on or receivable.called_on
 
     def _sum_manual_adjustments(self, receivable_id: int) -> Decimal:
         query = select(func.sum(ReceivableAdjustment.amount, type_=Cents))
@@ -273,6 +356,20 @@ class TicketLedger:
         if key not in self._category_ids:
             self._category_ids[key] = load_category_id(self._session, key)
         return self._category_ids[key]
+
+
+def check_past_date(field: str, day: date | None, today: date) -> None:
+    """Raise ``ValidationError`` on a field whose date is in the future."""
+    if day is not None and day > today:
+        raise ValidationError(
+            {field: UserError(N_("This date is in the future. Enter today’s date or an earlier one."))}
+        )
+
+
+def _has_history() -> ColumnElement[bool]:
+    """Build the condition that a place was invoiced or adjusted, so that its first amount must stay."""
+    kinds = (InvoiceItem, ReceivableAdjustment)
+    return or_(*(exists().where(kind.receivable_id == TicketReceivable.id) for kind in kinds))
 
 
 def _get_last_day(event: Event) -> date:

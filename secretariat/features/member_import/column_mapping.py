@@ -168,7 +168,7 @@ def detect_other_parent_roles(
     roles = {}
     for index, match in enumerate(matches):
         # Without a parent's column, an emergency contact would pass for the guardian.
-        is_parent = not PARENT_WORDS.isdisjoint(normalize_header(headers[index]).split())
+        is_parent = not PARENT_WORDS.isdisjoint(split_header_words(headers[index]))
         is_kept = mapping.keys[index] == KEPT_AS_EXTRA or index in mapping.own
         if is_parent and is_kept and match.key in _GUARDIAN_ROLES:
             roles[index] = _GUARDIAN_ROLES[match.key]

@@ -128,7 +128,7 @@ def test_a_kept_overpayment_is_not_owed_once_refunded_or_registered_again(app: A
     assert again(app, row).left == 60
 
 
-def test_a_place_of_a_locked_period_changes_from_today_on(app: Application) -> None:
+def test_a_place_of_a_locked_period_changes_from_the_first_open_day(app: Application) -> None:
     def load_locked_postings() -> object:
         with app.store.read() as unit:
             return [entry.postings for entry in load_entries(unit.session, AccountingBasis.ACCRUAL, last_on)]

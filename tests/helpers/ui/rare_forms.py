@@ -7,7 +7,7 @@ from __future__ import annotations
 
 from collections.abc import Callable
 from dataclasses import replace
-from datetime import timedelta
+from datetime import date, timedelta
 from decimal import Decimal
 from typing import Any
 
@@ -30,6 +30,7 @@ from secretariat.features.dues.ui.side_forms import (
     build_gift_form,
     build_refund_form,
 )
+from secretariat.features.events.ui.change_date_form import open_change_date_form
 from secretariat.features.events.ui.registration_forms import open_ticket_refund_form
 from secretariat.features.grants.commands import RecordGrantDecision, SaveGrantInstalment
 from secretariat.features.grants.rules import GrantStepKind
@@ -141,6 +142,11 @@ def _open_refund(window: MainWindow) -> None:
         event_tickets.pay(app, row, row.left)
     actions, detail, row = registration_forms.show_priced_registration(window)
     actions.refund(detail, row)
+
+
+def _open_dated_withdrawal(window: MainWindow) -> None:
+    actions, detail, _row = registration_forms.show_priced_registration(window)
+    actions.withdraw_on_date(detail, next(row for row in detail.registrations if row.state != "cancelled"))
 
 
 def _make_member_opener(opener: Callable[..., object], is_fit: Callable[[Any], bool]) -> WindowAction:
@@ -263,6 +269,7 @@ RARE: dict[str, list[tuple[FormBuilder, WindowAction]]] = {
         (open_readmission_dialog, _make_member_opener(open_readmission_dialog, lambda row: row.has_left)),
         (open_become_contact_dialog, _open_new_contact),
         (open_ticket_refund_form, _with_values(_open_refund, amount=Decimal(10))),
+        (open_change_date_form, _with_values(_open_dated_withdrawal, changed_on=date(2026, 12, 1))),
         (build_bulk_signature_form, _open_signatures),
         (
             build_withdrawal_form,

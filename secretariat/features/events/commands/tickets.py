@@ -77,6 +77,7 @@ class EditRegistration:
     options: Mapping[str, str] = field(default_factory=dict)
     price: Decimal | None = None
     note: str = ""
+    registered_on: date | None = None  # None: unchanged
 
     def __post_init__(self) -> None:
         check = FieldValidator(self)
@@ -92,6 +93,7 @@ class EditRegistration:
             if answer.strip()
         }
         object.__setattr__(self, "options", answered)
+        check.check_years()
         check.finish()
 
 

@@ -343,8 +343,11 @@ class EventsService(EventKindActions, RegistrationActions):
                 event.state = EventState.POSTPONED
             _bump_sequence(unit, event)
 
-    def cancel_event(self, event_id: int) -> None:
-        """Cancel an event and, on request, the rest of its series. Registrations are kept but no longer counted."""
+    def cancel_event(self, event_id: int, changed_on: date | None = None) -> None:
+        """Cancel an event and, on request, the rest of its series. Registrations are kept but no longer counted.
+
+        Its places stay owed until ``changed_on``, if it is given.
+        """
         with self._store.write("") as unit:
             event = unit.load(Event, event_id)
             title = _("Cancel the following sessions too?")
@@ -352,6 +355,8 @@ class EventsService(EventKindActions, RegistrationActions):
             _set_journal_label(unit, events, N_("Event “{title}” cancelled"), N_("{count} events cancelled"))
             for cancelled in events:
                 _change_state(unit, cancelled, EventState.CANCELLED)
+            event_ids = [cancelled.id for cancelled in events]
+            TicketLedger(unit).record_change(Registration.event_id.in_(event_ids), changed_on)
 
     def open_event(self, event_id: int, version: int | None = None) -> None:
         """Open an event for registration, whether it was a draft, closed, cancelled or postponed."""
@@ -453,6 +458,8 @@ class EventsService(EventKindActions, RegistrationActions):
             for event in events:
                 setattr(event, name, value)
                 _bump_sequence(unit, event)
+            if value is EventState.CANCELLED:
+                TicketLedger(unit).record_change(Registration.event_id.in_(event_ids))
 
     def _set_state(self, event_id: int, version: int | None, state: EventState, label: str) -> None:
         with self._store.write(label) as unit:

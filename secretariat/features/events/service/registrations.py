@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Collection, Iterator, Sequence
 from dataclasses import replace
-from datetime import datetime
+from datetime import date, datetime
 from zoneinfo import ZoneInfo
 
 from secretariat.core.errors import NotFoundError, UserError
@@ -271,8 +271,10 @@ class RegistrationActions(BaseService):
                     if half_day and line.is_present:
                         half_day.mark_present(row)
 
-    def cancel_registration(self, registration_id: int, version: int | None = None) -> RegistrationResult:
-        """Withdraw a registration; the first person waiting takes the place."""
+    def cancel_registration(
+        self, registration_id: int, version: int | None = None, *, changed_on: date | None = None
+    ) -> RegistrationResult:
+        """Withdraw a registration, from ``changed_on`` if given; the first person waiting takes the place."""
         with self._store.write(N_("Registration of {name} cancelled")) as unit:
             row, event = _load_registration_and_event(unit, registration_id, version)
             unit.label(N_("Registration of {name} cancelled"), name=row.name)
@@ -282,6 +284,8 @@ class RegistrationActions(BaseService):
                 )
             row.state = RegistrationState.CANCELLED
             row.arrived_at = None
+            if row.price:
+                TicketLedger(unit).record_change(Registration.id == row.id, changed_on)
             return _build_registration_result(unit, row, promote_waiting(unit, event))
 
     def mark_registration(
@@ -314,6 +318,8 @@ class RegistrationActions(BaseService):
             unit.session.flush()
             if needs_place and count_free_places(event.capacity, load_registration_states(unit.session, event.id)) != 0:
                 row.state = state
+            if row.price:
+                TicketLedger(unit).record_change(Registration.id == row.id)
             return _build_registration_result(unit, row, promote_waiting(unit, event))
 
 

@@ -20,6 +20,7 @@ from secretariat.features.events.models import Event, Registration
 from secretariat.features.events.queries.tickets import load_event_prices, load_place_price_categories
 from secretariat.features.events.rules.events import RegistrationState
 from secretariat.features.events.rules.tickets import ZERO, EventPrices, PriceSource
+from secretariat.features.events.ticket_ledger import TicketLedger
 from secretariat.features.ledger.invoicing import credit_active_invoice
 from secretariat.features.ledger.models import ReceivableAdjustment, TicketReceivable
 from secretariat.features.ledger.queries.invoices import load_invoice_rows
@@ -43,7 +44,8 @@ def reprice_places(unit: WriteUnit, former_prices: Mapping[Event, EventPrices]) 
     if not changes:
         return
 
-    paid_ids, invoiced_ids = _load_protected_ids(session, [event.id for event in former_prices])
+    event_ids = [event.id for event in former_prices]
+    paid_ids, invoiced_ids = _load_protected_ids(session, event_ids)
     following = []
     protected = []
     unchanged = []
@@ -70,6 +72,7 @@ def reprice_places(unit: WriteUnit, former_prices: Mapping[Event, EventPrices]) 
         if place.receivable_id is not None and place.receivable_id in invoiced_ids:
             credit_active_invoice(unit, unit.get(TicketReceivable, place.receivable_id), _("Price changed"))
         place.price = price
+    TicketLedger(unit).record_change(Registration.event_id.in_(event_ids))
 
 
 def _iter_changes(session: Session, event: Event, former: EventPrices) -> Iterator[_PriceChange]:

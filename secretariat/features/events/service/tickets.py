@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
+from datetime import date, time
 from decimal import Decimal
 
 from sqlalchemy import select
@@ -32,6 +33,7 @@ from secretariat.features.events.queries.tickets import (
     load_registration_price_category,
 )
 from secretariat.features.events.rows.events import RegistrationRow
+from secretariat.features.events.rules.events import get_registration_day, local_time_to_utc
 from secretariat.features.events.rules.participant_import.participant_line import ParticipantLine
 from secretariat.features.events.rules.participant_import.person_matching import (
     ParticipantCandidateKind,
@@ -46,7 +48,7 @@ from secretariat.features.events.service.registrations import (
 )
 from secretariat.features.events.service.repricing import reprice_places
 from secretariat.features.events.service.series import choose_following_events
-from secretariat.features.events.ticket_ledger import TicketLedger
+from secretariat.features.events.ticket_ledger import TicketLedger, check_past_date
 from secretariat.features.ledger.commands import SplitDraft
 from secretariat.features.ledger.duplicates import get_payer_name
 from secretariat.features.ledger.models import Payment, TicketReceivable, Transaction
@@ -81,6 +83,7 @@ class TicketsService(ParticipantImportActions):
         with self._store.write(N_("Registration of {name} changed"), name=capitalize_name(command.name)) as unit:
             event = lock_event(unit, unit.get(Registration, command.registration_id).event_id)
             row = unit.edit(Registration, command.registration_id, command.version)
+            check_past_date("registered_on", command.registered_on, self._today(unit))
             email = command.email
             if (name_key(command.name), command.organisation_name) != (row.folded_name, row.organisation_name):
                 email = _relink_registration(unit, row, command)
@@ -90,8 +93,15 @@ class TicketsService(ParticipantImportActions):
             row.folded_name = name_key(command.name)
             row.email = email
             row.note = command.note
+            is_redated = _set_registration_day(event, row, command.registered_on)
             with unit.session.no_autoflush:  # an edited row is written once; see ``WriteUnit.edit``
                 _set_price(unit, event, row, command)
+
+            if row.receivable_id is not None:
+                ledger = TicketLedger(unit)
+                if is_redated:
+                    ledger.date_debts({row.receivable_id})
+                ledger.record_change(Registration.id == row.id)
 
     def refund(self, command: RefundTicket) -> None:
         """Record a refund for a registration.
@@ -142,7 +152,7 @@ class TicketsService(ParticipantImportActions):
             else:
                 delete_transaction(unit, payment)
 
-    def keep_overpaid(self, registration_id: int) -> None:
+    def keep_overpaid(self, registration_id: int, kept_on: date | None = None) -> None:
         """Record that the association keeps a registration's overpayment instead of refunding it.
 
         Raises ``NoOverpaymentError`` if there is none.
@@ -155,7 +165,7 @@ class TicketsService(ParticipantImportActions):
             unit.label(N_("{amount} of {name} kept by the association"), amount=amount_text, name=row.name)
             assert row.receivable_id is not None  # something was paid
             debt = unit.get(TicketReceivable, row.receivable_id)
-            TicketLedger(unit).adjust(debt, -row.left, _("Kept by the association"))
+            TicketLedger(unit).keep_overpayment(debt, -row.left, kept_on)
 
     def set_ticket_types(self, command: SetTicketTypes) -> None:
         """Replace an event's tariffs and options; places follow their new prices.
@@ -200,6 +210,18 @@ def _write_ticket_types(unit: WriteUnit, event: Event, ticket_types: Sequence[Ti
         row = rows[index] if index < len(rows) else EventOption(event_id=event.id)
         row.name, row.price, row.is_tariff = ticket_type
         unit.add(row)
+
+
+def _set_registration_day(event: Event, row: Registration, day: date | None) -> bool:
+    """Give a place the day on which it was taken, and return whether that changed it."""
+    if day is None or day == get_registration_day(row.registered_at, event.first_day, event.time_zone):
+        return False
+    if day > event.first_day:
+        message = N_("This date is after the event. Enter the day of the event or an earlier one.")
+        raise ValidationError({"registered_on": UserError(message)})
+
+    row.registered_at = local_time_to_utc(day, time(12), event.time_zone)
+    return True
 
 
 def _set_price(unit: WriteUnit, event: Event, row: Registration, command: EditRegistration) -> None:

@@ -25,6 +25,7 @@ from secretariat.features.events.rows.events import (
     RegistrationRow,
 )
 from secretariat.features.events.rules.events import RegistrationState
+from secretariat.features.events.ui.change_date_form import is_typed_late
 from secretariat.features.events.ui.checkin_widgets import CheckInResultBanner
 from secretariat.features.events.ui.participant_actions import ParticipantActions
 from secretariat.features.events.ui.shared import checkin_messages
@@ -96,7 +97,11 @@ class EventCheckInController(QObject):
 
     @needs(Permission.SECRETARIAT)
     def withdraw(self, registration: RegistrationRow) -> None:
-        """Cancel a registration."""
+        """Cancel a registration. That of a priced place at a past event needs its date."""
+        if registration.price and self.detail and is_typed_late(self.detail.row, self._context.today()):
+            self._participant_actions.withdraw_on_date(self.detail, registration)
+            return
+
         self._run(
             lambda app: app.events.cancel_registration(registration.id, registration.version),
             self._on_registration_changed,

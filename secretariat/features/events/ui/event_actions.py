@@ -23,6 +23,7 @@ from secretariat.features.events.rules.events import (
     EventState,
     EventStatus,
 )
+from secretariat.features.events.ui.change_date_form import is_typed_late
 from secretariat.features.events.ui.detail_panel import (
     can_tick_attendance,
     open_attendance,
@@ -123,7 +124,9 @@ class EventActions(QObject):
         event = detail.row
         if event.status not in _OVER_OR_CALLED_OFF:
             yield _("Postpone without a date"), "pause", partial(self._postpone, detail)
-        if event.state is not EventState.CANCELLED:
+        if is_typed_late(event, self._context.today()) and any(row.price for row in detail.registrations):
+            yield _("Cancel the event"), "x", partial(self.participant_actions.cancel_event_on_date, detail)
+        elif event.state is not EventState.CANCELLED:
             yield _("Cancel the event"), "x", partial(self.cancel, [event.id])
         if not detail.registrations:
             yield _("Delete the event"), "trash", partial(self._run_on_event, self._app.events.delete_event, detail)

@@ -22,6 +22,7 @@ from secretariat.features.events.rules.tickets import (
     is_affirmative_answer,
     list_form_questions,
 )
+from secretariat.features.events.ui.change_date_form import open_change_date_form
 from secretariat.features.events.ui.participant_columns import sort_participants
 from secretariat.features.events.ui.shared import event_text
 from secretariat.features.ledger.routes import InvoiceReceivablesRoute, NewTransactionRoute, TransactionsRoute
@@ -213,7 +214,7 @@ class ParticipantActions(QObject):
                 "Do not refund the {amount}",
                 amount=locale_formatting.format_money(-row.left, detail.currency),
             )
-            yield keep_text, "check", partial(self._run, tickets.keep_overpaid, row.id)
+            yield keep_text, "check", partial(self.keep_overpaid, detail, row)
         yield from self._iter_letter_actions(detail, (row,))
         for payment in row.payments:
             if payment.is_editable:
@@ -251,6 +252,44 @@ class ParticipantActions(QObject):
         from secretariat.features.events.ui.registration_forms import open_ticket_refund_form
 
         open_ticket_refund_form(self._page, detail, row)
+
+    @needs(Permission.MONEY)
+    def keep_overpaid(self, detail: EventDetail, row: RegistrationRow) -> None:
+        """Ask from which date the association keeps what it would have refunded."""
+        last_on = max([detail.row.starts_on, *(payment.on for payment in row.payments)])
+        open_change_date_form(
+            self._page,
+            verb=_("Do not refund the {amount}", amount=locale_formatting.format_money(-row.left, detail.currency)),
+            subject=f"{detail.row.title} · {row.name}",
+            proposed_on=min(last_on, self._context.today()),
+            save=partial(self._context.opened.tickets.keep_overpaid, row.id),
+            draft_name=f"place-kept:{row.id}",
+        )
+
+    @needs(Permission.SECRETARIAT)
+    def withdraw_on_date(self, detail: EventDetail, row: RegistrationRow) -> None:
+        """Ask on which date somebody withdrew from a past event."""
+        events = self._context.opened.events
+        open_change_date_form(
+            self._page,
+            verb=_("Unregister"),
+            subject=f"{detail.row.title} · {row.name}",
+            proposed_on=detail.row.starts_on,
+            save=lambda day: events.cancel_registration(row.id, row.version, changed_on=day),
+            draft_name=f"place-withdrawal:{row.id}",
+        )
+
+    @needs(Permission.SECRETARIAT)
+    def cancel_event_on_date(self, detail: EventDetail) -> None:
+        """Ask on which date a past event was cancelled."""
+        open_change_date_form(
+            self._page,
+            verb=_("Cancel the event"),
+            subject=detail.row.title,
+            proposed_on=detail.row.starts_on,
+            save=partial(self._context.opened.events.cancel_event, detail.row.id),
+            draft_name=f"event-cancellation:{detail.row.id}",
+        )
 
     @needs(Permission.SECRETARIAT)
     def edit_ticket_types(self, detail: EventDetail) -> None:

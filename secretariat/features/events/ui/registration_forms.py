@@ -2,7 +2,8 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Callable, Mapping
+from datetime import date
 from decimal import Decimal
 from typing import Any
 
@@ -46,7 +47,9 @@ _LINE_HEIGHT = 66
 class _RegistrationForm:
     """Edit a registration; the price follows the tariff and options until the user types one."""
 
-    def __init__(self, detail: EventDetail, row: RegistrationRow, *, has_organisations: bool) -> None:
+    def __init__(
+        self, detail: EventDetail, row: RegistrationRow, today: Callable[[], date], *, has_organisations: bool
+    ) -> None:
         self._row = row
         self._prices = detail.prices
         self._answers = dict(row.options)
@@ -78,6 +81,8 @@ class _RegistrationForm:
         price.setPlaceholderText(_("Member or guest price, as applicable"))
         paid = _("paid {amount}", amount=locale_formatting.format_money(row.paid, detail.currency)) if row.paid else ""
         form.add("price", _("Price"), price, 6, help=paid)
+        form.add("registered_on", _("Registration date"), DateEdit(DateTense.PAST, today=today), 6)
+        self.values["registered_on"] = min(row.registered_at.date(), detail.row.starts_on)
         form.changed.connect(self._on_field_changed)
 
     def _add_options(self, detail: EventDetail) -> None:
@@ -164,7 +169,9 @@ class _RegistrationForm:
 
 def open_registration_form(page: Page, detail: EventDetail, row: RegistrationRow) -> None:
     """Open the form that edits a registration's name, tariff, options and price."""
-    editor = _RegistrationForm(detail, row, has_organisations=page.context.member_kind.has_organisations)
+    editor = _RegistrationForm(
+        detail, row, page.context.today, has_organisations=page.context.member_kind.has_organisations
+    )
     dialog = FormDialog(
         page,
         editor.form,
