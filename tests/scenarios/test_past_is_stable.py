@@ -8,8 +8,8 @@ import pytest
 
 from secretariat.application import Application
 from secretariat.core.member_kind import MemberKind
-from tests.helpers.past.changes import CHANGES, RENEWAL_CHANGES, admit_newcomer
-from tests.helpers.past.readers import DAY_READERS, READERS
+from tests.helpers.past.changes import CHANGES, RENEWAL_CHANGES, admit_newcomer, change_guardian
+from tests.helpers.past.readers import DAY_READERS, READERS, read_deposit_slip, read_receipts
 from tests.helpers.past.sample import PastSample, create_past_sample
 
 pytestmark = [pytest.mark.gate, pytest.mark.both_databases]
@@ -63,3 +63,7 @@ def test_a_past_day_of_the_running_season_reads_the_same(sample: PastSample) -> 
 
 def test_a_day_reads_the_same_once_the_season_has_turned(sample: PastSample) -> None:
     check_stable(sample, DAY_READERS, [lambda past: past.go_to(OCTOBER)])
+
+
+def test_slips_and_receipts_keep_their_payer_when_the_guardian_changes(sample: PastSample) -> None:
+    check_stable(sample, [read_deposit_slip, read_receipts], [change_guardian])

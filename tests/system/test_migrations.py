@@ -92,6 +92,7 @@ FROZEN = {
     "0051_place_price_source.py": "f7f8db151e3e3841",
     "0052_financial_years.py": "ee4693bc217a18ad",
     "0053_online_payment_details.py": "1772d4904c8e3e28",
+    "0054_advances.py": "5c1781a8eb4180cd",
 }
 
 

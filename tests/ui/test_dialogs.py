@@ -33,6 +33,7 @@ from secretariat.features.dues.ui.shared.enrol_dialog import EnrolDialog, ask_an
 from secretariat.features.dues.ui.shared.enrolment_dialog import EnrolmentDialog
 from secretariat.features.dues.ui.shared.mark_paid_dialog import MarkPaidDialog, ask_and_mark_paid
 from secretariat.features.dues.ui.shared.payment_dialog import PaymentDialog, open_payment_form
+from secretariat.features.dues.ui.shared.payment_edit_dialog import PaymentEditDialog, open_payment_edit_dialog
 from secretariat.features.events.ui.attendance_dialog import EventAttendanceDialog
 from secretariat.features.events.ui.badge_print_dialog import BadgesDialog
 from secretariat.features.events.ui.detail_panel import open_attendance, open_badges, open_half_days
@@ -299,6 +300,11 @@ OPENERS: dict[type[QDialog], Callable[[MainWindow], None]] = {
     RequestAnnualDuesDialog: lambda window: window.go_to(NewCampaignRoute()),
     PaymentDialog: lambda window: open_payment_form(
         window, window.context, party_id=window.context.opened.dues.debts()[0].party_id
+    ),
+    PaymentEditDialog: on_members(
+        lambda acts, _rows: open_payment_edit_dialog(
+            acts.page, next(row.id for row in acts.page.context.opened.dues.payments() if row.is_received)
+        )
     ),
     MarkPaidDialog: lambda window: ask_and_mark_paid(
         window, window.context, [window.context.opened.dues.debts()[0].party_id]

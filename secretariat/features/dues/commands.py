@@ -366,15 +366,6 @@ class GiveCredit:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class AssignPayment:
-    """Assign a payment to a member."""
-
-    id: int
-    version: int
-    party_id: int
-
-
-@dataclass(frozen=True, slots=True, kw_only=True)
 class RecordChequeDeposit:
     """Record that a cheque was deposited without a deposit slip from this program."""
 

@@ -59,6 +59,13 @@ class PaymentRoute(PaymentsRoute):
     """List all payments with one selected, without offering to cancel it."""
 
 
+@dataclass(frozen=True)
+class SlipPaymentsRoute(PaymentsRoute):
+    """List the cheques of the deposit slip that has a number."""
+
+    number: str = ""
+
+
 class BouncedPaymentRoute(PaymentsRoute):
     """Record that a payment came back unpaid, with its date and the bank's fee."""
 

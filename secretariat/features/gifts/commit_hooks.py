@@ -20,7 +20,14 @@ from secretariat.features.members.models import PartyMerge
 
 UNDO_RECEIPTS = "gifts.cancel_receipts"
 _PRINTED_COLUMNS = frozenset(
-    column.key for column in (Transaction.booked_on, Transaction.party_id, Transaction.payer, Transaction.method)
+    column.key
+    for column in (
+        Transaction.booked_on,
+        Transaction.party_id,
+        Transaction.payer,
+        Transaction.payer_name,
+        Transaction.method,
+    )
 )
 
 
@@ -80,11 +87,16 @@ def _iter_untrue_receipts(unit: WriteUnit) -> Iterator[tuple[str, bool]]:
     from secretariat.features.gifts.queries import load_receipt_rows  # every action comes here, and few need it
 
     renamed_ids = unit.find_changed_rows(Transaction, "payer").keys()
+    new_payer_ids = () if _is_merge(unit) else unit.find_changed_rows(Transaction, "payer_name").keys()
     moved_ids = () if _is_merge(unit) else unit.find_changed_rows(Transaction, "party_id").keys()
     for row in load_receipt_rows(unit.session, TaxReceipt.id.in_(receipt_ids), TaxReceipt.cancelled_on.is_(None)):
         ids = {gift.transaction_id for gift in row.gifts}
         has_left_child = any(gift.is_for_child and gift.transaction_id in moved_ids for gift in row.gifts)
-        if row.must_be_cancelled or has_left_child or (row.party_id is None and ids & renamed_ids):
+        has_other_donor = any(
+            row.party_id is None or unit.get(Transaction, id_).guardian_id != row.party_id
+            for id_ in ids.intersection(new_payer_ids)
+        )
+        if row.must_be_cancelled or has_left_child or has_other_donor or (row.party_id is None and ids & renamed_ids):
             refunded = select(Refund.payment_id).correlate(None)
             has_gone_back = Transaction.ending.is_not(None) | Transaction.id.in_(refunded)
             returned = select(Transaction.id).where(Transaction.id.in_(ids), has_gone_back)

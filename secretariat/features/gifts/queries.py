@@ -64,6 +64,8 @@ def load_gifts(session: Session, *conditions: ColumnElement[bool]) -> GiftsByKey
         original.party_id,
         Party.name,
         original.payer,
+        original.payer_name,
+        original.guardian_id,
         original.kind,
     )
     category_id = func.coalesce(Split.category_id, Receivable.finance_category_id)
@@ -81,7 +83,7 @@ def load_gifts(session: Session, *conditions: ColumnElement[bool]) -> GiftsByKey
     if not (rows := session.execute(query).all()):
         return {}
     adults = PayingAdults(session)
-    for id_, day, method, party_id, name, payer, kind, means_name, amount in rows:
+    for id_, day, method, party_id, name, payer, payer_name, guardian_id, kind, means_name, amount in rows:
         parts = by_payment[id_]
         rest = amount
         while rest < 0 and parts:  # what goes back comes off the latest part
@@ -102,7 +104,7 @@ def load_gifts(session: Session, *conditions: ColumnElement[bool]) -> GiftsByKey
                 is_waived=is_waived,
                 means_name=means_name,
             )
-            if adult := adults.find(party_id, day):
+            if adult := adults.find_donor(party_id, day, payer_name, guardian_id):
                 gift = gift._replace(party_id=adult.party_id, name=adult.name, is_for_child=True)
             parts.append(gift)
     return {gift.key: gift for parts in by_payment.values() for gift in parts}
@@ -277,7 +279,7 @@ def load_gift_book(session: Session, today: date, year: int | None = None) -> Gi
 
 
 def _put_under_donor(row: TransactionRow, adults: PayingAdults) -> TransactionRow:
-    if (adult := adults.find(row.party_id, row.booked_on)) is None:
+    if (adult := adults.find_donor(row.party_id, row.booked_on, row.payer_name, row.guardian_id)) is None:
         return row
     return replace(row, party_id=adult.party_id, name=adult.name, search_key=search_key(adult.name, row.search_key))
 

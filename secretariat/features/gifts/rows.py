@@ -26,8 +26,8 @@ def build_donor_key(party_id: int | None, name: str) -> DonorKey:
 class Gift(NamedTuple):
     """Hold what remains given of a payment since a date, after any bounce, refund or reallocation.
 
-    ``party_id`` and ``name`` are the donor's. With ``is_for_child`` that is a guardian, and ``record_id`` is the
-    child whose record has the payment. ``is_waived`` means that the gift is an expense claim given up.
+    ``party_id`` and ``name`` are the donor's. With ``is_for_child`` that is a guardian or another payer, and
+    ``record_id`` is the member paid for. ``is_waived`` means that the gift is an expense claim given up.
     """
 
     transaction_id: int

@@ -6,6 +6,7 @@ from collections.abc import Collection
 from datetime import timedelta
 
 from sqlalchemy import ColumnElement, Select, false, func, select
+from sqlalchemy.orm import Session
 
 from secretariat.core.errors import DuplicatePaymentError, UserError
 from secretariat.core.i18n import N_
@@ -52,6 +53,14 @@ def check_new_cheques(unit: WriteUnit, cheques: Collection[tuple[str, str]], exc
                 date=format_short_date(payment.paid_on),
                 number=payment.number,
             )
+
+
+def load_cheques_by_number(session: Session) -> dict[str, list[Transaction]]:
+    """Load the cheques in the book, by their number without its leading zeros."""
+    cheques: dict[str, list[Transaction]] = {}
+    for cheque in session.scalars(_select_received(None).where(Transaction.cheque_number != "")):
+        cheques.setdefault(cheque.cheque_number.lstrip("0"), []).append(cheque)
+    return cheques
 
 
 def check_not_duplicate_payment(

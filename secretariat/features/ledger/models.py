@@ -269,6 +269,9 @@ class Transaction(Record):
     description: Mapped[str] = mapped_column(default="")
     party_id: Mapped[int | None] = mapped_column(ForeignKey("party.id"), index=True, info=MERGED_BY_OWN_RULE)
     payer: Mapped[str] = mapped_column(default="")
+    # Who paid for the party, if somebody else did; for its guardian of the time, also the id of that record.
+    payer_name: Mapped[str] = mapped_column(default="")
+    guardian_id: Mapped[int | None] = mapped_column(Identifier, default=None)
     payment_id: Mapped[int | None] = mapped_column(ForeignKey("payment.id"), index=True, default=None)
     number: Mapped[str | None] = mapped_column(default=None)
     operation: Mapped[str | None] = mapped_column(default=None)
@@ -452,6 +455,7 @@ PERSONAL_DATA_SPECS = (
             kept_column(Transaction.method, N_("Method")),
             kept_column(Transaction.description, N_("Text")),
             pseudonym_column(Transaction.payer, N_("Payer")),
+            pseudonym_column(Transaction.payer_name, N_("Payer")),
             erased_column(Transaction.cheque_number, N_("Cheque")),
             erased_column(Transaction.bank, N_("Bank")),
             erased_column(Transaction.reference, N_("Reference")),
@@ -464,7 +468,7 @@ PERSONAL_DATA_SPECS = (
             kept_column(Transaction.receipt_digest),
         ),
         whose=(Transaction.party_id,),
-        known_by=(Transaction.payer,),
+        known_by=(Transaction.payer, Transaction.payer_name),
         active_on=Transaction.paid_on,
         file=Transaction.receipt_digest,
         dated=Transaction.paid_on,

@@ -237,7 +237,7 @@ def reverse_payment(
     slip = None if payment.slip_id is None else unit.get(DepositSlip, payment.slip_id)
     if ending is None and slip is not None and slip.is_cleared:
         message = N_(
-            "The bank has already credited this cheque (slip {number}). You can only change its member or mark it as "
+            "The bank has already credited this cheque (slip {number}). Choose “Edit the payment”, or mark it as "
             "bounced."
         )
         raise CreditedChequeError(message, number=slip.number)

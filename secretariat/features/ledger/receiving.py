@@ -15,6 +15,7 @@ from secretariat.features.ledger.duplicates import check_new_cheques, check_not_
 from secretariat.features.ledger.models import Account, Credit, Payment, Split, Transaction
 from secretariat.features.ledger.mutations import add_account, build_credit_values, replace_splits, take_payment_number
 from secretariat.features.ledger.queries.accounts import load_account_id_for, load_default_account_id
+from secretariat.features.ledger.queries.payers import PayingAdults
 from secretariat.features.ledger.rules.kinds import AccountKind, PaymentMethod, TransactionKind
 from secretariat.features.ledger.rules.numbering import format_payment_series, format_serial_number
 
@@ -61,6 +62,8 @@ def receive_money(
         if isinstance(money, Payment) and not money.number:
             # Taking a number blocks while another workstation records the same cheque.
             money.number = take_payment_number(unit, load_today(unit))
+        if money.id is None:
+            name_payer(unit, money, money.payer_name or "")
         values = Transaction.column_values(money)
         for column, value in _Routing(unit, source).complete(values, is_online=is_online).items():
             setattr(money, column, value)
@@ -78,11 +81,15 @@ def receive_money_in_bulk(unit: WriteUnit, entries: Sequence[IncomingMoney]) -> 
     An entry's own ``booked_on`` is kept. Undoing the action releases the numbers.
     """
     routing = _Routing(unit, MoneySource.FILE)
+    adults = PayingAdults(unit.session, [entries[0].values.get("party_id") or 0] if len(entries) == 1 else None)
     rows = []
     for entry in entries:
         row = {"kind": TransactionKind.PAYMENT, "number": None, **entry.values}
         row |= routing.complete(row, is_online=entry.is_online)
         row["booked_on"] = entry.values.get("booked_on", row["booked_on"])
+        if not row.get("guardian_id"):
+            payer = adults.identify_payer(row.get("party_id"), row["paid_on"], row.get("payer_name", ""))
+            row["guardian_id"], row["payer_name"] = payer
         rows.append(row)
     _number_payments(unit, [row for row in rows if row["kind"] is TransactionKind.PAYMENT])
     check_new_cheques(unit, [(row["cheque_number"], row.get("bank", "")) for row in rows])
@@ -100,6 +107,16 @@ def receive_money_in_bulk(unit: WriteUnit, entries: Sequence[IncomingMoney]) -> 
         split["receivable_id"] = credit_id
     unit.insert_rows(Split, splits)
     return ids
+
+
+def name_payer(unit: WriteUnit, money: Transaction, typed_name: str = "") -> None:
+    """Store who paid for a transaction's party: the name typed, by default that of a child's guardian."""
+    money.guardian_id = None
+    money.payer_name = ""
+    if money.party_id is not None:
+        with unit.session.no_autoflush:
+            adults = PayingAdults(unit.session, [money.party_id])
+            money.guardian_id, money.payer_name = adults.identify_payer(money.party_id, money.paid_on, typed_name)
 
 
 def get_online_account_id(unit: WriteUnit, name: str = "HelloAsso") -> int:

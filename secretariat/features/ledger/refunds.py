@@ -74,7 +74,7 @@ def find_returned_gift(session: Session, amount: Decimal, on: date, bank_text: s
     words = _split_words(bank_text)
 
     def is_named(gift: TransactionRow) -> bool:
-        name = (adults.find(gift.party_id, gift.booked_on) or gift).name
+        name = (adults.find_donor(gift.party_id, gift.booked_on, gift.payer_name, gift.guardian_id) or gift).name
         return bool(name) and _split_words(name) <= words
 
     named_ids = [id_ for id_, gift in gifts.items() if is_named(gift)]

@@ -83,7 +83,7 @@ from secretariat.features.ledger.queries.invoices import load_invoice_rows
 from secretariat.features.ledger.queries.receivable_balances import load_amount_and_paid
 from secretariat.features.ledger.queries.receivables import load_receivable_rows
 from secretariat.features.ledger.queries.transactions import count_unbalanced_transactions, load_transaction_rows
-from secretariat.features.ledger.receiving import receive_money
+from secretariat.features.ledger.receiving import name_payer, receive_money
 from secretariat.features.ledger.refunds import check_expense_refund, refund_income
 from secretariat.features.ledger.rows.book import TransactionFilter
 from secretariat.features.ledger.rows.financial_report import FinancialReport
@@ -431,8 +431,11 @@ def record_transaction(unit: WriteUnit, command: SaveTransaction) -> Transaction
         command = replace(command, cheque_number=clean_cheque_number(command.cheque_number))
         check_new_cheques(unit, [(command.cheque_number, command.bank)], command.id)
     is_held = is_same_cheque and transaction.booked_on is None
+    has_other_party = command.id is not None and transaction.party_id != command.party_id
     for column, value in Transaction.column_values(command).items():
         setattr(transaction, column, value)
+    if has_other_party and command.amount > 0:
+        name_payer(unit, transaction)
     transaction.account_id = account_id
     transaction.booked_on = None if is_held else booked_on
     if command.id is not None:  # an amount that this window changed meanwhile is kept, and would not match the splits

@@ -345,6 +345,11 @@ def _move_money(unit: WriteUnit, absorbed_id: int, kept_id: int, membership: Mem
                 receivable.membership_id = membership.id
     for transaction in unit.session.query(Transaction).filter_by(party_id=absorbed_id).all():
         reassign_to_party(unit, transaction, kept_id, open_on)
+
+    kept_name = unit.get(Party, kept_id).name
+    for transaction in unit.session.query(Transaction).filter_by(guardian_id=absorbed_id).all():
+        transaction.guardian_id = kept_id
+        transaction.payer_name = kept_name
     unit.session.flush()
 
 

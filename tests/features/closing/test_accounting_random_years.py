@@ -288,7 +288,7 @@ class Treasurer:
     def do_assign(self) -> None:
         row = self._payment()
         party_id = self.chance.choice(self.members)
-        self.app.dues.assign_payment(commands.AssignPayment(id=row.id, version=row.version, party_id=party_id))
+        self.app.dues.edit_payment(commands.EditPayment(id=row.id, version=row.version, party_id=party_id))
 
     def do_make_slip(self) -> None:
         ids = self._choose_cheques()

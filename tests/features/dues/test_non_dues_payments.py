@@ -11,7 +11,7 @@ import pytest
 
 from secretariat.application import Application
 from secretariat.core.errors import UserError, ValidationError
-from secretariat.features.dues.commands import AssignPayment, CancelPayment, GiveCredit
+from secretariat.features.dues.commands import CancelPayment, EditPayment, GiveCredit
 from secretariat.features.dues.dashboard import iter_other_debt_todos
 from secretariat.features.dues.routes import SendReceivableRemindersRoute
 from secretariat.features.dues.rows.dues import PaymentRow
@@ -88,7 +88,7 @@ def test_the_credit_of_a_stranger_becomes_a_gift_that_has_a_receipt_and_stays_on
     assert_undoable(app, lambda: app.dues.give_credit(command))
     printed, _email = read_letter_texts(app.dues_letters.prepare_receipts([row.id]), -row.id)
     assert ("Votre don s’élève à 200,00 €" in printed, "adhérent" in printed) == (True, False)
-    app.dues.assign_payment(AssignPayment(id=row.id, version=load_payment(app, row.id).version, party_id=company))
+    app.dues.edit_payment(EditPayment(id=row.id, version=load_payment(app, row.id).version, party_id=company))
     assert (list_parts(app, row.id), load_payment(app, row.id).credit) == ([("Don", 200)], 0)
 
 

@@ -12,7 +12,7 @@ from secretariat.core.errors import ValidationError
 from secretariat.features.bank.rules.matching_types import MatchKind
 from secretariat.features.bank.service import BankService
 from secretariat.features.closing.rules.chart_of_accounts import LedgerAccount
-from secretariat.features.dues.commands import AssignPayment, CancelPayment
+from secretariat.features.dues.commands import CancelPayment, EditPayment
 from secretariat.features.dues.service.payments import PaymentCancelledError
 from secretariat.features.ledger.rules.kinds import PartlyRefundedError, PaymentMethod
 from tests.helpers.services.accounting_sample import match_bank_line, pay, statement
@@ -25,7 +25,7 @@ pytestmark = pytest.mark.both_databases
 
 def assign(app: Application, party_id: int) -> None:
     row = app.dues.payments()[0]
-    app.dues.assign_payment(AssignPayment(id=row.id, version=row.version, party_id=party_id))
+    app.dues.edit_payment(EditPayment(id=row.id, version=row.version, party_id=party_id))
 
 
 def paid(app: Application, on: date) -> dict[int, Decimal]:
@@ -100,7 +100,7 @@ def test_a_locked_payment_leaves_no_credit_to_the_wrong_member(app: Application)
 
 
 def test_what_was_cancelled_or_partly_refunded_stays_where_it_is(app: Application) -> None:
-    member = overpaid(app)["Caillou"]
+    member = overpaid(app)["Nacelle"]
     refund_id = app.dues.refund_credit(refund(app, 100))
     with pytest.raises(PartlyRefundedError):
         assign(app, member)

@@ -13,7 +13,7 @@ from secretariat.core.errors import UserError
 from secretariat.core.member_kind import MemberKind
 from secretariat.features.association.commands import CreateAssociation
 from secretariat.features.association.rules import MembershipYearKind
-from secretariat.features.dues.commands import AssignPayment, CancelPayment, RecordPayment
+from secretariat.features.dues.commands import CancelPayment, EditPayment, RecordPayment
 from secretariat.features.dues.rows.enrolment_plans import FullPaymentChoices
 from secretariat.features.dues.service.payments import OverpaidError
 from secretariat.features.ledger.rules.kinds import PaymentMethod, PaymentReversal
@@ -138,7 +138,7 @@ def test_a_reassigned_payment_keeps_its_season_and_takes_the_enrolment_along(
     app: Application, club: RenewingClub
 ) -> None:
     (payment,) = app.dues.payments(ids=[pay(app, club.anne, 40, year=2027)])
-    app.dues.assign_payment(AssignPayment(id=payment.id, version=payment.version, party_id=club.paul))
+    app.dues.edit_payment(EditPayment(id=payment.id, version=payment.version, party_id=club.paul))
     assert (club.balances(club.anne), club.balances(club.paul)) == ({2026: 0}, {2026: 40, 2027: 0})
     app.undo()
     assert (club.balances(club.anne), club.balances(club.paul)) == ({2026: 0, 2027: 0}, {2026: 40})

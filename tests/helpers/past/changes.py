@@ -6,7 +6,7 @@ from datetime import date
 from secretariat.features.dues.commands import SaveEnrolment, SetDiscount, StartSeason
 from secretariat.features.dues.rules.enrolment_edits import EnrolmentEdit
 from secretariat.features.ledger.rules.kinds import PaymentMethod
-from secretariat.features.members.commands import Readmit
+from secretariat.features.members.commands import NewGuardian, Readmit
 from secretariat.features.members.rules.discounts import Discount
 from secretariat.features.members.rules.members import State
 from tests.helpers.past.sample import YEAR, PastSample
@@ -53,6 +53,12 @@ def change_households(sample: PastSample) -> None:
     if sample.is_club:
         sample.app.members.remove_from_household(sample.ids["Félix"])
         sample.app.members.group_into_household([sample.ids["Félix"], sample.ids["Hugo"]])
+
+
+def change_guardian(sample: PastSample) -> None:
+    """Name another guardian. It is not in ``CHANGES``: lists and letters give today's, like an address."""
+    if sample.is_club:
+        sample.app.members.set_guardian(sample.ids["Chloé"], NewGuardian(first_name="Karim", last_name="Marin"))
 
 
 def suspend(sample: PastSample) -> None:

@@ -2,6 +2,8 @@
 
 import csv
 
+from secretariat.features.dues.documents.deposit_slips import build_deposit_slip_document
+from secretariat.features.dues.queries.deposits import load_slip_lines
 from secretariat.features.events.models import Event
 from secretariat.features.events.queries.tickets import load_event_prices, load_price_categories
 from secretariat.features.grants.report_figures import load_grant_year_figures
@@ -86,6 +88,27 @@ def read_certificates(sample: PastSample) -> list[object]:
     return [render_letter_text(letters.build_letter(reader, by_email=True)) for reader in letters.addressees]
 
 
+def read_deposit_slip(sample: PastSample) -> list[object]:
+    app = sample.app
+    with app.store.read() as unit:
+        lines = load_slip_lines(unit.session, app.today, sample.slip_id)
+    document = build_deposit_slip_document(app.association.detail(), None, app.dues.deposit_slips()[-1], lines)
+    return [*document.facts, *document.copies[-1].rows, document.total]
+
+
+def read_receipts(sample: PastSample) -> list[object]:
+    """Read to whom each receipt is addressed, and for what."""
+    payment_ids = [row.id for row in sample.app.dues.payments() if row.slip_id == sample.slip_id]
+    letters = sample.app.dues_letters.prepare_receipts(payment_ids)
+    receipts = []
+    for addressee in letters.addressees:
+        payer = letters.payers[addressee.party_id]
+        values = letters.build_extra_values(addressee)
+        references = [due.reference for due in payer.dues]
+        receipts.append((references, payer.reader.address_lines[:1], values["payments"], values["owed"]))
+    return [*sorted(receipts)]
+
+
 def read_report(sample: PastSample) -> list[object]:
     detail = sample.app.reports.detail(YEAR)
     return [*detail.report.figures, *detail.report.sentences.values(), *detail.lines.items()]
@@ -114,6 +137,8 @@ READERS = (
     read_dues_list,
     read_dues_totals,
     read_certificates,
+    read_deposit_slip,
+    read_receipts,
     read_report,
     read_grant_figures,
 )

@@ -16,7 +16,7 @@ from secretariat.features.dues.commands import CallDues
 from secretariat.features.dues.rules.rates import PricedActivity, Rate
 from secretariat.features.events.commands.events import RegisterParticipant
 from secretariat.features.ledger.rules.kinds import PaymentMethod
-from secretariat.features.members.commands import AddMember, ChangeState, SaveCategory
+from secretariat.features.members.commands import AddMember, ChangeState, NewGuardian, SaveCategory
 from secretariat.features.members.rules.members import State
 from tests.helpers.families import add_person
 from tests.helpers.services.events import draft
@@ -49,6 +49,7 @@ class PastSample:
     ids: dict[str, int] = field(default_factory=dict)
     assembly_id: int = 0
     dinner_id: int = 0
+    slip_id: int = 0
 
     def go_to(self, day: date) -> None:
         self.app.store.clock = FixedClock(datetime.combine(day, time(10), UTC))
@@ -63,7 +64,8 @@ class PastSample:
             "email": f"membre{len(self.ids)}@example.org",
         }
         if self.is_club:
-            self.ids[name] = add_person(self.app, f"{name} Marin", born_on=date(1990, 5, 4), **fields)
+            born_on = date(2015 if name == "Chloé" else 1990, 5, 4)
+            self.ids[name] = add_person(self.app, f"{name} Marin", born_on=born_on, **fields)
         else:
             self.ids[name] = self.app.members.add_member(AddMember(name=f"Atelier {name}", **fields))
 
@@ -129,11 +131,13 @@ def _enrol_members(sample: PastSample) -> None:
         sample.add_member(name, *choices)
     if sample.is_club:
         sample.app.members.group_into_household([sample.ids["Emma"], sample.ids["Félix"]])
+        sample.app.members.set_guardian(sample.ids["Chloé"], NewGuardian(first_name="Nadia", last_name="Marin"))
     else:
         sample.call_dues(YEAR)
 
     payer_ids = [sample.ids[name] for name in _MEMBERS if name != "Gaëlle"]
-    sample.app.dues.mark_paid(payer_ids, PaymentMethod.CASH, sample.app.today)
+    sample.app.dues.mark_paid(payer_ids, PaymentMethod.CHEQUE, sample.app.today)
+    sample.slip_id = sample.app.dues.create_deposit_slip(sample.app.dues.undeposited_cheques().ids).id
 
 
 def _hold_dinner(sample: PastSample) -> None:

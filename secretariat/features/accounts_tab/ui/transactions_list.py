@@ -14,7 +14,6 @@ from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_, _, ngettext, pgettext
 from secretariat.core.locale_formatting import format_short_date, join_details
 from secretariat.core.roles import Permission
-from secretariat.core.routes import PaymentsRoute
 from secretariat.features.accounts_tab.transaction_routes import AccountListRoute, ReceivablesRoute
 from secretariat.features.accounts_tab.transaction_rows import BookLine, BookListing
 from secretariat.features.accounts_tab.ui.book_list import BookHost, BookList
@@ -26,8 +25,9 @@ from secretariat.features.accounts_tab.ui.transaction_forms import (
     ask_new_category,
 )
 from secretariat.features.association.rules.financial_years import FinancialYears
-from secretariat.features.dues.routes import BouncedPaymentRoute, PaymentRoute, SendReceiptsRoute
+from secretariat.features.dues.routes import BouncedPaymentRoute, PaymentRoute, SendReceiptsRoute, SlipPaymentsRoute
 from secretariat.features.dues.ui.shared.payment_dialog import IncomeOptions, open_payment_form
+from secretariat.features.dues.ui.shared.payment_edit_dialog import open_payment_edit_dialog
 from secretariat.features.ledger.commands import SaveTransaction
 from secretariat.features.ledger.routes import TransactionsRoute
 from secretariat.features.ledger.rows.book import ReceivableFilter, ReceivableRow, TransactionFilter, TransactionRow
@@ -327,6 +327,8 @@ class TransactionsList(BookList[BookLine]):
                 )
             ]
         actions: list[MenuItem] = []
+        if _is_edited_as_payment(transaction):
+            actions.append((_("Edit the payment…"), partial(self._edit_payment, transaction), self.permission))
         if _is_edited_here(transaction):
             actions.append(self.get_edit_action(row))
         elif not _can_only_be_deleted(transaction):
@@ -360,6 +362,9 @@ class TransactionsList(BookList[BookLine]):
 
         self.host.prepare_form(show_form)
 
+    def _edit_payment(self, payment: TransactionRow) -> None:
+        open_payment_edit_dialog(self, payment.id)
+
     def _show_receivable(self, receivable_id: int, reference: str) -> None:
         self.context.go_to(ReceivablesRoute(ReceivableFilter(is_open=False, ids=(receivable_id,)), reference))
 
@@ -376,7 +381,7 @@ class TransactionsList(BookList[BookLine]):
             else:
                 self.context.go_to(AccountListRoute())
         elif edited.kind is TransactionKind.DEPOSIT:
-            self.context.go_to(PaymentsRoute())
+            self.context.go_to(SlipPaymentsRoute(number=edited.number))
         elif _can_only_be_deleted(edited):
             self.context.notify(_("To correct this transaction, delete it and enter it again."), kind="refused")
         elif not _is_edited_here(edited):
@@ -526,6 +531,12 @@ def _is_edited_here(row: TransactionRow) -> bool:
     """Return whether the form of this page can correct a transaction; dues and credits have their own."""
     of_dues = any(split.receivable_kind in (ReceivableKind.DUE, ReceivableKind.CREDIT) for split in row.splits)
     return row.kind in EDITABLE_KINDS and not row.is_cancelled and not (of_dues and row.number)
+
+
+def _is_edited_as_payment(row: TransactionRow) -> bool:
+    """Return whether a payment needs its own form: this page's changes neither dues nor a deposit slip."""
+    is_payment = row.kind is TransactionKind.PAYMENT and not row.is_cancelled
+    return is_payment and (bool(row.slip_number) or not _is_edited_here(row))
 
 
 def _can_only_be_deleted(row: TransactionRow) -> bool:

@@ -37,7 +37,6 @@ from secretariat.features.ledger.models import (
 )
 from secretariat.features.ledger.named_means import build_means_name
 from secretariat.features.ledger.queries.allocations import original_payment_id, select_splits
-from secretariat.features.ledger.queries.payers import PayingAdults
 from secretariat.features.ledger.queries.receivable_balances import BalanceSql
 from secretariat.features.ledger.rules.kinds import ZERO, AccountKind, PaymentReversal, ReceivableKind
 from secretariat.features.ledger.rules.periods import AccountingPeriod
@@ -115,7 +114,7 @@ def list_period_payments(
         .add_columns(_booked_party_id(payment).label("payer_id"), net.c.on, net.c.amount, net.c.category_id)
         .add_columns(_booked_party_id(receivable).label("debtor_id"), receivable.reference.label("paid"))
         .add_columns(receivable.kind, Campaign.label, Campaign.year, build_means_name(payment).label("means_name"))
-        .add_columns(payment.party_id, payment.paid_on)
+        .add_columns(payment.payer_name)
         .join_from(net, payment, payment.id == net.c.payment_id)
         .outerjoin(Receivable.__table__, receivable.id == net.c.receivable_id)
         .outerjoin(Campaign, Campaign.id == receivable.campaign_id)
@@ -123,7 +122,6 @@ def list_period_payments(
         .order_by(net.c.on, payment.id, receivable.id, net.c.category_id)
     )
     categories = {category.id: category.display_name for category in session.scalars(select(FinanceCategory))}
-    adults = PayingAdults(session)
     rows = []
     for row in session.execute(query):
         name = members[row.payer_id][1] if row.payer_id else row.payer
@@ -133,7 +131,7 @@ def list_period_payments(
                 payment=row.number,
                 party_id=row.debtor_id or row.payer_id,
                 name=members[row.debtor_id][1] if row.debtor_id else name,
-                payer=adults.find_name(row.party_id, row.paid_on) or name,
+                payer=row.payer_name or name,
                 method=row.method,
                 means_name=row.means_name,
                 payment_reference=row.cheque_number or row.reference,
@@ -155,7 +153,7 @@ def list_period_payments(
                     payment=record.number,
                     party_id=party_id,
                     name=name,
-                    payer=adults.find_name(record.party_id, record.paid_on) or name,
+                    payer=record.payer_name or name,
                     method=record.method,
                     payment_reference=record.cheque_number or record.reference,
                     reference="",
@@ -178,13 +176,12 @@ def list_period_cheques(session: Session, members: MemberNames, span: Accounting
         .where(slip.booked_on.between(*span))
         .order_by(slip.booked_on, slip.id, Payment.id)
     )
-    adults = PayingAdults(session)
 
     def find_payer_name(cheque: Payment) -> str:
         party_id = cheque.booked_to or cheque.party_id
         if not party_id:
             return cheque.payer
-        return adults.find_name(cheque.party_id, cheque.paid_on) or members[party_id][1]
+        return cheque.payer_name or members[party_id][1]
 
     return tuple(
         PeriodChequeRow(

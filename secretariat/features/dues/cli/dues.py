@@ -77,6 +77,7 @@ def add_commands(commands: Subparsers) -> None:
     methods = [str(method) for method in PaymentMethod if method is not PaymentMethod.VOUCHER]  # --account names those
     pay_parser.add_argument("--method", choices=methods, default="transfer")
     pay_parser.add_argument("--reference", default="", metavar="TEXT")
+    pay_parser.add_argument("--payer", default="", metavar=_("NAME"), help=_("the name on the cheque or the transfer"))
     pay_parser.add_argument("--cheque", default="", metavar=_("NUMBER"), help=_("the cheque number"))
     pay_parser.add_argument("--bank", default="", metavar="TEXT")
     pay_parser.add_argument("--credit", action="store_true", help=_("keep any excess as credit"))
@@ -296,6 +297,7 @@ def record_payment(context: CommandContext, arguments: Namespace) -> None:
         amount=amount,
         method=method,
         cheque_number=arguments.cheque,
+        payer_name=arguments.payer,
         bank=arguments.bank,
         reference=arguments.reference,
         year=year,

@@ -2,10 +2,16 @@
 
 from __future__ import annotations
 
-from argparse import Namespace
+from argparse import ArgumentParser, Namespace
 from typing import TYPE_CHECKING
 
-from secretariat.cli.command_context import CommandContext, add_command, add_command_group, check_document_path
+from secretariat.cli.command_context import (
+    CommandContext,
+    add_command,
+    add_command_group,
+    check_document_path,
+    parse_year_argument,
+)
 from secretariat.cli.console import echo, echo_json, echo_json_rows, echo_saved, echo_table
 from secretariat.core.date_parsing import DateTense, parse_date
 from secretariat.core.errors import NotFoundError
@@ -15,8 +21,8 @@ from secretariat.core.money import get_currency, parse_amount
 from secretariat.features.dues.cli.dues import find_due_by_reference
 from secretariat.features.dues.commands import (
     AllocatePaymentCredit,
-    AssignPayment,
     CancelPayment,
+    EditPayment,
     GiveCredit,
     RecordChequeDeposit,
     RefundCredit,
@@ -25,7 +31,7 @@ from secretariat.features.dues.rows.dues import PaymentRow
 from secretariat.features.dues.rules.settlement import split_payment
 from secretariat.features.dues.text.dues_phrases import describe_payment_parts
 from secretariat.features.ledger.cli import find_by_name
-from secretariat.features.ledger.rules.kinds import ZERO, PaymentReversal
+from secretariat.features.ledger.rules.kinds import ZERO, PaymentMethod, PaymentReversal
 from secretariat.features.members.cli import find_member_id
 from secretariat.hookspecs.cli import Subparsers
 
@@ -35,7 +41,8 @@ if TYPE_CHECKING:
 
 _JSON_KEYS = (
     "number paid_on member=member_number name amount method cheque_number bank reference dues=allocated_to credit "
-    "kept_until slip=deposit_slip cancelled_on cancel_reason ending received gift means=means_name"
+    "kept_until slip=deposit_slip cancelled_on cancel_reason ending received gift means=means_name "
+    "payer=payer_name"
 )
 
 
@@ -45,11 +52,13 @@ def add_commands(commands: Subparsers) -> None:
     add_command(payments, "list", list_payments, _("list the payments, newest first"), has_json=True)
     share_parser = add_command(payments, "share", allocate_payment, _("allocate the rest of a payment to dues"))
     assign_parser = add_command(payments, "assign", assign_payment, _("move a payment to another member"))
+    edit_parser = add_command(payments, "edit", edit_payment, _("correct a payment, even if deposited or matched"))
+    _add_edit_options(edit_parser)
     bank_parser = add_command(payments, "bank", record_cheque_deposit, _("mark a cheque as deposited, without a slip"))
     cancel_parser = add_command(payments, "cancel", cancel_payment, _("cancel a payment: its dues are owed again"))
     refund_parser = add_command(payments, "refund", refund_credit, _("record the refund of a credit by transfer"))
     give_parser = add_command(payments, "give", give_credit, _("turn the credit of a payment into a gift"))
-    for parser in (share_parser, assign_parser, bank_parser, cancel_parser, refund_parser, give_parser):
+    for parser in (share_parser, assign_parser, edit_parser, bank_parser, cancel_parser, refund_parser, give_parser):
         parser.add_argument("number", metavar="PAI-…")
         parser.add_argument("--json", action="store_true")
     share_parser.add_argument("references", nargs="+", metavar="COT-…")
@@ -62,6 +71,18 @@ def add_commands(commands: Subparsers) -> None:
     refund_parser.add_argument("amount", metavar=_("AMOUNT"))
     for parser in (bank_parser, cancel_parser, refund_parser, give_parser):
         parser.add_argument("--on", metavar=_("DATE"), default="")
+
+
+def _add_edit_options(parser: ArgumentParser) -> None:
+    parser.add_argument("--amount", metavar=_("AMOUNT"))
+    parser.add_argument("--date", metavar=_("DATE"))
+    parser.add_argument("--payer", metavar=_("NAME"), help=_("the name on the cheque or the transfer"))
+    parser.add_argument("--member", metavar=_("MEMBER"))
+    parser.add_argument(
+        "--year", type=parse_year_argument, metavar="Y", help=_("the year in which the season paid starts")
+    )
+    parser.add_argument("--method", choices=[method.value for method in PaymentMethod])
+    parser.add_argument("--cheque", metavar=_("NUMBER"), help=_("the cheque number"))
 
 
 def list_payments(context: CommandContext, arguments: Namespace) -> None:
@@ -107,7 +128,29 @@ def assign_payment(context: CommandContext, arguments: Namespace) -> None:
     app = context.app
     row = find_payment_by_number(context.app, arguments.number)
     party_id = find_member_id(app, arguments.member)
-    app.dues.assign_payment(AssignPayment(id=row.id, version=row.version, party_id=party_id))
+    app.dues.edit_payment(EditPayment(id=row.id, version=row.version, party_id=party_id))
+    _echo_payment(app, arguments)
+
+
+def edit_payment(context: CommandContext, arguments: Namespace) -> None:
+    """Correct the given values of a payment, and leave the others."""
+    app = context.app
+    row = find_payment_by_number(app, arguments.number)
+    currency = get_currency(app.association.detail().currency)
+    command = EditPayment(
+        id=row.id,
+        version=row.version,
+        amount=parse_amount(arguments.amount, currency) if arguments.amount else None,
+        paid_on=parse_date(arguments.date, DateTense.PAST, app.today) if arguments.date else None,
+        method=arguments.method or (PaymentMethod.CHEQUE if arguments.cheque else None),
+        cheque_number=arguments.cheque,
+        payer_name=arguments.payer,
+        party_id=find_member_id(app, arguments.member) if arguments.member else None,
+        year=arguments.year,
+    )
+
+    # A locked payment is replaced by one with another number.
+    arguments.number = app.dues.payments(ids=[app.dues.edit_payment(command)])[0].number
     _echo_payment(app, arguments)
 
 

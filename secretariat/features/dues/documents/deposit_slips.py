@@ -14,6 +14,7 @@ from secretariat.features.association.letterhead_data import build_letterhead
 from secretariat.features.association.rows import AssociationDetail
 from secretariat.features.dues.rows.deposits import DepositSlipRow, PaymentBatchLine
 from secretariat.features.dues.text.dues_phrases import describe_payment_parts
+from secretariat.features.ledger.rules.kinds import ZERO
 from secretariat.pdf.atomic_file_output import Target
 from secretariat.pdf.block_layout import Block, gap, paragraph
 from secretariat.pdf.fonts import Face
@@ -115,6 +116,11 @@ def build_deposit_slip_document(
     )
     dues = ("\n".join(describe_payment_parts(line, unit.code, with_references=True)) for line in lines)
     number = format_iban(account) if account else _BLANK_LINE
+    total = sum((line.amount for line in lines), ZERO)
+    corrections = []
+    if total != deposit_slip.total:
+        corrections.append(_("Total before correction: {total}", total=format_money(deposit_slip.total, unit)))
+
     own_copy = DepositSlipCopy(
         name=_("Copy to keep"),
         columns=(*columns[:4], PdfColumn(title=_("Allocated to"), width=30), *columns[4:]),
@@ -127,15 +133,16 @@ def build_deposit_slip_document(
             _("Account holder: {name}", name=association.account_holder or association.name),
             _("Account to credit: {account}", account=join_details(account_name, number)),
             _("Deposit date: {day}", day=format_date(deposit_slip.deposited_on)),
+            *corrections,
         ),
         copies=(DepositSlipCopy(name=_("Copy for the bank"), columns=columns, rows=rows), own_copy),
         total=ngettext(
             "{count} cheque, in all {total}",
             "{count} cheques, in all {total}",
             deposit_slip.cheque_count,
-            total=format_money(deposit_slip.total, unit),
+            total=format_money(total, unit),
         ),
-        in_words=spell_amount(deposit_slip.total, unit),
+        in_words=spell_amount(total, unit),
         advice=_("Sign each cheque on its back, and write the number of the account there."),
         signatory=DocumentSignatory(role=_("Signature of the depositor"), name=""),
     )

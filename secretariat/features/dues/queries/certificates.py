@@ -85,10 +85,12 @@ def _load_payments(
         # A payment is filed under a member even if a relative made it, so her name does not say who paid.
         names_payer = not payment.member_number or payment.id in organisation_payment_ids
         is_third_party = names_payer and payment.party_id != dues[part.receivable_id].party_id
+        # A guardian's name is only the default, so it is not certified either.
+        typed_name = payment.payer_name if payment.guardian_id is None else ""
         certified = CertifiedPayment(
             payment=payment,
             amount=part.amount,
-            payer=payment.name if is_third_party else "",
+            payer=typed_name or (payment.name if is_third_party else ""),
             paid_on=None if payment.id in undated_ids else payment.paid_on,
         )
         by_due[part.receivable_id].append(certified)

@@ -27,15 +27,15 @@ from secretariat.features.ledger.models import (
     Payment,
     Receivable,
     Split,
+    Transaction,
 )
 from secretariat.features.ledger.queries.allocations import (
     is_of_payments,
     load_allocations,
     select_splits,
 )
-from secretariat.features.ledger.queries.payers import PayingAdults
 from secretariat.features.ledger.queries.receivable_balances import BalanceSql
-from secretariat.features.ledger.rules.kinds import LATEST, ZERO, PaymentMethod, ReceivableKind
+from secretariat.features.ledger.rules.kinds import LATEST, ZERO, PaymentMethod, ReceivableKind, TransactionKind
 from secretariat.features.members.models import Party
 
 _LATEST_DEPOSIT_SLIPS = 3
@@ -77,6 +77,13 @@ def load_deposit_slip_rows(
         )
         for slip in session.scalars(query.limit(limit))
     )
+
+
+def load_slip_corrections(session: Session, slip: DepositSlip) -> list[Transaction]:
+    """Load the transfers that correct a slip whose total could no longer change."""
+    query = select(Transaction).filter_by(kind=TransactionKind.OTHER, reference=slip.number)
+    transfer_ids = select(Split.transaction_id).where(Split.account_id.is_not(None))
+    return list(session.scalars(query.where(Transaction.id.in_(transfer_ids))))
 
 
 def load_undeposited_cheques(session: Session, on: date, excluded_ids: Collection[int] = ()) -> UndepositedCheques:
@@ -173,14 +180,9 @@ def load_batch_lines(session: Session, on: date, *conditions: ColumnElement[bool
 
 
 def load_slip_lines(session: Session, on: date, slip_id: int) -> tuple[PaymentBatchLine, ...]:
-    """Load the cheques of a deposit slip under the names that they bear: for a child, the guardian's."""
+    """Load the cheques of a deposit slip under the names that they bear."""
     lines = load_batch_lines(session, on, Payment.slip_id == slip_id)
-    adults = PayingAdults(session, [line.party_id for line in lines if line.party_id])
-    named = []
-    for line in lines:
-        adult = adults.find(line.party_id, line.paid_on)
-        named.append(line if adult is None else replace(line, party_id=adult.party_id, name=adult.name))
-    return tuple(named)
+    return tuple(replace(line, name=line.payer_name or line.name) for line in lines)
 
 
 def load_payment_batch_detail(session: Session, on: date, ids: Collection[int]) -> PaymentBatchDetail:

@@ -61,9 +61,8 @@ from secretariat.features.ledger.queries.allocations import (
 from secretariat.features.ledger.queries.invoices import select_invoiced
 from secretariat.features.ledger.queries.payers import PayingAdults
 from secretariat.features.ledger.rules.kinds import LATEST, ZERO, CategoryKey, ReceivableKind, TransactionKind
-from secretariat.features.members.models import Guardianship, HouseholdMember, Membership, Party
+from secretariat.features.members.models import HouseholdMember, Membership, Party
 from secretariat.features.members.queries.households import load_housemates
-from secretariat.features.members.rules.age import is_adult
 
 _MAX_BANKS = 12
 _RECENT_PAYMENT_COUNT = 2_000
@@ -177,12 +176,9 @@ def load_payment_rows(
     currency = load_currency(session)
     slip = alias(DepositSlip, "slip")
     payment = alias(Payment, "original")
-    guardian = alias(Party, "guardian")
     query = (
-        select(*_PAYMENT_COLUMNS, Party.name, Party.sort_key, slip.number, Party.born_on, guardian.name)
+        select(*_PAYMENT_COLUMNS, Party.name, Party.sort_key, slip.number, Payment.guardian_id, Payment.payer_name)
         .outerjoin(Party, Party.id == Payment.party_id)
-        .outerjoin(Guardianship, Guardianship.minor_id == Party.id)
-        .outerjoin(guardian, guardian.id == Guardianship.guardian_id)
         .outerjoin(slip, slip.id == Payment.slip_id)
         .order_by(Payment.paid_on.desc(), Payment.id.desc())
     )
@@ -245,13 +241,11 @@ def load_payment_rows(
         name,
         sort_key,
         deposit_slip,
-        born_on,
-        guardian_name,
+        guardian_id,
+        payer_name,
     ) in session.execute(query):
         member_number = "" if party_id is None else number_of.get(party_id, "")
         name = name or payer
-        if guardian_name is None or is_adult(born_on, paid_on):
-            guardian_name = ""
         paid = tuple(build_payment_part(part, key) for key, part in amounts_by_payment.get(id_, {}).items() if part)
         allocated_to = ", ".join(part.reference for part in paid if part.reference)
         rows.append(
@@ -261,7 +255,8 @@ def load_payment_rows(
                 party_id=party_id,
                 member_number=member_number,
                 name=name,
-                guardian=guardian_name,
+                payer_name=payer_name,
+                guardian_id=guardian_id,
                 sort_key=sort_key or sort_name(payer),
                 number=number,
                 paid_on=paid_on,
@@ -286,7 +281,7 @@ def load_payment_rows(
                 refunds=refunds.get(id_, ()),
                 search_key=search_key(
                     name,
-                    guardian_name,
+                    payer_name,
                     member_number,
                     number,
                     means_name,

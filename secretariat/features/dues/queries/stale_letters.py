@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from sqlalchemy import select
 
+from secretariat.db.change_journal import journal_change, journal_entry
 from secretariat.features.association.queries import (
     has_automatic_dues,
 )
@@ -14,6 +15,7 @@ from secretariat.features.dues.queries.household_dues import is_due_of
 from secretariat.features.dues.queries.letter_recipients import load_debtor_emails
 from secretariat.features.dues.queries.payments import load_open_charges
 from secretariat.features.dues.queries.season_prices import load_season_terms
+from secretariat.features.dues.text.dues_phrases import PAYMENT_CORRECTED
 from secretariat.features.ledger.models import (
     Invoice,
     Payment,
@@ -21,7 +23,7 @@ from secretariat.features.ledger.models import (
     Refund,
 )
 from secretariat.features.ledger.queries.invoices import is_credited
-from secretariat.features.mail.models import Message
+from secretariat.features.mail.models import Mailing, Message
 from secretariat.features.mail.queries import PendingMessage
 from secretariat.features.members.models import Headcount, MemberActivity, MemberDiscount, Membership
 
@@ -89,8 +91,23 @@ def has_new_headcounts(outgoing: PendingMessage) -> bool:
 
 
 def has_reversed_payment(outgoing: PendingMessage) -> bool:
-    """Return whether a payment by or for the recipients was cancelled or refunded since queuing."""
+    """Return whether a payment by or for the recipients was cancelled, refunded or corrected since queuing."""
     allocated_ids = select_payments_of_dues(is_due_of(outgoing.party_ids))
     of_recipients = Payment.party_id.in_(outgoing.party_ids) | Payment.id.in_(allocated_ids)
+    of_recipients |= Payment.guardian_id.in_(outgoing.party_ids)
+    if outgoing.mailing.about_table == Payment.__tablename__:
+        of_recipients |= Payment.id == outgoing.mailing.about_id
+
+    change = journal_change.c
+    queued_entry_id = select(change.entry_id).filter_by(
+        table_name=Mailing.__tablename__, first_id=outgoing.mailing.id, operation="insert"
+    )
+    corrected_ids = (
+        select(change.first_id)
+        .join(journal_entry, journal_entry.c.id == change.entry_id)
+        .where(change.entry_id > queued_entry_id.correlate(None).scalar_subquery())
+        .where(change.table_name == Payment.__tablename__, journal_entry.c.message == PAYMENT_CORRECTED)
+    )
+    is_corrected = Payment.id.in_(corrected_ids.correlate(None))
     is_reversed = Payment.cancelled_on.is_not(None) | Payment.id.in_(select(Refund.payment_id).correlate(None))
-    return outgoing.has_changed(Payment, of_recipients & is_reversed)
+    return outgoing.has_changed(Payment, of_recipients & (is_reversed | is_corrected))

@@ -86,6 +86,8 @@ class PaymentBatchLine:
     account_id: int | None = None
     deposit_from: date | None = None
     description: str = ""
+    payer_name: str = ""
+    guardian_id: int | None = None
 
     @property
     def parts(self) -> tuple[PaymentPart, ...]:

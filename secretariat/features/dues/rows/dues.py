@@ -297,12 +297,13 @@ class PaymentRow:
     refunds: tuple[RefundRow, ...] = ()
     is_waiting: bool = False  # a cheque ready for deposit and on no slip yet
     parts: tuple[PaymentPart, ...] = ()
-    guardian: str = ""  # of a member who was a child on that day
+    payer_name: str = ""  # of somebody else who paid for the member
+    guardian_id: int | None = None  # if that was her guardian
 
     @property
     def paid_by(self) -> str:
-        """Return the payer's name: for a child, the guardian's followed by the child's."""
-        return f"{self.guardian} ({self.name})" if self.guardian else self.name
+        """Return the payer's name, followed by the member's if they differ."""
+        return f"{self.payer_name} ({self.name})" if self.payer_name else self.name
 
     @property
     def gift(self) -> Decimal:

@@ -37,6 +37,7 @@ from secretariat.features.dues.service.payments import (
     PaymentActions,
     check_payment_editable,
 )
+from secretariat.features.dues.text.dues_phrases import PAYMENT_CORRECTED
 from secretariat.features.ledger.commands import SplitDraft
 from secretariat.features.ledger.duplicates import get_payer_name
 from secretariat.features.ledger.models import (
@@ -51,6 +52,7 @@ from secretariat.features.ledger.mutations import (
     add_transaction,
     allocate_anew,
     delete_reallocations,
+    delete_transaction,
     reallocate,
     reverse_payment,
     set_booking_date,
@@ -62,6 +64,8 @@ from secretariat.features.ledger.queries.allocations import (
     is_of_payments,
     load_allocations,
 )
+from secretariat.features.ledger.queries.payers import PayingAdults
+from secretariat.features.ledger.receiving import name_payer
 from secretariat.features.ledger.rules.kinds import ZERO, AccountKind, PaymentMethod, PaymentReversal
 from secretariat.features.ledger.rules.periods import DAY
 from secretariat.pdf.atomic_file_output import Target
@@ -143,8 +147,9 @@ class DepositSlipActions(PaymentActions):
             delete_reallocations(unit, payment)
             set_booking_date(unit, payment, None)  # its dues are open again
             self._save_payment(unit, command.payment, payment)
+            name_payer(unit, payment, command.payment.payer_name)
             unit.touch(payment)
-            unit.label(N_("Payment of {name} corrected"), name=get_payer_name(unit, payment))
+            unit.label(PAYMENT_CORRECTED, name=get_payer_name(unit, payment))
             return payment.id
 
     def withdraw_payment(self, payment_id: int) -> None:
@@ -189,8 +194,11 @@ class DepositSlipActions(PaymentActions):
             )
             splits = [SplitDraft(cheque.amount, account_id=cheque.account_id) for cheque in cheques]
             add_transaction(unit, deposit_slip, splits)
+            adults = PayingAdults(unit.session)
             for cheque in cheques:
                 cheque.slip_id = deposit_slip.id
+                if not cheque.payer_name:  # a child's guardian may have been entered after the cheque
+                    cheque.guardian_id, cheque.payer_name = adults.identify_payer(cheque.party_id, cheque.paid_on)
             total = format_money(deposit_slip.amount, load_currency(unit.session))
             unit.label(N_("Slip {number} of {total} created"), number=deposit_slip.number, total=total)
             unit.set_undo_handler(DEPOSIT_SLIP_COUNTER, id=deposit_slip.id)
@@ -314,6 +322,8 @@ def cancel_deposit_slip(unit: WriteUnit, values: Mapping[str, Any]) -> None:
             name=get_payer_name(unit, unpaid),
             number=deposit_slip.number,
         )
+    for correction in deposits.load_slip_corrections(unit.session, deposit_slip):
+        delete_transaction(unit, correction)
     deposit_slip.cancelled_on = load_today(unit)
     deposit_slip.booked_on = None
     for cheque in unit.session.scalars(select(Payment).where(Payment.slip_id == deposit_slip.id)).all():

@@ -4,7 +4,7 @@ from secretariat.features.dues.service.campaigns import CampaignActions
 from secretariat.features.dues.service.collection import DueActions
 from secretariat.features.dues.service.declared_headcounts import HeadcountActions
 from secretariat.features.dues.service.enrolments import EnrolmentActions
-from secretariat.features.dues.service.payments import PaymentAssignmentActions
+from secretariat.features.dues.service.payment_editing import PaymentEditActions
 from secretariat.features.dues.service.rates import RateActions
 from secretariat.features.dues.service.refunds import RefundActions
 from secretariat.features.dues.service.scales import ScaleActions
@@ -16,7 +16,7 @@ class DuesService(
     EnrolmentActions,
     HeadcountActions,
     RefundActions,
-    PaymentAssignmentActions,
+    PaymentEditActions,
     RateActions,
     ScaleActions,
 ):

@@ -54,6 +54,7 @@ from secretariat.features.dues.service.rates import load_season_to_price, retire
 from secretariat.features.dues.service.record_following import follow_record_changes
 from secretariat.features.dues.service.repricing import keep_protected
 from secretariat.features.dues.text.dues_phrases import format_payment_method
+from secretariat.features.ledger.duplicates import load_cheques_by_number
 from secretariat.features.ledger.models import (
     Payment,
     Split,
@@ -388,6 +389,14 @@ class DuesPaymentImporter:
                     self._warnings[member.position].append(
                         _("This payment is already recorded for {season}.", season=self._years[other_year].label)
                     )
+                elif cheque := self._find_known_cheque(member, entry):
+                    has_paid = True
+                    warning = _(
+                        "Cheque no. {cheque} is already recorded on {date}. It is not imported again.",
+                        cheque=entry.cheque_number,
+                        date=format_short_date(cheque.paid_on),
+                    )
+                    self._leave_out(member, warning)
                 elif self._can_take(member, entry.year):
                     has_entries = True
                     has_paid |= entry.is_paid or entry.is_exempt
@@ -420,6 +429,27 @@ class DuesPaymentImporter:
         if has_entries and not has_paid:
             note = _("No payment was found in {columns}. The text is copied to the records.")
             self.notes.append(note.format(columns=self._format_titles(range(len(self._headers)))))
+
+    @cached_property
+    def _known_cheques(self) -> dict[str, list[Transaction]]:
+        return load_cheques_by_number(self._session)
+
+    def _find_known_cheque(self, member: ListedMember, entry: ParsedDuesEntry) -> Transaction | None:
+        """Find a listed cheque that the book has for somebody or something else.
+
+        A list names no bank, so the payer or the amount must agree besides the number.
+        """
+        if not (entry.is_paid and entry.cheque_number and entry.year):
+            return None
+        if self._ledger.sum_recorded({member.ref, *member.rate_sharers}, entry.year):
+            return None  # the amounts tell what is new
+
+        for cheque in self._known_cheques.get(entry.cheque_number.lstrip("0"), ()):
+            # A family's cheque is repeated on each line, and some lines may come with a later version of the list.
+            is_of_list = (cheque.operation or "").startswith(f"{LIST_OPERATION_PREFIX}{entry.year}:")
+            if not is_of_list and (cheque.party_id == member.ref or entry.amount in (None, cheque.amount)):
+                return cheque
+        return None
 
     def _note_known_payments(self) -> None:
         if self._known_count and not self._was_imported:

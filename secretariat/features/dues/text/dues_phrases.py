@@ -31,6 +31,7 @@ PAYMENT_METHOD_LABELS = {
 }
 
 # Journal messages of the actions whose screen already shows their effect on calls.
+PAYMENT_CORRECTED = N_("Payment of {name} corrected")
 HEADCOUNT_RECORDED = N_("Headcount of {name} saved: {count}")
 HEADCOUNTS_RECORDED = N_("{count} headcounts saved")
 

@@ -21,6 +21,7 @@ from secretariat.features.dues.routes import (
     LateDuesRoute,
     NewDepositSlipRoute,
     PaymentRoute,
+    SlipPaymentsRoute,
 )
 from secretariat.features.dues.ui.debts_view import DebtsView
 from secretariat.features.dues.ui.headcounts_view import HeadcountsView
@@ -30,6 +31,7 @@ from secretariat.features.dues.ui.rates_view import RatesView
 from secretariat.features.dues.ui.scale_editor import ScaleView
 from secretariat.features.dues.ui.season_view import SeasonView
 from secretariat.features.dues.ui.shared.payment_dialog import open_payment_form
+from secretariat.features.dues.ui.shared.payment_edit_dialog import open_payment_edit_dialog
 from secretariat.ui.context import UiContext
 from secretariat.ui.page_base import Page
 from secretariat.ui.permissions import needs
@@ -91,6 +93,7 @@ class DuesPage(Page):
         """Return the view that lists all payments."""
         view = PaymentsView(self.context)
         view.record_requested.connect(lambda: self.go_to(NewPaymentRoute()))
+        view.edit_requested.connect(self._edit_payment)
         view.export_requested.connect(self.export_rows)
         view.print_requested.connect(self.print_rows)
         return self._add_view("payments", view)
@@ -101,8 +104,12 @@ class DuesPage(Page):
         view = PaymentBatchView(self.context)
         view.closed.connect(self._leave_batch)
         view.payment_requested.connect(self._leave_batch)
+        view.total.edit_requested.connect(self._edit_payment)
         add_page(self._stack, view)
         return view
+
+    def _edit_payment(self, payment_id: int) -> None:
+        open_payment_edit_dialog(self, payment_id)
 
     def _open_batch_entry(self, *, with_waiting_cheques: bool) -> None:
         self.show_subtab("payments", "pile")
@@ -156,11 +163,11 @@ class DuesPage(Page):
 
     @needs(Permission.MONEY)
     def edit_record(self) -> None:
-        """Edit the selected record of the current view; for a payment, change its member."""
+        """Edit the selected record of the current view."""
         if isinstance(view := self._get_current_view(), (DebtsView, SeasonView, PaymentBatchView)):
             view.edit_record()
         elif isinstance(view, PaymentsView):
-            view.assign_current()
+            view.edit_current()
 
     def get_import_handler(self) -> Callable[[], object] | None:
         return self.headcounts.import_answers if self._nested_view == "headcounts" else None
@@ -193,6 +200,8 @@ class DuesPage(Page):
                 self._leave_batch()
                 self.payments.list.clear_filters()
                 self.payments.live.call_when_loaded(lambda: self.payments.list.table.select_id(shown_id))
+            case SlipPaymentsRoute(number=number):
+                self._leave_batch(number)
             case BouncedPaymentRoute(int(bounced_id)):
                 self._leave_batch()
                 self.payments.live.call_when_loaded(

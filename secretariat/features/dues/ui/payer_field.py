@@ -155,6 +155,7 @@ class PayerNameEdit(QLineEdit):
         self._payer = payer
         self._matches: list[PayerChoice] = []
         self.choice: PayerChoice | None = None
+        self.searched_text = ""  # what was typed to find the choice
         self.setPlaceholderText(_("Name or number"))
         FieldIcon(self, "people")
         self._frame = QFrame(screen)
@@ -207,6 +208,7 @@ class PayerNameEdit(QLineEdit):
         index = self.proposals.currentRow()
         if not 0 <= index < len(self._matches):
             return False
+        self.searched_text = collapse_spaces(self.text())
         self.set_choice(self._matches[index])
         self.chosen.emit()
         return True

@@ -212,6 +212,7 @@ class PaymentBatchSummary(QObject):
     reprint_requested = Signal(object)
     undo_requested = Signal(object)
     payment_requested = Signal(str)
+    edit_requested = Signal(int)
 
     def __init__(self, parent: QWidget) -> None:
         super().__init__(parent)
@@ -456,8 +457,11 @@ class PaymentBatchSummary(QObject):
             on=partial(self.reprint_requested.emit, deposit_slip),
             needs=Permission.MONEY,
         )
+        see = icon_button(
+            "search", _format_cheques_label(deposit_slip), on=partial(self.payment_requested.emit, deposit_slip.number)
+        )
         title = row(label(deposit_slip.number, "medium"), None, spacing=8)
-        layout = row((column(title, ElidedLabel(text, "small"), spacing=0), 1), reprint, spacing=2)
+        layout = row((column(title, ElidedLabel(text, "small"), spacing=0), 1), see, reprint, spacing=2)
         if deposit_slip.is_matched:
             title.insertWidget(1, credited := label(pgettext("slip", "Credited"), "small"))
             theme.set_prop(credited, tone="ok")
@@ -476,8 +480,14 @@ class PaymentBatchSummary(QObject):
         detail = label(format_held_cheque(cheque, batch.on, batch.currency), "small", wrap=True)
         theme.set_prop(detail, tone="warn" if cheque.spare or cheque.until <= batch.on else "")
         see = button(_("See"), "link", on=partial(self.payment_requested.emit, cheque.number))
+        edit = icon_button(
+            "edit",
+            _("Edit the payment of {name}", name=cheque.name),
+            on=partial(self.edit_requested.emit, cheque.id),
+            needs=Permission.MONEY,
+        )
         texts = column(ElidedLabel(cheque.name, "medium"), detail, spacing=0)
-        return wrap_layout(row((texts, 1), with_accessible_name(see, f"{see.text()}, {cheque.name}")))
+        return wrap_layout(row((texts, 1), with_accessible_name(see, f"{see.text()}, {cheque.name}"), edit))
 
     def fill_menu(self, menu: PlainMenu) -> None:
         """Add to a menu the held cheques and deposit slip actions that do not fit in the bar."""
@@ -502,6 +512,10 @@ class PaymentBatchSummary(QObject):
                     partial(self.undo_requested.emit, deposit_slip),
                     needs=Permission.MONEY,
                 )
+
+
+def _format_cheques_label(deposit_slip: DepositSlipRow) -> str:
+    return _("See or edit the cheques of {number}", number=deposit_slip.number)
 
 
 def format_reprint_label(deposit_slip: DepositSlipRow) -> str:

@@ -75,6 +75,7 @@ class PaymentEntry:
     method: PaymentMethod
     paid_on: date | None
     payer: PayerChoice | None = None
+    payer_name: str = ""
     amount: Decimal | None = None
     number: str = ""
     bank: str = ""
@@ -149,6 +150,13 @@ class PaymentEntry:
             and all(account.remaining != excess for account in (cache.accounts or {}).values())
         )
 
+    def needs_excess_confirmed(self, cache: PayerCache) -> bool:
+        """Return whether to ask before keeping the excess. Beside a list of debts to tick, only a typo is feared."""
+        excess = self.compute_excess(cache)
+        if not excess or self.is_excess_kept(cache):
+            return False
+        return self.ticked is None or _is_likely_typo(self.own_amount, excess)
+
     def list_unpaid_others(self, cache: PayerCache) -> list[Charge]:
         """List the payer's places, sales and dues of earlier seasons to which nothing of this payment goes."""
         parts = self.split_own_amount(cache).parts if self.amount and not self.is_whole else None
@@ -182,6 +190,7 @@ class PaymentEntry:
         return RecordPayment(
             party_id=self.party_id,
             payer=self.payer.name if self.payer and self.party_id is None else "",
+            payer_name=self.payer_name,
             operation=self.operation,
             paid_on=self.paid_on,
             amount=self.amount or ZERO,
@@ -230,8 +239,8 @@ class PaymentEntry:
         parts = self.split_own_amount(cache).parts
         is_listed = self.ticked is not None and not any(due.held for due in self.ticked.dues)
         if is_listed or (self.category_id is not None and not parts):
-            guardian = cache.get_account(self.payer).guardian
-            return ("help", _("Payer: {name}", name=guardian)) if guardian else ("", "")
+            name = self.payer_name or cache.get_account(self.payer).guardian
+            return ("help", _("Payer: {name}", name=name)) if name else ("", "")
         return get_member_hint(cache, self.payer, parts)
 
     def _get_debt_warning(self, cache: PayerCache) -> FieldHint:
@@ -307,6 +316,7 @@ def build_correction_entry(line: PaymentBatchLine, cache: PayerCache) -> Payment
         method=line.method,
         paid_on=line.paid_on,
         payer=replace(cache.build_choice(line.party_id, line.name), debt_ids=paid_ids),
+        payer_name=line.payer_name if line.guardian_id is None else "",
         amount=line.amount,
         number=line.cheque_number,
         bank=line.bank,

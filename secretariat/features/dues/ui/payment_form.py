@@ -23,6 +23,7 @@ from secretariat.core.tones import Tone
 from secretariat.features.dues.commands import Cheque
 from secretariat.features.dues.rows.deposits import PayerAccount, PayerKey, PaymentDestinations
 from secretariat.features.dues.rows.dues import PaymentDraft
+from secretariat.features.dues.rules.payer_names import is_relative_name
 from secretariat.features.dues.rules.settlement import apply_allocations
 from secretariat.features.dues.ui.debt_checklist import DebtChecklist
 from secretariat.features.dues.ui.payer_field import (
@@ -93,6 +94,7 @@ class PaymentForm(CardPanel):
         self._is_narrow = False
         self._duplicate_number = ""
         self._to_confirm: PaymentEntry | None = None  # possible duplicate; accepted if resubmitted unchanged
+        self._is_excess_announced = False
         self._double_enter_timer = make_debounce_timer(self, 0, lambda: None)  # while active, Enter is a double press
         self.method = PaymentMeansPicker(context, stretch=False)
         self.paid_on = DateEdit(DateTense.PAST, today(), today=today)
@@ -113,6 +115,10 @@ class PaymentForm(CardPanel):
                 (self.reference, _("Reference")),
             )
         }
+        self.payer_name = SelectOnFocusEdit()
+        self.payer_field = FieldRow(_("Payer’s name"), self.payer_name)
+        self.payer_field.setMaximumWidth(340)
+        self._always_offers_payer = False  # or else only for a child, to keep a batch's row short
         self.banks = QStringListModel(self)
         completer = make_completer(self.banks, self, _("Banks entered before"))
         completer.setCompletionMode(QCompleter.CompletionMode.InlineCompletion)
@@ -179,9 +185,9 @@ class PaymentForm(CardPanel):
         self.income.is_whole.clicked.connect(self._on_edited)
         for other_control in (self.income.category, self.income.event_choice, self.income.is_whole, self.account):
             other_control.installEventFilter(self)
-        self.add(top, self.debts, self.also_owed, self.household, self._lines, self.income)
+        self.add(top, self.payer_field, self.debts, self.also_owed, self.household, self._lines, self.income)
         self.add(self.later, self.cheques, self.strip, self._links)
-        for control in (*self.fields, self.later.day, self.income.description, self.paid_on):
+        for control in (*self.fields, self.payer_name, self.later.day, self.income.description, self.paid_on):
             self._watch(control)
         self.amount.value_changed.connect(self._reset_keep_credit)
         self.name.chosen.connect(self._on_payer_chosen)
@@ -285,6 +291,7 @@ class PaymentForm(CardPanel):
             method=self.method.value(),
             paid_on=self.paid_on.value(),
             payer=self.name.choice,
+            payer_name=self.payer_name.text().strip(),
             amount=self.amount.value(),
             number=self.number.text().strip(),
             bank=self.bank.text().strip(),
@@ -314,6 +321,7 @@ class PaymentForm(CardPanel):
         self.method.set_value(entry.method)
         if entry.paid_on is not None:
             self.paid_on.set_value(entry.paid_on)
+        self.payer_name.setText(entry.payer_name)
         self.amount.set_value(entry.amount)
         for control, text in ((self.number, entry.number), (self.bank, entry.bank), (self.reference, entry.reference)):
             control.setText(text)
@@ -362,6 +370,7 @@ class PaymentForm(CardPanel):
         split = entry.split_own_amount(cache)
         self._update_other_lines(entry)
         self._update_offers(entry)
+        self._update_payer_field(entry)
         self.debts.setVisible(entry.ticked is not None and not entry.is_whole)
         self.debts.show_split(split)
         self.income.field.set_state(*entry.get_income_hint(cache))
@@ -381,6 +390,19 @@ class PaymentForm(CardPanel):
         self.record.setEnabled(not self.is_blank)
         self.record.setText(pgettext("payment", "Correct") if entry.corrected else pgettext("payment", "Record"))
         self.changed.emit()
+
+    def _update_payer_field(self, entry: PaymentEntry) -> None:
+        guardian = self.cache.get_account(entry.payer).guardian
+        is_useful = self._always_offers_payer or bool(guardian or entry.payer_name) or self.payer_name.hasFocus()
+        self.payer_field.setVisible(entry.party_id is not None and is_useful)
+        self.payer_name.setPlaceholderText(guardian or (entry.payer.name if entry.payer else ""))
+
+    def move_payer_field_out(self) -> QWidget:
+        """Hand the field of the payer's name to a screen that has room to show it for every member."""
+        self._always_offers_payer = True
+        if (layout := self.layout()) is not None:
+            layout.removeWidget(self.payer_field)
+        return self.payer_field
 
     def _update_method_fields(self) -> None:
         is_cheque = self.method.value() is PaymentMethod.CHEQUE
@@ -501,13 +523,14 @@ class PaymentForm(CardPanel):
             self.name.accept_text()
         if (
             self.is_blank
-            or (self._to_confirm is not None and self._double_enter_timer.isActive())
+            or ((self._to_confirm is not None or self._is_excess_announced) and self._double_enter_timer.isActive())
             or not self._validate()
         ):
             return
         entry = self.read_entry()
         try:
-            command = entry.build_command(self.cache, is_another=entry == self._to_confirm)
+            accepted = replace(entry, keeps_credit=bool(entry.compute_excess(self.cache)))
+            command = accepted.build_command(self.cache, is_another=entry == self._to_confirm)
         except UserError as error:
             self.show_error(error)
             return
@@ -593,15 +616,40 @@ class PaymentForm(CardPanel):
                 return False
         if problem := _get_field_error(self.paid_on, N_("Enter the date it was received.")):
             self.show_error(ValidationError({"paid_on": UserError("{text}", text=problem)}))
-        elif entry.compute_excess(cache) and not entry.is_excess_kept(cache):
-            self.add_other_member()
+        elif entry.needs_excess_confirmed(cache) and not self._is_excess_announced:
+            self._announce_excess(entry)
         else:
             return True
         return False
 
+    def _announce_excess(self, entry: PaymentEntry) -> None:
+        self.add_other_member()
+        excess = format_money(entry.compute_excess(self.cache), self.cache.currency)
+        self.strip.set_result(
+            "warn",
+            _("This is {amount} more than is owed.", amount=excess),
+            _("If the amount is right, save again to keep the excess as credit."),
+        )
+        self.see_duplicate_link.hide()
+        self._is_excess_announced = True
+        self._start_double_enter_guard()
+
+    def _propose_payer_name(self, account: PayerAccount) -> None:
+        """Keep the name that was typed to find a person, if it is a relative's."""
+        member = self.name.choice
+        if member is None or member.party_id is None or self.payer_name.isModified():
+            return
+        typed = self.name.searched_text
+        is_person = bool(account.guardian) or not self._context.member_kind.has_organisations
+        if is_person and is_relative_name(typed, (member.name, account.guardian)):
+            self.payer_name.setText(typed.title() if typed.islower() else typed)
+        elif self._base_entry.corrected is None:
+            self.payer_name.clear()
+
     def _on_payer_chosen(self) -> None:
         """Prefill the expected amount and the last bank of the chosen payer."""
         account = self.cache.get_account(self.name.choice)
+        self._propose_payer_name(account)
         self._suggest_amount()
         if not self.bank.text():
             self.bank.setText(account.bank)
@@ -679,6 +727,7 @@ class PaymentForm(CardPanel):
 
     def _on_edited(self) -> None:
         self._to_confirm = None
+        self._is_excess_announced = False
         self.strip.set_result("bad", "")
         self.update_hints()
 
@@ -715,7 +764,7 @@ class PaymentForm(CardPanel):
             self.submit()
         elif control is self.name and not self.amount.text():
             self.focus(self.amount)
-        elif control in (self.name, self.amount, self.paid_on):
+        elif control in (self.name, self.payer_name, self.amount, self.paid_on):
             self.focus(self._get_next_field(control))
         elif following := [after for line, after in pairwise(self.cheques.lines) if line.number is control]:
             self.focus(following[0].number)

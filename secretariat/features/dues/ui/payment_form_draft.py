@@ -73,6 +73,7 @@ def _restore_lines(form: PaymentForm, draft: Draft) -> None:
 def _get_text_fields(form: PaymentForm) -> dict[str, QLineEdit]:
     return {
         "paid_on": form.paid_on,
+        "payer_name": form.payer_name,
         "cheque_number": form.number,
         "bank": form.bank,
         "reference": form.reference,

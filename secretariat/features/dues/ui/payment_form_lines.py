@@ -61,9 +61,10 @@ class OtherMemberLine(QWidget):
         self.credit = button("", "link", on=self.credit_requested.emit)
         self.gift = button(_("The rest is a gift"), "link", on=self.gift_requested.emit)
         self.remove = icon_button("x", _("Remove this line"), on=self.closed.emit)
-        rest = align_with_fields(wrap_layout(row(self.remove, self.credit, self.gift, None)))
-        layout = row((self.name_field, ALIGN_TOP), (self.part_field, ALIGN_TOP), (rest, 1), spacing=12)
-        self.setLayout(layout)
+        fields = row(
+            (self.name_field, ALIGN_TOP), (self.part_field, ALIGN_TOP), align_with_fields(self.remove), None, spacing=12
+        )
+        self.setLayout(column(fields, row(self.credit, self.gift, None), spacing=2))
 
     @property
     def is_blank(self) -> bool:

@@ -1,4 +1,4 @@
-"""Show the payments sub-tab: list payments, and cancel, reassign or refund them."""
+"""Show the payments sub-tab: list payments, and edit, cancel or refund them."""
 
 from __future__ import annotations
 
@@ -30,7 +30,6 @@ from secretariat.features.dues.ui.payment_columns import (
     get_payment_status_style,
 )
 from secretariat.features.dues.ui.side_forms import (
-    build_assign_payment_form,
     build_bounce_form,
     build_cancel_payment_form,
     build_gift_form,
@@ -38,7 +37,6 @@ from secretariat.features.dues.ui.side_forms import (
     get_single_row,
 )
 from secretariat.features.ledger.rules.kinds import ZERO, PaymentMethod
-from secretariat.features.members.rows import PayerRow
 from secretariat.ui.actions import act
 from secretariat.ui.context import UiContext
 from secretariat.ui.kit.filtered_list_card import FilteredListCard
@@ -63,7 +61,7 @@ class PaymentInspector(SidePanel):
     """Show the details of one payment and its action buttons."""
 
     cancel_requested = Signal()
-    assign_requested = Signal()
+    edit_requested = Signal()
     receipt_requested = Signal()
     deposit_slip_requested = Signal()
     refund_requested = Signal()
@@ -90,9 +88,7 @@ class PaymentInspector(SidePanel):
         )
         self.credit = button(_("Use the credit"), icon="check", on=self._use_credit)
         self.deposit_slip = button(_("Print its slip"), icon="printer", on=self.deposit_slip_requested.emit)
-        self.assign = button(
-            _("Change the member…"), icon="people", on=self.assign_requested.emit, needs=Permission.MONEY
-        )
+        self.edit = button(_("Edit the payment…"), icon="edit", on=self.edit_requested.emit, needs=Permission.MONEY)
         self.refund = button(
             _("Refund the credit…"), icon="undo", on=self.refund_requested.emit, needs=Permission.MONEY
         )
@@ -102,7 +98,7 @@ class PaymentInspector(SidePanel):
         )
         self.bounce = button(_("Returned unpaid…"), icon="alert", on=self.bounce_requested.emit, needs=Permission.MONEY)
         body = Panel("surface", margins=(16, 4, 16, 14), spacing=10)
-        self.edit_buttons = (self.assign, self.credit, self.gift, self.refund, self.withdraw, self.bounce, self.cancel)
+        self.edit_buttons = (self.edit, self.credit, self.gift, self.refund, self.withdraw, self.bounce, self.cancel)
         body.add(row(self.amount, None, self.pill), row(self.name, None), self.lines)
         body.add(*(row(widget, None) for widget in (self.receipt, self.deposit_slip, *self.edit_buttons)))
         self.add_section(body, rule=False)
@@ -122,6 +118,8 @@ class PaymentInspector(SidePanel):
                 means=format_means(payment.method, payment.means_name),
             )
         ]
+        if payment.payer_name:
+            details.append(_("Payer: {name}", name=payment.payer_name))
         if payment.cheque_number or payment.bank:
             details.append(_("Cheque no. {number} {bank}", number=payment.cheque_number, bank=payment.bank).strip())
         if payment.reference:
@@ -140,7 +138,7 @@ class PaymentInspector(SidePanel):
         self.name.setEnabled(payment.party_id is not None)
         self.deposit_slip.setVisible(payment.slip_id is not None)
         self.cancel.setVisible(payment.cancelled_on is None and not payment.refunds)
-        self.assign.setVisible(not self.cancel.isHidden())
+        self.edit.setVisible(payment.cancelled_on is None)
         self.refund.setVisible(bool(payment.credit) and payment.is_received)
         self.withdraw.setVisible(bool(payment.refunds))
         self.gift.setVisible(not self.refund.isHidden())
@@ -167,6 +165,7 @@ class PaymentsView(QWidget):
     """List the payments, latest first."""
 
     record_requested = Signal()
+    edit_requested = Signal(int)
     print_requested = Signal()
     export_requested = Signal()
 
@@ -231,7 +230,8 @@ class PaymentsView(QWidget):
         self.year.activated.connect(lambda _index: self._show_rows())
         self.list.shown_changed.connect(self._update_totals)
         self.inspector.cancel_requested.connect(self.cancel_current)
-        self.inspector.assign_requested.connect(self.assign_current)
+        self.inspector.edit_requested.connect(self.edit_current)
+        table.edit_requested.connect(lambda _row: self.edit_current())
         dues = self._app.dues
         self.inspector.refund_requested.connect(lambda: self._act_on_current(build_refund_form, dues.refund_credit))
         self.inspector.gift_requested.connect(lambda: self._act_on_current(build_gift_form, dues.give_credit))
@@ -321,18 +321,11 @@ class PaymentsView(QWidget):
         self._open_form(form, self._app.dues.cancel_payment)
 
     @needs(Permission.MONEY)
-    def assign_current(self) -> None:
-        """Open the form that assigns the selected payment to another member."""
+    def edit_current(self) -> None:
+        """Open the form that edits the selected payment."""
         payment = get_single_row(self.list.table, self._context)
-        if payment is None or self.inspector.assign.isHidden() or not self.inspector.assign.isEnabled():
-            return
-
-        def open_form(payers: Sequence[PayerRow]) -> None:
-            if (current := get_single_row(self.list.table, self._context)) is not None and current.id == payment.id:
-                form = build_assign_payment_form(current, payers, self.column_context.currency, self._context.drafts)
-                self._open_form(form, self._app.dues.assign_payment)
-
-        act(self._context, lambda _progress: self._app.dues.payers(), on_done=open_form, owner=self)
+        if payment is not None and payment.cancelled_on is None:
+            self.edit_requested.emit(payment.id)
 
     @needs(Permission.MONEY)
     def bounce_current(self) -> None:
@@ -392,10 +385,9 @@ class PaymentsView(QWidget):
         if any(row.is_received for row in rows):
             menu.addAction(_("Send the payment receipt"), self.write_receipts)
         if is_single and payment.cancelled_on is None and self.inspector.cancel.isEnabled():
+            menu.addAction(_("Edit the payment…"), self.edit_current)
             if not self.inspector.bounce.isHidden():
                 menu.addAction(_("Returned unpaid…"), self.bounce_current)
-            if not payment.refunds:
-                menu.addAction(_("Change the member…"), self.assign_current)
             menu.addAction(_("Cancel the payment…"), self.cancel_current)
         if party_id is not None:
             menu.addAction(_("Open the member"), lambda: self._context.go_to(MemberRoute(party_id)))

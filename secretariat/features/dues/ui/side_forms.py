@@ -18,7 +18,6 @@ from secretariat.core.roles import Permission
 from secretariat.features.dues.commands import (
     AdjustDue,
     AgreeInstalments,
-    AssignPayment,
     CancelDue,
     CancelPayment,
     GiveCredit,
@@ -32,8 +31,6 @@ from secretariat.features.dues.rules.expected_payments import build_monthly_inst
 from secretariat.features.dues.text.dues_phrases import PAYMENT_METHOD_LABELS, format_payment_reversal
 from secretariat.features.dues.ui.shared.hookspecs import DueMenuAction
 from secretariat.features.ledger.rules.kinds import ZERO, PaymentMethod, PaymentReversal
-from secretariat.features.members.rows import PayerRow
-from secretariat.features.members.ui.shared.member_choices import build_payer_picker
 from secretariat.ui.actions import act
 from secretariat.ui.context import UiContext
 from secretariat.ui.form_drafts import FormDrafts
@@ -301,37 +298,6 @@ def build_bounce_form(payment: PaymentRow, currency_code: str, today: date, draf
     )
 
 
-def build_assign_payment_form(
-    payment: PaymentRow, payers: Sequence[PayerRow], currency_code: str, drafts: FormDrafts
-) -> FormPanel:
-    """Build the form that assigns a payment to another member."""
-    form = FormWidget()
-    member = build_payer_picker(payers)
-    form.add(
-        "party_id",
-        _("Move to"),
-        member,
-        required=True,
-        help=_("The payment goes to this member’s oldest dues. Parts paid for other members do not change."),
-    )
-    sentence = _(
-        "Payment {number} ({amount}) is recorded for {name}. Its number and deposit slip will not change.",
-        number=payment.number,
-        amount=format_money(payment.amount, currency_code),
-        name=payment.name,
-    )
-    make = partial(AssignPayment, id=payment.id, version=payment.version)
-    return FormPanel(
-        form,
-        lambda values: make(**values),
-        title=_("Change the member"),
-        hint=sentence,
-        verb=_("Change the member"),
-        drafts=drafts,
-        draft_name=f"payment-assigned:{payment.id}",
-    )
-
-
 def build_cancel_payment_form(
     payment: PaymentRow, currency_code: str, today: date, drafts: FormDrafts, *, has_bank: bool
 ) -> FormPanel:
@@ -371,7 +337,7 @@ def build_cancel_payment_form(
         amount=format_money(payment.amount, currency_code),
         name=payment.name,
     )
-    sentence += " " + _("If only the member is wrong, choose “Change the member” instead.")
+    sentence += " " + _("To correct an amount, a date or a name, choose “Edit the payment” instead.")
 
     def build_command(values: Mapping[str, Any]) -> CancelPayment:
         ending = None if values["ending"] == "mistake" else PaymentReversal(values["ending"])

@@ -7,6 +7,7 @@ from typing import NamedTuple
 from sqlalchemy import select
 from sqlalchemy.orm import Session
 
+from secretariat.core.text_normalization import is_same_name
 from secretariat.db.statement_cache import alias
 from secretariat.features.members.models import Guardianship, Party
 from secretariat.features.members.rules.age import is_adult
@@ -17,10 +18,18 @@ class PayingAdult(NamedTuple):
     name: str
 
 
+class NamedPayer(NamedTuple):
+    """Hold who paid for a member. Only a guardian has a ``party_id``, and the member herself has no ``name``."""
+
+    party_id: int | None
+    name: str
+
+
 class PayingAdults:
     """Load, in one query, who pays for the children among ``party_ids``, by default for all children."""
 
     def __init__(self, session: Session, party_ids: Collection[int] | None = None) -> None:
+        self._session = session
         guardian = alias(Party, "guardian")
         query = (
             select(Party.id, Party.born_on, guardian.id, guardian.name)
@@ -41,10 +50,27 @@ class PayingAdults:
         born_on, guardian = self._by_child[party_id]
         return None if is_adult(born_on, paid_on) else guardian
 
-    def find_name(self, party_id: int | None, paid_on: date) -> str:
-        """Return the name of the guardian who pays for a party on a date, or ``""``."""
+    def identify_payer(self, party_id: int | None, paid_on: date, typed_name: str = "") -> NamedPayer:
+        """Return the payer to store with a party's payment: the name typed, by default that of a child's guardian."""
         guardian = self.find(party_id, paid_on)
-        return guardian.name if guardian else ""
+        if guardian is not None and (not typed_name or is_same_name(typed_name, guardian.name)):
+            return NamedPayer(*guardian)
+
+        party = self._session.get(Party, party_id) if party_id and typed_name else None
+        if party is None or is_same_name(typed_name, party.name):
+            return NamedPayer(None, "")
+        return NamedPayer(None, typed_name)
+
+    def find_donor(self, party_id: int | None, on: date, payer_name: str, guardian_id: int | None) -> NamedPayer | None:
+        """Return who gave for a party, from the payer stored with the gift; None if the party gave."""
+        guardian = self.find(party_id, on)
+        # A child gets no tax receipt, so a guardian named afterwards counts if nobody else was.
+        if guardian is not None and (not payer_name or guardian.party_id == guardian_id):
+            return NamedPayer(*guardian)
+
+        if guardian_id is not None and (former := self._session.get(Party, guardian_id)) is not None:
+            return NamedPayer(former.id, former.name)
+        return NamedPayer(None, payer_name) if payer_name else None
 
     def group_children(self, paid_on: date) -> dict[int, list[int]]:
         """Return the ids of those who are children on a date, by the id of their guardian."""

@@ -126,6 +126,8 @@ class TransactionRow:
     receipt_name: str
     search_key: str
     slip_number: str = ""
+    payer_name: str = ""  # of somebody else who paid for the party
+    guardian_id: int | None = None
     is_bounced: bool = False
     is_on_statement: bool = False
 

@@ -81,7 +81,7 @@ class StaleReason(TextChoices):
     """Reason why a queued message is out of date or no longer wanted, and is not sent."""
 
     OWED = "owed", N_("Not sent: what is owed has changed since")
-    PAYMENT = "payment", N_("Not sent: a payment was cancelled since")
+    PAYMENT = "payment", N_("Not sent: a payment was cancelled or changed since")
     TAX_RECEIPT = "tax_receipt", N_("Not sent: the tax receipt is no longer valid")
     CONSENT = "consent", N_("Not sent: unsubscribed from the newsletter")
     MEETING = "meeting", N_("Not sent: the meeting was changed or cancelled")

@@ -203,7 +203,8 @@ def _iter_payment_lines(session: Session, party_id: int, currency: str) -> Itera
         amount = format_money(payment.amount, currency)
         route = PaymentRoute(payment.id)
         title = _("Cheque of {amount} held") if payment.kept_until else _("Payment of {amount} received")
-        payer = payment.party_id != party_id and _("paid by {name}", name=payment.paid_by)
+        payer_name = payment.payer_name if payment.party_id == party_id else payment.paid_by
+        payer = payer_name and _("paid by {name}", name=payer_name)
         cancellation = describe_payment_cancellation(payment)
         for rank, refund in enumerate(payment.refunds):
             refund_title = _("{amount} refunded", amount=format_money(refund.amount, currency))

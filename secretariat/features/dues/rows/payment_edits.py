@@ -1,0 +1,28 @@
+"""Define what the form that edits a payment shows."""
+
+from dataclasses import dataclass
+
+from secretariat.features.dues.rows.deposits import PaymentDestinations
+from secretariat.features.dues.rows.dues import PaymentRow
+from secretariat.features.members.rows import PayerRow
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class PaymentEditDraft:
+    """Hold a payment and the choices of its form. ``year`` is the season that it pays, if exactly one."""
+
+    payment: PaymentRow
+    account_id: int
+    is_at_bank: bool
+    year: int | None
+    seasons: tuple[tuple[int, str], ...]
+    members: tuple[PayerRow, ...]
+    destinations: PaymentDestinations
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class PaymentEditPreview:
+    """Hold a payment as an edit would leave it, and sentences on its slip, bank line and receipt."""
+
+    payment: PaymentRow
+    consequences: tuple[str, ...]

@@ -1,0 +1,417 @@
+"""Correct a payment wherever it has gone since: on a slip, on a statement or in a locked period (decision 070)."""
+
+from datetime import date
+from decimal import Decimal
+
+from sqlalchemy import select
+
+from secretariat.core.errors import UserError, ValidationError
+from secretariat.core.i18n import N_, _
+from secretariat.core.locale_formatting import format_money, format_short_date
+from secretariat.core.questions import answering
+from secretariat.db.unit_of_work import WriteUnit
+from secretariat.features.association.base_service import BaseService
+from secretariat.features.association.queries import (
+    add_switch_hint,
+    load_currency,
+    load_first_unlocked_date,
+    load_today,
+)
+from secretariat.features.dues.commands import EditPayment, RecordPayment
+from secretariat.features.dues.models import Due, Enrolment
+from secretariat.features.dues.queries.payment_edits import (
+    find_bank_line_date,
+    load_paid_years,
+    load_payment_edit_draft,
+)
+from secretariat.features.dues.queries.payments import load_payment_rows
+from secretariat.features.dues.rows.payment_edits import PaymentEditDraft, PaymentEditPreview
+from secretariat.features.dues.service.advances import redo_allocations
+from secretariat.features.dues.service.due_changes import lock_due_creation
+from secretariat.features.dues.service.enrolment_upkeep import end_unpaid_enrolments
+from secretariat.features.dues.service.payment_resplitting import (
+    load_current_splits,
+    load_original_splits,
+    move_payment,
+    resize_splits,
+)
+from secretariat.features.dues.service.payments import PaymentCancelledError, lock_debts, validate_payment
+from secretariat.features.dues.service.slip_corrections import correct_slip
+from secretariat.features.dues.text.dues_phrases import PAYMENT_CORRECTED
+from secretariat.features.ledger.bank_matches import iter_released_line_notices, release_lines
+from secretariat.features.ledger.bank_models import BankMatch
+from secretariat.features.ledger.commands import SplitDraft
+from secretariat.features.ledger.corrections import find_correction_date
+from secretariat.features.ledger.duplicates import check_new_cheques, get_payer_name
+from secretariat.features.ledger.models import (
+    Account,
+    Credit,
+    DepositSlip,
+    InvoiceItem,
+    Payment,
+    Reallocation,
+    ReceivableAdjustment,
+    Refund,
+    Reversal,
+    Transaction,
+)
+from secretariat.features.ledger.mutations import (
+    add_transaction,
+    allocate_anew,
+    replace_splits,
+    set_booking_date,
+)
+from secretariat.features.ledger.queries.accounts import load_account_id_for, load_default_account_id
+from secretariat.features.ledger.queries.allocations import check_not_refunded, is_of_payments, load_allocations
+from secretariat.features.ledger.receiving import IncomingMoney, name_payer, receive_money_in_bulk
+from secretariat.features.ledger.rules.kinds import ZERO, AccountKind, PaymentMethod
+from secretariat.features.members.models import Party
+from secretariat.hookspecs.database import COMMIT_VALIDATORS
+
+_OUTSIDE_BANK = (PaymentMethod.CASH, PaymentMethod.VOUCHER)
+
+
+class PaymentEditActions(BaseService):
+    """Edit payments."""
+
+    def payment_edit_draft(self, payment_id: int) -> PaymentEditDraft:
+        """Load what the form starts from. Raises ``PaymentCancelledError``."""
+        with self._store.read() as unit:
+            payment = unit.get(Payment, payment_id)
+            _check_not_cancelled(payment)
+            return load_payment_edit_draft(unit.session, self._today(unit), payment)
+
+    def preview_payment_edit(self, command: EditPayment) -> PaymentEditPreview:
+        """Rehearse :meth:`edit_payment` without saving or asking. Raises like it."""
+        with answering(lambda _question: False), self._store.rehearse() as unit:
+            payment = _PaymentEditor(unit, command).apply()
+            for validate in COMMIT_VALIDATORS.all():
+                validate(unit)
+            (row,) = load_payment_rows(unit.session, ids=[payment.id])
+            return PaymentEditPreview(payment=row, consequences=(*unit.notices, *iter_released_line_notices(unit)))
+
+    def edit_payment(self, command: EditPayment) -> int:
+        """Correct a payment as of its date, and return its id; that of a new one if it had to replace a locked one.
+
+        Raises ``ValidationError``, ``PaymentCancelledError``, ``PartlyRefundedError`` or ``DuplicateChequeError``.
+        """
+        with self._store.write(N_("Payment corrected")) as unit:
+            payment = _PaymentEditor(unit, command).apply()
+            unit.label(PAYMENT_CORRECTED, name=get_payer_name(unit, payment))
+            return payment.id
+
+
+class _PaymentEditor:
+    """Apply one edit, with a notice for each consequence."""
+
+    def __init__(self, unit: WriteUnit, command: EditPayment) -> None:
+        lock_due_creation(unit)
+        unit.session.execute(select(Payment.id).where(Payment.id == command.id).with_for_update())
+        payment = unit.load(Payment, command.id, command.version)
+        _check_not_cancelled(payment)
+
+        self._unit = unit
+        self._command = command
+        self._payment = payment
+        self._open_on = load_first_unlocked_date(unit.session)
+        self._slip = unit.session.get(DepositSlip, payment.slip_id or 0)
+        self._line_on = find_bank_line_date(unit.session, payment.id)
+        self._amount = command.amount or payment.amount
+        self._paid_on = command.paid_on or payment.paid_on
+        self._method = command.method or payment.method
+        self._party_id = unit.get(Party, command.party_id).id if command.party_id else payment.party_id
+        self._account_id = self._choose_account()
+
+    def apply(self) -> Payment:
+        unit = self._unit
+        former_party_id = self._payment.party_id
+        debt_ids = [split.receivable_id or 0 for split in load_current_splits(unit, self._payment)]
+        lock_debts(unit, self._party_id, ids=debt_ids)
+        self._validate()
+        self._warn_of_receipt()
+
+        if self._is_locked and self._moves_money:
+            self._replace_locked_payment()
+        self._update_slip()
+        self._update_match()
+        self._update_account()
+        self._update_dates()
+        self._update_amount()
+        self._update_member()
+        self._update_payer(former_party_id)
+        self._update_details()
+
+        end_unpaid_enrolments(unit)
+        debtor_ids = unit.session.scalars(select(Due.party_id).where(Due.id.in_(debt_ids)))
+        redo_allocations(unit, set(filter(None, (former_party_id, self._party_id, *debtor_ids))))
+        self._check_covers_later_uses()
+        unit.touch(self._payment)
+        return self._payment
+
+    @property
+    def _is_locked(self) -> bool:
+        return (self._payment.booked_on or date.max) < self._open_on
+
+    @property
+    def _moves_money(self) -> bool:
+        payment = self._payment
+        return (self._amount, self._paid_on, self._account_id) != (payment.amount, payment.paid_on, payment.account_id)
+
+    def _choose_account(self) -> int:
+        payment = self._payment
+        if self._command.account_id is not None and self._method is not PaymentMethod.CHEQUE:
+            return self._unit.get(Account, self._command.account_id).id
+
+        is_on_statement = self._line_on is not None and self._method not in _OUTSIDE_BANK
+        if self._method is payment.method or is_on_statement:
+            return payment.account_id
+        if self._method is PaymentMethod.CHEQUE:
+            return load_default_account_id(self._unit.session, AccountKind.CHEQUES)
+        return load_account_id_for(self._unit.session, self._method)
+
+    def _validate(self) -> None:
+        unit = self._unit
+        typed = RecordPayment(party_id=self._party_id or 0, paid_on=self._paid_on, amount=self._amount)
+        validate_payment(typed, load_currency(unit.session), load_today(unit))
+        if self._paid_on == self._payment.paid_on:
+            return
+
+        if self._payment.booked_on is not None and not self._is_locked:
+            self._paid_on = find_correction_date(unit, self._paid_on)
+        elif self._is_locked and self._paid_on < self._open_on:
+            raise _refuse("paid_on", N_("Both dates are in a locked period. Unlock the accounts first."))
+
+        if self._slip is not None and self._method is PaymentMethod.CHEQUE:
+            message = N_("This cheque was deposited on {date}. Enter that date at the latest.")
+            self._check_date_until(self._slip.paid_on, message)
+        if self._line_on is not None and not self._leaves_line:
+            message = N_("This payment is on the bank statement on {date}. Enter that date at the latest.")
+            self._check_date_until(self._line_on, message)
+        for refunded_on in unit.session.scalars(select(Refund.paid_on).filter_by(payment_id=self._payment.id)).all():
+            self._check_date_until(
+                refunded_on, N_("This payment was refunded on {date}. Enter that date at the latest.")
+            )
+
+    def _check_date_until(self, last_on: date, message: str) -> None:
+        if self._paid_on > last_on:
+            raise _refuse("paid_on", message, date=format_short_date(last_on))
+
+    @property
+    def _leaves_line(self) -> bool:
+        return (self._amount, self._account_id) != (self._payment.amount, self._payment.account_id)
+
+    def _warn_of_receipt(self) -> None:
+        from secretariat.features.dues.queries.letter_recipients import has_receipt  # mail is slow to load
+
+        if has_receipt(self._unit.session, self._payment):
+            self._unit.notices.append(_("A receipt was written for this payment. Send a new one after the change."))
+
+    def _replace_locked_payment(self) -> None:
+        """Reverse a locked payment on the first open day, and go on with a copy of that day."""
+        unit = self._unit
+        locked = self._payment
+        check_not_refunded(unit.session, [locked.id])
+        if self._line_on is not None:
+            message = N_("This transaction is matched with the bank line of {day}. Unmatch that line first.")
+            raise add_switch_hint(unit.session, "bank", UserError(message, day=format_short_date(self._line_on)))
+
+        on = find_correction_date(unit, locked.paid_on)
+        splits = resize_splits(unit, locked, load_current_splits(unit, locked), locked.amount)
+        allocate_anew(unit, locked, splits, on)
+        reversal = Reversal(
+            payment_id=locked.id, account_id=locked.account_id, paid_on=on, amount=-locked.amount, method=locked.method
+        )
+        add_transaction(unit, reversal, [split._replace(amount=-split.amount) for split in splits])
+        locked.cancelled_on = load_today(unit)
+
+        values = Payment.column_values(locked) | {"paid_on": on, "booked_on": on, "is_cleared": False}
+        values |= dict.fromkeys(("operation", "cancelled_on", "booked_to", "slip_id", "deposit_from"))
+        copy = unit.get(Payment, receive_money_in_bulk(unit, [IncomingMoney(values, splits)])[0])
+        # A locked slip goes on listing the locked cheque.
+        if locked.deposit_from is not None and (self._slip is None or self._slip.paid_on >= on):
+            copy.deposit_from = on
+            copy.slip_id = locked.slip_id
+            locked.slip_id = None
+
+        locked.cancel_reason = _("Replaced by payment {number}", number=copy.number)
+        unit.notices.append(_("Payment {old} is replaced by payment {new}.", old=locked.number, new=copy.number))
+        self._payment = copy
+        self._paid_on = max(self._paid_on, on)
+
+    def _update_slip(self) -> None:
+        payment = self._payment
+        is_cheque = self._method is PaymentMethod.CHEQUE
+        change = (self._amount if is_cheque else ZERO) - payment.amount
+        if self._slip is None:
+            self._correct_deposit_without_slip(change)
+            return
+
+        if not is_cheque and payment.slip_id is not None:
+            payment.slip_id = None
+            self._slip.cheque_count -= 1
+        correct_slip(self._unit, self._slip, change)
+
+    def _correct_deposit_without_slip(self, change: Decimal) -> None:
+        """Correct the bank account too, if a locked cheque reached it by a transfer from the cheques in hand."""
+        unit = self._unit
+        payment = self._payment
+        if (
+            change
+            and payment.deposit_from is None
+            and unit.get(Account, payment.account_id).kind is AccountKind.CHEQUES
+        ):
+            bank_id = load_default_account_id(unit.session)
+            transfer = Transaction(account_id=bank_id, paid_on=self._paid_on, amount=change, description=payment.number)
+            add_transaction(unit, transfer, [SplitDraft(change, account_id=payment.account_id)])
+
+    def _update_match(self) -> None:
+        unit = self._unit
+        if self._leaves_line:
+            release_lines(unit, {self._payment.id})
+            self._payment.is_cleared = False
+        elif self._line_on is not None:
+            day = format_short_date(self._line_on)
+            unit.notices.append(_("The payment stays matched with the bank line of {day}.", day=day))
+
+        if self._paid_on != self._payment.paid_on:
+            for match in unit.session.scalars(select(BankMatch).filter_by(transaction_id=self._payment.id)):
+                match.typed_on = None  # unmatching must not bring back the wrong date
+
+    def _update_account(self) -> None:
+        payment = self._payment
+        if self._method is not PaymentMethod.CHEQUE:
+            payment.deposit_from = None
+        elif self._account_id != payment.account_id:
+            payment.deposit_from = payment.paid_on
+
+        payment.method = self._method
+        payment.account_id = self._account_id
+
+    def _update_dates(self) -> None:
+        unit = self._unit
+        payment = self._payment
+        former_on = payment.paid_on
+        booked_on = self._set_deposit_date()
+        payment.paid_on = self._paid_on
+        if self._paid_on != former_on:
+            self._redate_credit()
+            self._redate_own_dues(former_on)
+        if booked_on == payment.booked_on:
+            return
+
+        if booked_on is None:
+            check_not_refunded(unit.session, [payment.id])
+            splits = resize_splits(unit, payment, load_current_splits(unit, payment), payment.amount)
+            allocate_anew(unit, payment, splits, date.min)
+        else:
+            booked_on = find_correction_date(unit, booked_on)
+            for step in unit.session.scalars(select(Reallocation).filter_by(payment_id=payment.id)).all():
+                if step.paid_on < booked_on or (step.paid_on == former_on and not step.is_automatic):
+                    step.paid_on = booked_on
+                    set_booking_date(unit, step, booked_on)
+        set_booking_date(unit, payment, booked_on)
+
+    def _set_deposit_date(self) -> date | None:
+        """Set from when a cheque may be deposited, and return the date from which the payment counts, if any."""
+        payment = self._payment
+        typed_on = self._command.deposit_from
+        is_in_hand = payment.deposit_from is not None and payment.slip_id is None
+        if typed_on is not None and typed_on > self._paid_on and not is_in_hand:
+            raise _refuse(
+                "deposit_from", N_("Payment {number} is not a cheque awaiting deposit."), number=payment.number
+            )
+
+        if payment.deposit_from is not None:
+            kept_until = payment.deposit_from if payment.deposit_from > payment.paid_on else self._paid_on
+            payment.deposit_from = max(typed_on or kept_until, self._paid_on)
+            if is_in_hand and payment.deposit_from > self._paid_on:
+                return None
+
+        # A cheque that was held counts from its deposit.
+        was_held = payment.booked_on not in (None, payment.paid_on)
+        if was_held and (self._method is PaymentMethod.CHEQUE or payment.paid_on < self._open_on):
+            return max(payment.booked_on or self._paid_on, self._paid_on)
+        return self._paid_on
+
+    def _redate_credit(self) -> None:
+        for credit in self._unit.session.scalars(select(Credit).filter_by(payment_id=self._payment.id)):
+            credit.called_on = credit.due_on = credit.starts_on = credit.ends_on = self._paid_on
+
+    def _redate_own_dues(self, former_on: date) -> None:
+        """Move the dues that took their date from the payment, because it enrolled their members."""
+        session = self._unit.session
+        due_ids = select(Enrolment.due_id).filter_by(payment_id=self._payment.id)
+        query = select(Due).where(Due.id.in_(due_ids), Due.id.not_in(select(InvoiceItem.receivable_id)))
+        for due in session.scalars(query.where(Due.called_on == former_on, Due.called_on >= self._open_on)).all():
+            on = max(self._paid_on, min(due.starts_on, former_on), self._open_on)
+            due.called_on = on
+            due.due_on += on - former_on
+            for line in session.scalars(select(ReceivableAdjustment).filter_by(receivable_id=due.id)):
+                line.noted_on = on if line.noted_on == former_on else max(line.noted_on, on)
+
+    def _update_amount(self) -> None:
+        payment = self._payment
+        if self._amount != payment.amount:
+            splits = resize_splits(self._unit, payment, load_original_splits(self._unit, payment), self._amount)
+            payment.amount = self._amount
+            replace_splits(self._unit, payment, splits)
+
+    def _update_member(self) -> None:
+        year = self._command.year
+        if load_paid_years(self._unit.session, self._payment) == [year]:
+            year = None
+        # A locked payment keeps its party when it is moved, so naming that party brings it back.
+        is_named_again = self._is_locked and self._command.party_id is not None
+        if year is None and self._party_id == self._payment.party_id and not is_named_again:
+            return
+
+        if self._party_id is None:
+            raise _refuse("party_id", N_("Choose the member who paid."))
+        move_payment(self._unit, self._payment, self._party_id, year)
+
+    def _update_payer(self, former_party_id: int | None) -> None:
+        payment = self._payment
+        name = self._command.payer_name
+        if payment.party_id is None:
+            payment.payer = name or payment.payer
+        elif payment.party_id != former_party_id:
+            # A name that was typed stays on the cheque, unlike that of the wrong member's guardian.
+            if name is None and payment.guardian_id is None:
+                name = payment.payer if former_party_id is None else payment.payer_name
+            payment.payer = ""
+            name_payer(self._unit, payment, (name or "").strip("?"))
+        elif name is not None and name != payment.payer_name:
+            name_payer(self._unit, payment, name)
+
+    def _update_details(self) -> None:
+        payment = self._payment
+        command = self._command
+        if command.reference is not None:
+            payment.reference = command.reference
+
+        if self._method is PaymentMethod.CHEQUE:
+            number = payment.cheque_number if command.cheque_number is None else command.cheque_number
+            bank = payment.bank if command.bank is None else command.bank
+        else:
+            number = bank = ""
+        if (number, bank) != (payment.cheque_number, payment.bank):
+            check_new_cheques(self._unit, [(number, bank)], payment.id)
+            payment.cheque_number = number
+            payment.bank = bank
+
+    def _check_covers_later_uses(self) -> None:
+        session = self._unit.session
+        parts = load_allocations(session, is_of_payments([self._payment.id]))
+        missing = -sum((part.amount for part in parts if part.amount < 0), ZERO)
+        if missing and self._command.amount is not None:
+            message = N_("Part of this payment has since been refunded or used. This amount is {missing} too low.")
+            raise _refuse("amount", message, missing=format_money(missing, load_currency(session)))
+
+
+def _check_not_cancelled(payment: Payment) -> None:
+    if payment.cancelled_on is not None:
+        raise PaymentCancelledError(N_("This payment was already cancelled."))
+
+
+def _refuse(field: str, message: str, **values: object) -> ValidationError:
+    return ValidationError({field: UserError(message, **values)})

@@ -1,0 +1,196 @@
+"""Work out what a corrected payment pays. Later payments and advances then follow, in date order."""
+
+from collections.abc import Collection, Sequence
+from decimal import Decimal
+
+from sqlalchemy import select
+
+from secretariat.core.errors import UserError, ValidationError
+from secretariat.core.i18n import N_, _
+from secretariat.core.locale_formatting import format_money
+from secretariat.core.questions import ActionQuestion, chooses_alternative
+from secretariat.db.unit_of_work import WriteUnit
+from secretariat.features.association.queries import load_currency, load_first_unlocked_date
+from secretariat.features.dues.models import Campaign, Due, Enrolment
+from secretariat.features.dues.queries.household_dues import is_due_of
+from secretariat.features.dues.queries.payment_edits import load_paid_years
+from secretariat.features.dues.queries.payments import load_open_charges
+from secretariat.features.dues.queries.rates import load_season
+from secretariat.features.dues.rules.payment_season import EARLY_PAYMENT
+from secretariat.features.dues.service.due_changes import withdraw_due
+from secretariat.features.dues.service.payer_enrolment import PayerEnrolment
+from secretariat.features.ledger.commands import SplitDraft
+from secretariat.features.ledger.corrections import find_correction_date
+from secretariat.features.ledger.models import Credit, Payment, Receivable, Split, Transaction
+from secretariat.features.ledger.mutations import allocate_anew, reserve_credit
+from secretariat.features.ledger.queries.allocations import check_not_refunded, is_of_payments, load_allocations
+from secretariat.features.ledger.queries.receivable_balances import BalanceSql
+from secretariat.features.ledger.rules.kinds import LATEST, ZERO
+from secretariat.features.members.models import Membership, Party
+
+
+def load_current_splits(unit: WriteUnit, payment: Payment) -> list[SplitDraft]:
+    """Load what a payment pays today, leaving out its credit."""
+    allocations = load_allocations(unit.session, is_of_payments([payment.id]))
+    return [SplitDraft.from_allocation(part, part.amount) for part in allocations if not part.is_credit]
+
+
+def load_original_splits(unit: WriteUnit, payment: Payment) -> list[SplitDraft]:
+    """Load what a payment paid on its day, leaving out its credit."""
+    credit_id = unit.session.scalar(select(Credit.id).where(Credit.payment_id == payment.id)) or 0
+    splits = unit.session.scalars(select(Split).filter_by(transaction_id=payment.id).order_by(Split.id))
+    return [
+        SplitDraft(split.amount, split.receivable_id, split.category_id, split.account_id, split.event_id)
+        for split in splits
+        if split.receivable_id != credit_id
+    ]
+
+
+def resize_splits(unit: WriteUnit, payment: Payment, splits: Sequence[SplitDraft], amount: Decimal) -> list[SplitDraft]:
+    """Spread another amount over a payment's destinations: its debts first, then a gift, or else its credit."""
+    resized = []
+    rest = amount
+    for split in sorted(splits, key=lambda split: split.receivable_id is None):
+        resized.append(split._replace(amount=min(split.amount, rest)))
+        rest -= resized[-1].amount
+
+    # What was already kept as credit stays so; only an increase is spread.
+    increase = min(rest, max(amount - payment.amount, ZERO))
+    for split in resized[:]:
+        part = increase
+        if split.receivable_id is not None:
+            part = min(increase, max(_load_room(unit, payment, split.receivable_id) - split.amount, ZERO))
+        resized.append(split._replace(amount=part))
+        increase -= part
+        rest -= part
+    return [split for split in (*resized, SplitDraft(rest)) if split.amount]
+
+
+def _load_room(unit: WriteUnit, payment: Payment, receivable_id: int) -> Decimal:
+    """Load how much of a debt a payment can pay: of a due, what was left on its day, since later payments give way."""
+    debt = unit.get(Receivable, receivable_id)
+    on = LATEST
+    if isinstance(debt, Due) and payment.booked_on is not None:
+        on = max(payment.booked_on, load_first_unlocked_date(unit.session))
+    if debt.cancelled_on is not None and debt.cancelled_on <= on:
+        return ZERO
+
+    ledger = BalanceSql(Receivable, max(on, debt.called_on), Receivable.id == debt.id)
+    room: Decimal = unit.session.scalar(ledger.select(ledger.amount)) or ZERO
+    for other in load_allocations(unit.session, Split.receivable_id == debt.id):
+        if other.payment_id != payment.id and unit.get(Transaction, other.payment_id).paid_on <= on:
+            room -= other.amount
+    return max(room, ZERO)
+
+
+def move_payment(unit: WriteUnit, payment: Payment, party_id: int, year: int | None) -> None:
+    """Make a payment pay a member's season, by default the same one, and enrol her if need be.
+
+    Gifts and places stay. What it pays for other members stays theirs, and moves to the season ``year``. A locked
+    payment keeps its party. Raises ``PartlyRefundedError``, or ``ValidationError`` if that party would keep a credit.
+    """
+    check_not_refunded(unit.session, [payment.id])
+    open_on = load_first_unlocked_date(unit.session)
+    enrolment = PayerEnrolment(unit, payment.paid_on)
+    former = load_current_splits(unit, payment)
+    own_year = year or min(load_paid_years(unit.session, payment), default=None)
+
+    splits: list[SplitDraft] = []
+    for split in _list_parts_of_others(unit, payment, party_id, former):
+        debt = unit.session.get(Receivable, split.receivable_id or 0)
+        if year is not None and isinstance(debt, Due):
+            due_ids = _choose_dues(unit, enrolment, debt.party_id, split.amount, year)
+            _pay_dues(unit, payment, splits, due_ids, split.amount)
+        else:
+            splits.append(split)
+
+    available = payment.amount - sum((split.amount for split in splits), ZERO)
+    due_ids = _choose_dues(unit, enrolment, party_id, available, own_year)
+    if year is None:
+        due_ids += [due.id for due in load_open_charges(unit.session, [party_id], with_covered=True).get(party_id, ())]
+    rest = _pay_dues(unit, payment, splits, due_ids, available)
+
+    if payment.booked_on is None or find_correction_date(unit, payment.booked_on) == payment.booked_on:
+        payment.party_id = party_id
+    elif payment.party_id != party_id and (rest or not available):
+        message = N_("{name} owes only {owed}, and this payment is in a locked period. Unlock the accounts first.")
+        owed = format_money(available - rest, load_currency(unit.session))
+        raise ValidationError({"party_id": UserError(message, name=unit.get(Party, party_id).name, owed=owed)})
+
+    allocate_anew(unit, payment, [*splits, SplitDraft(rest)], open_on)
+    enrolment.link_payments([payment.id])
+    if year is not None:
+        if rest:
+            reserve_credit(payment, payment.paid_on, year)
+        _withdraw_newcomer_dues(unit, payment, [split.receivable_id for split in former], year)
+
+
+def _list_parts_of_others(
+    unit: WriteUnit, payment: Payment, party_id: int, splits: Sequence[SplitDraft]
+) -> list[SplitDraft]:
+    """List the parts that are for the dues of neither member. A whole payment for others' dues goes to the new one."""
+    paid_dues = select(Due.id).where(Due.id.in_([split.receivable_id for split in splits]))
+    due_ids = set(unit.session.scalars(paid_dues))
+    own_ids = set(unit.session.scalars(paid_dues.where(is_due_of([party_id, payment.party_id or 0]))))
+    others = [split for split in splits if split.receivable_id not in own_ids]
+
+    is_all_for_others = sum(split.amount for split in others if split.receivable_id in due_ids) == payment.amount
+    return [] if is_all_for_others and party_id != payment.party_id else others
+
+
+def _choose_dues(
+    unit: WriteUnit, enrolment: PayerEnrolment, party_id: int, amount: Decimal, year: int | None
+) -> list[int]:
+    """Return the ids of a member's dues for a season, even if a later payment settles them."""
+    of_season = select(Due.id).join(Campaign).where(is_due_of([party_id]), Campaign.year == year)
+    if due_ids := list(unit.session.scalars(of_season.where(Due.cancelled_on.is_(None)))):
+        return due_ids
+
+    debts = load_open_charges(unit.session, [party_id], with_covered=True).get(party_id, ())
+    return enrolment.choose_dues(party_id, amount, debts, year, with_next=True)
+
+
+def _pay_dues(
+    unit: WriteUnit, payment: Payment, splits: list[SplitDraft], due_ids: Sequence[int], amount: Decimal
+) -> Decimal:
+    """Add to ``splits`` what an amount pays of some dues, in their order, and return the rest."""
+    for due_id in due_ids:
+        taken = sum((split.amount for split in splits if split.receivable_id == due_id), ZERO)
+        if (part := min(amount, _load_room(unit, payment, due_id) - taken)) > 0:
+            splits.append(SplitDraft(part, due_id))
+            amount -= part
+    return amount
+
+
+def _withdraw_newcomer_dues(unit: WriteUnit, payment: Payment, due_ids: Collection[int | None], year: int) -> None:
+    """Take out of an earlier season those who came with this payment, which turns out to be for the season ``year``."""
+    earlier = select(Due, Campaign.year).join(Campaign).where(Due.id.in_(due_ids), Campaign.year < year)
+    for due, due_year in unit.session.execute(earlier.where(Due.cancelled_on.is_(None))).all():
+        if not _is_unpaid_first_due(unit, payment, due, due_year, year):
+            continue
+
+        values = {"name": unit.get(Party, due.party_id).name, "season": load_season(unit.session, due_year).label}
+        question = ActionQuestion(
+            title=_("Was the enrolment for the wrong season too?"),
+            text=_("{name} had just joined. If the enrolment for {season} stays, its dues are owed.", **values),
+            proposed=_("Remove this enrolment"),
+            alternative=_("Keep this enrolment"),
+        )
+        if not chooses_alternative(question):
+            withdraw_due(unit, due, _("Entered by mistake"), due.called_on)
+            unit.notices.append(_("The enrolment of {name} for {season} is removed.", **values))
+
+
+def _is_unpaid_first_due(unit: WriteUnit, payment: Payment, due: Due, due_year: int, new_year: int) -> bool:
+    """Return whether nothing pays a due, whose members joined with the payment and are enrolled for ``new_year``."""
+    session = unit.session
+    if load_allocations(session, Split.receivable_id == due.id):
+        return False
+
+    for party_id in session.scalars(select(Enrolment.party_id).filter_by(due_id=due.id)).all():
+        years = set(session.scalars(select(Enrolment.year).filter_by(party_id=party_id)))
+        joining_dates = session.scalars(select(Membership.joined_on).filter_by(party_id=party_id))
+        joined_on = min(day or due.called_on for day in joining_dates)
+        if min(years) < due_year or new_year not in years or joined_on < payment.paid_on - EARLY_PAYMENT:
+            return False
+    return True

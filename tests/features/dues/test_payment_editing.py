@@ -1,0 +1,196 @@
+"""Test that a corrected payment gives the accounts, slips and papers of one that was right from the start."""
+
+from datetime import date
+from decimal import Decimal
+from typing import Any
+
+import pytest
+
+from secretariat.application import Application
+from secretariat.core.errors import ValidationError
+from secretariat.core.questions import answering
+from secretariat.features.bank.commands import MatchLine
+from secretariat.features.bank.rules.matching_types import MatchKind
+from secretariat.features.bank.service import BankService
+from secretariat.features.dues.commands import EditPayment, RefundCredit
+from secretariat.features.dues.rows.dues import PaymentRow
+from secretariat.features.ledger.duplicates import DuplicateChequeError
+from secretariat.features.ledger.queries.accounts import load_account_balances, load_default_account_id
+from secretariat.features.ledger.rules.kinds import AccountKind, PaymentMethod
+from tests.helpers.families import add_person
+from tests.helpers.renewing_club import RenewingClub
+from tests.helpers.services.accounting_sample import match_bank_line, pay, statement
+from tests.helpers.tables import assert_undoable
+
+pytestmark = pytest.mark.both_databases
+
+PAID_ON = date(2026, 10, 5)
+DEPOSITED_ON = date(2026, 10, 9)
+YEAR_END = date(2026, 12, 31)
+
+
+@pytest.fixture
+def club(app: Application) -> RenewingClub:
+    return RenewingClub(app)
+
+
+def edit(app: Application, payment_id: int, **changes: Any) -> PaymentRow:
+    return app.dues.payments(ids=[app.dues.edit_payment(EditPayment(id=payment_id, **changes))])[0]
+
+
+def deposit_cheque(app: Application, party_id: int) -> int:
+    payment_id = pay(app, party_id, 40, PAID_ON, method=PaymentMethod.CHEQUE)
+    app.dues.create_deposit_slip([payment_id], on=DEPOSITED_ON)
+    return payment_id
+
+
+def read_bank_and_cheques(app: Application, on: date | None = None) -> list[Decimal]:
+    with app.store.read() as unit:
+        balances = load_account_balances(unit.session, on or app.today)
+        return [
+            balances[load_default_account_id(unit.session, kind)] for kind in (AccountKind.BANK, AccountKind.CHEQUES)
+        ]
+
+
+def read_owed(app: Application, on: date) -> list[Decimal]:
+    return [row.balance for row in app.dues.debts(on)]
+
+
+def test_a_lower_amount_corrects_the_slip_and_lets_a_later_advance_pay_the_rest(
+    app: Application, club: RenewingClub
+) -> None:
+    payment_id = deposit_cheque(app, club.paul)
+    pay(app, club.paul, 15, date(2027, 1, 20), method=PaymentMethod.CASH, keep_credit=True)
+
+    assert_undoable(app, lambda: edit(app, payment_id, amount=Decimal(25)))
+
+    assert app.dues.deposit_slips()[0].total == 25
+    assert read_bank_and_cheques(app, DEPOSITED_ON) == [25, 0]
+    assert (read_owed(app, YEAR_END), read_owed(app, date(2027, 1, 20))) == ([15], [])
+
+
+def test_a_higher_amount_turns_a_later_payment_into_an_advance(app: Application, club: RenewingClub) -> None:
+    payment_id = pay(app, club.paul, 25, PAID_ON)
+    later_id = pay(app, club.paul, 15)
+
+    assert edit(app, payment_id, amount=Decimal(40)).credit == 0
+    assert (read_owed(app, PAID_ON), app.dues.payments(ids=[later_id])[0].credit) == ([], 15)
+
+
+def test_what_the_bank_takes_back_from_a_credited_slip_is_proposed_and_is_no_expense(
+    app: Application, club: RenewingClub
+) -> None:
+    payment_id = deposit_cheque(app, club.paul)
+    slip_id = app.dues.deposit_slips()[0].id
+    match_bank_line(app, statement(app, (DEPOSITED_ON, "REM CHQ", 40)), MatchKind.SLIP, transaction_id=slip_id)
+    statement(app, (date(2026, 10, 16), "REGUL ERREUR REMISE", -15))
+
+    edit(app, payment_id, amount=Decimal(30))
+    edit(app, payment_id, amount=Decimal(25))
+    bank = app.service(BankService)
+    (waiting,) = bank.unmatched_lines()
+    bank.match([MatchLine(line_id=waiting.line.id, shares=waiting.proposals[0].shares)])
+
+    assert bank.unmatched_lines() == ()
+    assert (club.balances(club.paul), read_bank_and_cheques(app)) == ({2026: 15}, [25, 0])
+
+
+def test_a_cheque_that_was_cash_leaves_its_slip(app: Application, club: RenewingClub) -> None:
+    assert edit(app, deposit_cheque(app, club.paul), method=PaymentMethod.CASH).slip_id is None
+    assert app.dues.deposit_slips()[0].cancelled_on is not None
+    assert (club.balances(club.paul), read_bank_and_cheques(app)) == ({2026: 0}, [0, 0])
+
+
+def test_a_corrected_date_counts_from_then_but_not_after_the_deposit(app: Application, club: RenewingClub) -> None:
+    payment_id = deposit_cheque(app, club.paul)
+    edit(app, payment_id, paid_on=date(2026, 9, 20))
+
+    assert read_owed(app, date(2026, 9, 20)) == []
+    with pytest.raises(ValidationError, match="remis en banque le 09/10/2026"):
+        edit(app, payment_id, paid_on=YEAR_END)
+
+
+def test_the_due_that_a_payment_created_follows_its_date(app: Application, club: RenewingClub) -> None:
+    club.go_to(date(2028, 2, 1))
+    edit(app, pay(app, club.anne, 40, date(2027, 10, 3)), paid_on=date(2028, 1, 3))
+
+    assert club.anne not in [row.party_id for row in app.dues.debts(date(2027, 12, 31))]
+
+
+def test_a_matched_payment_keeps_its_line_until_its_amount_changes(app: Application, club: RenewingClub) -> None:
+    match_bank_line(app, statement(app, (PAID_ON, "VIR FABRE", 40)), MatchKind.PAYMENT, party_id=club.paul)
+    payment_id = app.dues.payments()[0].id
+
+    with pytest.raises(ValidationError, match="relevé"):
+        edit(app, payment_id, paid_on=YEAR_END)
+    edit(app, payment_id, payer_name="Luc Fabre")
+    assert app.service(BankService).unmatched_lines() == ()
+
+    assert_undoable(app, lambda: edit(app, payment_id, amount=Decimal(30)))
+    assert len(app.service(BankService).unmatched_lines()) == 1
+
+
+def test_a_held_cheque_takes_another_date_and_number_but_no_known_one(app: Application, club: RenewingClub) -> None:
+    cheque: dict[str, Any] = {"method": PaymentMethod.CHEQUE, "bank": "CIC"}
+    pay(app, club.paul, 10, cheque_number="11", **cheque)
+    payment_id = pay(app, club.paul, 30, cheque_number="12", deposit_from=date(2027, 7, 1), **cheque)
+
+    row = edit(app, payment_id, cheque_number="13", deposit_from=date(2027, 8, 1))
+
+    assert (row.cheque_number, row.kept_until, club.balances(club.paul)) == ("13", date(2027, 8, 1), {2026: 30})
+    with pytest.raises(DuplicateChequeError):
+        edit(app, payment_id, cheque_number="11")
+
+
+@pytest.mark.parametrize(("keeps", "balances"), [(False, {2027: 0}), (True, {2026: 40, 2027: 0})])
+def test_a_newcomer_moves_to_the_right_season_with_her_payment(
+    app: Application, club: RenewingClub, keeps: bool, balances: dict[int, int]
+) -> None:
+    newcomer = add_person(app, "Zoé Blanc", joined_on=app.today)
+    payment_id = pay(app, newcomer, 40)
+    with answering(lambda _question: keeps):
+        edit(app, payment_id, year=2027)
+
+    assert club.balances(newcomer) == balances
+
+
+def test_an_older_member_owes_the_season_that_her_payment_leaves(app: Application, club: RenewingClub) -> None:
+    payment_id = pay(app, club.paul, 40)
+    edit(app, payment_id, year=2027)
+    assert club.balances(club.paul) == {2026: 40, 2027: 0}
+
+    edit(app, payment_id, year=2026)
+    assert club.balances(club.paul) == {2026: 0}
+
+
+def test_a_locked_amount_is_corrected_on_the_first_open_day(app: Application, club: RenewingClub) -> None:
+    payment_id = deposit_cheque(app, club.paul)
+    app.closing.lock(YEAR_END)
+
+    preview = app.dues.preview_payment_edit(EditPayment(id=payment_id, amount=Decimal(25)))
+    assert "01/01/2027" in preview.consequences[0]
+    edit(app, payment_id, amount=Decimal(30))
+    app.undo()
+    edit(app, edit(app, payment_id, amount=Decimal(20)).id, amount=Decimal(25))
+
+    assert (read_bank_and_cheques(app, YEAR_END), read_owed(app, YEAR_END)) == ([40, 0], [])
+    assert (read_bank_and_cheques(app, date(2027, 1, 1)), read_owed(app, date(2027, 1, 1))) == ([25, 0], [15])
+
+
+def test_a_locked_payment_takes_no_other_locked_date(app: Application, club: RenewingClub) -> None:
+    payment_id = pay(app, club.paul, 40, PAID_ON)
+    app.closing.lock(YEAR_END)
+    with pytest.raises(ValidationError, match="verrouillée"):
+        edit(app, payment_id, paid_on=DEPOSITED_ON)
+
+
+def test_a_payment_stays_above_and_before_its_refund(app: Application, club: RenewingClub) -> None:
+    (row,) = app.dues.payments(ids=[pay(app, club.paul, 70, PAID_ON, keep_credit=True)])
+    app.dues.refund_credit(RefundCredit(id=row.id, version=row.version, amount=Decimal(30), refunded_on=YEAR_END))
+
+    with pytest.raises(ValidationError, match="Il manque 10"):
+        edit(app, row.id, amount=Decimal(20))
+    with pytest.raises(ValidationError, match="remboursé le"):
+        edit(app, row.id, paid_on=app.today)
+    edit(app, row.id, amount=Decimal(60))
+    assert club.balances(club.paul) == {2026: 10}
