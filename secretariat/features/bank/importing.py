@@ -26,7 +26,7 @@ from secretariat.features.association.models import Association
 from secretariat.features.association.queries import load_currency, load_first_unlocked_date, load_today
 from secretariat.features.bank.online_details import build_detail_columns, store_refusals, update_details
 from secretariat.features.bank.rows import StatementImportResult
-from secretariat.features.bank.rules.line_text_parsing import TICKET_PATTERN, are_line_texts_compatible
+from secretariat.features.bank.rules.line_text_parsing import are_line_texts_compatible
 from secretariat.features.bank.rules.matching_types import BankMovement
 from secretariat.features.bank.rules.statement_checks import find_opening_balance, is_same_account
 from secretariat.features.bank.text import PER_FILE_QUESTIONS, QUESTIONS, build_duplicates_question
@@ -35,6 +35,7 @@ from secretariat.features.ledger.bank_models import BankLayout, BankLine, BankSt
 from secretariat.features.ledger.models import Account
 from secretariat.features.ledger.mutations import add_account
 from secretariat.features.ledger.rules.kinds import ZERO, AccountKind
+from secretariat.formats.statements.bank_keywords import parse_ticket_number
 from secretariat.formats.statements.statement_types import (
     OnlinePaymentDetails,
     StatementFile,
@@ -268,7 +269,7 @@ class DuplicateLineDetector:
                 same = same.where(BankLine.payment_reference.in_(("", payment_reference)))
             # A ticket is identified by its number, even if a promo code changed its amount.
             condition = BankLine.amount == Decimal(amount).scaleb(-2)
-            condition = condition | (BankLine.text == order_text) if TICKET_PATTERN.search(order_text) else condition
+            condition = condition | (BankLine.text == order_text) if parse_ticket_number(order_text) else condition
             candidates = self._session.scalars(same.where(condition).order_by(BankLine.text != order_text, BankLine.id))
             if (paid := next((line for line in candidates.all() if line.id not in self._paired_ids), None)) is not None:
                 self._paired_ids.add(paid.id)
@@ -485,7 +486,7 @@ class StatementImporter:
             self._added[index] += len(lines)
 
     def record_orders(self) -> tuple[list[str], list[str]]:
-        """Record the imported payments of the orders whose members are known, and return ``(changes, advice)``."""
+        """Record the imported payments of the orders whose items are known, and return ``(changes, advice)``."""
         if not self._file.is_online:
             return [], []
         recorder = OrderRecorder(self._unit)
@@ -493,7 +494,7 @@ class StatementImporter:
             (reference, date.fromisoformat(day), _from_cents(amount))
             for section in self._file.sections
             for day, amount, _email, reference, text, _payment_reference in section.refunded
-            if amount > 0 and not TICKET_PATTERN.search(text)
+            if amount > 0 and not parse_ticket_number(text)
         )
         if self._has_new_refunds:
             recorder.note_refund_date()

@@ -25,6 +25,7 @@ from secretariat.features.dues.queries import load_open_charges
 from secretariat.features.dues.rules.settlement import Charge, split_payment
 from secretariat.features.dues.service.due_changes import lock_due_creation
 from secretariat.features.dues.service.payer_enrolment import PayerEnrolment
+from secretariat.features.dues.service.promotion_codes import apply_promotion_codes
 from secretariat.features.ledger.bank_matches import (
     iter_id_filters,
     load_transfer_splits,
@@ -117,6 +118,7 @@ class BankMatchRecorder:
             rows += (common | link._asdict() | {"rank": rank} for rank, link in enumerate(links))
         self._enrolment.link_payments([row["transaction_id"] for row in rows if row["is_recorded"]])
         match_ids = self._unit.insert_rows(BankMatch, rows)
+        apply_promotion_codes(self._unit, [line.id for line in self.lines.values() if line.is_online])
         self._cover_payouts()  # last, because the other lines may bring the payments of a payout
         return match_ids
 

@@ -213,9 +213,9 @@ class Instalment(Record):
 
 
 class OrderItem(Record):
-    """Store a membership of an online order or, without a party and a year, its gift (decision 080).
+    """Store a membership or class of an online order, a ticket (with ``receivable_id``), or its gift (decision 080).
 
-    ``payment_id`` is the payment that the list of members made for it, or found already recorded. Until
+    ``payment_id`` is the payment that the list made for it, or found already recorded. Until
     ``awaited_until``, HelloAsso is expected to collect another instalment.
     """
 
@@ -231,9 +231,19 @@ class OrderItem(Record):
     awaited_until: Mapped[date | None] = mapped_column(default=None)
     is_refunded: Mapped[bool] = mapped_column(default=False)
 
+    # For a membership or a class. Earlier versions kept neither its rate nor its price.
+    rate: Mapped[str] = mapped_column(default="")  # as the list writes it
+    price: Mapped[Decimal | None] = mapped_column(Cents, default=None)  # without options or promotion code
+    is_activity: Mapped[bool] = mapped_column(default=False)
+    is_full_price: Mapped[bool] = mapped_column(default=False)  # the user said that this rate is no deposit
+    has_enrolled: Mapped[bool] = mapped_column(default=False)  # the member is in this season only through orders
+
+    receivable_id: Mapped[int | None] = mapped_column(ForeignKey("due.id"), index=True, default=None)
+    ticket: Mapped[str] = mapped_column(default="")
+
     @property
     def is_gift(self) -> bool:
-        return self.year is None
+        return self.year is None and self.receivable_id is None
 
 
 class OrderRefund(Record):
@@ -255,6 +265,8 @@ PERSONAL_DATA_SPECS = (
             kept_column(OrderItem.ordered_on, N_("Day")),
             kept_column(OrderItem.reference, N_("Reference")),  # or the next list would bring its money again
             kept_column(OrderItem.amount, N_("Sum")),
+            kept_column(OrderItem.rate, N_("Rate")),
+            kept_column(OrderItem.ticket, N_("Ticket")),
         ),
         whose=(OrderItem.party_id,),
     ),

@@ -182,7 +182,7 @@ PERSONAL_DATA_SPECS = (
             erased_column(Registration.email, N_("E-mail"), is_identifier=True),
             kept_column(Registration.price, N_("Price")),
             kept_column(Registration.tariff, N_("Ticket type")),
-            erased_column(Registration.ticket, N_("Ticket")),
+            kept_column(Registration.ticket, N_("Ticket")),  # or the next list would bring the person back
             erased_column(Registration.options, N_("Answers")),
             erased_column(Registration.note, N_("Note")),
             erased_column(Registration.folded_name),

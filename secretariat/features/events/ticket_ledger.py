@@ -195,10 +195,10 @@ class TicketLedger:
         )
         self._unit.touch(receivable)
 
-    def insert_money(self, entries: Sequence[TicketMoney], *, is_numbered: bool = True) -> None:
-        """Bulk-insert payments and refunds. One dated in the locked period counts from the first open date."""
+    def insert_money(self, entries: Sequence[TicketMoney], *, is_numbered: bool = True) -> list[int]:
+        """Bulk-insert payments and refunds, and return their ids. A locked one counts from the first open date."""
         if not entries:
-            return
+            return []
         ids = {entry.registration_id for entry in entries}
         span = Registration.id.between(min(ids), max(ids))
         unbooked = self._session.scalars(select(Registration).where(span, Registration.receivable_id.is_(None)))
@@ -226,7 +226,7 @@ class TicketLedger:
                 "ticket": entry.ticket,
             }
             incoming.append(IncomingMoney(values, [SplitDraft(entry.amount, receivable_id)]))
-        receive_money_in_bulk(self._unit, incoming)
+        return receive_money_in_bulk(self._unit, incoming)
 
     def _take_references(self, count: int) -> list[str]:
         if not count:

@@ -200,6 +200,8 @@ class ReceivableAdjustment(Record):
     noted_on: Mapped[date]
     former_headcount: Mapped[int | None] = mapped_column(default=None)
     is_automatic: Mapped[bool] = mapped_column(default=False)  # it follows from a scale or a price; no user entered it
+    # For a promotion code: the online payment that brought it, and without which it ends.
+    payment_id: Mapped[int | None] = mapped_column(ForeignKey("payment.id"), index=True, default=None)
 
 
 class Invoice(Record):

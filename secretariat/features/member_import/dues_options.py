@@ -14,6 +14,7 @@ from secretariat.core.money import Currency
 from secretariat.core.text_normalization import normalize
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.queries import load_currency
+from secretariat.features.member_import.hookspecs import OrderedChoice
 from secretariat.features.member_import.imported_value_hashes import hash_imported_value
 from secretariat.features.member_import.rate_matching import RateMatcher
 from secretariat.features.member_import.rows import Difference
@@ -88,11 +89,15 @@ class ListedOptions:
         if self.remember(ref, "activities", *names) and names != sorted(self._stored_activities.get(ref, {}).values()):
             self.activities[ref] = tuple(names)
 
-    def read_ordered_options(self, ref: int, prices: Mapping[str, Decimal | None], offered: Sequence[str]) -> None:
-        """Give a member the options that she ordered. She keeps the activities that the form did not offer."""
-        taken = {self._matcher.resolve(name, asks=True, price=price) for name, price in prices.items()}
+    def read_ordered_choices(self, ref: int, choices: Sequence[OrderedChoice]) -> None:
+        """Give a member the activities that she ordered. She keeps those that the form did not offer."""
+        taken = {name for choice in choices for name in choice.activities}
+        declined = {name for choice in choices for name in choice.declined}
+        if not (taken or declined):
+            return
+
         stored = set(self.activities.get(ref, self._stored_activities.get(ref, {}).values()))
-        names = taken | (stored - {self._matcher.resolve(name, asks=False) for name in offered})
+        names = taken | (stored - declined)
         if self.remember(ref, "options", *sorted(taken)) and names != stored:
             self.activities[ref] = tuple(sorted(names))
 

@@ -15,6 +15,7 @@ if TYPE_CHECKING:
 
     from secretariat.db.unit_of_work import WriteUnit
     from secretariat.features.member_import.order_columns import OrderColumns
+    from secretariat.features.member_import.rate_matching import RateMatcher
     from secretariat.features.member_import.rows import (
         Difference,
         ImportAnswers,
@@ -106,6 +107,34 @@ class LinePaymentsPreview:
     hashes: tuple[str, ...] = ()
 
 
+@dataclass(frozen=True, slots=True, kw_only=True)
+class OrderedChoice:
+    """Hold what a line of an order puts on its member's record. An empty one changes nothing there.
+
+    ``declined`` are the options that the form offered and that she did not take.
+    """
+
+    sets_rate: bool = False
+    activities: frozenset[str] = frozenset()
+    declined: frozenset[str] = frozenset()
+    is_duplicate: bool = False
+
+
+class ListedOrders(Protocol):
+    """Tell what the lines of a list of online orders mean, given the orders that were imported before."""
+
+    def is_erased(self, name: str, cells: Sequence[str]) -> bool:
+        """Return whether a line was imported for somebody who has been anonymised since."""
+
+    def find_earlier_joining(self, party_id: int) -> date | None:
+        """Return the date of a new order that predates the one by which a member joined. Read the choices first."""
+
+    def read_choices(
+        self, lines: Sequence[ListedMember], rates: RateMatcher, activities: RateMatcher | None
+    ) -> Mapping[int, OrderedChoice]:
+        """Return by position what each line chooses. ``activities`` is None where members take none."""
+
+
 class ListedPayments(Protocol):
     """Read the amounts due and the payments of an imported member list, and enrol its members."""
 
@@ -127,8 +156,9 @@ class ListedPayments(Protocol):
     def activity_names(self) -> Sequence[str]:
         """Return the activities that the list's season offers."""
 
-    def is_known_order(self, party_id: int, cells: Sequence[str]) -> bool:
-        """Return whether a line is an online order that was already imported for a member."""
+    @property
+    def orders(self) -> ListedOrders | None:
+        """Return the reader of the orders, if the list is one of online orders."""
 
     def read_price(self, cells: Sequence[str]) -> Decimal | None:
         """Return the amount asked of a member, if a column other than that of the payment gives it."""

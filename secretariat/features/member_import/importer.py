@@ -55,8 +55,10 @@ from secretariat.features.member_import.hookspecs import (
     LinePaymentsPreview,
     ListedDuesSource,
     ListedMember,
+    ListedOrders,
     ListedPayments,
     NewPrices,
+    OrderedChoice,
 )
 from secretariat.features.member_import.imported_line_draft import MemberImportDraft
 from secretariat.features.member_import.imported_value_hashes import hash_draft_values, load_imported_hashes
@@ -175,6 +177,7 @@ class MemberImporter:
         )
         self._fields = load_extra_fields(unit.session)
         self._orders = OrderColumns(source.table.headers)
+        self._dues = self._open_payments(unit.session, may_set_amounts=command.may_set_amounts)
         self._drafts = list(self._iter_drafts(reader, self._fields))
         self._file_warnings = reader.column_warnings
         if self._drafts and not self._is_opt_out and not any(draft.name for draft in self._drafts):
@@ -215,14 +218,9 @@ class MemberImporter:
             for index, first in self._matches.repeated.items()
             if self._resolve_action(index, self._matches.doubts[index]) is not MemberImportAction.CREATE
         }
-        self._dues = self._open_payments(unit.session, may_set_amounts=command.may_set_amounts)
         self._payment_cells: dict[int, dict[str, str]] = {}  # the cells that became payments, by their titles
         # Each person is referred to by party id or, if new, by a negative number.
         self._refs = self._members | {index: -1 - index for index in self._created}
-        for index, first in self._repeats.items():
-            self._fill_rate(self._drafts[first], self._drafts[index])
-        for index in filter(self._is_known_order, self._members):
-            self._drafts[index].values.pop("category", None)
         known_lines = {party_id: self._get_cells(index) for index, party_id in self._members.items()}
         self._exported = load_exported_cells(unit.session, source.table.headers, known_lines, self._answers.year)
         for index, party_id in self._members.items():
@@ -235,6 +233,12 @@ class MemberImporter:
         self._last_hashes = load_imported_hashes(unit.session) if self._members else {}
         self._options = ListedOptions(unit.session, self.activities, self._last_hashes)
         self._read_options()
+        self._earlier_joining: dict[int, date] = {}  # by party id
+        self._rate_lines: dict[int, int] = {}  # by reference, the line of an order that gives the rate
+        if self._dues and self._dues.orders:
+            self._read_orders(self._dues.orders)
+        for index, first in self._repeats.items():
+            self._fill_rate(self._drafts[first], self._drafts[index])
         default_rate = build_category_finder(unit.session)("")[1]
         self._resolve_rates(default_rate)
         self._links = self._plan_links(unit.session, default_rate)
@@ -284,13 +288,13 @@ class MemberImporter:
                 )
                 draft.warnings += tuple(warnings)
             if self._orders.is_order_list:
-                self._set_aside_gift_or_refund(draft)
+                self._set_aside_order_line(draft)
             if not draft.reasons or self._is_opt_out:
                 self.deciding.apply(draft, draft.cells or self._source.table.rows[draft.row].cells)
             yield draft
 
-    def _set_aside_gift_or_refund(self, draft: MemberImportDraft) -> None:
-        """Keep such a line of an order from making a member. Its money is read with the dues."""
+    def _set_aside_order_line(self, draft: MemberImportDraft) -> None:
+        """Keep a gift, a refund or an erased person from making a member. The money is read with the dues."""
         cells = self._source.table.rows[draft.row].cells
         if is_refunded(self._orders.get_cell(cells, "status")):
             draft.reasons = (_("This line was refunded. It adds no member."),)
@@ -298,6 +302,9 @@ class MemberImporter:
         elif self._orders.is_gift_line(cells):
             draft.reasons = (_("This line is a gift, not a membership."),)
             draft.done = _("Gift")
+        elif self._dues and self._dues.orders and self._dues.orders.is_erased(draft.name, cells):
+            draft.reasons = (_("This line is about a person who was anonymised. It is not imported."),)
+            draft.done = _("Anonymised person, not imported")
 
     def _decide_split(self, draft: MemberImportDraft) -> bool:
         """Return whether to split a line that names two people, and propose it unless an earlier import did it."""
@@ -367,8 +374,6 @@ class MemberImporter:
         for ref, cells in activities.items():
             if cells != [self._exported.get(ref, ExportedCells()).activities]:
                 self._options.read_activities(ref, cells)
-        if self._orders.is_order_list and self._orders.option_names and self._source.member_kind.has_persons:
-            self._read_ordered_options()
         for index, position, cell in self._take_cells(ColumnRole.DISCOUNT):
             if cell == self._exported.get(self._refs[index], ExportedCells()).discount:
                 continue
@@ -382,25 +387,40 @@ class MemberImporter:
                 )
                 draft.add_note(title, cell)
 
-    def _is_known_order(self, index: int) -> bool:
-        """Return whether a line's order was imported before. Its rate and options may have been changed since."""
-        party_id = self._members.get(self._repeats.get(index, index))
-        if not (party_id and self._dues and self._orders.is_order_list):
-            return False
-        return self._dues.is_known_order(party_id, self._get_cells(index))
+    def _read_orders(self, orders: ListedOrders) -> None:
+        """Keep the rate only on the lines that set it, and give the members the activities that they ordered."""
+        lines = []
+        for index, draft in enumerate(self._drafts):
+            if ref := self._refs.get(self._repeats.get(index, index)):
+                couple = frozenset(self._get_couple(index) or ())
+                lines.append(ListedMember(index, self._get_cells(index), ref, draft.values, frozenset(), couple))
+        activities = self.activities if self._source.member_kind.has_persons else None
+        choices = orders.read_choices(lines, self.rates, activities)
 
-    def _read_ordered_options(self) -> None:
-        taken: dict[int, dict[str, Decimal | None]] = defaultdict(dict)
-        known_refs = set()
-        for index in range(len(self._drafts)):
-            ref = self._refs.get(self._repeats.get(index, index))
-            if self._is_known_order(index):
-                known_refs.add(ref)
-            elif ref:
-                taken[ref] |= self._orders.read_options(self._get_cells(index))
-        for ref, prices in taken.items():
-            # A second order adds to the first.
-            self._options.read_ordered_options(ref, prices, () if ref in known_refs else self._orders.option_names)
+        by_ref: dict[int, list[OrderedChoice]] = defaultdict(list)
+        for line in lines:
+            choice = choices[line.position]
+            by_ref[line.ref].append(choice)
+            if choice.sets_rate:
+                self._rate_lines.setdefault(line.ref, line.position)
+            else:
+                self._drafts[line.position].values.pop("category", None)
+            if line.position in self._repeats and not choice.is_duplicate:
+                self._fold_purchase(line.position)
+
+        for ref, own in by_ref.items():
+            self._options.read_ordered_choices(ref, own)
+            if joined_on := orders.find_earlier_joining(ref):
+                self._earlier_joining[ref] = joined_on
+        for line in lines:
+            if line.ref in self._earlier_joining:
+                self._drafts[line.position].values.pop("joined_on", None)
+
+    def _fold_purchase(self, index: int) -> None:
+        """Show a member's further purchase as part of her first line, not as a possible duplicate."""
+        del self._matches.doubts[index]
+        self._matches.folded.add(index)
+        self._drafts[index].done = _("Added to line {line}", line=self._drafts[self._repeats[index]].line)
 
     def _read_households(self) -> Iterator[list[int]]:
         """Yield the references of the persons who have the same cell under « Foyer », unless all had it last time."""
@@ -419,7 +439,8 @@ class MemberImporter:
         if not (self._dues and self._has_only_persons):
             return None
         if self._orders.is_order_list:
-            return self._orders.read_amount(self._get_cells(index), "price")
+            position = self._rate_lines.get(ref)
+            return None if position is None else self._orders.read_amount(self._get_cells(position), "price")
         if self._options.activities.get(ref) or ref in self._options.discounted_refs:
             return None
         return self._dues.read_price(self._get_cells(index))
@@ -733,6 +754,8 @@ class MemberImporter:
                 change = compare_with_member(
                     draft, current[party_id], self._today, keeps_name=index in differently_named, **options
                 )
+                if joined_on := self._earlier_joining.get(party_id):
+                    change.set_value("joined_on", current[party_id].values.get("joined_on"), joined_on)
                 change.differences += (*self._describe_links(index), *payments.get(index, ()))
                 self._compare_newsletter(draft, change)
                 change.manual_edits = {}

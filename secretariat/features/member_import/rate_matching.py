@@ -65,6 +65,17 @@ class RateMatcher:
         ]
         return names[0] if len(names) == 1 else None
 
+    def find_name(self, cell: str) -> str | None:
+        """Return the name that a cell stands for, if it exists or an answer gives it. This raises no question."""
+        answer = self._answers.get(build_rate_key(cell))
+        if answer is None:
+            return self._find(cell)
+        return self._find(cell) or self._find(answer.name) or answer.name
+
+    def propose(self, cell: str, amount: Decimal) -> None:
+        """Let an unknown name be created with an amount, unless the user answers otherwise."""
+        self._answers.setdefault(build_rate_key(cell), RateAnswer(name=cell, amount=amount))
+
     def resolve(self, cell: str, *, asks: bool, price: Decimal | None = None) -> str:
         """Return the name of the rate that a cell stands for. With ``asks``, an unknown one becomes a question.
 

@@ -114,6 +114,15 @@ class ListedPaymentsSummary:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
+class DepositQuestion:
+    """Ask whether what was ordered at a rate, below the association's price, is the whole price or a deposit."""
+
+    rate: str
+    text: str
+    is_full_price: bool
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
 class ListedSeasonSummary:
     """Sum up what a list does to the dues of the season ``label``, which is empty for an association without dues.
 
@@ -130,6 +139,7 @@ class ListedSeasonSummary:
     lowered_count: int = 0
     protected_changes: tuple[str, ...] = ()
     left_out_count: int = 0
+    deposit_questions: tuple[DepositQuestion, ...] = ()
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -151,6 +161,8 @@ class ImportAnswers:
     """Whether an amount below the price becomes a discount for every season, rather than for this one."""
     changes_protected_dues: bool = False
     """Whether dues that were called, invoiced or paid follow the list too."""
+    full_prices: Dictionary[str, bool] = field(default_factory=dict)
+    """Whether a low amount is the price rather than a deposit, by the rate of the orders as the list writes it."""
 
     def accepts(self, key: str) -> bool:
         return self.proposals.get(key, self.accepts_all)

@@ -152,6 +152,10 @@ def add_commands(commands: Subparsers) -> None:
     import_parser.add_argument(
         "--activity", action="append", default=[], metavar=_("NAME=…"), dest="activities", help=activity_help
     )
+    price_help = _("take what was ordered at this rate as the whole price, not as a deposit")
+    import_parser.add_argument(
+        "--full-price", action="append", default=[], metavar=_("NAME"), dest="full_prices", help=price_help
+    )
     year_help = _("enrol everybody on the list for the season that starts in this year")
     import_parser.add_argument("--year", type=parse_year_argument, metavar="Y", help=year_help)
     value_help = _("say what a value of a column means: 5:Later=unpaid")
@@ -368,6 +372,7 @@ def _parse_import_answers(app: Application, arguments: Namespace) -> ImportAnswe
         activities=_parse_price_options(app, arguments.activities),
         year=arguments.year,
         accepts_all=arguments.households,
+        full_prices=dict.fromkeys(arguments.full_prices, True),
         paid_on=paid_on,
         values=values,
     )
@@ -384,6 +389,9 @@ def _iter_import_notes(report: ImportReport, arguments: Namespace, paid_on: date
             "{count} amounts are below the price. They become discounts for this season only.",
             season.lowered_count,
         )
+    for deposit in season.deposit_questions:
+        if not deposit.is_full_price:
+            yield _("{orders}. This counts as a deposit, unless you import with --full-price.", orders=deposit.text)
     for question in report.activity_questions:
         if question.answer is None:
             yield _("The activity “{name}” does not exist yet. Use --activity to say what it is.", name=question.name)

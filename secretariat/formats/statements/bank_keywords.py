@@ -193,3 +193,9 @@ def normalize_bank_status(state: str) -> str:
 def is_balance_label(text: str) -> bool:
     """Return whether a text surely labels a balance: « Solde au 30/11/2026 », but not « Solde 2026 »."""
     return bool(MAY_BE_BALANCE.search(text) and _BALANCE_TEXT.fullmatch(normalize(text)))
+
+
+def parse_ticket_number(text: str) -> str:
+    """Return the number of the ticket that ends the text of a website's line, or an empty text."""
+    match = re.search(rf"\b{TICKET} (\S+)$", text)
+    return match[1] if match else ""

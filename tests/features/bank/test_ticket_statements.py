@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from datetime import date
+from decimal import Decimal
 from pathlib import Path
 
 import pytest
@@ -16,11 +17,9 @@ from secretariat.features.bank.rows import ReconciliationLineRow
 from secretariat.features.bank.service import BankService
 from secretariat.features.events.commands.events import RegisterParticipant
 from secretariat.features.ledger.bank_models import BankStatement
-from secretariat.features.ledger.rows.book import TransactionFilter
-from secretariat.features.ledger.rules.kinds import CategoryKey
+from secretariat.features.ledger.rules.kinds import AccountKind, CategoryKey
 from secretariat.features.ledger.rules.periods import AccountingPeriod
 from tests.helpers.services.accounting_sample import files_in, set_clock_date
-from tests.helpers.services.bank_sample import accept_first_proposals
 from tests.helpers.services.privacy_sample import GUEST, find_person, find_values_in_tables
 from tests.helpers.services.tickets_sample import (
     HELLOASSO,
@@ -45,6 +44,11 @@ def banked(app: Application, *lines: str, headers: str = HELLOASSO) -> list[Reco
     return sorted(app.service(BankService).unmatched_lines(), key=lambda match_row: match_row.id)
 
 
+def load_online_balance(app: Application) -> Decimal:
+    (online,) = (account for account in app.ledger.accounts() if account.kind is AccountKind.ONLINE)
+    return online.balance
+
+
 def proposed_names(line: ReconciliationLineRow) -> list[str]:
     """List whose places or recorded payments a line is proposed for."""
     return [share.name for proposal in line.proposals for share in proposal.shares if not share.counterpart]
@@ -57,15 +61,11 @@ def test_what_a_form_asked_is_in_no_text_of_the_accounts(app: Application, quest
     assert [word in text for word in ("gluten", "http", "Adhérent", "billet 61")] == [False, False, True, True]
 
 
-def test_each_ticket_is_certain_by_its_number_and_once(app: Application) -> None:
+def test_each_ticket_is_matched_by_its_number_and_once(app: Application) -> None:
     event_id = prepare_workshop(app)
     app.tickets.import_participants(build_list_import(event_id, HELLOASSO, *ORDER))
-    *lines, twice = banked(app, *ORDER, ORDER[0])
-    sold = sorted(row.id for row in app.ledger.transactions(TransactionFilter()))[-2:]
-    assert [match_row.proposals[0].shares[0].transaction_id for match_row in lines] == sold
-    assert [match_row.is_certain for match_row in (*lines, twice)] == [True, True, False]
-    for match_row in lines:
-        accept_first_proposals(app, match_row)
+    (twice,) = banked(app, *ORDER, ORDER[0])
+    assert not twice.is_certain
     assert (
         [row.paid for row in registrations_by_name(app, event_id).values()],
         proposed_names(*app.service(BankService).unmatched_lines()),
@@ -75,13 +75,12 @@ def test_each_ticket_is_certain_by_its_number_and_once(app: Application) -> None
 def test_a_ticket_that_the_site_refunds_leaves_its_place(app: Application) -> None:
     event_id = prepare_workshop(app)
     app.tickets.import_participants(build_list_import(event_id, HELLOASSO, *ORDER))
-    for match_row in banked(app, *ORDER):
-        accept_first_proposals(app, match_row)
+    assert banked(app, *ORDER) == []
     later = (ORDER[0].replace("Validé", "Remboursé"), ORDER[1])
     app.tickets.import_participants(build_list_import(event_id, HELLOASSO, *later))
-    accept_first_proposals(app, *banked(app, *later))
+    assert banked(app, *later) == []
     row = registrations_by_name(app, event_id)["Nadia Nasri"]
-    assert (row.paid, len(row.payments)) == (0, 2)
+    assert (row.paid, load_online_balance(app)) == (0, 45)
 
 
 def test_an_unknown_ticket_pays_neither_dues_nor_the_place_of_who_ordered_it_for_another(app: Application) -> None:
@@ -102,12 +101,11 @@ def test_who_bought_a_ticket_is_not_offered_as_a_member(app: Application) -> Non
     assert app.service(BankService).detail().accounts[0].unknown_payer_lines == []
 
 
-def test_a_line_above_its_ticket_is_asked_about_and_leaves_nothing_to_give_back(app: Application) -> None:
+def test_a_line_above_its_ticket_is_pointed_out_and_leaves_nothing_to_give_back(app: Application) -> None:
     event_id = prepare_workshop(app)
     app.tickets.import_participants(build_list_import(event_id, HELLOASSO, ORDER[0]))
-    (line,) = banked(app, ORDER[0].replace("45,00", "55,00"))
-    assert (line.is_certain, line.proposals[0].clues[-1].verdict) == (False, "against")
-    accept_first_proposals(app, line)
+    result = app.service(BankService).import_file(encode_lines(HELLOASSO, ORDER[0].replace("45,00", "55,00")))
+    assert ("10,00" in result.order_notes[0], load_online_balance(app)) == (True, 55)
     assert registrations_by_name(app, event_id)["Nadia Nasri"].paid == 45
 
 
@@ -166,9 +164,8 @@ def test_a_line_is_what_was_paid_for_its_ticket(app: Application, price: str, mo
     event_id = prepare_workshop(app)
     sold = ticket(7, "Karim Khelifi", "karim@courriel.example", price, **more)
     app.tickets.import_participants(build_list_import(event_id, HELLOASSO, ORDER[0], sold))
-    lines = banked(app, ORDER[0], sold)
-    assert [(match_row.line.amount, match_row.is_certain) for match_row in lines] == [(45, True), (paid, True)]
-    assert banked(app, ORDER[0], sold.replace("Validé", "Remboursé"))[-1].line.amount == -paid
+    assert (banked(app, ORDER[0], sold), load_online_balance(app)) == ([], 45 + paid)
+    assert (banked(app, ORDER[0], sold.replace("Validé", "Remboursé")), load_online_balance(app)) == ([], 45)
 
 
 def test_a_ticket_that_was_read_without_its_code_does_not_come_twice(app: Application) -> None:
@@ -179,10 +176,10 @@ def test_a_ticket_that_was_read_without_its_code_does_not_come_twice(app: Applic
     assert banked(app, ticket(6, "Nadia Nasri", NADIA, promo="15,00", status="Remboursé"))[-1].line.amount == -45
 
 
-def test_a_line_below_its_ticket_is_not_certain(app: Application) -> None:
+def test_a_line_below_its_ticket_corrects_its_payment_with_a_notice(app: Application) -> None:
     app.tickets.import_participants(build_list_import(prepare_workshop(app), HELLOASSO, ORDER[0]))
-    (line,) = banked(app, ORDER[0].replace("45,00", "35,00"))
-    assert (line.is_certain, line.proposals[0].clues[-1].verdict) == (False, "against")
+    result = app.service(BankService).import_file(encode_lines(HELLOASSO, ORDER[0].replace("45,00", "35,00")))
+    assert ("corrigé" in result.order_notes[0], load_online_balance(app)) == (True, 35)
 
 
 def test_a_place_that_a_code_made_free_brings_nothing(app: Application) -> None:

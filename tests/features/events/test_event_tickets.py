@@ -143,9 +143,11 @@ def test_an_order_of_helloasso_and_its_bank_line_are_the_same_money(app: Applica
         app.tickets.import_participants(build_list_import(event_id, HELLOASSO, *lines))
     headers = "Type de campagne;Référence commande;Date de la commande;Statut de la commande;Email payeur;Montant tarif"
     app.service(BankService).import_file(encode_lines(headers, order), file_name="paiements.csv")
-    (line,) = app.service(BankService).unmatched_lines()
-    assert line.proposals[0].proof is MatchProof.TICKET
-    accept_first_proposals(app, line)
+    if is_bank_first:
+        (line,) = app.service(BankService).unmatched_lines()
+        assert line.proposals[0].proof is MatchProof.TICKET
+        accept_first_proposals(app, line)
+    assert app.service(BankService).unmatched_lines() == ()
     import_plan = app.tickets.import_participants(build_list_import(event_id, HELLOASSO, *lines)).plan
     assert {step.left for step in import_plan.steps} == {0}
     assert {(row.left, len(row.payments)) for row in app.events.registrations(event_id)} == {(0, 1)}

@@ -265,7 +265,6 @@ def _iter_receivables(
             label=(title if place else owed.description) or category.name,
             covered_ids=tuple(others),
             category=None if category.key is CategoryKey.DUES else category.key,
-            ticket=place.ticket if place else "",
             participant=place.name if place else "",
         )
 
@@ -319,9 +318,8 @@ def _iter_payments(
     recent = Transaction.booked_on >= since
     parts: defaultdict[int, list[Any]] = defaultdict(list)
     category_id = func.coalesce(Split.category_id, Receivable.finance_category_id).label("category_id")
-    query = select_splits(original_payment_id(), Receivable.id, Receivable.party_id, category_id, Registration.ticket)
+    query = select_splits(original_payment_id(), Receivable.id, Receivable.party_id, category_id)
     query = query.outerjoin(Receivable, Receivable.id == Split.receivable_id)
-    query = query.outerjoin(Registration, Registration.receivable_id == Receivable.id)
     for part in session.execute(query.where(recent, Split.amount > ZERO, category_id.is_not(None))):
         parts[part[0]].append(part)
     reversals = select(Reversal.payment_id, Reversal.booked_on, is_unmatched()).where(recent)
@@ -354,7 +352,6 @@ def _iter_payments(
             refunded=-refunded.get(payment.id, ZERO),
             account_id=None if payment.account_id in default_ids else payment.account_id,
             reference=payment.reference,
-            tickets=(payment.ticket,) if payment.ticket else tuple(part.ticket for part in paid if part.ticket),
             purposes=tuple(categories[part.category_id].key for part in paid),
         )
 
@@ -389,7 +386,6 @@ def _iter_typed_transactions(
             typed.party_id,
             name or typed.payer,
             is_movable=typed.account_id == default_id and split.account_id is None,
-            ticket=typed.ticket,
         )
         other = own._replace(
             account_id=split.account_id, amount=-split.amount, counterpart=accounts.get(own.account_id)

@@ -13,7 +13,7 @@ from secretariat.core.text_normalization import is_named_in, normalize, sort_nam
 from secretariat.features.bank.rules.matching_types import BankMovement, Counterpart, MatchableMember
 from secretariat.features.bank.rules.statement_checks import COMMON_BANK_WORDS
 from secretariat.features.ledger.rules.kinds import CategoryKey
-from secretariat.formats.statements.bank_keywords import parse_campaign_type
+from secretariat.formats.statements.bank_keywords import parse_campaign_type, parse_ticket_number
 
 # Scores for a full name, a name truncated by the bank, a contact's name and part of a name.
 FULL_NAME_SCORE = 86
@@ -67,7 +67,6 @@ REFUND_PATTERN = re.compile(r"\b(?:rembours|rembt|rbt|trop percu)")
 INVOICE_PATTERN = re.compile(r"\b(?:fact|devis|commande|sponsor|partenariat)")
 DIRECT_DEBIT_PATTERN = re.compile(r"\b(?:prlv|prelevement)\b")
 MEMBERSHIP_PATTERN = re.compile(r"\b(?:adhe|cotis|licence|membre|membership)")
-TICKET_PATTERN = re.compile(r"\bbillet (\S+)$")
 
 
 def extract_references(folded: str) -> list[str]:
@@ -166,7 +165,7 @@ class ParsedBankLine:
         self.payer_key = " ".join(word for word in (split_words(payer) or key_words) if word not in _STOP_WORDS)
         self.hint = self.find_hint()
         self.campaign_type, self.extra_gift = parse_campaign_type(line.text if line.is_online else "")
-        self.ticket = match[1] if line.is_online and (match := TICKET_PATTERN.search(line.text)) else ""
+        self.ticket = parse_ticket_number(line.text) if line.is_online else ""
 
     def find_hint(self, name_indexes: Container[int] = ()) -> tuple[CategoryKey, str] | None:
         """Return the category that a word of the line suggests, with that word; words of names are skipped."""

@@ -525,7 +525,6 @@ def _propose_refunds(
 _PURPOSE_BONUS = 2
 _OTHER_PURPOSE_PENALTY = 20
 _PURPOSE_SCORE = 76
-_TICKET_SCORE = 90
 
 
 class ReceivableMatcher:
@@ -537,7 +536,6 @@ class ReceivableMatcher:
         self._open: defaultdict[int, list[MatchableDue]] = defaultdict(list)
         self._by_amount: defaultdict[Decimal, list[MatchableDue]] = defaultdict(list)
         self._dues: defaultdict[int, list[MatchableDue]] = defaultdict(list)
-        self._by_ticket = {owed.ticket: owed for owed in receivables if owed.ticket}
         self._grants = [owed for owed in receivables if owed.category is CategoryKey.GRANTS]
         for owed in receivables:
             self._by_amount[owed.left].append(owed)
@@ -555,10 +553,6 @@ class ReceivableMatcher:
     def propose(self, parsed: ParsedBankLine, candidates: Sequence[MemberCandidate]) -> Iterator[BankMatchProposal]:
         """Yield the receivables that a line may settle. A name and an amount are never certain."""
         amount = parsed.line.amount
-        if (sold := self._by_ticket.get(parsed.ticket)) is not None and sold.left == amount:
-            clue = Clue(ClueTopic.REFERENCE, "for", N_("{number} is in the description"), {"number": parsed.ticket})
-            yield self._build([sold], _TICKET_SCORE, (clue,))._replace(proof=MatchProof.TICKET)
-            return
         for candidate in candidates:
             yield from self._propose_for(parsed, candidate)
         if parsed.line.is_online or any(candidate.is_payer for candidate in candidates):

@@ -56,7 +56,6 @@ from secretariat.features.bank.rules.matching_types import (
     build_name_clue,
     build_payment_share,
     build_slip_share,
-    build_typed_share,
 )
 from secretariat.features.bank.rules.payer_identification import MemberCandidate, PayerIndex
 from secretariat.features.ledger.rules.kinds import AccountKind, CategoryKey
@@ -141,7 +140,6 @@ class _Matcher:
         self._accounts = context.accounts
         self._slips = context.deposit_slips
         self._purposes = {payment.id: payment.purposes for payment in context.payments}
-        self._ticket_refunds = {(typed.ticket, typed.amount): typed for typed in context.typed if typed.ticket}
         self._in_hand: list[MatchablePayment] = []
         self._by_order: defaultdict[str, list[MatchablePayment]] = defaultdict(list)
         self._habits: defaultdict[tuple[str, bool], list[PastMatch]] = defaultdict(list)
@@ -159,7 +157,7 @@ class _Matcher:
                 continue
             for key in (
                 *(payment.party_ids or [None]),
-                *filter(None, [payment.cheque_number.lstrip("0"), *payment.tickets]),
+                *filter(None, [payment.cheque_number.lstrip("0")]),
             ):
                 for amount in {payment.amount, payment.amount - payment.refunded}:
                     self._paid[key, amount].append(payment)
@@ -294,34 +292,18 @@ class _Matcher:
         return share._replace(party_id=payers[0].party_id, name=self._payers.members[payers[0].party_id].name)
 
     def _propose_recorded_order(self, parsed: ParsedBankLine) -> Iterator[BankMatchProposal]:
-        """Propose the payment or refund that the list of participants recorded for the same ticket or order."""
+        """Propose the payments that bear a line's order reference. Its import matched them, unless it was undone."""
         line = parsed.line
-        clue = build_name_clue(parsed.ticket or parsed.line.reference)
-        clue = clue._replace(about=ClueTopic.REFERENCE)
-        if (refund := self._ticket_refunds.pop((parsed.ticket, line.amount), None)) is not None:
-            yield BankMatchProposal((build_typed_share(refund),), _GOOD_SCORE, (clue,), MatchProof.TICKET)
+        if not (line.is_online and line.reference):
             return
-        payments = self._by_order.get(line.reference, []) if line.is_online and line.reference else []
-        payments = [payment for payment in payments if not parsed.ticket or parsed.ticket in payment.tickets]
-        total = sum((payment.amount for payment in payments), Decimal(0))
-        if not payments or line.amount <= 0:
-            return
-        shares = tuple(map(build_payment_share, payments))
-        if total == line.amount:
-            if self._taken.isdisjoint(_build_claim_keys(BankMatchProposal(shares, 0))):
-                yield BankMatchProposal(shares, _GOOD_SCORE, (clue,), MatchProof.TICKET)
-            return
-        if parsed.stated_purpose is CategoryKey.DUES:  # the import has dealt with its gift or its instalments
-            return
-        rest = line.amount - total
-        is_gift = line.amount - total == parsed.extra_gift
-        share = build_category_share(rest, self._categories[CategoryKey.GIFTS if is_gift else CategoryKey.EVENTS])
-        if is_gift:
-            yield BankMatchProposal((*shares, share), _GOOD_SCORE, (clue,))
-        else:
-            message = N_("the place was sold for {amount}: check its promo code")
-            other = Clue(ClueTopic.AMOUNT, "against", message, {"amount": total})
-            yield BankMatchProposal((*shares, share), _WEAK_SCORE, (clue, other))
+
+        payments = self._by_order.get(line.reference, [])
+        clue = build_name_clue(line.reference)._replace(about=ClueTopic.REFERENCE)
+        for chosen in (payments, *([payment] for payment in payments)):
+            if chosen and sum(payment.amount for payment in chosen) == line.amount:
+                yield BankMatchProposal(
+                    tuple(map(build_payment_share, chosen)), _GOOD_SCORE, (clue,), MatchProof.TICKET
+                )
 
     def _propose_dues(
         self, parsed: ParsedBankLine, candidates: Sequence[MemberCandidate]
@@ -517,11 +499,6 @@ class _Matcher:
                 scored_payments += (
                     (payment, CERTAIN_SCORE, (clue,)) for payment in self._paid.get((word, -line.amount), ())
                 )
-        if parsed.ticket:
-            clue = Clue(ClueTopic.REFERENCE, "for", N_("{number} is in the description"), {"number": parsed.ticket})
-            scored_payments += (
-                (payment, CERTAIN_SCORE, (clue,)) for payment in self._paid.get((parsed.ticket, -line.amount), ())
-            )
         penalty = 0 if is_bounce or REFUND_PATTERN.search(parsed.folded) else USUAL_GAP_DAYS
         for candidate in candidates:
             payments = self._paid.get((candidate.party_id, -line.amount), [])[: -_MAX_CANDIDATES - 1 : -1]

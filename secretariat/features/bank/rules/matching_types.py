@@ -103,7 +103,6 @@ class MatchableDue(NamedTuple):
     label: str = ""  # the year of a due, the description of another receivable
     covered_ids: tuple[int, ...] = ()  # who else may pay it: the rest of a household, a participant's organisation
     category: CategoryKey | None = CategoryKey.DUES
-    ticket: str = ""  # the number of a place at a ticket site
     participant: str = ""  # who has a place, which their organisation may owe
 
     @property
@@ -154,7 +153,6 @@ class MatchablePayment(NamedTuple):
     refunded: Decimal = Decimal(0)
     account_id: int | None = None
     reference: str = ""
-    tickets: tuple[str, ...] = ()
     purposes: tuple[CategoryKey | None, ...] = (CategoryKey.DUES,)
 
 
@@ -183,7 +181,6 @@ class TypedTransaction(NamedTuple):
     party_id: int | None = None
     payer: str = ""
     is_movable: bool = False
-    ticket: str = ""
 
 
 class MatchableCredit(NamedTuple):

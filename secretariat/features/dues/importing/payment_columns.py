@@ -144,7 +144,7 @@ _THOUSANDS = re.compile(r"(?<=\d)\.(?=\d{3}(?!\d))")  # no money has three decim
 _AMOUNT_AND_TEXT = re.compile(r"(\D*?)(\d{1,4}(?:[.,]\d\d?)?) ?(?:€|euros?)?(\D*?)(?: (?:le |du )?(\d\d?/[\d/]+))?")
 _AMOUNT_REMARK = re.compile(r"[ ,(]*\b(?:acompte\b\)?|(?:reste|sur|dont) \d.*)", re.IGNORECASE)  # « 20 (reste 20) »
 _PAID_BY_ANOTHER = re.compile(r"(?:avec|voir|cf)\b")
-_EARLY_RENEWAL = timedelta(days=122)  # clubs take the next season's dues from the spring on
+EARLY_RENEWAL = timedelta(days=122)  # clubs take the next season's dues from the spring on
 _NAMED_EARLY_RENEWAL = timedelta(days=184)
 _ZEROS = re.compile(r"(?<=[.,]\d\d)00+$")  # « 30.00000000 », as databases write it
 _EXEMPT = re.compile(r"(?:exoner|exempt|dispens|gratuit|offert|waived)[a-z]*(?:\(e\))?(?: de cotisation| ?\(\D*\))?")
@@ -364,7 +364,7 @@ class DuesColumns:
 
     def parse_order(self, day: str, method: str, rate: str, amount: Decimal) -> ParsedDuesEntry | None:
         """Return the payment of an online order from its cells; None if the date or the method is not understood."""
-        paid_on = self._parse_payment_date(day)
+        paid_on = self.parse_payment_date(day)
         parsed = _parse_method_cell(method)
         if paid_on is None or not isinstance(parsed, PaymentMethod) or parsed is PaymentMethod.UNKNOWN:
             return None
@@ -508,7 +508,7 @@ class DuesColumns:
         named = self._named_year
         if named is not None and (paid_on is None or paid_on >= named.starts_on - _NAMED_EARLY_RENEWAL):
             return named.year
-        if club is not None and (paid_on is None or paid_on >= club.starts_on - _EARLY_RENEWAL):
+        if club is not None and (paid_on is None or paid_on >= club.starts_on - EARLY_RENEWAL):
             return club.year
         if paid_on:
             return next(
@@ -521,7 +521,7 @@ class DuesColumns:
         if not cells or key not in (KEPT_AS_EXTRA, "ordered_on"):
             return None
         if key == "ordered_on":
-            return DuesColumn(index=index, read=self._parse_payment_date)
+            return DuesColumn(index=index, read=self.parse_payment_date)
         header_words = split_header_words(_YES_OR_NO.sub("", header))
         words = {word for word in header_words if not (word.isdecimal() or _ORDINAL.fullmatch(word))}
         is_denied = "non" in words and bool(words & _RECEIVED)
@@ -657,18 +657,18 @@ class DuesColumns:
 
     def _parse_date_cell(self, cell: str) -> date | None:
         """Parse a cell of a date column; « 12/09 » means the most recent such date."""
-        return self._parse_payment_date(cell, is_whole=not _DAY_AND_MONTH.fullmatch(cell))
+        return self.parse_payment_date(cell, is_whole=not _DAY_AND_MONTH.fullmatch(cell))
 
     def _parse_payment_cell(self, cell: str) -> object:
         """Parse a flag, amount, date or method, or a pair of them as in « chq 12/02 » or « payé le 12/02 »."""
         value = self._parse_flag_or_amount(cell)
         both = _METHOD_AND_DATE.fullmatch(cell) if value is None else None
         if both and (how := _parse_method(both[1]) or self._parse_flag_or_amount(both[1]) is True):
-            day = self._parse_payment_date(both[2], is_whole=False)
+            day = self.parse_payment_date(both[2], is_whole=False)
             return day and (how, day)
         if value is not None:
             return value
-        other = self._parse_payment_date(cell) or _parse_method(cell) or _parse_flag_and_method(cell)
+        other = self.parse_payment_date(cell) or _parse_method(cell) or _parse_flag_and_method(cell)
         if other is None and self._club_year is not None:
             return self._parse_date_cell(cell) or self._parse_amount_and_method(cell)
         return other
@@ -708,7 +708,7 @@ class DuesColumns:
         value = self._parse_flag_or_amount(cell)
         return ZERO if is_settled and value is True else value is None or value
 
-    def _parse_payment_date(self, cell: str, *, is_whole: bool = True) -> date | None:
+    def parse_payment_date(self, cell: str, *, is_whole: bool = True) -> date | None:
         """Parse a date of the last ten years, or return None; « mars 2026 » means 1 March."""
         try:
             if _MONTH.fullmatch(cell):

@@ -2,7 +2,7 @@
 
 from collections import defaultdict
 from collections.abc import Collection
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from datetime import date
 from decimal import Decimal
 from typing import NamedTuple
@@ -14,11 +14,12 @@ from secretariat.features.dues.models import Enrolment, OrderItem, OrderRefund
 from secretariat.features.ledger.bank_models import BankLine, BankMatch
 from secretariat.features.ledger.models import Account, Payment, Receivable, Split
 from secretariat.features.ledger.rules.kinds import AccountKind, PaymentMethod, ReceivableKind
+from secretariat.formats.statements.bank_keywords import parse_ticket_number
 
 
 @dataclass(slots=True)
 class OnlineOrder:
-    """Hold one order: ``items`` come from the list of members, ``lines`` and ``refunds`` from the list of payments."""
+    """Hold one order: ``items`` come from its members or tickets, ``lines`` and ``refunds`` from its payments."""
 
     reference: str
     items: list[OrderItem] = field(default_factory=list)
@@ -33,12 +34,42 @@ class OnlineOrder:
         return self.items[0].ordered_on
 
     @property
+    def method(self) -> PaymentMethod:
+        return self.items[0].method if self.items else PaymentMethod.CARD
+
+    @property
     def is_online(self) -> bool:
-        return self.items[0].method is PaymentMethod.CARD
+        return self.method is PaymentMethod.CARD
 
     @property
     def waiting_lines(self) -> list[BankLine]:
         return [line for line in self.lines if all(match.line_id != line.id for match in self.matches)]
+
+    @property
+    def place_ids(self) -> list[int]:
+        """Return the ids of the receivables of its tickets."""
+        return [item.receivable_id for item in self.items if item.receivable_id]
+
+    def split_by_ticket(self) -> list["OnlineOrder"]:
+        """Return one order per ticket if the site's statement has a line for each, else the order itself."""
+        if not (self.place_ids and any(parse_ticket_number(line.text) for line in self.lines)):
+            return [self]
+
+        parts = []
+        for item in self.items:
+            lines = [line for line in self.lines if parse_ticket_number(line.text) == item.ticket]
+            line_ids = {line.id for line in lines}
+            matches = [match for match in self.matches if match.line_id in line_ids]
+            payment_ids = {item.payment_id, *(match.transaction_id for match in matches)}
+            payments = [payment for payment in self.payments if payment.id in payment_ids]
+            parts.append(replace(self, items=[item], lines=lines, matches=matches, payments=payments, refunds=[]))
+        return parts
+
+
+def load_paid_references(session: Session) -> set[str]:
+    """Load the references of the orders that a list of payments has named."""
+    lines = select(BankLine.reference).join(Account).where(Account.kind == AccountKind.ONLINE)
+    return set(session.scalars(lines.union(select(OrderRefund.reference)))) - {""}
 
 
 def load_orders(session: Session) -> dict[str, OnlineOrder]:

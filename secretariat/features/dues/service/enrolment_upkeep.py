@@ -33,6 +33,7 @@ from secretariat.features.dues.service.due_changes import (
     use_credits,
     withdraw_due,
 )
+from secretariat.features.dues.service.promotion_codes import withdraw_promotion_codes
 from secretariat.features.dues.service.repricing import Repricing, keep_protected
 from secretariat.features.dues.service.stored_shares import add_shares, replace_shares
 from secretariat.features.ledger.models import InvoiceItem, ReceivableAdjustment, Split
@@ -43,6 +44,8 @@ from secretariat.features.members.models import Category
 
 def end_unpaid_enrolments(unit: WriteUnit) -> None:
     """End the enrolments that existed only through a payment that has been cancelled or moved."""
+    withdraw_promotion_codes(unit)
+
     # Older money on the due is credit that enrolling used, or was paid for the rest of the household.
     is_since = original_payment_id() >= func.coalesce(Enrolment.payment_id, 0)
     is_paid = select_received(Split.receivable_id).where(Split.receivable_id == Due.id, is_since).exists()

@@ -119,6 +119,11 @@ class ListedSeason:
         """Return the distinct dues of some members. Those who cannot be enrolled have none."""
         return list(dict.fromkeys(self.dues[ref] for ref in refs if ref in self.dues))
 
+    def find_saved_rate_ids(self, session: Session) -> dict[int, int]:
+        """Return the ids that the new rates have got, by their negative ones."""
+        find_category = build_category_finder(session)
+        return {rate_id: find_category(name)[0] for name, rate_id in self._new_rate_ids.items()}
+
     def _assume_rate(self, rate: RateAnswer) -> int:
         rate_id = self._new_rate_ids.setdefault(rate.name, -1 - len(self._new_rate_ids))
         self.prices.assume_rate(rate_id, rate.name, rate.amount, is_per_household=rate.is_per_household)

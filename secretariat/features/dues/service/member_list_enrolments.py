@@ -3,6 +3,7 @@
 from collections import defaultdict
 from collections.abc import Collection, Mapping, Sequence
 from dataclasses import replace
+from datetime import date
 from decimal import Decimal
 from functools import partial
 
@@ -19,7 +20,6 @@ from secretariat.features.ledger.rules.kinds import ZERO
 from secretariat.features.member_import.hookspecs import ListedMember
 from secretariat.features.member_import.imported_value_hashes import hash_imported_value
 from secretariat.features.member_import.rows import Difference, ImportAnswers
-from secretariat.features.members.models import Membership
 from secretariat.features.members.mutations.dues_options import set_discount
 from secretariat.features.members.queries.dues_options import load_activity_names, load_discounts
 from secretariat.features.members.text import format_discount_size
@@ -59,7 +59,7 @@ class ListedEnrolments:
             self._warn_of_kept_amount(lines[0], amount, due.total)
         elif due.total is None and lines[0].ref in self._amounts and self._season.terms.scale_id is None:
             self.warnings[lines[0].position].append(_("This person’s rate has no amount."))
-        if due.needs_approval and not due.only_adds_new_members:
+        if due.needs_approval and not self._is_approved(due):
             names = format_list([member.name for member in due.members])
             after = self._format(due.total)
             change = _("{name}: {after} instead of {before}", name=names, after=after, before=self._format(due.before))
@@ -70,6 +70,14 @@ class ListedEnrolments:
                 self.kept_refs.update(due.refs)
                 return
         self._accepted.append(due)
+
+    def _is_approved(self, due: ListedDue) -> bool:
+        """Return whether a protected due changes without a question."""
+        return due.only_adds_new_members
+
+    def _get_change_date(self, due: ListedDue) -> date | None:
+        """Return the date from which a due changes, if the list gives one."""
+        return None
 
     def _may_impose(self, due: ListedDue, lines: Sequence[ListedMember]) -> bool:
         # The amount of a household that is only proposed is not that of any one of its members.
@@ -158,20 +166,30 @@ class ListedEnrolments:
 
     def save_changes(self, unit: WriteUnit, new_ids: Mapping[int, int]) -> None:
         """Give the enrolments that exist by now what the preview showed. The records must be written already."""
-        dues = [due for due in self._accepted if due.listed_price is not None or due.needs_approval]
-        if not dues:
-            return
-        repricing = Repricing(unit, self._season.terms.year)
+        by_date: dict[date | None, list[ListedDue]] = defaultdict(list)
+        for due in self._accepted:
+            if due.listed_price is not None or due.needs_approval:
+                by_date[self._get_change_date(due)].append(due)
+        for on, dues in by_date.items():
+            self._save_dues(unit, new_ids, dues, on)
+
+    def _save_dues(
+        self, unit: WriteUnit, new_ids: Mapping[int, int], dues: Sequence[ListedDue], on: date | None
+    ) -> None:
+        party_ids = [new_ids.get(ref, ref) for due in dues for ref in due.refs]
+        repricing = Repricing(unit, self._season.terms.year, party_ids if on else None, on=on)
+        rate_ids = self._season.find_saved_rate_ids(unit.session)
         ids_by_name = {normalize(name): id_ for id_, name in load_activity_names(unit.session).items()}
         activity_ids = {id_: ids_by_name[normalize(name)] for name, id_ in self._season.activity_ids.items()}
+
         for due in dues:
             members = []
             for planned in due.members:
                 member = repricing.members.get(new_ids.get(planned.party_id, planned.party_id))
                 if member is None:
                     continue
-                if planned.category_id != member.category_id:
-                    member = replace(member, category_id=unit.get(Membership, member.membership_id).category_id)
+                if rate_id := rate_ids.get(planned.category_id, planned.category_id):
+                    member = replace(member, category_id=rate_id)
                 if planned.household_id != member.household_id:
                     repricing.regroup(member.party_id)
                 activities = {activity_ids[id_]: price for id_, price in planned.activities.items()}

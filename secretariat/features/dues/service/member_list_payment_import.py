@@ -41,6 +41,7 @@ from secretariat.features.dues.queries.rates import (
 )
 from secretariat.features.dues.queries.scales import load_scale_reductions
 from secretariat.features.dues.queries.season_prices import load_season_terms
+from secretariat.features.dues.rows.enrolment_plans import SeasonTerms
 from secretariat.features.dues.rules.rates import PricedActivity, Rate
 from secretariat.features.dues.rules.settlement import format_year_label
 from secretariat.features.dues.service.activities import write_activities
@@ -67,7 +68,13 @@ from secretariat.features.ledger.queries.allocations import (
     select_splits,
 )
 from secretariat.features.ledger.rules.kinds import ZERO, PaymentMethod, TransactionKind
-from secretariat.features.member_import.hookspecs import LinePaymentsPreview, ListedDuesSource, ListedMember, NewPrices
+from secretariat.features.member_import.hookspecs import (
+    LinePaymentsPreview,
+    ListedDuesSource,
+    ListedMember,
+    ListedOrders,
+    NewPrices,
+)
 from secretariat.features.member_import.imported_value_hashes import hash_imported_value
 from secretariat.features.member_import.rows import (
     Difference,
@@ -249,8 +256,9 @@ class DuesPaymentImporter:
         """Return whether a payment is recorded, as a credit, when its member's due cannot be computed."""
         return self._is_club
 
-    def is_known_order(self, party_id: int, cells: Sequence[str]) -> bool:
-        return False
+    @property
+    def orders(self) -> ListedOrders | None:
+        return None
 
     def read_price(self, cells: Sequence[str]) -> Decimal | None:
         if self._amount_column is None:
@@ -263,8 +271,14 @@ class DuesPaymentImporter:
             if year != self._period.year:  # what the list changes on a record is for its own season
                 lines = {ref: line for ref, line in lines.items() if (ref, year) not in self._ledger.dues}
             terms = load_season_terms(self._session, self._today, year)
-            self._seasons[year] = ListedSeason(self._session, terms, lines, self._new_prices)
+            self._seasons[year] = self._build_season(terms, lines)
         return self._seasons[year]
+
+    def _build_season(self, terms: SeasonTerms, lines: Mapping[int, ListedMember]) -> ListedSeason:
+        return ListedSeason(self._session, terms, lines, self._new_prices)
+
+    def _plan_enrolments(self, season: ListedSeason, amounts: Mapping[int, Sequence[Decimal]]) -> ListedEnrolments:
+        return ListedEnrolments(season, amounts, self._answers)
 
     def compare(
         self, iter_lines: Callable[[], Iterable[ListedMember]], new_prices: NewPrices
@@ -278,7 +292,7 @@ class DuesPaymentImporter:
             return
         year = self._period.year
         own_amounts = {ref: amounts[ref] for ref in amounts if not self._has_joint_amount(self._lines[ref])}
-        enrolments = ListedEnrolments(self._get_season(year), own_amounts, self._answers)
+        enrolments = self._plan_enrolments(self._get_season(year), own_amounts)
         self._enrolments = enrolments
         if self._tells_of_payments:
             self._compare_payments(line for line in iter_lines() if line.may_have_paid)
@@ -746,7 +760,9 @@ class DuesPaymentImporter:
         """Add the list's new rates and activities to those of its season. Raises ``UserError`` if that is over."""
         if not any(self._new_prices):
             return
-        season = load_season_to_price(unit, self._period.year)
+
+        # What was ordered in a season that is over was on sale then.
+        season = self._period if self.orders else load_season_to_price(unit, self._period.year)
         rates = [
             Rate(name=rate.name, amount=rate.amount or ZERO, is_per_household=rate.is_per_household)
             for rate in self._new_prices.rates
@@ -870,8 +886,14 @@ class DuesPaymentImporter:
                 for claim in self._exemptions
             ),
         ]
-        for year in {account.year for account in listed}:
-            accounts = [account for account in listed if account.year == year]
+
+        # An order enrols on its own day, whichever others its file holds.
+        batches: dict[tuple[int, date], list[_Account]] = defaultdict(list)
+        for account in listed:
+            first_on = min(claim.entry.paid_on or paid_on for claim in account.claims)
+            batches[account.year, first_on if self.orders else paid_on].append(account)
+
+        for (year, _day), accounts in sorted(batches.items()):
             payers = self._list_party_ids(year, {ref for account in accounts for ref in account.refs}, new_ids)
             days = (claim.entry.paid_on or paid_on for account in accounts for claim in account.claims)
             terms = load_season_terms(unit.session, load_today(unit), year, min(days))

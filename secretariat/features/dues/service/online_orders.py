@@ -1,6 +1,7 @@
-"""Make the book agree with what HelloAsso's two lists say of an order, whichever came first (decision 080)."""
+"""Make the book agree with what HelloAsso's lists say of an order, whichever came first (decision 080)."""
 
-from collections.abc import Collection, Iterable, Sequence
+from collections import defaultdict
+from collections.abc import Collection, Iterable, Mapping, Sequence
 from datetime import date
 from decimal import Decimal
 from functools import cached_property
@@ -25,23 +26,32 @@ from secretariat.features.dues.queries.online_orders import (
 from secretariat.features.ledger.bank_matches import acquire_bank_lock, move_to_account
 from secretariat.features.ledger.bank_models import BankLine, BankMatch
 from secretariat.features.ledger.commands import SplitDraft
-from secretariat.features.ledger.models import Account, Payment, Refund, Reversal, Split, Transaction
+from secretariat.features.ledger.models import Account, Payment, Receivable, Refund, Reversal, Split, Transaction
 from secretariat.features.ledger.mutations import (
+    add_transaction,
     allocate_anew,
+    delete_transaction,
     move_amounts,
     refund_credit,
     replace_splits,
     reverse_payment,
 )
 from secretariat.features.ledger.queries.accounts import load_account_balances, load_category_id
-from secretariat.features.ledger.queries.allocations import Allocation, is_of_payments, load_allocations
+from secretariat.features.ledger.queries.allocations import Allocation, is_of_payments, load_allocations, select_splits
 from secretariat.features.ledger.queries.receivable_balances import load_amount_and_paid
 from secretariat.features.ledger.receiving import IncomingMoney, receive_money_in_bulk
-from secretariat.features.ledger.rules.kinds import ZERO, AccountKind, CategoryKey, PaymentMethod, PaymentReversal
+from secretariat.features.ledger.rules.kinds import (
+    ZERO,
+    AccountKind,
+    CategoryKey,
+    PaymentMethod,
+    PaymentReversal,
+    TransactionKind,
+)
 from secretariat.features.members.models import Membership, Party
 from secretariat.features.members.queries.members import select_absorbed_ids
 from secretariat.features.members.rules.members import PartyKind, State
-from secretariat.formats.statements.bank_keywords import parse_campaign_type
+from secretariat.formats.statements.bank_keywords import parse_campaign_type, parse_ticket_number
 
 _CORRECTION_PREFIX = "order-correction:"
 """Start of the key of a refund that moved no real money: it takes back instalments that were counted too early."""
@@ -74,18 +84,20 @@ class OrderRecorder:
                 raise UserError(N_("Somebody has just imported these orders. Import the file again."))
         recorded_ids = {item.payment_id for new in listed for item in new.items if item.payment_id}
         self._cover_former_payouts(recorded_ids)
-        # A payment that was matched by its payer's name may be on the due that another order pays.
-        released = [self._release_payments(order) for order in orders]
         for order in self._orders.values():
             if items := [item for item in order.items if item.id in refunded_item_ids]:
                 self._refund_items(order, items)
-        for order, new, payments in zip(orders, listed, released, strict=True):
+        for order, new in zip(orders, listed, strict=True):
             order.payer = new.payer or order.payer
             order.items += map(self._add_item, new.items)
+
+        # A payment that was matched by its payer's name may be on the due that another order pays.
+        released = [self._release_payments(order) for order in orders]
+        for order, new, payments in zip(orders, listed, released, strict=True):
             if payments:
                 self._cancel_former_duplicates(new, recorded_ids)
             for payment in payments:
-                self._give_to_members(order, payment)
+                self._give_to_items(order, payment)
             for item in new.items:
                 if item.payment_id and all(payment.id != item.payment_id for payment in order.payments):
                     order.payments.append(self._unit.get(Payment, item.payment_id))
@@ -93,8 +105,37 @@ class OrderRecorder:
             self._assume_paid(order, [item for item in new.items if item.payment_id is None])
             self._await_instalments(order)
 
+    def record_tickets_list(self, new_item_ids: Collection[int], refunded_item_ids: Collection[int]) -> None:
+        """Pay some saved tickets with the money of their orders, and refund others."""
+        orders = [part for order in self._orders.values() for part in order.split_by_ticket()]
+        orders = [order for order in orders if any(item.id in new_item_ids for item in order.items)]
+        released = [self._release_payments(order) for order in orders]
+
+        for order, payments in zip(orders, released, strict=True):
+            for payment in payments:
+                self._give_to_items(order, payment)
+            self._follow_payments_list(order)
+            self._assume_paid(order, [item for item in order.items if item.id in new_item_ids and not item.payment_id])
+
+        for order in self._orders.values():
+            if items := [item for item in order.items if item.id in refunded_item_ids]:
+                self._refund_items(order, items)
+
+    def follow_season(self, references: Collection[str]) -> None:
+        """Give the payments of some orders to the dues of the season to which their items were moved."""
+        orders = [self._orders[reference] for reference in references]
+        for order in orders:
+            for item in order.items:
+                self._add_item(item)
+
+        payments = [(order, paid) for order in orders for paid in order.payments if paid.cancelled_on is None]
+        for _order, payment in payments:
+            self._release(payment)
+        for order, payment in payments:
+            self._give_to_items(order, payment)
+
     def record_payments_list(self, refunded: Iterable[tuple[str, date, Decimal]]) -> None:
-        """Record the stored lines of the orders whose members are known.
+        """Record the stored lines of the orders whose members or tickets are known.
 
         Args:
             refunded: The (order reference, date, amount) of the payments that the file marks as refunded.
@@ -106,8 +147,11 @@ class OrderRecorder:
         self._recognise_former_imports()
         for order in self._orders.values():
             if order.items and (order.waiting_lines or order.refunds):
-                self._follow_payments_list(order)
+                for part in order.split_by_ticket():
+                    self._follow_payments_list(part)
                 self._await_instalments(order)
+            elif not order.items:
+                self._refund_unlisted_tickets(order)
 
     def note_refund_date(self) -> None:
         """Say once how refunds are dated."""
@@ -120,7 +164,7 @@ class OrderRecorder:
         orders = self._orders.values()
         lines = (line for order in orders if not order.items for line in order.waiting_lines)
         types = (normalize(parse_campaign_type(line.text)[0]) for line in lines if line.amount > 0)
-        if any(order.items for order in orders) and "adhesion" in types:
+        if any(order.items and not order.place_ids for order in orders) and "adhesion" in types:
             self.advice.append(_("Import HelloAsso’s list of members too: it says whom the new orders are for."))
 
     def _recognise_former_imports(self) -> None:
@@ -198,7 +242,7 @@ class OrderRecorder:
             enrolment.is_from_payment = False
         return self._unit.add(item)
 
-    # The list of members
+    # The list of members or of tickets
 
     def _assume_paid(self, order: OnlineOrder, items: Sequence[OrderItem]) -> None:
         """Record new items as paid on the day of the order, unless the list of payments covers that day."""
@@ -218,23 +262,56 @@ class OrderRecorder:
                 item.payment_id = self._receive_gift(order, order.ordered_on, item.amount).id
 
     def _release_payments(self, order: OnlineOrder) -> list[Payment]:
-        """Turn into credit, gifts apart, the payments that an order's lines made before its members were known."""
-        matched_ids = {match.transaction_id for match in order.matches}
-        recorded_ids = {match.transaction_id for match in order.matches if match.is_recorded}
-        if recorded_ids and not order.payments:
-            note = _("Order {order} is recorded as other income. Unmatch it in “Bank” and import its payment again.")
-            self.notes.append(note.format(order=order.reference))
+        """Turn into credit, gifts apart, the payments that an order's lines made before its items were known."""
+        # Money that came and went back is left as the user recorded it.
+        waiting = order.waiting_lines
+        refunded_ids = {-line.fingerprint for line in order.lines if line.amount < 0 and line not in waiting}
+        matches = [match for match in order.matches if match.line_id not in refunded_ids]
+        for match in matches:
+            if match.is_recorded:
+                self._replace_other_income(order, match)
+
+        matched_ids = {match.transaction_id for match in matches}
         released = []
         for payment in order.payments:
-            gift = self._sum_gifts(payment)
-            is_imported = payment.id in matched_ids and payment.reference == order.reference
-            if is_imported and gift < payment.amount and not self._load_repayments([payment]):
-                splits = [SplitDraft(gift, category_id=self._gifts_id), SplitDraft(payment.amount - gift)]
-                allocate_anew(self._unit, payment, splits, self._open_on)
+            is_imported = payment.id in matched_ids and payment.reference == order.reference and not payment.ticket
+            if is_imported and self._sum_gifts(payment) < payment.amount and not self._load_repayments([payment]):
+                self._release(payment)
                 released.append(payment)
         return released
 
-    def _give_to_members(self, order: OnlineOrder, payment: Payment) -> None:
+    def _release(self, payment: Payment) -> None:
+        gift = self._sum_gifts(payment)
+        splits = [SplitDraft(gift, category_id=self._gifts_id), SplitDraft(payment.amount - gift)]
+        allocate_anew(self._unit, payment, splits, self._open_on)
+
+    def _replace_other_income(self, order: OnlineOrder, match: BankMatch) -> None:
+        """Replace by a payment the income from nobody as which a line was accepted, if it was."""
+        income = self._unit.get(Transaction, match.transaction_id)
+        if income.kind is not TransactionKind.OTHER or income.amount <= 0:
+            return
+        splits = load_records_by(self._session, Split.transaction_id, income.id)
+        is_refunded = find_record_by(self._session, Transaction.payment_id, income.id) is not None
+        if is_refunded or not all(split.category_id for split in splits):
+            return
+
+        drafts = [SplitDraft(split.amount, category_id=split.category_id, event_id=split.event_id) for split in splits]
+        payment = self._receive(order, income.paid_on, self._find_debtor_id(order), drafts)
+        payment.account_id = income.account_id
+        payment.is_cleared = True
+        match.transaction_id = payment.id
+        self._session.flush()
+
+        if income.paid_on >= self._open_on:
+            delete_transaction(self._unit, income)
+        else:
+            # A locked income stays, and is taken back on the day of the payment that replaces it.
+            offset = Transaction(account_id=income.account_id, paid_on=payment.paid_on, amount=-income.amount)
+            offset.description = _("Replaced by payment {number}", number=payment.number)
+            offset.is_cleared = True
+            add_transaction(self._unit, offset, _negate(drafts))
+
+    def _give_to_items(self, order: OnlineOrder, payment: Payment) -> None:
         gift = self._sum_gifts(payment)
         splits = self._split_among_dues(order, payment.amount - gift, order.items)
         allocate_anew(self._unit, payment, [*splits, SplitDraft(gift, category_id=self._gifts_id)], self._open_on)
@@ -243,7 +320,7 @@ class OrderRecorder:
         for item in items:
             item.is_refunded = True
         payments = [payment for payment in order.payments if payment.cancelled_on is None]
-        if all(item.is_refunded for item in order.items) and all(_is_imported(order, paid) for paid in payments):
+        if all(item.is_refunded for item in order.items) and all(is_imported_payment(order, paid) for paid in payments):
             self._reverse(order, payments, self._today)
             return
         for item in items:
@@ -267,7 +344,7 @@ class OrderRecorder:
             return
         before = self._sum_received(order.payments)
         for line in order.waiting_lines:
-            if line.amount > 0:
+            if line.amount > 0 and not self._is_ticket_paid_again(order):
                 gift = parse_campaign_type(line.text)[1]
                 payments = self._record_instalment(order, line.booked_on, line.amount, gift)
                 self._confirm(order, line, [*payments, *self._load_corrections(payments)])
@@ -287,6 +364,10 @@ class OrderRecorder:
                 assumed=format_money(before, self._currency),
             )
             self.notes.append(note)
+
+    def _is_ticket_paid_again(self, order: OnlineOrder) -> bool:
+        """Return whether a statement by ticket has a second line for one, on which the user must decide."""
+        return bool(order.matches and parse_ticket_number(order.lines[0].text))
 
     def _await_instalments(self, order: OnlineOrder) -> None:
         """Note until when the rest of an order is left to HelloAsso to collect, so that nobody is reminded of it."""
@@ -333,7 +414,7 @@ class OrderRecorder:
 
     def _reduce(self, order: OnlineOrder, payments: Sequence[Payment], excess: Decimal) -> bool:
         """Take an amount off payments that the list of members assumed, and return whether that was possible."""
-        are_assumed = all(_is_imported(order, payment) and not payment.is_cleared for payment in payments)
+        are_assumed = all(is_imported_payment(order, payment) and not payment.is_cleared for payment in payments)
         if not are_assumed or excess > _sum_amounts([*payments, *self._load_repayments(payments)]):
             return False
         for payment in reversed(payments):
@@ -360,9 +441,37 @@ class OrderRecorder:
         # The line of a refund has the opposite id of the line that it takes back as its fingerprint.
         paid_ids = {match.transaction_id for match in order.matches if match.line_id == -line.fingerprint}
         payments = [payment for payment in order.payments if payment.id in paid_ids]
+        noted = self._load_place_refunds(order)
         self._reverse(order, payments, line.booked_on)
+
         corrections = self._load_corrections(payments)
-        self._confirm(order, line, [back for back in self._load_repayments(payments) if back not in corrections])
+        repayments = [back for back in self._load_repayments(payments) if back not in corrections]
+        self._confirm(order, line, [*repayments, *(self._unit.get(Transaction, back.transaction_id) for back in noted)])
+
+    def _refund_unlisted_tickets(self, order: OnlineOrder) -> None:
+        """Take back what the user accepted for an order that was refunded before its tickets were imported."""
+        sold_ids = {line.id for line in order.lines if normalize(parse_campaign_type(line.text)[0]) == "billetterie"}
+        for line in order.waiting_lines:
+            if line.amount >= 0 or -line.fingerprint not in sold_ids:
+                continue
+            for match in order.matches:
+                if match.line_id == -line.fingerprint and match.is_recorded:
+                    self._replace_other_income(order, match)
+            self._record_refund_line(order, line)
+
+    def _load_place_refunds(self, order: OnlineOrder) -> Sequence[Split]:
+        """Load the card refunds noted on an order's places, which name no payment and which no line confirms."""
+        if not order.place_ids:
+            return []
+        query = select_splits(Split).where(
+            Split.receivable_id.in_(order.place_ids),
+            Split.amount < ZERO,
+            Transaction.kind == TransactionKind.OTHER,
+            Transaction.method == PaymentMethod.CARD,
+            Transaction.reference.in_(("", order.reference)),
+            ~Transaction.is_cleared,
+        )
+        return self._session.scalars(query).all()
 
     def _confirm(self, order: OnlineOrder, line: BankLine, transactions: Sequence[Transaction]) -> None:
         """Match a line with transactions, unless they differ from it or another line has one of them."""
@@ -389,7 +498,7 @@ class OrderRecorder:
 
     def _receive_dues(self, order: OnlineOrder, day: date, amount: Decimal, items: Sequence[OrderItem]) -> Payment:
         member_ids = [item.party_id for item in items if item.party_id]
-        party_id = self._find_payer_id(order)
+        party_id = self._find_debtor_id(order) if order.place_ids else self._find_payer_id(order)
         splits = self._split_among_dues(order, amount, items)
         if member_ids and party_id not in member_ids:
             # A credit is its payment's party's, so that must be a member: one of the order if there is a credit now.
@@ -397,6 +506,12 @@ class OrderRecorder:
             if has_credit or not self._is_active_member(party_id):
                 party_id = member_ids[0]
         return self._receive(order, day, party_id, splits)
+
+    def _find_debtor_id(self, order: OnlineOrder) -> int | None:
+        """Return who owes an order's first place or membership; None for a guest without a record."""
+        if order.place_ids:
+            return self._unit.get(Receivable, order.place_ids[0]).party_id
+        return order.items[0].party_id if order.items else None
 
     def _is_active_member(self, party_id: int | None) -> bool:
         memberships = load_records_by(self._session, Membership.party_id, party_id) if party_id else []
@@ -422,7 +537,7 @@ class OrderRecorder:
             "payer": "" if party_id else order.payer or "?",
             "paid_on": self._get_date(day),
             "amount": _sum_amounts(splits),
-            "method": order.items[0].method,
+            "method": order.method,
             "reference": order.reference,
         }
         # Unlike a typed payment's, these numbers are released if the import is undone.
@@ -437,6 +552,9 @@ class OrderRecorder:
         for item in items:
             if not item.is_refunded and (due_id := self._find_due_id(item)):
                 ordered[due_id] = ordered.get(due_id, ZERO) + item.amount
+        if order.place_ids:
+            return self._split_among_places(order, amount, ordered)
+
         splits = []
         for due_id, limit in ordered.items():
             owed, paid = load_amount_and_paid(self._session, due_id)
@@ -449,13 +567,55 @@ class OrderRecorder:
             self.notes.append(note.format(order=order.reference, amount=format_money(amount, self._currency)))
         return splits
 
+    def _split_among_places(
+        self, order: OnlineOrder, amount: Decimal, ordered: Mapping[int, Decimal]
+    ) -> list[SplitDraft]:
+        """Give each place what was ordered for it, even if it is not owed. The rest is an income of the event."""
+        allocations = [
+            paid for payment in order.payments if payment.booked_on for paid in self._load_allocations(payment)
+        ]
+        splits = []
+        for place_id, limit in ordered.items():
+            received = sum(paid.amount for paid in allocations if paid.receivable_id == place_id)
+            if (part := min(amount, limit - received)) > 0:
+                splits.append(SplitDraft(part, place_id))
+                amount -= part
+
+        if amount:
+            place = self._unit.get(Receivable, order.place_ids[0])
+            splits.append(SplitDraft(amount, category_id=place.finance_category_id, event_id=place.event_id))
+            note = _("Order {order} pays {amount} more than its imported tickets. That counts as income of the event.")
+            self.notes.append(note.format(order=order.reference, amount=format_money(amount, self._currency)))
+        return splits
+
     def _reverse(self, order: OnlineOrder, payments: Sequence[Payment], day: date) -> None:
         day = self._get_date(day)
+        if noted := self._load_place_refunds(order):
+            self._refund_rest(order, payments, noted, day)
+            return
+
         total = ZERO
         for payment in payments:
             if payment.cancelled_on is None and (rest := _sum_amounts([payment, *self._load_repayments([payment])])):
                 reverse_payment(self._unit, payment, _("Refunded"), self._today, day, PaymentReversal.REFUNDED)
                 total += rest
+        self._note_refund(order, total, day)
+
+    def _refund_rest(self, order: OnlineOrder, payments: Sequence[Payment], noted: Sequence[Split], day: date) -> None:
+        """Refund what payments brought beyond the refunds that were noted on their places."""
+        refunded: dict[int | None, Decimal] = defaultdict(Decimal)
+        for split in noted:
+            refunded[split.receivable_id] -= split.amount
+
+        total = ZERO
+        for payment in payments:
+            parts = []
+            for paid in self._load_allocations(payment):
+                covered = min(paid.amount, refunded[paid.receivable_id])
+                refunded[paid.receivable_id] -= covered
+                parts += _take([paid], paid.amount - covered)
+            if parts:
+                total -= self._refund(payment, parts, day).amount
         self._note_refund(order, total, day)
 
     def _refund(self, payment: Payment, parts: Sequence[SplitDraft], day: date) -> Refund:
@@ -465,16 +625,19 @@ class OrderRecorder:
         return refund_credit(self._unit, payment.id, amount, day, payment.method, account_id)
 
     def _note_refund(self, order: OnlineOrder, amount: Decimal, day: date) -> None:
-        if amount:
+        if not amount:
+            return
+
+        if order.place_ids or not order.items:
+            note = _("A refund of {amount} is recorded on {day} for order {order}. Check the list of participants.")
+        else:
             note = _(
                 "A refund of {amount} is recorded on {day} for order {order}. If a member has left, record the "
-                "departure.",
-                amount=format_money(amount, self._currency),
-                day=format_short_date(day),
-                order=order.reference,
+                "departure."
             )
-            self.notes.append(note)
-            self.note_refund_date()
+        amount_text = format_money(amount, self._currency)
+        self.notes.append(note.format(amount=amount_text, day=format_short_date(day), order=order.reference))
+        self.note_refund_date()
 
     def _find_enrolment(self, item: OrderItem) -> Enrolment | None:
         enrolments = load_records_by(self._session, Enrolment.party_id, item.party_id)
@@ -482,7 +645,7 @@ class OrderRecorder:
 
     def _find_due_id(self, item: OrderItem) -> int | None:
         enrolment = self._find_enrolment(item)
-        return enrolment.due_id if enrolment else None
+        return enrolment.due_id if enrolment else item.receivable_id
 
     def _find_payer_id(self, order: OnlineOrder) -> int | None:
         """Return the party who paid: the organisation that joins, or else the only one who has the payer's name."""
@@ -527,7 +690,7 @@ class OrderRecorder:
         return _sum_amounts([*booked, *self._load_corrections(booked)])
 
 
-def _is_imported(order: OnlineOrder, payment: Payment) -> bool:
+def is_imported_payment(order: OnlineOrder, payment: Payment) -> bool:
     """Return whether an import made a payment. One that the user typed is never changed."""
     return payment.reference == order.reference or (payment.operation or "").startswith(LIST_OPERATION_PREFIX)
 

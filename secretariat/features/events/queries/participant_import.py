@@ -3,10 +3,9 @@
 from __future__ import annotations
 
 from collections import defaultdict
-from collections.abc import Mapping
+from collections.abc import Iterable, Mapping
 from dataclasses import replace
 from datetime import date, datetime, timedelta
-from decimal import Decimal
 from itertools import accumulate
 from typing import Any
 from zoneinfo import ZoneInfo
@@ -16,6 +15,7 @@ from sqlalchemy.orm import Session
 
 from secretariat.core.money import get_currency
 from secretariat.core.text_normalization import name_key
+from secretariat.features.dues.models import OrderItem
 from secretariat.features.events.commands.tickets import ImportParticipants
 from secretariat.features.events.models import Event, Registration
 from secretariat.features.events.queries.events import load_registration_rows, load_zone_and_currency
@@ -117,20 +117,10 @@ def load_participant_import_context(
     table_context = ParticipantTableContext(event.title, prices, currency, local_now, command.values)
     lines, questions = _parse_lines(command, table_context, index)
     matches = match_participants(lines, index)
-    answers_query = select(Registration.id, Registration.listed_state, Registration.listed_at)
-    listed = {row.id: row for row in session.execute(answers_query.where(Registration.event_id == event.id))}
-    registrations = [
-        replace(
-            _build_registration_snapshot(row),
-            listed_state=listed[row.id].listed_state,
-            listed_at=listed[row.id].listed_at,
-        )
-        for row in load_registration_rows(session, event.id)
-    ]
     context = ParticipantImportContext(
         lines=matches,
         questions=questions,
-        registrations=registrations,
+        registrations=_load_registration_snapshots(session, event.id),
         prices=prices,
         capacity=event.capacity,
         is_over=now >= event.ends_at,
@@ -199,8 +189,28 @@ def _parse_lines(
     return lines + assign_content_ids(located), questions
 
 
-def _build_registration_snapshot(row: RegistrationRow) -> PlannedRegistration:
-    by_ticket: dict[str, Decimal] = {}
+def _load_registration_snapshots(session: Session, event_id: int) -> list[PlannedRegistration]:
+    query = (
+        select(Registration, OrderItem.ticket)
+        .outerjoin(OrderItem, OrderItem.receivable_id == Registration.receivable_id)
+        .where(Registration.event_id == event_id)
+    )
+    stored = {}
+    tickets: dict[int, list[str]] = defaultdict(list)
+    for registration, ticket in session.execute(query):
+        stored[registration.id] = registration
+        if ticket:
+            tickets[registration.id].append(ticket)
+
+    rows = load_registration_rows(session, event_id)
+    return [_build_registration_snapshot(row, stored[row.id], tickets[row.id]) for row in rows]
+
+
+def _build_registration_snapshot(
+    row: RegistrationRow, stored: Registration, ordered_tickets: Iterable[str]
+) -> PlannedRegistration:
+    # The ticket of a known order brings no money again, even if its payment was refunded or has not come yet.
+    by_ticket = dict.fromkeys(ordered_tickets, ZERO)
     at_bank = ZERO
     by_hand = []
     for payment in row.payments:
@@ -227,6 +237,10 @@ def _build_registration_snapshot(row: RegistrationRow) -> PlannedRegistration:
         email=row.email,
         state=row.state,
         price=row.price,
+        price_source=stored.price_source,
+        listed_state=stored.listed_state,
+        listed_at=stored.listed_at,
+        is_erased=bool(stored.ticket) and not stored.folded_name,
         paid=row.paid,
         at_bank=at_bank,
         by_ticket=by_ticket,

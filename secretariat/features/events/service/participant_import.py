@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 from dataclasses import replace
-from datetime import date, timedelta
+from datetime import date, datetime, timedelta
 from pathlib import Path
 from typing import Any
 
@@ -48,16 +48,13 @@ from secretariat.features.events.rules.participant_import.person_matching import
 from secretariat.features.events.rules.participant_import.plan_types import (
     ADDING_ACTIONS,
     ParticipantImportAction,
-    ParticipantImportContext,
     ParticipantImportPlan,
     ParticipantImportStep,
     PlannedRegistration,
 )
 from secretariat.features.events.rules.participant_import.table_parser import InvalidParticipantListError
 from secretariat.features.events.service.registrations import RegistrationsClosedError, lock_event, promote_waiting
-from secretariat.features.events.ticket_ledger import TicketLedger, TicketMoney
-from secretariat.features.ledger.models import Transaction
-from secretariat.features.ledger.receiving import get_online_account_id
+from secretariat.features.events.ticket_ledger import TicketLedger
 from secretariat.features.members.commands import NewContact
 from secretariat.features.members.models import Contact, Party
 from secretariat.features.members.mutations.find_or_create_persons import build_contact_values, build_person_values
@@ -172,7 +169,10 @@ class ParticipantImportActions(BaseService):
             planned = plan_participant_import(context, command.answers)
             ids = _write_registrations(unit, event, planned.ticked, context.today)
             if command.records_payments:
-                _write_payments(unit, context, planned.ticked, ids)
+                # Imported here, because every screen of events loads this module.
+                from secretariat.features.events.service.ticket_orders import TicketListRecorder
+
+                TicketListRecorder(unit, event.id, context, ids).record(planned.ticked)
             _set_journal_label(unit, event, planned)
             waiting = (step.registration for step in planned.steps if step.line.is_waiting and step.registration)
             waiting_ids = {ids.get(row.key) or row.id or 0 for row in waiting}
@@ -207,7 +207,7 @@ def _write_registrations(
     for key, registration in registrations.items():
         values = _build_column_values(registration) | ({"person_id": people[key]} if key in people else {})
         if registration.id is None:
-            new[key] = values | {"event_id": event.id, "registered_at": unit.now}
+            new[key] = values | {"event_id": event.id, "registered_at": _get_registration_time(unit, registration)}
             continue
         row = unit.get(Registration, registration.id)
         if row.state is RegistrationState.CANCELLED and registration.state is not row.state:
@@ -221,6 +221,13 @@ def _write_registrations(
     return {key: registration.id for key, registration in registrations.items() if registration.id} | dict(
         zip(new, inserted, strict=True)
     )
+
+
+def _get_registration_time(unit: WriteUnit, registration: PlannedRegistration) -> datetime:
+    """Return the time of a ticket's order, from which it is owed. On the waiting list, nobody is overtaken."""
+    if registration.ticket and registration.listed_at and registration.state is not RegistrationState.WAITING:
+        return min(registration.listed_at, unit.now)
+    return unit.now
 
 
 def _build_column_values(registration: PlannedRegistration) -> dict[str, Any]:
@@ -259,30 +266,6 @@ def _write_contacts(unit: WriteUnit, steps: Sequence[ParticipantImportStep], tod
     unit.insert_rows(Party, people)
     unit.insert_rows(Contact, contacts)
     return {registration.key: id_ for id_, (registration, _line) in zip(ids, new, strict=True)}
-
-
-def _write_payments(
-    unit: WriteUnit, context: ParticipantImportContext, steps: Sequence[ParticipantImportStep], ids: dict[object, int]
-) -> None:
-    ledger = TicketLedger(unit)
-    entries = []
-    for step in steps:
-        if step.registration is None or not step.money:
-            continue
-        line = step.line
-        if step.replaced_payment is None:
-            is_dated = step.money > 0 or step.registration.get_refund_day(line)
-            day = context.get_order_date(line) if is_dated else context.today
-            money = TicketMoney(ids[step.registration.key], step.money, day, line.method, line.is_online)
-            entries.append(money._replace(ticket=line.ticket, reference=line.reference))
-            continue
-        payment = unit.get(Transaction, step.replaced_payment.id)
-        payment.ticket = line.ticket
-        payment.reference = payment.reference or line.reference
-        is_movable = step.replaced_payment.is_editable and payment.account_id and payment.paid_on >= ledger.open_on
-        if line.is_online and is_movable:
-            payment.account_id = get_online_account_id(unit, "")
-    ledger.insert_money(entries)
 
 
 def _set_journal_label(unit: WriteUnit, event: Event, planned: ParticipantImportPlan) -> None:

@@ -12,6 +12,7 @@ from secretariat.core.date_parsing import DateTense
 from secretariat.core.i18n import _, ngettext
 from secretariat.core.money import get_currency
 from secretariat.features.member_import.rows import (
+    DepositQuestion,
     ImportProposal,
     ImportReport,
     ListedPaymentsSummary,
@@ -254,6 +255,35 @@ class ImportChoiceRow(QWidget):
     def ask(self, text: str) -> None:
         self.text.setText(text)
         self.setVisible(bool(text))
+
+
+class ImportDepositQuestions(_ScrollingPanel):
+    """Ask once per rate whether orders below the association's price pay it in full."""
+
+    def __init__(self) -> None:
+        heading = label(_("Some orders are below your price. Is the rest still owed?"), "strong", wrap=True)
+        super().__init__([heading], row_height=40, max_rows=3)
+        self.fields: dict[str, ComboField] = {}
+        self._texts: list[str] = []
+
+    def show_questions(self, questions: Sequence[DepositQuestion]) -> None:
+        texts = [question.text for question in questions]
+        if texts != self._texts:
+            self._texts = texts
+            self.fields = {}
+            self._show_rows([self._build_row(question) for question in questions])
+
+    def _build_row(self, question: DepositQuestion) -> QWidget:
+        field = ComboField([(False, _("Yes, it is a deposit")), (True, _("No, it is the price"))])
+        field.set_value(question.is_full_price)
+        field.setAccessibleName(question.text)
+        field.setFixedWidth(theme.current().px(270))
+        field.currentIndexChanged.connect(self.changed)
+        self.fields[question.rate] = field
+        return wrap_layout(row((ElidedLabel(question.text), 1), field))
+
+    def answers(self) -> dict[str, bool]:
+        return {rate: bool(field.value()) for rate, field in self.fields.items()}
 
 
 class ImportSeasonQuestions(Panel):

@@ -25,6 +25,7 @@ from secretariat.features.member_import.rows import (
     MemberImportSource,
 )
 from secretariat.features.member_import.ui.import_questions import (
+    ImportDepositQuestions,
     ImportDuesPrompt,
     ImportProposalList,
     ImportRateQuestions,
@@ -362,6 +363,8 @@ class ImportReviewStep(QWidget):
         self.proposals = ImportProposalList()
         self.season = ImportSeasonQuestions()
         self.season.changed.connect(self.answers_changed)
+        self.deposits = ImportDepositQuestions()
+        self.deposits.changed.connect(self.answers_changed)
         self.values = ValueQuestionList()
         self.values.answers_changed.connect(self.answers_changed)
         self.rates.changed.connect(self.answers_changed)
@@ -377,6 +380,7 @@ class ImportReviewStep(QWidget):
                 self.values,
                 self._questions,
                 self.season,
+                self.deposits,
                 self.question,
                 spacing=10,
                 margins=(0, 8, 0, 0),
@@ -408,7 +412,8 @@ class ImportReviewStep(QWidget):
     def _place_notes(self) -> None:
         """Show the notes above the list, or beside it if the window or the questions leave it little height."""
         is_low = self.window().height() < theme.current().px(SHORT_WINDOW_HEIGHT)
-        has_questions = not all(panel.isHidden() for panel in (self.values, self.rates, self.proposals, self.season))
+        panels = (self.values, self.rates, self.proposals, self.season, self.deposits)
+        has_questions = not all(panel.isHidden() for panel in panels)
         target_layout = self._side_column if is_low or has_questions else self._left
         position = target_layout.indexOf(self.notes)
         if position < 0 or (position == 0) is is_low:
@@ -437,6 +442,7 @@ class ImportReviewStep(QWidget):
         self.values.set_questions(report.value_questions)
         self.proposals.show_proposals(report.proposals)
         self.season.show_questions(report.season)
+        self.deposits.show_questions(report.season.deposit_questions)
         self.rates.show_questions(report, source)
         notes = (*report.notes, *filter(None, [_format_new_fields(report)]))
         self.notes.set_result("info", notes[0] if notes else "", " ".join(notes[1:]))
@@ -482,6 +488,7 @@ class ImportReviewStep(QWidget):
             values=self.values.answers(),
             activities=self.rates.answers(of_activities=True),
             year=self.season.year,
+            full_prices=self.deposits.answers(),
             has_lasting_discounts=self.season.discounts.answer.value(),
             changes_protected_dues=self.season.protected.answer.value(),
         )
@@ -491,6 +498,7 @@ class ImportReviewStep(QWidget):
         self.values.set_questions(())
         self.rates.forget()
         self.season.forget()
+        self.deposits.show_questions(())
         self.proposals.forget()
 
     def list_undecided_lines(self) -> list[int]:

@@ -38,6 +38,7 @@ from secretariat.features.events.rules.participant_import.plan_types import (
 from secretariat.features.events.rules.tickets import (
     ZERO,
     ParticipantPriceCategory,
+    PriceSource,
     RegistrationChannel,
     TicketPaymentEntry,
 )
@@ -100,6 +101,8 @@ class _ParticipantImportPlanner:
         """Return the import step for a line whose ticket order is still valid."""
         line = match.line
         step, registration = self._identify(match)
+        if registration is not None and registration.is_erased:
+            return replace(step, action=ParticipantImportAction.ERASED, choices=())
         if not (line.name or line.email):
             return replace(step, action=ParticipantImportAction.NOBODY, choices=())
         if line.ticket and (line.ticket in self.tickets or line.ticket in self._ended_tickets):
@@ -293,6 +296,7 @@ class _ParticipantImportPlanner:
             is_payers_email=email == line.email and line.is_payers_email,
             state=RegistrationState.REGISTERED,
             price=price,
+            price_source=PriceSource.RATE if line.amount is None else PriceSource.ORDER,
             tariff=tariff,
             ticket=line.ticket,
             options=line.options,
@@ -344,6 +348,8 @@ class _ParticipantImportPlanner:
                     replace(line, options=options), self.context.get_pricing_status(registration.who, line)
                 )
                 after = replace(after, price=price, tariff=tariff)
+                if line.amount is not None:
+                    after = replace(after, price_source=PriceSource.ORDER)
         is_present = (
             self.context.is_over and _proves_attendance(step) and registration.state is not RegistrationState.PRESENT
         )
@@ -504,6 +510,8 @@ def _add_payment(step: ParticipantImportStep, registration: PlannedRegistration)
         money = max(ZERO, listed_amount - registration.paid)
     if not money:
         return replace(step, registration=registration)
+
+    step = replace(step, sold_for=money)
     by_ticket: Mapping[str, Decimal] = (
         {**registration.by_ticket, line.ticket: money} if line.ticket else registration.by_ticket
     )

@@ -20,6 +20,7 @@ from secretariat.features.events.rules.tickets import (
     ZERO,
     EventPrices,
     ParticipantPriceCategory,
+    PriceSource,
     RegistrationChannel,
     TicketPaymentEntry,
 )
@@ -46,6 +47,7 @@ class ParticipantImportAction(enum.StrEnum):
     DECLINED = "declined"
     ELSEWHERE = "elsewhere"
     NOBODY = "nobody"
+    ERASED = "erased"
     SUPERSEDED = "superseded"
     UNANSWERED = "unanswered"
     UNCLEAR = "unclear"
@@ -72,6 +74,7 @@ class PlannedRegistration:
     is_payers_email: bool = False
     state: RegistrationState
     price: Decimal = ZERO
+    price_source: PriceSource | None = PriceSource.RATE
     paid: Decimal = ZERO
     at_bank: Decimal = ZERO
     by_ticket: Mapping[str, Decimal] = field(default_factory=dict)
@@ -86,6 +89,7 @@ class PlannedRegistration:
     first_paid_on: date | None = None
     listed_state: RegistrationState | None = None
     listed_at: datetime | None = None
+    is_erased: bool = False
 
     @property
     def own_email(self) -> str:
@@ -203,6 +207,7 @@ class ParticipantImportStep:
     registration: PlannedRegistration | None = None
     before: PlannedRegistration | None = None
     money: Decimal = ZERO
+    sold_for: Decimal = ZERO  # the amount of a new ticket, even if a statement has brought its money
     replaced_payment: TicketPaymentEntry | None = None
     is_late: bool = False
     is_twice: bool = False

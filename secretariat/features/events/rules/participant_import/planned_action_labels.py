@@ -21,6 +21,7 @@ _ACTION_LABELS = {
     ParticipantImportAction.DECLINED: N_("Does not come"),
     ParticipantImportAction.ELSEWHERE: N_("Another event"),
     ParticipantImportAction.NOBODY: N_("Line without a name"),
+    ParticipantImportAction.ERASED: N_("Anonymised person, not imported"),
     ParticipantImportAction.SUPERSEDED: N_("Earlier answer"),
     ParticipantImportAction.UNANSWERED: N_("No answer yet"),
     ParticipantImportAction.UNCLEAR: N_("Needs clarifying"),

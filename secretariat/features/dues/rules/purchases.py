@@ -1,0 +1,83 @@
+"""Decide what each line that a person ordered for a season stands for (decision 080)."""
+
+import enum
+import re
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass, field
+from datetime import date
+from decimal import Decimal
+
+from secretariat.core.text_normalization import normalize
+from secretariat.features.ledger.rules.kinds import ZERO
+
+_MEMBERSHIP = re.compile(r"\b(?:re)?(?:adhesion|cotisation)")
+_PART = re.compile(r"\b(?:acompte|arrhes|solde)\b")
+_FREE_PRICE = re.compile(r"\b(?:prix|tarif|montant|participation|adhesion|cotisation) libre\b|^libre$")
+
+
+class PurchaseKind(enum.Enum):
+    RATE = enum.auto()
+    ACTIVITY = enum.auto()
+    REPEAT = enum.auto()  # it adds money and no debt: the rest of a deposit, or an advance
+
+
+@dataclass(slots=True, kw_only=True, eq=False)
+class Purchase:
+    """Hold one line of an order.
+
+    Attributes:
+        written: Its rate, as the list writes it.
+        name: The association's rate or activity for it; empty if there is none.
+        price: Its amount without options or promotion code.
+        total: Its amount with them.
+        options: The prices of its options, by the name of their activity.
+        declined: The activities that the form offered and that were not taken.
+        displaced: The class that was taken for the member's rate until this membership came.
+    """
+
+    written: str
+    name: str
+    ordered_on: date
+    price: Decimal
+    total: Decimal
+    kind: PurchaseKind = PurchaseKind.RATE
+    options: Mapping[str, Decimal] = field(default_factory=dict)
+    declined: frozenset[str] = frozenset()
+    displaced: "Purchase | None" = None
+
+    @property
+    def activities(self) -> dict[str, Decimal]:
+        """Return by name the ordered price of each activity that the line gives its member."""
+        prices = dict(self.options)
+        for purchase in (self, self.displaced):
+            if purchase is not None and purchase.kind is PurchaseKind.ACTIVITY and purchase.name:
+                prices[purchase.name] = purchase.price
+        return prices
+
+
+def is_free_price(rate: str) -> bool:
+    return bool(_FREE_PRICE.search(normalize(rate)))
+
+
+def names_membership(rate: str) -> bool:
+    return bool(_MEMBERSHIP.search(normalize(rate)))
+
+
+def names_part(rate: str) -> bool:
+    """Return whether a rate is called a deposit or the rest of one."""
+    return bool(_PART.search(normalize(rate)))
+
+
+def is_repeat(purchase: Purchase, earlier: Sequence[Purchase], usual_price: Decimal | None) -> bool:
+    """Return whether a line pays again, or pays the rest of, what its member has ordered already."""
+    if earlier and names_part(purchase.written):
+        return True
+
+    for other in earlier:
+        if other.written != purchase.written and normalize(other.name) != normalize(purchase.name):
+            continue
+        # Two campaigns may both call their rate « Adulte ». Only the prices then tell them apart.
+        was_deposit = other.price < (usual_price or ZERO)
+        if other.price == purchase.price or was_deposit or is_free_price(purchase.written):
+            return True
+    return False

@@ -1,0 +1,57 @@
+"""Find the season of a list of orders that is imported late, and move orders that were given the wrong one."""
+
+from collections.abc import Sequence
+from datetime import date
+
+from sqlalchemy import select
+from sqlalchemy.orm import Session
+
+from secretariat.db.unit_of_work import WriteUnit
+from secretariat.features.association.rules import MembershipPeriod
+from secretariat.features.dues.importing.payment_columns import EARLY_RENEWAL
+from secretariat.features.dues.models import Enrolment, OrderItem
+from secretariat.features.dues.queries.rates import load_period
+from secretariat.features.dues.queries.season_prices import load_season_terms
+from secretariat.features.dues.service.enrolment_upkeep import end_enrolments
+from secretariat.features.dues.service.online_orders import OrderRecorder
+from secretariat.features.ledger.queries.receivable_balances import load_amount_and_paid
+
+
+def list_late_seasons(session: Session, today: date, days: Sequence[date]) -> list[MembershipPeriod]:
+    """List the seasons that orders of some days may be for, likeliest first; none if one is of this season."""
+    if not days:
+        return []
+    season = load_period(session, max(days))
+    if season.ends_on >= today:
+        return []
+
+    # Orders that all date from the spring or the summer are more often renewals.
+    seasons = [season]
+    following = load_period(session, min(days) + EARLY_RENEWAL)
+    if following.year > season.year:
+        seasons.insert(0, following)
+    return [season for season in seasons if _takes_orders(session, today, season.year)]
+
+
+def _takes_orders(session: Session, today: date, year: int) -> bool:
+    terms = load_season_terms(session, today, year)
+    return terms.scale_id is not None and not terms.is_closed
+
+
+def move_to_season(unit: WriteUnit, recorder: OrderRecorder, items: Sequence[OrderItem], year: int) -> None:
+    """Move items and their money to a season for which their members are enrolled; end the enrolments they made."""
+    session = unit.session
+    made = {(item.party_id, item.year) for item in items if item.has_enrolled}
+    for item in items:
+        item.year = year
+    recorder.follow_season(dict.fromkeys(item.reference for item in items))
+
+    ending = []
+    for party_id, former_year in made:
+        enrolment = session.scalar(select(Enrolment).filter_by(party_id=party_id, year=former_year))
+        is_ordered = session.scalar(select(OrderItem.id).filter_by(party_id=party_id, year=former_year))
+        if enrolment is None or is_ordered:
+            continue
+        if enrolment.due_id is None or not load_amount_and_paid(session, enrolment.due_id)[1]:
+            ending.append(enrolment)
+    end_enrolments(unit, ending)

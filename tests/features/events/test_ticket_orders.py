@@ -1,0 +1,115 @@
+"""Test that an order of tickets is counted once, whichever of its files comes first."""
+
+from datetime import date, time
+from decimal import Decimal
+
+import pytest
+
+from secretariat.application import Application
+from secretariat.features.events.commands.events import CreateEvent
+from tests.helpers.services.event_tickets import refund
+from tests.helpers.services.online_club import Club
+from tests.helpers.services.online_orders import OrderedMember, SampleOrder, build_payments_list
+from tests.helpers.services.privacy_sample import find_person, find_values_in_tables
+from tests.helpers.services.tickets_sample import HELLOASSO, build_list_import, ticket
+from tests.helpers.tables import assert_undoable
+
+DAY = date(2026, 10, 2)
+COUPLE = SampleOrder(60, DAY, "Anne Aubry", [OrderedMember(name, "Repas", 25) for name in ("Anne Aubry", "Luc Aubry")])
+DONOR = SampleOrder(63, DAY, "Rémi Salle", [OrderedMember("Rémi Salle", "Repas", 25)], gift=15)
+
+
+class Dinner(Club):
+    def __init__(self, app: Application) -> None:
+        super().__init__(app)
+        self.add_adult("Anne", "Aubry")
+        day = date(2026, 11, 28)
+        event = CreateEvent(
+            title="Repas du club",
+            starts_on=day,
+            starts=time(19),
+            ends_on=day,
+            ends=time(22),
+            member_price=Decimal(25),
+            guest_price=Decimal(25),
+        )
+        self.event_id = app.events.create_event(event)
+
+    def import_files(self, files: str, *orders: SampleOrder) -> None:
+        """Import the lists of tickets (t) and of payments (p); in capitals, once the orders are refunded."""
+        for file in files:
+            listed = [order._replace(status="Remboursé" if file.isupper() else "") for order in orders]
+            if file in "pP":
+                self.bank.import_file(build_payments_list(*listed).replace("Adhésion".encode(), b"Billetterie"))
+                self.accept_proposals()
+            else:
+                lines = [line for order in listed for line in build_tickets(order)]
+                self.app.tickets.import_participants(build_list_import(self.event_id, HELLOASSO, *lines))
+
+    def list_paid(self) -> list[Decimal]:
+        return [row.paid for row in self.app.events.registrations(self.event_id)]
+
+
+def build_tickets(order: SampleOrder) -> list[str]:
+    common = {"payer": order.payer, "status": order.status or "Validé", "day": f"{order.day:%d/%m/%Y}"}
+    return [
+        ticket(order.reference, guest.name, f"payeur{order.reference}@example.org", "25,00", number=number, **common)
+        for number, guest in enumerate(order.members, order.reference)
+    ]
+
+
+@pytest.fixture
+def dinner(app: Application) -> Dinner:
+    return Dinner(app)
+
+
+@pytest.mark.parametrize("is_locked", [False, True])
+@pytest.mark.parametrize("files", ["pt", "tp"])
+def test_tickets_and_their_payments_are_counted_once(dinner: Dinner, files: str, is_locked: bool) -> None:
+    dinner.import_files(files[0], COUPLE, DONOR)
+    if is_locked:
+        dinner.app.closing.lock(date(2026, 10, 31))
+    assert_undoable(dinner.app, lambda: dinner.import_files(files[1], COUPLE, DONOR))
+    dinner.import_files(files, COUPLE, DONOR)
+
+    assert dinner.figures() == {"HelloAsso": 90, "Événements": 75, "Dons": 15}
+    assert (dinner.list_paid(), dinner.bank.unmatched_lines()) == ([25, 25, 25], ())
+
+
+@pytest.mark.parametrize("files", ["tpP", "tpPt", "tpTP", "tpPT", "ptTP", "tTP", "tTpP", "Pt", "pPt", "pPT"])
+def test_refunded_order_leaves_no_money(dinner: Dinner, files: str) -> None:
+    dinner.import_files(files, COUPLE, DONOR)
+    assert (dinner.figures(), dinner.bank.unmatched_lines()) == ({}, ())
+
+
+def test_refund_noted_on_a_place_is_not_made_again(dinner: Dinner) -> None:
+    dinner.import_files("tp", COUPLE)
+    refund(dinner.app, dinner.app.events.registrations(dinner.event_id)[0], 25, "card")
+    dinner.import_files("P", COUPLE)
+    assert (dinner.figures(), dinner.list_paid()) == ({}, [0, 0])
+
+
+@pytest.mark.parametrize("files", ["ptt", "tpt"])
+def test_tickets_paid_in_instalments_are_owed_until_the_last(dinner: Dinner, files: str) -> None:
+    dinner.import_files(files, COUPLE._replace(instalments=[(DAY, 20)]))
+    assert dinner.list_paid() == [20, 0]
+
+    dinner.import_files("p", COUPLE._replace(instalments=[(DAY, 20), (date(2026, 11, 2), 30)]))
+    assert (dinner.list_paid(), dinner.figures()) == ([25, 25], {"HelloAsso": 50, "Événements": 50})
+
+
+@pytest.mark.parametrize("files", ["pt", "tp"])
+def test_ticket_imported_after_the_rest_of_its_order_adds_no_money(dinner: Dinner, files: str) -> None:
+    dinner.import_files(files, COUPLE._replace(members=COUPLE.members[:1], instalments=[(DAY, 50)]))
+    dinner.import_files("t", COUPLE)
+    assert (dinner.list_paid(), dinner.figures()) == ([25, 25], {"HelloAsso": 50, "Événements": 50})
+
+
+def test_ticket_of_an_erased_guest_is_left_out(dinner: Dinner) -> None:
+    dinner.import_files("tp", DONOR._replace(gift=0))
+    dinner.go_to(2026, 12, 15)
+    dinner.app.anonymise([find_person(dinner.app, "Rémi Salle").id])
+
+    dinner.import_files("tp", COUPLE, DONOR._replace(gift=0))
+    assert dinner.figures() == {"HelloAsso": 75, "Événements": 75}
+    assert not find_values_in_tables(dinner.app, ("Rémi", "payeur63"))
