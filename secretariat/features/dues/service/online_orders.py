@@ -48,7 +48,7 @@ from secretariat.features.ledger.rules.kinds import (
     PaymentReversal,
     TransactionKind,
 )
-from secretariat.features.members.models import Membership, Party
+from secretariat.features.members.models import Erasure, Membership, Party
 from secretariat.features.members.queries.members import select_absorbed_ids
 from secretariat.features.members.rules.members import PartyKind, State
 from secretariat.formats.statements.bank_keywords import parse_campaign_type, parse_ticket_number
@@ -535,6 +535,7 @@ class OrderRecorder:
         values = {
             "party_id": party_id,
             "payer": "" if party_id else order.payer or "?",
+            "payer_name": "" if order.place_ids or self._has_erased_member(order) else order.payer,
             "paid_on": self._get_date(day),
             "amount": _sum_amounts(splits),
             "method": order.method,
@@ -545,6 +546,13 @@ class OrderRecorder:
         self.payment_count += 1
         order.payments.append(self._unit.get(Payment, payment_id))
         return order.payments[-1]
+
+    def _has_erased_member(self, order: OnlineOrder) -> bool:
+        return any(item.party_id in self._erased_ids for item in order.items)
+
+    @cached_property
+    def _erased_ids(self) -> set[int]:
+        return set(filter(None, self._session.scalars(select(Erasure.party_id))))
 
     def _split_among_dues(self, order: OnlineOrder, amount: Decimal, items: Sequence[OrderItem]) -> list[SplitDraft]:
         """Pay the items' dues in turn, each up to what was ordered for it. The rest is kept as credit."""

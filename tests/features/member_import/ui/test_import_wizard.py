@@ -756,3 +756,25 @@ def test_the_preview_counts_the_proposed_price_of_a_new_activity(
     finally:
         context.runner.close()
         club.close()
+
+
+def test_a_low_order_becomes_the_price_when_the_user_says_so(
+    qtbot: QtBot, window: QWidget, app_theme: Theme, tmp_path: Path
+) -> None:
+    club = Application(Store.create(tmp_path / "club.secretariat", actor="Camille", workstation="s"))
+    create_club(club)
+    members = [OrderedMember("Anne Blanc", "Normal", 5), OrderedMember("Anne Blanc", "Yoga", 180)]
+    file = tmp_path / "export.csv"
+    file.write_bytes(build_members_list(SampleOrder(9001, club.today, "Anne Blanc", members)))
+    context = make_context(window, app_theme, club)
+    try:
+        wizard = _open(qtbot, window, context, file)
+        context.runner.wait_idle()
+        wizard.review_step.deposits.fields["Normal"].setCurrentIndex(1)
+        context.runner.wait_idle()
+        wizard.next.click()
+        context.runner.wait_idle()
+        assert (club.dues.debts(), [payment.credit for payment in club.dues.payments()]) == ((), [0])
+    finally:
+        context.runner.close()
+        club.close()
