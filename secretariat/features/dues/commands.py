@@ -352,6 +352,16 @@ class AllocatePaymentCredit:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
+class ReserveCredit:
+    """Keep the credit of the payment ``id`` for the season ``year`` or for a refund; with neither, for any due."""
+
+    id: int
+    version: int
+    year: int | None = None
+    is_to_refund: bool = False
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
 class GiveCredit:
     """Turn credit of the payment ``id`` into a gift from its payer. Raises ``ValidationError``."""
 
@@ -419,6 +429,7 @@ class CancelDue:
     id: int
     version: int
     reason: str
+    changed_on: date | None = None  # of a new fact; without it, a mistake is corrected
 
     def __post_init__(self) -> None:
         _check_reason(self)
@@ -433,6 +444,8 @@ class AdjustDue:
     amount: Decimal
     reason: str
     keep_credit: bool = False
+    is_to_refund: bool = False  # that credit then pays no other due
+    changed_on: date | None = None  # of a new fact; without it, a mistake is corrected
 
     def __post_init__(self) -> None:
         check = FieldValidator(self)
@@ -456,6 +469,7 @@ class AddDueLines:
     amounts: Mapping[AdjustmentKind, Decimal] = field(default_factory=dict)
     vat_rate: Decimal | None = None
     reason: str = ""
+    changed_on: date | None = None  # of a new fact; without it, a mistake is corrected
 
     def __post_init__(self) -> None:
         check = FieldValidator(self)

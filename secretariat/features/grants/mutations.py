@@ -92,7 +92,7 @@ def set_award(unit: WriteUnit, row: GrantRow, granted: Decimal | None) -> None:
     """Make the book owe a grant ``granted``, in equal parts over its years; aid in kind is owed nothing.
 
     ``row`` gives the grant's current funder, years and decision. A receivable of a locked period is corrected by an
-    adjustment of today; a new one that would fall in such a period is called on the first open day.
+    adjustment on the first open day, on which a new one that would fall in such a period is called too.
     """
     is_in_kind = row.aid is AidType.IN_KIND
     session = unit.session
@@ -102,7 +102,7 @@ def set_award(unit: WriteUnit, row: GrantRow, granted: Decimal | None) -> None:
     decided_on = row.step(GrantStepKind.DECISION).done_on or row.today
     count = row.year_to - row.year_from + 1
     if total != row.granted:
-        give_up(unit, row, ZERO, row.today)
+        give_up(unit, row, ZERO, decided_on)
     receivables = _load_receivables(unit, row)
     while total and len(receivables) < count:
         category_id = load_category_id(session, CategoryKey.GRANTS)
@@ -121,7 +121,7 @@ def set_award(unit: WriteUnit, row: GrantRow, granted: Decimal | None) -> None:
         changes = session.scalars(select(ReceivableAdjustment).filter_by(receivable_id=receivable.id)).all()
         difference = amount - receivable.amount - sum(change.amount for change in changes if not change.is_automatic)
         if receivable.called_on < open_on:
-            _adjust(unit, receivable, difference, max(row.today, open_on))
+            _adjust(unit, receivable, difference, open_on)
             is_corrected = is_corrected or bool(difference)
             continue
         if not amount and not changes and not session.scalar(select(Split.id).filter_by(receivable_id=receivable.id)):
@@ -138,7 +138,7 @@ def set_award(unit: WriteUnit, row: GrantRow, granted: Decimal | None) -> None:
         receivable.due_on = max(receivable.called_on, row.report_due_on)
     if is_corrected:
         message = N_("The decision is in a locked period, so the change of amount is dated {date}.")
-        add_notice(unit, _(message, date=format_short_date(max(row.today, open_on))))
+        add_notice(unit, _(message, date=format_short_date(open_on)))
 
 
 def follow_financial_years(unit: WriteUnit) -> None:

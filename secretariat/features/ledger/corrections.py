@@ -2,12 +2,15 @@
 
 from datetime import date
 
+from sqlalchemy import func, select
+
 from secretariat.core.errors import UserError, ValidationError
 from secretariat.core.i18n import N_, _
 from secretariat.core.locale_formatting import format_short_date
 from secretariat.core.questions import ActionQuestion, chooses_alternative
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.queries import load_financial_years, load_first_unlocked_date, load_today
+from secretariat.features.ledger.models import Invoice, InvoiceItem, Receivable, ReceivableAdjustment
 
 
 def find_correction_date(unit: WriteUnit, fact_on: date) -> date:
@@ -29,7 +32,7 @@ def is_new_fact(unit: WriteUnit, fact_on: date) -> bool:
     """
     today = load_today(unit)
     corrected_on = max(fact_on, load_first_unlocked_date(unit.session))
-    if corrected_on >= today or load_financial_years(unit.session).find(today).starts_on <= corrected_on:
+    if is_in_same_financial_year(unit, corrected_on, today):
         return False
 
     question = ActionQuestion(
@@ -58,3 +61,27 @@ def choose_change_date(unit: WriteUnit, fact_on: date, changed_on: date | None =
         message = N_("This amount dates from {date}. Enter a date between then and today.")
         raise ValidationError({"changed_on": UserError(message, date=format_short_date(fact_on))})
     return find_correction_date(unit, changed_on)
+
+
+def is_in_same_financial_year(unit: WriteUnit, earlier: date, later: date) -> bool:
+    """Return whether no financial year starts after one date and by another."""
+    return later <= earlier or load_financial_years(unit.session).find(later).starts_on <= earlier
+
+
+def load_first_changeable_date(unit: WriteUnit, receivable: Receivable) -> date:
+    """Load the day on which a debt arose or, since an invoice stands until then, that of its last credit note."""
+    today = load_today(unit)
+    query = select(Invoice).join(InvoiceItem).where(InvoiceItem.receivable_id == receivable.id)
+    last = unit.session.scalar(query.order_by(Invoice.id.desc()).limit(1))
+    if last is None:
+        return min(receivable.called_on, today)
+    if last.cancels_id is None:
+        return today
+    return min(max(receivable.called_on, last.issued_on), today)
+
+
+def load_amount_date(unit: WriteUnit, receivable: Receivable) -> date:
+    """Load the day since which a debt has had its present amount, from which a mistake in it is corrected."""
+    query = select(func.max(ReceivableAdjustment.noted_on)).where(ReceivableAdjustment.receivable_id == receivable.id)
+    changed_on = unit.session.scalar(query) or date.min
+    return max(load_first_changeable_date(unit, receivable), min(changed_on, load_today(unit)))

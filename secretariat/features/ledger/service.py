@@ -47,6 +47,10 @@ from secretariat.features.ledger.commands import (
     clean_cheque_number,
 )
 from secretariat.features.ledger.conversion_notes import load_conversion_notes
+from secretariat.features.ledger.corrections import (
+    choose_change_date,
+    load_amount_date,
+)
 from secretariat.features.ledger.duplicates import check_new_cheques
 from secretariat.features.ledger.models import (
     Account,
@@ -306,19 +310,22 @@ class LedgerService(BaseService):
             gift = SplitDraft(given, category_id=load_category_id(unit.session, CategoryKey.GIFTS))
             return add_transaction(unit, waiver, [SplitDraft(-given, claim.id), gift]).id
 
-    def cancel_receivable(self, receivable_id: int) -> None:
-        """Give up from today what is left of a sale, a promise, a bill or a claim. Raises ``NotEditableError``."""
+    def cancel_receivable(self, receivable_id: int, changed_on: date | None = None) -> None:
+        """Cancel what is left of a sale, a promise, a bill or a claim: given up on a date, or else as a mistake.
+
+        Raises ``NotEditableError`` or ``ValidationError``.
+        """
         with self._store.write("") as unit:
             receivable = _load_own_receivable(unit, receivable_id)
-            today = self._today(unit)
+            on = choose_change_date(unit, load_amount_date(unit, receivable), changed_on)
             unit.label(N_("No longer owed: {name}"), name=receivable.description)
             amount, paid = load_amount_and_paid(unit.session, receivable_id)
             if not paid:
-                receivable.cancelled_on = receivable.cancelled_on or today
+                receivable.cancelled_on = receivable.cancelled_on or on
             elif paid != amount:
                 kind = AdjustmentKind.REDUCTION
                 unit.add(
-                    ReceivableAdjustment(receivable_id=receivable_id, kind=kind, amount=paid - amount, noted_on=today)
+                    ReceivableAdjustment(receivable_id=receivable_id, kind=kind, amount=paid - amount, noted_on=on)
                 )
                 unit.touch(receivable)
 

@@ -711,7 +711,7 @@ class RevertibleMerge:
         carried = [change for change in all_changes if _is_carried_activity(change)] if cancelled else []
         money_changes = [*cancelled, *carried, *filter(_is_reallocation, all_changes)]
         dues = [due for change in cancelled if isinstance(due := session.get(Receivable, change.first_id), Due)]
-        is_locked = merge.merged_on < load_first_unlocked_date(session)
+        is_locked = min([merge.merged_on, *_iter_booking_dates(all_changes)]) < load_first_unlocked_date(session)
         is_open = not (
             is_locked
             or any(change.table == _FORMER_ALLOCATIONS_TABLE for change in journaled)
@@ -756,6 +756,18 @@ class RevertibleMerge:
         change = journal_change.c
         covers_row = (change.table_name == kind.__tablename__, change.first_id <= kind.id, change.last_id >= kind.id)
         return ~exists().where(*covers_row, change.entry_id <= self.entry_id) & exists().where(*covers_row)
+
+
+def _iter_booking_dates(changes: Sequence[RowChange]) -> Iterator[date]:
+    """Yield the dates from which a merge changed the book, which are those of what it corrected."""
+    columns = {
+        Receivable.__tablename__: "cancelled_on",
+        ReceivableAdjustment.__tablename__: "noted_on",
+        Transaction.__tablename__: "booked_on",
+    }
+    for change in changes:
+        if change.table in columns and (day := (change.after or change.before).get(columns[change.table])):
+            yield date.fromisoformat(day)
 
 
 def build_unmerge_preview(session: Session, merge_id: int) -> UnmergePreview:

@@ -12,9 +12,7 @@ from secretariat.core.i18n import N_, _
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.base_service import BaseService, query_method
 from secretariat.features.dues.models import Due
-from secretariat.features.dues.queries.due_balances import load_unpaid_dues
 from secretariat.features.dues.service.collection import merge_dues
-from secretariat.features.dues.service.due_changes import use_credits
 from secretariat.features.dues.service.enrolment_upkeep import combine_activities
 from secretariat.features.dues.service.record_following import follow_merge
 from secretariat.features.ledger.models import Invoice
@@ -92,9 +90,9 @@ class MergeService(BaseService):
             differing = compare_fields(session, kept, absorbed)[0]
             merge = unit.add(PartyMerge(kept_id=kept.id, absorbed_id=absorbed.id, merged_on=today))
             choices = [duplicate.pick_due_to_keep(command.staying) for duplicate in find_duplicate_dues(session, *ids)]
-            combine_activities(unit, *ids, [staying.id for staying, _other in choices], today)
+            combine_activities(unit, *ids, [staying.id for staying, _other in choices])
             for staying, other in choices:
-                merge_dues(unit, unit.get(Due, staying.id), unit.get(Due, other.id), today)
+                merge_dues(unit, unit.get(Due, staying.id), unit.get(Due, other.id))
                 session.flush()
 
             for one_id, other_id in (both for both in shared if both[0] != both[1]):
@@ -107,8 +105,6 @@ class MergeService(BaseService):
             sources = {field.key: command.sources.get(field.key, field.source) for field in differing}
             apply_merge(unit, merge, [key for key, source in sources.items() if source == absorbed.id])
             follow_merge(unit, kept.id)
-            for due in load_unpaid_dues(session, today, Due.party_id == kept.id):
-                use_credits(unit, {due.id: [kept.id]}, today)
             unit.label(N_("Two records of {name} merged"), name=unit.get(Party, kept.id).name)
             if any(
                 change.table == Invoice.__tablename__ and change.operation == "insert" for change in unit.row_changes

@@ -320,12 +320,16 @@ class Treasurer:
         due = self._receivable(ReceivableKind.DUE, is_open=False)
         amount = self._amount(1500)
         values = {"amount": amount, "reason": "Accord", "keep_credit": self.chance.random() < 0.5}
-        self.app.dues.adjust_due(commands.AdjustDue(id=due.id, version=due.version, **values))
+        self.app.dues.adjust_due(
+            commands.AdjustDue(id=due.id, version=due.version, changed_on=self.app.today, **values)
+        )
         self.notes.billed.append((self.app.today, amount - due.amount))
 
     def do_cancel_due(self) -> None:
         due = self._receivable(ReceivableKind.DUE)
-        self.app.dues.cancel_due(commands.CancelDue(id=due.id, version=due.version, reason="Départ"))
+        self.app.dues.cancel_due(
+            commands.CancelDue(id=due.id, version=due.version, reason="Départ", changed_on=self.app.today)
+        )
         self.notes.billed.append((self.app.today, -due.amount))
 
     def do_sell_or_owe(self) -> None:
@@ -337,7 +341,7 @@ class Treasurer:
         self.notes.billed.append((day, amount))
 
     def do_give_up(self) -> None:
-        self.app.ledger.cancel_receivable((row := self._receivable(ReceivableKind.OTHER)).id)
+        self.app.ledger.cancel_receivable((row := self._receivable(ReceivableKind.OTHER)).id, self.app.today)
         self.notes.billed.append((self.app.today, -row.balance))
 
     def do_settle(self) -> None:

@@ -17,7 +17,7 @@ from secretariat.db.errors import UndoConflictError
 from secretariat.db.store import Store
 from secretariat.db.undo import NothingToUndoError
 from secretariat.features.dues import queries
-from secretariat.features.dues.commands import CancelDue, CancelPayment, RecordPayment
+from secretariat.features.dues.commands import CancelDue, CancelPayment, RecordPayment, ReserveCredit
 from secretariat.features.dues.rules.settlement import Charge, DuesStatus
 from secretariat.features.dues.service.payments import OverpaidError, PaymentCancelledError
 from secretariat.features.ledger.rules.kinds import PaymentMethod
@@ -155,6 +155,8 @@ def test_more_than_is_owed_is_refused_or_kept_for_the_next_dues(app: Application
 def test_credit_is_used_when_asked(app: Application) -> None:
     members = prepare_with_dues(app)
     pay(app, members["Caillou"], "100.00", allocation={}, keep_credit=True)
+    (payment,) = app.dues.payments()
+    app.dues.reserve_credit(ReserveCredit(id=payment.id, version=payment.version, is_to_refund=True))
     assert app.dues.payment_draft(members["Caillou"]).owed == Decimal("300.00")
     before = dump_tables(app.store)
     assert app.dues.use_credit(members["Caillou"]) == Decimal("100.00")

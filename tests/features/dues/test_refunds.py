@@ -104,7 +104,9 @@ def test_dues_that_are_lowered_below_what_was_paid_leave_a_credit_to_refund(app:
     member = prepare_with_dues(app)["Brume"]
     pay(app, member, 600, MARCH)
     (due,) = app.dues.member_dues(member)
-    lowered = AdjustDue(id=due.id, version=due.version, amount=Decimal(450), reason="Départ", keep_credit=True)
+    lowered = AdjustDue(
+        id=due.id, version=due.version, amount=Decimal(450), reason="Départ", keep_credit=True, changed_on=app.today
+    )
     assert_undoable(app, lambda: app.dues.adjust_due(lowered))
     app.dues.refund_credit(refund(app, 150, app.today))
     assert (app.dues.member_dues(member)[0].balance, app.dues.member_dues(member, MAY)[0].paid) == (0, 600)

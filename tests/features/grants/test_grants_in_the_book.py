@@ -179,7 +179,7 @@ def test_a_new_amount_for_a_locked_decision_says_its_date(app: Application) -> N
     app.service(GrantsService).record_decision(
         RecordGrantDecision(subsidy_id=id_, done_on=NOTIFIED, granted=Decimal(9))
     )
-    assert ["01/06/2027" in notice for notice in notices] == [True]
+    assert ["01/01/2027" in notice for notice in notices] == [True]
 
 
 def test_payments_from_the_payment_form_complete_the_awaited_steps(app: Application) -> None:

@@ -145,7 +145,7 @@ def test_a_debt_given_up_in_a_later_year_is_an_expense(cluster: Application) -> 
     old, partly_paid = (add_debt(cluster, "100", CategoryKey.SERVICES, date(2026, 11, 2)) for _sale in range(2))
     settle_debt(cluster, partly_paid, "70", date(2026, 12, 1))
     for sale in (old, partly_paid, add_debt(cluster, "500", CategoryKey.SERVICES, date(2027, 2, 1))):
-        cluster.ledger.cancel_receivable(sale)
+        cluster.ledger.cancel_receivable(sale, cluster.today)
     assert read_amounts(cluster.ledger.report(2026)) == {CategoryKey.SERVICES: 200}
     report = cluster.ledger.report(2027)
     assert read_amounts(report) == {CategoryKey.BAD_DEBTS: 130}
@@ -156,7 +156,7 @@ def test_a_debt_given_up_in_a_later_year_is_an_expense(cluster: Application) -> 
 def test_a_debt_given_up_in_a_period_locked_before_the_upgrade_still_reduces_its_category(cluster: Application) -> None:
     sale = add_debt(cluster, "100", CategoryKey.SERVICES, date(2026, 11, 2))
     with on_day(cluster, date(2027, 2, 1)):
-        cluster.ledger.cancel_receivable(sale)
+        cluster.ledger.cancel_receivable(sale, cluster.today)
     with cluster.store.write("Upgrade") as unit:
         unit.get(Receivable, sale).former_rules_until = date(2027, 3, 31)
     assert read_amounts(cluster.ledger.report(2027)) == {CategoryKey.SERVICES: -100}

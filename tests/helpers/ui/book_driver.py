@@ -45,7 +45,7 @@ def open_refund_form(window: MainWindow) -> None:
     )
 
 
-def open_waiver_form(window: MainWindow) -> None:
+def open_waiver_form(window: MainWindow, *, is_cancellation: bool = False) -> None:
     app = window.context.opened
     shown = show_book(window, ReceivablesRoute()).receivables
     if not any(row.description == "Péage" for row in shown.rows):
@@ -56,7 +56,8 @@ def open_waiver_form(window: MainWindow) -> None:
             )
         )
         settle(window)
-    shown.start_waiver(next(row for row in shown.rows if row.description == "Péage"))
+    start = shown.start_cancellation if is_cancellation else shown.start_waiver
+    start(next(row for row in shown.rows if row.description == "Péage"))
 
 
 class BookDriver:

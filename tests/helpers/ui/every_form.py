@@ -25,6 +25,7 @@ from secretariat.features.accounts_tab.transaction_routes import (
 from secretariat.features.accounts_tab.ui.accountant_page import AccountingExportView, open_unlock_dialog
 from secretariat.features.accounts_tab.ui.accounts_list import AccountsList
 from secretariat.features.accounts_tab.ui.categories_list import FinanceCategoriesList
+from secretariat.features.accounts_tab.ui.receivables_list import ReceivablesList
 from secretariat.features.accounts_tab.ui.transaction_forms import (
     ClaimWaiverForm,
     ReceivableForm,
@@ -482,6 +483,7 @@ OPENERS: dict[str, list[tuple[FormBuilder, WindowAction]]] = {
         (TransferForm, lambda window: window.go_to(NewTransactionRoute(kind=None))),
         (RefundForm, open_refund_form),
         (ClaimWaiverForm, open_waiver_form),
+        (ReceivablesList.start_cancellation, lambda window: open_waiver_form(window, is_cancellation=True)),
         (ReceivableForm, lambda window: window.go_to(NewReceivableRoute())),
     ],
     "accounts, lists": [

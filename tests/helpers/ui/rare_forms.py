@@ -29,6 +29,7 @@ from secretariat.features.dues.ui.side_forms import (
     build_follow_up_form,
     build_gift_form,
     build_refund_form,
+    build_reservation_form,
 )
 from secretariat.features.events.ui.change_date_form import open_change_date_form
 from secretariat.features.events.ui.registration_forms import open_ticket_refund_form
@@ -251,6 +252,7 @@ RARE: dict[str, list[tuple[FormBuilder, WindowAction]]] = {
         (build_follow_up_form, _with_values(_make_due_opener("Promesse"), is_disputed=True)),
         (build_cancel_due_form, _make_due_opener("Annuler la cotisation")),
         (build_refund_form, _with_values(_make_credit_opener("refund"), amount=Decimal(10))),
+        (build_reservation_form, _with_values(_make_credit_opener("reserve"), use="refund")),
         (build_gift_form, _with_values(_make_credit_opener("gift"), amount=Decimal(10))),
         (build_bounce_form, _make_credit_opener("bounce")),
         (PaymentEditDialog, _with_values(_make_credit_opener("edit"), amount=Decimal(10))),

@@ -9,6 +9,7 @@ from functools import partial
 from pathlib import Path
 
 from secretariat.application import Application
+from secretariat.core.date_parsing import DateTense
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_, _, ngettext, pgettext
 from secretariat.core.locale_formatting import format_short_date, join_details
@@ -26,6 +27,7 @@ from secretariat.ui.kit.columns import Columns
 from secretariat.ui.kit.menus import MenuItem
 from secretariat.ui.kit.record_inspector import RecordSummary
 from secretariat.ui.permissions import needs
+from secretariat.ui.widgets.validated_form_grid import FormWidget
 
 
 def _format_label(row: ReceivableRow) -> str:
@@ -136,7 +138,7 @@ class ReceivablesList(BookList[ReceivableRow]):
             route = TransactionsRoute(TransactionFilter(receivable_id=row.id), row.reference)
             actions.append(link(_("See the payments"), route))
         if row.kind is ReceivableKind.OTHER and row.balance:
-            actions.append((_("No longer owed"), *self.get_delete_action(row)[1:]))
+            actions.append((_("No longer owed…"), partial(self.start_cancellation, row), Permission.MONEY))
         return actions
 
     def _run_first_action(self, row: ReceivableRow) -> None:
@@ -186,6 +188,22 @@ class ReceivablesList(BookList[ReceivableRow]):
         )
         waive = self.context.opened.ledger.waive_claim
         self.pane.edit_beside(form, _("Expenses waived"), form.build_command, waive, hint=hint)
+
+    @needs(Permission.MONEY)
+    def start_cancellation(self, row: ReceivableRow) -> None:
+        """Open the form that asks since when an amount is no longer owed."""
+        form = FormWidget(self.context, "receivable-cancelled", row)
+        hint = _("Leave empty to correct a mistake.")
+        changed_on = form.add_date("changed_on", _("Given up on"), tense=DateTense.PAST, help=hint)
+
+        ledger = self.context.opened.ledger
+        self.pane.edit_beside(
+            form,
+            _("No longer owed"),
+            lambda: (row.id, changed_on()),
+            lambda arguments: ledger.cancel_receivable(*arguments),
+            hint=join_details(row.label, self.format_amount(abs(row.balance))),
+        )
 
     def edit(self, row: ReceivableRow | None) -> None:
         if row is not None and row.kind is ReceivableKind.OTHER:

@@ -106,6 +106,9 @@ def add_commands(commands: Subparsers) -> None:
         change_parser.add_argument(
             f"--{kind.replace('_', '-')}", dest=kind, metavar="%" if kind == "vat" else _("AMOUNT")
         )
+    change_parser.add_argument(
+        "--on", metavar=_("DATE"), default="", help=_("date of the change; without it, a mistake is corrected")
+    )
     change_parser.add_argument("--reason", default="", metavar="TEXT")
 
     instalments_parser = add_command(dues, "instalments", agree_instalments, _("set up instalments for a due"))
@@ -364,6 +367,7 @@ def change_due(context: CommandContext, arguments: Namespace) -> None:
         amounts={kind: parse_amount(text, currency_unit) for kind, text in amount_texts.items()},
         vat_rate=parse_amount(rate, EUR) if rate else None,
         reason=arguments.reason,
+        changed_on=parse_date(arguments.on, DateTense.PAST, app.today) if arguments.on else None,
     )
     app.dues.add_due_lines(command)
     _echo_due(app, arguments.reference)

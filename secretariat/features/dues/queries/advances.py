@@ -4,6 +4,7 @@ from collections import defaultdict
 from collections.abc import Collection
 from dataclasses import dataclass, field
 from datetime import date
+from decimal import Decimal
 from typing import Any
 
 from sqlalchemy import ColumnElement, select, union
@@ -11,7 +12,7 @@ from sqlalchemy.orm import InstrumentedAttribute, Session
 
 from secretariat.features.dues.models import Campaign, Due, Enrolment
 from secretariat.features.dues.queries.household_dues import is_due_of
-from secretariat.features.dues.rules.advances import AdvanceSource, DueTimeline, HeldCover, MoneyMove
+from secretariat.features.dues.rules.advances import AdvanceSource, DueTimeline, HeldCover, MoneyMove, sum_daily_moves
 from secretariat.features.ledger.models import Receivable, ReceivableAdjustment, Split, Transaction
 from secretariat.features.ledger.queries.allocations import (
     is_booked,
@@ -20,7 +21,7 @@ from secretariat.features.ledger.queries.allocations import (
     original_payment_id,
     select_splits,
 )
-from secretariat.features.ledger.rules.kinds import ReceivableKind
+from secretariat.features.ledger.rules.kinds import ZERO, ReceivableKind
 
 _MAX_LISTED_IDS = 1_000
 
@@ -77,6 +78,7 @@ def load_advance_history(session: Session, party_ids: Collection[int], open_on: 
             due_ids=set(due_ids_by_party.get(payment.party_id or 0, ())),
         )
     _add_moves(session, history, open_on)
+    _add_limits(history)
     return history
 
 
@@ -133,7 +135,6 @@ def _add_moves(session: Session, history: AdvanceHistory, open_on: date) -> None
         due = history.dues.get(receivable_id)
 
         if due is not None:
-            payment.due_ids.add(due.id)
             due.exists_on = min(due.exists_on, transaction.paid_on)  # a renewal is paid before its season
             if booked_on != transaction.paid_on:
                 due.covers.append(HeldCover(transaction.paid_on, booked_on or date.max, amount))
@@ -141,3 +142,14 @@ def _add_moves(session: Session, history: AdvanceHistory, open_on: date) -> None
         if booked_on is not None:
             moves = history.automatic if transaction.is_automatic and booked_on >= open_on else history.fixed
             moves.append(MoneyMove(booked_on, payment.id, due.id if due else None, amount))
+
+
+def _add_limits(history: AdvanceHistory) -> None:
+    """Note the most that each payment has paid on a due of somebody else, which its advance must not exceed."""
+    for moves in (history.fixed, history.fixed + history.automatic):
+        totals = defaultdict[tuple[int, int], Decimal](Decimal)
+        for (_day, payment_id), parts in sorted(sum_daily_moves(moves).items()):
+            payment = history.payments[payment_id]
+            for due_id in parts.keys() - payment.due_ids:
+                totals[payment_id, due_id] += parts[due_id]
+                payment.limits[due_id] = max(payment.limits.get(due_id, ZERO), totals[payment_id, due_id])

@@ -17,7 +17,7 @@ from secretariat.features.dues.queries.balance_sql import is_due_active, select_
 from secretariat.features.dues.queries.campaigns import load_campaign_rows
 from secretariat.features.dues.queries.due_balances import count_debtors, load_unpaid_dues
 from secretariat.features.dues.queries.household_dues import is_due_of
-from secretariat.features.dues.queries.letter_recipients import load_debtors, load_other_debtors
+from secretariat.features.dues.queries.letter_recipients import add_credits, load_debtors, load_other_debtors
 from secretariat.features.dues.queries.other_debts import load_other_debts
 from secretariat.features.dues.queries.payments import load_payment_rows
 from secretariat.features.dues.rows.debts import Debtor, DebtRow, DebtsDetail
@@ -45,11 +45,11 @@ _NEWCOMER_PERIOD = timedelta(days=14)
 
 def load_debts_detail(session: Session, on: date) -> DebtsDetail:
     """Load each debtor's balance and next reminder as of a date, in a constant number of queries."""
-    all_debtors = load_debtors(session, on, load_unpaid_dues(session, on), checks_bank=True)
+    credits = load_credits(session)
+    all_debtors = add_credits(load_debtors(session, on, load_unpaid_dues(session, on), checks_bank=True), credits)
     bounced_emails = load_bounced_addresses(session)
     credit_by_party = {
-        party_id: sum((credit.amount for credit in allocations), ZERO)
-        for party_id, allocations in load_credits(session).items()
+        party_id: sum((credit.amount for credit in allocations), ZERO) for party_id, allocations in credits.items()
     }
     newcomer_ids: set[int] = set()
     if any(due.is_automatic for debtor in all_debtors for due in debtor.dues):
@@ -62,7 +62,7 @@ def load_debts_detail(session: Session, on: date) -> DebtsDetail:
     )
     others = (
         _build_debt_row(debtor, on, bounced_emails, credit_by_party, ())
-        for debtor in load_other_debtors(session, on, load_other_debts(session, on))
+        for debtor in add_credits(load_other_debtors(session, on, load_other_debts(session, on)), credits)
     )
     latest = next(iter(load_campaign_rows(session)), None)
     settled = select(func.count(Due.id)).where(Due.campaign_id == latest.id, is_due_active(on)) if latest else None

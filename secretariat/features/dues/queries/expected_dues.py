@@ -16,7 +16,11 @@ from secretariat.features.dues.rows.enrolment_plans import ExpectedDue, FullPaym
 from secretariat.features.dues.rules.payment_season import EARLY_PAYMENT, PaymentSeason
 from secretariat.features.dues.rules.settlement import Charge
 from secretariat.features.ledger.models import Split
-from secretariat.features.ledger.queries.allocations import load_credits, load_held_amounts
+from secretariat.features.ledger.queries.allocations import (
+    list_usable_credits,
+    load_credits,
+    load_held_amounts,
+)
 from secretariat.features.ledger.queries.receivable_balances import load_amount_and_paid
 from secretariat.features.ledger.rules.kinds import ZERO
 from secretariat.features.members.models import HouseholdMember
@@ -66,7 +70,7 @@ def price_expected_dues(session: Session, today: date, plans: Iterable[PlannedDu
     expected = []
     for charge_id, plan in by_id.items():
         amount = max(plan.owed + _load_uncovered_balance(session, plan.due_id), ZERO)
-        credit = sum((part.amount for party_id in plan.party_ids for part in credits.get(party_id, ())), ZERO)
+        credit = sum((part.amount for part in list_usable_credits(credits, plan.party_ids, plan.year)), ZERO)
         charge = Charge(
             id=charge_id,
             year=plan.year,

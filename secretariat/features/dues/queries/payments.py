@@ -85,6 +85,8 @@ _PAYMENT_COLUMNS = (
     Payment.deposit_from,
     Payment.slip_id,
     Payment.ending,
+    Payment.reserved_on,
+    Payment.reserved_year,
     Payment.booked_on,
 )
 
@@ -237,6 +239,8 @@ def load_payment_rows(
         deposit_from,
         slip_id,
         ending,
+        reserved_on,
+        reserved_year,
         booked_on,
         name,
         sort_key,
@@ -276,6 +280,9 @@ def load_payment_rows(
                 cancelled_on=cancelled_on,
                 cancel_reason=cancel_reason,
                 ending=ending,
+                had_credit=id_ in credits,
+                is_reserved=reserved_on is not None,
+                reserved_year=reserved_year,
                 reversed_on=reversed_on.get(id_),
                 is_waiting=id_ in waiting,
                 refunds=refunds.get(id_, ()),

@@ -48,6 +48,7 @@ class Debtor:
     reminder_history: tuple[PastReminder, ...] = ()
     at_bank_on: date | None = None
     bounces: tuple[BouncedPayment, ...] = ()
+    has_credit: bool = False  # the association holds money that could pay these dues
 
     @property
     def bounce(self) -> BouncedPayment | None:
@@ -98,6 +99,7 @@ class Debtor:
             self.cycle,
             is_notice=is_notice,
             at_bank_on=self.at_bank_on,
+            has_credit=self.has_credit,
             is_disputed=any(due.is_disputed for due in self.dues),
             promised_on=max((due.promised_on for due in self.dues if due.promised_on), default=None),
             debited_on=self.debited_on,

@@ -295,6 +295,9 @@ class PaymentRow:
     ending: PaymentReversal | None = None
     reversed_on: date | None = None  # when the money went back; ``cancelled_on`` is when that was entered
     refunds: tuple[RefundRow, ...] = ()
+    had_credit: bool = False  # even if it has since been used
+    is_reserved: bool = False  # its credit is kept for the season ``reserved_year``, or else to be refunded
+    reserved_year: int | None = None
     is_waiting: bool = False  # a cheque ready for deposit and on no slip yet
     parts: tuple[PaymentPart, ...] = ()
     payer_name: str = ""  # of somebody else who paid for the member

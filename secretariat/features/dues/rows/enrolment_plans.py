@@ -29,6 +29,7 @@ class SeasonTerms:
     today: date
     is_closed: bool = False
     last_day_to_pay: date | None = None  # a club's first day, or the due date of the call; None before a call
+    renewed_on: date | None = None  # the date of an enrolment made before its season
 
     @property
     def priced_on(self) -> date:

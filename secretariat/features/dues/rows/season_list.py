@@ -40,6 +40,7 @@ class SeasonMemberRow:
     expected: Decimal
     earlier: Decimal
     credit: Decimal
+    is_credit_reserved: bool = False
 
     # These are the same for all who share a due.
     earlier_dues: tuple[DueRow, ...]
@@ -113,7 +114,9 @@ class SeasonList:
 
     def list_credit_holders(self) -> list[SeasonMemberRow]:
         """List the members to renew whose credit would go to their due."""
-        return [member for member in self.rows if member.credit and member.is_to_renew]
+        return [
+            member for member in self.rows if member.credit and member.is_to_renew and not member.is_credit_reserved
+        ]
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

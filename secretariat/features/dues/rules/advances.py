@@ -60,13 +60,16 @@ class DueTimeline:
 
 @dataclass(slots=True, kw_only=True)
 class AdvanceSource:
-    """Hold a payment with the dues that its advance may pay, and its reservation as in ``Transaction``."""
+    """Hold a payment with the dues of its member, and its reservation as in ``Transaction``."""
 
     id: int
     paid_on: date
     reserved_on: date | None
     reserved_year: int | None
     due_ids: set[int]
+    limits: dict[int, Decimal] = field(
+        default_factory=dict
+    )  # for the dues of others, the most that it was given to pay
 
     def is_reserved(self, on: date) -> bool:
         return self.reserved_on is not None and self.reserved_on <= on
@@ -166,11 +169,14 @@ class _Replay:
     def _pay_open_dues(self, payment: AdvanceSource) -> None:
         for due in self._list_dues(payment):
             part = min(self._advances[payment.id], self._compute_balance(due) - due.compute_held(self._day))
+            if due.id in payment.limits:
+                part = min(part, payment.limits[due.id] - self._paid[due.id][payment.id])
             if part > 0 and payment.may_pay(due, self._day):
                 self._use(payment.id, due.id, part)
 
     def _list_dues(self, payment: AdvanceSource) -> list[DueTimeline]:
-        return sorted((self._dues[id_] for id_ in payment.due_ids), key=lambda due: (due.year, due.called_on, due.id))
+        dues = (self._dues[due_id] for due_id in (*payment.due_ids, *payment.limits))
+        return sorted(dues, key=lambda due: (due.year, due.called_on, due.id))
 
     def _compute_balance(self, due: DueTimeline) -> Decimal:
         return due.compute_amount(self._day) - sum(self._paid[due.id].values(), ZERO)

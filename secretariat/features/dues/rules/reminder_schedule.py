@@ -74,6 +74,7 @@ class ReminderHoldReason(TextChoices):
         N_("seems to have paid (bank line of {date} to match)"),
         N_("On statement, {day}"),
     )
+    CREDIT = "credit", N_("has a credit that can pay this amount"), N_("Credit to use")
     UNSENT = "unsent", N_("the letter of {date} has not been sent yet"), N_("Letter not sent yet")
     REMINDED = "reminded", N_("reminded on {date}"), N_("Reminded on {day}")
     RECENT = "recent", N_("late since {date} only")
@@ -122,6 +123,7 @@ def find_reminder_hold(
     cycle: ReminderSchedule,
     *,
     is_notice: bool = False,
+    has_credit: bool = False,
     is_disputed: bool = False,
     is_awaited_online: bool = False,
     promised_on: date | None = None,
@@ -155,6 +157,8 @@ def find_reminder_hold(
         return ReminderHold(ReminderHoldReason.ONLINE)
     if kept_until is not None:
         return ReminderHold(ReminderHoldReason.CHEQUE, kept_until)
+    if has_credit:
+        return ReminderHold(ReminderHoldReason.CREDIT)
     return _find_schedule_hold(
         since, [letter for letter in history if (letter.sent_on or letter.created_on) > since], on, cycle, is_notice
     )

@@ -2,15 +2,28 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from datetime import date
 from decimal import Decimal
 
+from sqlalchemy import func, select
+
 from secretariat.db.unit_of_work import WriteUnit
+from secretariat.features.association.queries import load_today
 from secretariat.features.dues.models import Due
-from secretariat.features.ledger.models import Split
-from secretariat.features.ledger.mutations import reallocate
-from secretariat.features.ledger.queries.allocations import PaymentCredit, is_booked, load_allocations, load_credits
+from secretariat.features.ledger.corrections import (
+    find_correction_date,
+)
+from secretariat.features.ledger.models import Receivable, ReceivableAdjustment, Split, Transaction
+from secretariat.features.ledger.mutations import reallocate, reserve_credit
+from secretariat.features.ledger.queries.allocations import (
+    Allocation,
+    PaymentCredit,
+    is_booked,
+    load_allocations,
+    load_credit_date,
+    select_splits,
+)
 
 
 def apply_credit(unit: WriteUnit, credits: Sequence[PaymentCredit], due_id: int, limit: Decimal, on: date) -> None:
@@ -21,14 +34,28 @@ def apply_credit(unit: WriteUnit, credits: Sequence[PaymentCredit], due_id: int,
             limit -= part
 
 
-def cover_increase_with_credit(unit: WriteUnit, due: Due, increase: Decimal, on: date) -> None:
-    """Pay an increase of a due from the member's credit first, as is done for a new call."""
-    apply_credit(unit, load_credits(unit.session, [due.party_id]).get(due.party_id, ()), due.id, increase, on)
+def allocate_credit(unit: WriteUnit, credit: Allocation, parts: Mapping[int, Decimal]) -> None:
+    """Pay the debts that a user chose (amounts by id) from a credit, each on the first day that both existed."""
+    credit_on = load_credit_date(unit.session, credit.payment_id) or date.min
+    days = {}
+    for debt_id in parts:
+        reopened = select_splits(func.max(Transaction.booked_on)).where(
+            Split.receivable_id == debt_id, Split.amount < 0
+        )
+        raised = select(func.max(ReceivableAdjustment.noted_on)).filter_by(receivable_id=debt_id)
+        raised = raised.where(ReceivableAdjustment.amount > 0)
+        changed_on = max(unit.session.scalar(reopened) or date.min, unit.session.scalar(raised) or date.min)
+        days[debt_id] = min(max(credit_on, unit.get(Receivable, debt_id).called_on, changed_on), load_today(unit))
+
+    for debt_id in sorted(parts, key=lambda id_: days[id_]):
+        reallocate(unit, credit, {debt_id: parts[debt_id]}, find_correction_date(unit, days[debt_id]))
 
 
-def keep_as_credit(unit: WriteUnit, due: Due, excess: Decimal, on: date) -> None:
+def keep_as_credit(unit: WriteUnit, due: Due, excess: Decimal, on: date, *, is_to_refund: bool = False) -> None:
     """Turn a due's overpayment into credit for its payers from a date on, latest allocation first."""
     for allocation in reversed(load_allocations(unit.session, Split.receivable_id == due.id, is_booked())):
         if (part := min(allocation.amount, excess)) > 0:
             reallocate(unit, allocation, {due.id: allocation.amount - part}, on, is_automatic=True)
             excess -= part
+            if is_to_refund:
+                reserve_credit(unit.get(Transaction, allocation.payment_id), on)

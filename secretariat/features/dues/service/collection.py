@@ -35,7 +35,14 @@ from secretariat.features.dues.queries.other_debts import load_other_debts
 from secretariat.features.dues.rows.debts import DebtsDetail
 from secretariat.features.dues.rows.dues import DueRow, PaymentRow
 from secretariat.features.dues.rules.settlement import DuesStatusResult, compute_vat
-from secretariat.features.dues.service.allocations import cover_increase_with_credit, keep_as_credit
+from secretariat.features.dues.service.allocations import keep_as_credit
+from secretariat.features.ledger.corrections import (
+    choose_change_date,
+    find_correction_date,
+    is_new_fact,
+    load_amount_date,
+    load_first_changeable_date,
+)
 from secretariat.features.ledger.invoicing import check_not_invoiced, credit_active_invoice, issue_credit_note
 from secretariat.features.ledger.models import (
     Invoice,
@@ -105,7 +112,7 @@ class DueActions(BaseService):
             return queries.load_dues_statuses(unit.session, day, [party_id])[party_id]
 
     def adjust_due(self, command: AdjustDue) -> None:
-        """Change the amount of a due from today on, with a reason.
+        """Change the amount of a due, with a reason.
 
         Raises ``ValidationError``, or ``DuePaidError`` if the amount is below the total paid and ``keep_credit`` is not
         set.
@@ -130,21 +137,22 @@ class DueActions(BaseService):
                     )
                 last_change.reason = command.reason
                 return
-            if command.keep_credit:
-                keep_as_credit(unit, due, paid - amount, self._today(unit))
-            else:
+
+            if not (command.keep_credit or command.is_to_refund):
                 _check_not_below_paid(due, amount, paid, currency)
+            on = _choose_line_date(unit, due, command.changed_on)
+            keep_as_credit(unit, due, paid - amount, on, is_to_refund=command.is_to_refund)
+
             unit.label(
                 N_("Due of {name} changed to {amount}"),
                 name=_get_debtor_name(unit, due),
                 amount=format_money(amount, currency),
             )
             kind = AdjustmentKind.COMPLEMENT if amount > called else AdjustmentKind.REDUCTION
-            _add_line(unit, due, kind, amount - called, command.reason, self._today(unit))
-            cover_increase_with_credit(unit, due, amount - called, self._today(unit))
+            _add_line(unit, due, kind, amount - called, command.reason, on)
 
     def add_due_lines(self, command: AddDueLines) -> None:
-        """Add an entry fee, supplement, reduction or tax to a due from today on.
+        """Add an entry fee, supplement, reduction or tax to a due.
 
         Raises ``ValidationError`` for fractions of a franc, or ``DuePaidError`` if the total falls below the amount
         paid.
@@ -152,20 +160,16 @@ class DueActions(BaseService):
         with self._store.write(N_("Due adjusted")) as unit:
             due = unit.load(Due, command.id, command.version)
             currency = load_currency(unit.session)
-            today = self._today(unit)
+            on = _choose_line_date(unit, due, command.changed_on)
             amounts = {kind: check_field_amount(unit, "amounts", amount) for kind, amount in command.amounts.items()}
-            before, _paid = load_amount_and_paid(unit, due)
             for kind, amount in amounts.items():
-                _add_line(
-                    unit, due, kind, -amount if kind is AdjustmentKind.REDUCTION else amount, command.reason, today
-                )
+                _add_line(unit, due, kind, -amount if kind is AdjustmentKind.REDUCTION else amount, command.reason, on)
             called, paid = load_amount_and_paid(unit, due)
             if command.vat_rate is not None:
                 tax = compute_vat(called, command.vat_rate, currency)
-                _add_line(unit, due, AdjustmentKind.VAT, tax, command.reason, today)
+                _add_line(unit, due, AdjustmentKind.VAT, tax, command.reason, on)
                 called += tax
             _check_not_below_paid(due, called, paid, currency)
-            cover_increase_with_credit(unit, due, called - before, today)
             unit.label(
                 N_("Due of {name} changed to {amount}"),
                 name=_get_debtor_name(unit, due),
@@ -203,8 +207,8 @@ class DueActions(BaseService):
     def cancel_dues(self, commands: Sequence[CancelDue]) -> None:
         """Cancel several dues, all or none. Raises like :meth:`cancel_due`."""
         with self._store.write(N_("{count} dues cancelled"), count=len(commands)) as unit:
-            for command in commands:
-                due = unit.load(Due, command.id, command.version)
+            dues = [unit.load(Due, command.id, command.version) for command in commands]
+            for due in dues:
                 if load_amount_and_paid(unit, due)[1] > 0:
                     raise DuePaidError(
                         N_("A payment was received for {name}. To write off the rest, choose “Change the amount due”."),
@@ -212,7 +216,15 @@ class DueActions(BaseService):
                     )
                 if len(commands) == 1:
                     unit.label(N_("Due of {name} cancelled"), name=_get_debtor_name(unit, due))
-                _cancel(unit, due, self._today(unit), command.reason)
+
+            # One answer serves for all of them.
+            first_days = [load_first_changeable_date(unit, due) for due in dues]
+            is_undated = any(command.changed_on is None for command in commands)
+            is_from_today = is_undated and is_new_fact(unit, min(first_days))
+
+            for command, due, first_on in zip(commands, dues, first_days, strict=True):
+                on = command.changed_on or (self._today(unit) if is_from_today else first_on)
+                _cancel(unit, due, choose_change_date(unit, first_on, on), command.reason)
 
     def set_due_follow_up(self, command: SetDueFollowUp) -> None:
         """Record a dispute, a promised payment date or a planned direct debit on a due, a place or a sale."""
@@ -249,10 +261,16 @@ class DueActions(BaseService):
                     unit.load(Receivable, due.id).promised_on = promised_on
 
 
-def waive_due(unit: WriteUnit, due: Due, reason: str, on: date) -> None:
+def _choose_line_date(unit: WriteUnit, due: Due, changed_on: date | None) -> date:
+    check_not_invoiced(unit, due)
+    return choose_change_date(unit, load_amount_date(unit, due), changed_on)
+
+
+def waive_due(unit: WriteUnit, due: Due, reason: str) -> None:
     """Reduce a due to what was paid, so that it is not called again. Raises ``UserError`` if it is invoiced."""
     called, paid = load_amount_and_paid(unit, due)
     if paid < called:
+        on = find_correction_date(unit, load_amount_date(unit, due))
         _add_line(unit, due, AdjustmentKind.REDUCTION, paid - called, reason, on)
 
 
@@ -289,11 +307,12 @@ def _add_line(unit: WriteUnit, due: Due, kind: AdjustmentKind, amount: Decimal, 
     unit.touch(due)
 
 
-def merge_dues(unit: WriteUnit, survivor: Due, other: Due, on: date) -> None:
-    """Cancel the duplicate due ``other`` from a date on and move its payments to ``survivor``.
+def merge_dues(unit: WriteUnit, survivor: Due, other: Due, on: date | None = None) -> None:
+    """Cancel the duplicate due ``other`` from a date, by default from the start, and move its payments to ``survivor``.
 
     Its invoice gets a credit note. Any excess becomes the payer's credit.
     """
+    on = find_correction_date(unit, max(on or date.min, load_first_changeable_date(unit, other)))
     reason = _("Called twice: {reference} stays", reference=survivor.reference)
     for row in queries.load_invoice_rows(unit.session, receivable_ids=(other.id,)):
         if row.is_active:

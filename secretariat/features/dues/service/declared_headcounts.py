@@ -15,6 +15,7 @@ from secretariat.core.i18n import N_, _
 from secretariat.core.progress import Progress
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.base_service import BaseService
+from secretariat.features.association.queries import load_financial_years, load_first_unlocked_date
 from secretariat.features.dues import queries
 from secretariat.features.dues.commands import AdjustDuesToHeadcounts, RecordHeadcounts
 from secretariat.features.dues.models import Due, Instalment
@@ -28,10 +29,13 @@ from secretariat.features.dues.rows.headcounts import DueHeadcountRow, Headcount
 from secretariat.features.dues.rules.headcount_corrections import INDIVIDUALLY_CORRECTABLE, get_headcount_date
 from secretariat.features.dues.rules.settlement import MIN_PAYMENT_TERM
 from secretariat.features.dues.rules.shares import DueShare, ShareKind
-from secretariat.features.dues.service.allocations import cover_increase_with_credit, keep_as_credit
+from secretariat.features.dues.service.allocations import keep_as_credit
 from secretariat.features.dues.service.campaigns import YearClosedError
 from secretariat.features.dues.service.stored_shares import add_shares
 from secretariat.features.dues.text.dues_phrases import HEADCOUNT_RECORDED, HEADCOUNTS_RECORDED, format_signed_money
+from secretariat.features.ledger.corrections import (
+    load_amount_date,
+)
 from secretariat.features.ledger.models import ReceivableAdjustment
 from secretariat.features.ledger.rules.kinds import LATEST, ZERO, AdjustmentKind
 from secretariat.features.members.models import Headcount, Party
@@ -135,8 +139,12 @@ class HeadcountActions(BaseService):
                 unit.label(N_("{count} dues corrected, {amount}"), count=len(rows), amount=amount)
 
 
-def _correct_due(unit: WriteUnit, row: DueHeadcountRow, detail: HeadcountDetail, on: date) -> None:
+def _correct_due(unit: WriteUnit, row: DueHeadcountRow, detail: HeadcountDetail, today: date) -> None:
     due = unit.get(Due, row.due_id)
+    # The correction belongs to the due's financial year, but must not make its member late for a past vote.
+    first_on = max(load_amount_date(unit, due), load_first_unlocked_date(unit.session))
+    on = min(today, load_financial_years(unit.session).find(first_on).ends_on)
+
     basis = row.basis
     assert basis is not None
     reason = _("Headcount of {declared} instead of {known}", declared=row.declared, known=due.headcount)
@@ -164,8 +172,7 @@ def _correct_due(unit: WriteUnit, row: DueHeadcountRow, detail: HeadcountDetail,
     due.full_amount = row.full_amount
     balance = basis.called - basis.paid
     if row.change > 0:
-        _schedule_supplement(unit, due, balance, row.change, on, is_paying=bool(basis.paid))
-        cover_increase_with_credit(unit, due, row.change, on)
+        _schedule_supplement(unit, due, balance, row.change, today, is_paying=bool(basis.paid))
     elif balance + row.change < 0:
         keep_as_credit(unit, due, -(balance + row.change), on)
 

@@ -13,15 +13,18 @@ from secretariat.core.locale_formatting import format_list, format_money
 from secretariat.core.questions import ActionQuestion, chooses_alternative
 from secretariat.db.statement_cache import load_records_by
 from secretariat.db.unit_of_work import WriteUnit
-from secretariat.features.association.queries import load_currency, load_first_unlocked_date, load_today
+from secretariat.features.association.queries import load_currency
 from secretariat.features.dues.models import Campaign, Due, Enrolment, StoredShare
 from secretariat.features.dues.queries.due_balances import load_unpaid_dues
 from secretariat.features.dues.queries.due_shares import load_due_shares
 from secretariat.features.dues.queries.enrolments import DueState, load_due_states
 from secretariat.features.dues.queries.record_changes import load_record_changes
 from secretariat.features.dues.rules.shares import DueShare, ShareKey, ShareKind, list_priced_amounts, sum_shares
-from secretariat.features.dues.service.due_changes import set_amount_by_hand
+from secretariat.features.dues.service.due_changes import find_change_date, set_amount_by_hand
 from secretariat.features.dues.service.stored_shares import add_share_by_hand
+from secretariat.features.ledger.corrections import (
+    load_amount_date,
+)
 from secretariat.features.ledger.models import ReceivableAdjustment
 from secretariat.features.ledger.rules.kinds import LATEST, ZERO
 from secretariat.features.members.models import Membership
@@ -178,9 +181,5 @@ def _change_amount(unit: WriteUnit, debt: _Debt, sign: int, reason: str) -> None
 
 def _choose_date(unit: WriteUnit, debt: _Debt) -> date:
     """Return the day of the departure or return, unless it is to come, locked, or before the due's last change."""
-    today = load_today(unit)
-    if debt.state.is_invoiced:
-        return today  # the date of its credit note
-
-    changed_on = [debt.state.due.called_on, *(line.noted_on for line in debt.state.lines)]
-    return min(today, max(debt.on, load_first_unlocked_date(unit.session), *changed_on))
+    due = debt.state.due
+    return find_change_date(unit, due, max(debt.on, load_amount_date(unit, due)))

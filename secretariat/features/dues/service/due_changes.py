@@ -24,11 +24,22 @@ from secretariat.features.dues.rules.settlement import DuesOrigin
 from secretariat.features.dues.rules.shares import ShareKey
 from secretariat.features.dues.service.allocations import apply_credit
 from secretariat.features.dues.service.stored_shares import add_share_by_hand, insert_shares
+from secretariat.features.ledger.corrections import (
+    find_correction_date,
+    is_in_same_financial_year,
+    load_amount_date,
+    load_first_changeable_date,
+)
 from secretariat.features.ledger.invoicing import credit_active_invoice
 from secretariat.features.ledger.models import InvoiceItem, ReceivableAdjustment, Split
 from secretariat.features.ledger.mutations import reallocate, reassign_to_party
 from secretariat.features.ledger.queries.accounts import load_category_id
-from secretariat.features.ledger.queries.allocations import load_allocations, load_credits, load_held_amounts
+from secretariat.features.ledger.queries.allocations import (
+    list_usable_credits,
+    load_allocations,
+    load_credits,
+    load_held_amounts,
+)
 from secretariat.features.ledger.queries.receivable_balances import load_amount_and_paid
 from secretariat.features.ledger.rules.kinds import ZERO, AdjustmentKind, CategoryKey, ReceivableKind
 from secretariat.features.ledger.rules.numbering import format_serial_number
@@ -73,6 +84,9 @@ def insert_dues(
             "reference": format_serial_number(series, number),
         }
 
+    if terms.ends_on < open_on:
+        find_correction_date(unit, terms.ends_on)  # for its notice: the whole season is locked
+
     ids: list[int] = []
     for start in range(0, len(dues), _CHUNK_SIZE):
         if progress is not None:
@@ -86,7 +100,7 @@ def insert_dues(
             "kind": AdjustmentKind.REDUCTION,
             "amount": -due.taken_off,
             "reason": due.reduction,
-            "noted_on": min(get_called_on(due), terms.today),
+            "noted_on": min(get_called_on(due), max(terms.renewed_on or terms.today, open_on)),
             "is_automatic": True,
         }
         for due, due_id in zip(dues, ids, strict=True)
@@ -111,12 +125,21 @@ def _open_campaign(unit: WriteUnit, terms: SeasonTerms, open_on: date) -> Campai
     return unit.add(campaign)
 
 
-def use_credits(unit: WriteUnit, party_ids_by_due: Mapping[int, Collection[int]], on: date) -> None:
-    """Pay dues from the credit of their members, and tell the user how much was used."""
+def use_credits(
+    unit: WriteUnit, party_ids_by_due: Mapping[int, Collection[int]], renewed_on: date | None = None
+) -> None:
+    """Pay dues from the credit of their members, and tell the user how much was used.
+
+    ``renewed_on`` is the date of enrolments made before their season. ``redo_allocations`` settles the other dates.
+    """
     credits = load_credits(unit.session) if party_ids_by_due else {}
     used = ZERO
     for due_id, party_ids in party_ids_by_due.items():
-        if available := [credit for party_id in party_ids for credit in credits.get(party_id, ())]:
+        if not credits.keys().isdisjoint(party_ids):
+            due = unit.get(Due, due_id)
+            available = list_usable_credits(credits, party_ids, unit.get(Campaign, due.campaign_id).year)
+            on = renewed_on or min(due.called_on, load_today(unit))
+
             amount, paid = load_amount_and_paid(unit.session, due_id)
             held = load_held_amounts(unit.session, Split.receivable_id == due_id).get(due_id, ZERO)
             part = min(max(amount - paid - held, ZERO), sum((credit.amount for credit in available), ZERO))
@@ -135,23 +158,26 @@ def compute_new_total(state: DueState, change: Decimal, currency: Currency) -> D
 
 
 def find_change_date(unit: WriteUnit, due: Due, on: date | None) -> date:
-    """Return the date nearest to ``on`` on which a due can change: it exists, and the accounts are not locked."""
+    """Return the date nearest to ``on`` on which a due can change; without ``on``, that from which it is corrected."""
     today = load_today(unit)
-    if on is None or on >= today:
+    if on is not None and on >= today:
         return today
-    return min(max(on, due.called_on, load_first_unlocked_date(unit.session)), today)
+
+    first_on = load_amount_date(unit, due) if on is None else max(on, load_first_changeable_date(unit, due))
+    return min(find_correction_date(unit, first_on), today)
 
 
 def change_price(unit: WriteUnit, state: DueState, change: Decimal, on: date | None = None) -> None:
     """Raise or lower a due: in place if nothing has happened to it, else by a dated line (decision 035).
 
-    Its invoice gets a credit note, and what was paid beyond the new amount becomes credit.
+    Without ``on``, it corrects a mistake. Its invoice gets a credit note, and any excess paid becomes credit.
     """
     due = state.due
     change = max(change, state.tax - state.total)
     if not change:
         return
-    if not (state.is_protected or state.lines) and due.called_on >= load_first_unlocked_date(unit.session):
+    is_untouched = not (state.is_protected or state.lines) and due.called_on >= load_first_unlocked_date(unit.session)
+    if is_untouched and (on is None or is_in_same_financial_year(unit, due.called_on, on)):
         due.amount += change
         return
 
@@ -171,7 +197,7 @@ def change_price(unit: WriteUnit, state: DueState, change: Decimal, on: date | N
 
 
 def change_price_to_total(
-    unit: WriteUnit, state: DueState, change: Decimal, total: Decimal, on: date, changed_line: ShareKey | None
+    unit: WriteUnit, state: DueState, change: Decimal, total: Decimal, on: date | None, changed_line: ShareKey | None
 ) -> None:
     """Record that a due's price changed, while its total is set by hand. Money moves only for that total."""
     due = state.due
@@ -257,7 +283,7 @@ def withdraw_due(unit: WriteUnit, due: Due, reason: str, on: date | None = None)
         unit.delete(due)
         return
 
-    on = find_change_date(unit, due, on)
+    on = find_change_date(unit, due, on or date.min)
     credit_active_invoice(unit, due, reason)
     release_excess(unit, due, ZERO, on)
     due.cancelled_on = on

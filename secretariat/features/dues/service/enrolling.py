@@ -91,7 +91,7 @@ def enrol(
         for activity_id, amount in member.activities.items()
     ]
     unit.insert_rows(EnrolmentActivity, activities)
-    use_credits(unit, {due_id: due.party_ids for due_id, due in by_id.items()}, min(terms.called_on, terms.today))
+    use_credits(unit, {due_id: due.party_ids for due_id, due in by_id.items()}, terms.renewed_on)
     return plan
 
 

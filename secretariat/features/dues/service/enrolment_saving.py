@@ -237,7 +237,7 @@ def _enrol(unit: WriteUnit, command: SaveEnrolment, offer: SeasonOffer) -> set[i
 
 
 def _set_amount(unit: WriteUnit, party_id: int, year: int, amount: Decimal, on: date | None) -> None:
-    repricing = Repricing(unit, year, [party_id], on=on)
+    repricing = Repricing(unit, year, [party_id], on=on, is_mistake=on is None)
     repricing.set_total(party_id, amount)
     repricing.apply(accept_changes)
 
@@ -256,7 +256,7 @@ def _pass_on_lasting_discounts(unit: WriteUnit, command: SaveEnrolment, former: 
     for year in list_open_years(unit.session, load_today(unit)):
         if year <= command.year:
             continue
-        repricing = Repricing(unit, year, command.party_ids)
+        repricing = Repricing(unit, year, command.party_ids, on=command.changed_on or load_today(unit))
         for party_id in repricing.members.keys() & command.party_ids:
             member = repricing.members[party_id]
             if member.discount == former.get(party_id):

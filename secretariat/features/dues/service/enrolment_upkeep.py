@@ -27,6 +27,7 @@ from secretariat.features.dues.service.due_changes import (
     can_delete_due,
     change_price,
     delete_enrolment,
+    find_change_date,
     release_excess,
     set_amount_by_hand,
     set_holder,
@@ -72,7 +73,7 @@ def end_enrolments(unit: WriteUnit, enrolments: Collection[Enrolment]) -> None:
             withdraw_due(unit, unit.get(Due, due_id), _("Payment cancelled"))
             continue
         party_ids = [enrolment.party_id for enrolment in ending]
-        repricing = Repricing(unit, ending[0].year, party_ids)
+        repricing = Repricing(unit, ending[0].year, party_ids, is_mistake=True)
         for party_id in party_ids:
             repricing.remove(party_id)
         repricing.apply(lambda _changes: True)
@@ -87,7 +88,7 @@ def release_enrolments(unit: WriteUnit, party_ids: Collection[int]) -> None:
     session = unit.session
     of_parties = select(Enrolment).where(Enrolment.party_id.in_(party_ids))
     for year in sorted({enrolment.year for enrolment in session.scalars(of_parties)}):
-        repricing = Repricing(unit, year, party_ids)
+        repricing = Repricing(unit, year, party_ids, is_mistake=True)
         for party_id in repricing.members.keys() & party_ids:
             state = repricing.find_state(party_id)
             if state is None or not state.is_protected:
@@ -105,31 +106,30 @@ def release_enrolments(unit: WriteUnit, party_ids: Collection[int]) -> None:
             withdraw_due(unit, due, "")
 
 
-def combine_activities(
-    unit: WriteUnit, kept_id: int, absorbed_id: int, chosen_due_ids: Collection[int], on: date
-) -> None:
+def combine_activities(unit: WriteUnit, kept_id: int, absorbed_id: int, chosen_due_ids: Collection[int]) -> None:
     """Give the enrolment that a merge keeps the activities of the other, and its due what they cost.
 
     Call it before the duplicate dues are cancelled, so that their payments find room on those that stay.
     """
     for pair in load_enrolment_pairs(unit.session, kept_id, absorbed_id, chosen_due_ids):
         if shares := load_carried_shares(unit.session, pair):
-            _carry_shares(unit, pair, shares, on)
+            _carry_shares(unit, pair, shares)
         for link in load_carried_activities(unit.session, pair):
             link.enrolment_id = pair.staying.id
         unit.session.flush()
 
 
-def _carry_shares(unit: WriteUnit, pair: EnrolmentPair, shares: Sequence[DueShare], on: date) -> None:
+def _carry_shares(unit: WriteUnit, pair: EnrolmentPair, shares: Sequence[DueShare]) -> None:
     assert pair.staying_due is not None
     assert pair.dropped_due is not None
+    on = find_change_date(unit, pair.dropped_due, date.min)
     priced = load_priced_amounts(unit.session, pair.dropped_due.id)
     _add_lines(unit, pair.staying_due, shares, priced, 1, on)
 
     # A housemate's due is not cancelled, so it must stop charging for these activities.
     if pair.dropped_due.party_id not in pair.party_ids:
         _add_lines(unit, pair.dropped_due, shares, priced, -1, on)
-        use_credits(unit, {pair.staying_due.id: [pair.dropped_due.party_id, *pair.party_ids]}, on)
+        use_credits(unit, {pair.staying_due.id: [pair.dropped_due.party_id, *pair.party_ids]})
 
 
 def _add_lines(
@@ -150,10 +150,11 @@ def _add_lines(
         by_hand[key] = sign * (share.amount - sum(prices, ZERO))
 
     add_shares(unit, due.id, at_price)
-    state = load_due_states(unit.session, on, Due.id == due.id)[due.id]
-    # As for a called due, by a dated line: until today the other due asked for this money.
+    on = find_change_date(unit, due, on)
+    state = load_due_states(unit.session, load_today(unit), Due.id == due.id)[due.id]
+    # As for a called due, by a dated line: from the day on which the other due stops asking for this money.
     state.is_called = True
-    change_price(unit, state, sum_shares(at_price))
+    change_price(unit, state, sum_shares(at_price), on)
 
     total = state.total
     for key, change in by_hand.items():
@@ -161,7 +162,7 @@ def _add_lines(
         set_amount_by_hand(unit, due, total, on, key)
 
 
-def merge_enrolments(unit: WriteUnit, kept_id: int, absorbed_id: int, on: date) -> None:
+def merge_enrolments(unit: WriteUnit, kept_id: int, absorbed_id: int) -> None:
     """Give the kept record one enrolment for each season of either record. Call it before their dues are moved."""
     session = unit.session
     for pair in load_enrolment_pairs(session, kept_id, absorbed_id):
@@ -172,7 +173,7 @@ def merge_enrolments(unit: WriteUnit, kept_id: int, absorbed_id: int, on: date) 
             continue
 
         if due.cancelled_on is None:
-            merge_dues(unit, unit.get(Due, staying_id), due, on)
+            merge_dues(unit, unit.get(Due, staying_id), due)
         for sharer in load_records_by(session, Enrolment.due_id, due.id):
             sharer.due_id = staying_id
 

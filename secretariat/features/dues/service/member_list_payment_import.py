@@ -792,7 +792,7 @@ class DuesPaymentImporter:
                 continue
             try:
                 reason = _("Exempt according to the list “{file}”", file=file_name)
-                waive_due(unit, unit.get(Due, due.id), reason, self._today)
+                waive_due(unit, unit.get(Due, due.id), reason)
             except UserError as error:  # the due was invoiced
                 unrecorded[member.position] = str(error)
         for account in self._accounts.values():

@@ -46,7 +46,7 @@ def _follow_season(unit: WriteUnit, former: SeasonPrices) -> None:
     has_new_marks = prices.never_reduced != former.never_reduced
     if not (repriced_ids or activities or has_new_rules or regrouped_ids or has_new_marks):
         return
-    repricing = Repricing(unit, terms.year)
+    repricing = Repricing(unit, terms.year, is_mistake=True)
     for party_id, member in list(repricing.members.items()):
         if member.has_left or prices.is_over_for(member):
             continue

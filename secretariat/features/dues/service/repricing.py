@@ -39,6 +39,11 @@ from secretariat.features.dues.service.due_changes import (
 )
 from secretariat.features.dues.service.enrolling import build_enrolment_values
 from secretariat.features.dues.service.stored_shares import replace_shares
+from secretariat.features.ledger.corrections import (
+    is_in_same_financial_year,
+    is_new_fact,
+    load_amount_date,
+)
 from secretariat.features.ledger.rules.kinds import ZERO
 from secretariat.features.members.models import FormerChoice, HouseholdMember
 from secretariat.features.members.mutations.former_choices import find_first_new_id, keep_former_enrolment
@@ -129,11 +134,18 @@ class Repricing:
     """
 
     def __init__(
-        self, unit: WriteUnit, year: int, party_ids: Collection[int] | None = None, *, on: date | None = None
+        self,
+        unit: WriteUnit,
+        year: int,
+        party_ids: Collection[int] | None = None,
+        *,
+        on: date | None = None,
+        is_mistake: bool = False,
     ) -> None:
         """Load the enrolments of all members, or at least of the given ones and of those who may share their dues.
 
-        ``on`` is the date of the changes, by default today.
+        ``on`` is the date of the changes, by default today. With ``is_mistake``, each due is corrected from the date of
+        its amount. With neither, the user is asked if that is in another financial year.
         """
         lock_due_creation(unit)
         session = unit.session
@@ -141,6 +153,8 @@ class Repricing:
         self._unit = unit
         self._first_new_id = find_first_new_id(unit, Enrolment)
         self._on = min(on or today, today)
+        self._is_mistake = is_mistake
+        self._is_undated = on is None and not is_mistake
         # A due that follows a change is owed from the start of the season, like the one that it replaces.
         self.terms = load_season_terms(session, today, year, date.min if has_automatic_dues(session) else None)
         self.prices = SeasonPrices(session, self.terms)
@@ -237,12 +251,29 @@ class Repricing:
             if needs_treasurer:
                 self._unit.require_permission(Permission.MONEY)
         accepted = [(change, groups) for change, groups in planned if not (refused and change.needs_approval)]
+        if self._is_undated:
+            self._is_mistake = self._ask_if_mistake([change for change, _groups in accepted])
         for change, groups in accepted:
             self._save(change, groups)
         self._unit.session.flush()
         if not is_quiet:
             self._announce([change for change, _groups in accepted if change.before != change.after], refused)
         return refused
+
+    def _ask_if_mistake(self, changes: Sequence[DuesChange]) -> bool:
+        """Return whether undated changes correct an earlier financial year."""
+        party_ids = [id_ for change in changes if change.before != change.after for id_ in change.party_ids]
+        dues = [state.due for state in self._list_states(party_ids)]
+        if not dues or is_in_same_financial_year(self._unit, min(due.called_on for due in dues), self._on):
+            return False
+
+        first_on = min(load_amount_date(self._unit, due) for due in dues)
+        return not is_in_same_financial_year(self._unit, first_on, self._on) and not is_new_fact(self._unit, first_on)
+
+    @property
+    def _changed_on(self) -> date | None:
+        """Return the date on which the dues change, or None for a mistake."""
+        return None if self._is_mistake else self._on
 
     def _build_groups(self) -> list[_Group]:
         """Group the members by future due. Those whose rate and household did not change stay together."""
@@ -389,11 +420,13 @@ class Repricing:
                 continue
             heir_id = self._enrolments[state.enrollees[0].party_id].due_id
             if state.payer_ids and heir_id is not None and heir_id in party_ids_by_due:
-                merge_dues(unit, unit.get(Due, heir_id), state.due, find_change_date(unit, state.due, self._on))
+                merge_dues(unit, unit.get(Due, heir_id), state.due, self._changed_on)
             else:
-                withdraw_due(unit, state.due, _("Enrolment changed") if groups else _("No longer a member"), self._on)
+                withdraw_due(
+                    unit, state.due, _("Enrolment changed") if groups else _("No longer a member"), self._changed_on
+                )
         if change.after > change.before or len(groups) > 1:
-            use_credits(unit, party_ids_by_due, self._on)
+            use_credits(unit, party_ids_by_due)
 
     def _save_due(self, group: _Group) -> int | None:
         """Create or correct a group's due and return its id; None if it needs none."""
@@ -407,7 +440,7 @@ class Repricing:
             (due_id,) = insert_dues(self._unit, self.terms, [price])
             if is_by_hand:
                 due = self._unit.get(Due, due_id)
-                on = find_change_date(self._unit, due, self._on)
+                on = find_change_date(self._unit, due, self._changed_on)
                 set_amount_by_hand(self._unit, due, total, on, self._find_changed_line(group))
             return due_id
 
@@ -415,9 +448,11 @@ class Repricing:
         set_holder(self._unit, due, price.holder)
         change = price.owed - group.kept.price
         if is_by_hand:
-            change_price_to_total(self._unit, group.kept, change, total, self._on, self._find_changed_line(group))
+            change_price_to_total(
+                self._unit, group.kept, change, total, self._changed_on, self._find_changed_line(group)
+            )
         else:
-            change_price(self._unit, group.kept, change, self._on)
+            change_price(self._unit, group.kept, change, self._changed_on)
 
         due.category_id = price.holder.category_id
         due.full_amount = price.full_amount

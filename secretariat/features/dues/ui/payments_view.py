@@ -34,6 +34,7 @@ from secretariat.features.dues.ui.side_forms import (
     build_cancel_payment_form,
     build_gift_form,
     build_refund_form,
+    build_reservation_form,
     get_single_row,
 )
 from secretariat.features.ledger.rules.kinds import ZERO, PaymentMethod
@@ -66,6 +67,7 @@ class PaymentInspector(SidePanel):
     deposit_slip_requested = Signal()
     refund_requested = Signal()
     gift_requested = Signal()
+    reservation_requested = Signal()
     bounce_requested = Signal()
     refund_removal_requested = Signal(int)
     member_requested = Signal(int)
@@ -96,9 +98,21 @@ class PaymentInspector(SidePanel):
         self.gift = button(
             _("Turn the credit into a gift…"), icon="plus", on=self.gift_requested.emit, needs=Permission.MONEY
         )
+        self.reserve = button(
+            _("Reserve the credit…"), icon="lock", on=self.reservation_requested.emit, needs=Permission.MONEY
+        )
         self.bounce = button(_("Returned unpaid…"), icon="alert", on=self.bounce_requested.emit, needs=Permission.MONEY)
         body = Panel("surface", margins=(16, 4, 16, 14), spacing=10)
-        self.edit_buttons = (self.edit, self.credit, self.gift, self.refund, self.withdraw, self.bounce, self.cancel)
+        self.edit_buttons = (
+            self.edit,
+            self.credit,
+            self.reserve,
+            self.gift,
+            self.refund,
+            self.withdraw,
+            self.bounce,
+            self.cancel,
+        )
         body.add(row(self.amount, None, self.pill), row(self.name, None), self.lines)
         body.add(*(row(widget, None) for widget in (self.receipt, self.deposit_slip, *self.edit_buttons)))
         self.add_section(body, rule=False)
@@ -132,6 +146,8 @@ class PaymentInspector(SidePanel):
             details.append(_("Allocated to {references}", references=", ".join(parts)))
         if payment.credit:
             details.append(_("Credit: {amount}.", amount=format_money(payment.credit, currency_code)))
+        if payment.credit and payment.is_reserved:
+            details.append(_("It is reserved for a season.") if payment.reserved_year else _("It is to be refunded."))
         if payment.note:
             details.append(payment.note)
         self.lines.setText("\n".join((*details, *describe_payment_reversals(payment, currency_code))))
@@ -141,6 +157,7 @@ class PaymentInspector(SidePanel):
         self.edit.setVisible(payment.cancelled_on is None)
         self.refund.setVisible(bool(payment.credit) and payment.is_received)
         self.withdraw.setVisible(bool(payment.refunds))
+        self.reserve.setVisible(payment.had_credit and payment.is_received and payment.party_id is not None)
         self.gift.setVisible(not self.refund.isHidden())
         self.bounce.setVisible(payment.is_received and payment.method in (PaymentMethod.CHEQUE, PaymentMethod.DEBIT))
         self.receipt.setVisible(payment.is_received and (payment.party_id is not None or bool(payment.parts)))
@@ -235,6 +252,7 @@ class PaymentsView(QWidget):
         dues = self._app.dues
         self.inspector.refund_requested.connect(lambda: self._act_on_current(build_refund_form, dues.refund_credit))
         self.inspector.gift_requested.connect(lambda: self._act_on_current(build_gift_form, dues.give_credit))
+        self.inspector.reservation_requested.connect(self._reserve_credit)
         self.inspector.bounce_requested.connect(self.bounce_current)
         self.inspector.refund_removal_requested.connect(self._withdraw_refund)
         self.inspector.receipt_requested.connect(self.write_receipts)
@@ -332,6 +350,21 @@ class PaymentsView(QWidget):
         """Ask when the chosen payment came back unpaid and what the bank charged."""
         if self.inspector.bounce.isEnabled():
             self._act_on_current(build_bounce_form, self._app.dues.cancel_payment)
+
+    def _reserve_credit(self) -> None:
+        payment = get_single_row(self.list.table, self._context)
+        if payment is None:
+            return
+        app = self._app
+
+        def load_seasons() -> dict[int, str]:
+            years = range(app.association.period(payment.paid_on).year, app.association.period().year + 2)
+            return {year: app.dues.season_draft(year).period.label for year in years}
+
+        def open_form(seasons: dict[int, str]) -> None:
+            self._open_form(build_reservation_form(payment, seasons, self._context.drafts), app.dues.reserve_credit)
+
+        act(self._context, lambda _progress: load_seasons(), on_done=open_form, owner=self)
 
     def _act_on_current(self, build_form: Callable[..., FormPanel], record: Callable[[Any], object]) -> None:
         if (payment := get_single_row(self.list.table, self._context)) is not None and payment.cancelled_on is None:

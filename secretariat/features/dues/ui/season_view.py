@@ -501,12 +501,16 @@ class SeasonView(QWidget):
         """Open the form that changes the amount owed by the selected member."""
         member = get_single_row(self.list.table, self._context)
         if member is not None and member.due is not None and not member.is_cancelled:
-            self._open_form(build_adjust_due_form(member.due, self.column_context.currency, self._context.drafts))
+            self._open_form(
+                build_adjust_due_form(
+                    member.due, self.column_context.currency, self._context.today(), self._context.drafts
+                )
+            )
 
     @needs(Permission.MONEY)
     def _cancel_dues(self, members: Sequence[SeasonMemberRow]) -> None:
         if dues := [due for due in _list_dues(members) if not due.is_cancelled]:
-            self._open_form(build_cancel_due_form(dues, self._context.drafts))
+            self._open_form(build_cancel_due_form(dues, self._context.today(), self._context.drafts))
 
     @needs(Permission.COMMON)
     def _change_enrolment(self, members: Sequence[SeasonMemberRow]) -> None:

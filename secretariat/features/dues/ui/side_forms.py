@@ -23,6 +23,7 @@ from secretariat.features.dues.commands import (
     GiveCredit,
     RecordDebtorNote,
     RefundCredit,
+    ReserveCredit,
     SetDueFollowUp,
 )
 from secretariat.features.dues.rows.debts import DebtRow
@@ -44,13 +45,21 @@ from secretariat.ui.widgets.validated_form_grid import FormWidget
 from secretariat.ui.widgets.value_edits import CountEdit, MoneyEdit
 
 
-def build_adjust_due_form(due: DueRow, currency_code: str, drafts: FormDrafts) -> FormPanel:
+def _add_change_date(form: FormWidget, title: str, today: date) -> None:
+    day = DateEdit(DateTense.PAST, today=lambda: today)
+    form.add("changed_on", title, day, help=_("Leave empty to correct a mistake."))
+
+
+def build_adjust_due_form(due: DueRow, currency_code: str, today: date, drafts: FormDrafts) -> FormPanel:
     """Build the form that changes the amount of a due, for a reduction or waiver."""
     form = FormWidget()
     form.add("amount", _("New amount"), MoneyEdit(due.called, currency=get_currency(currency_code)), required=True)
     form.add_text("reason", pgettext("dues", "Reason"), due.reason, required=True)
+    _add_change_date(form, _("Date of the change"), today)
     if due.paid:
-        form.add_checkbox("keep_credit", _("Overpayment"), text=_("Keep it as credit, to be used or refunded"))
+        form.add_checkbox("keep_credit", _("Overpayment"), text=_("Keep it as credit for other dues"))
+        form.add_checkbox("is_to_refund", _("Refund"), text=_("The overpayment is to be refunded"))
+
     sentence = _(
         "{name}, {reference}: {called} requested, {paid} received.",
         name=due.name,
@@ -73,11 +82,13 @@ def build_adjust_due_form(due: DueRow, currency_code: str, drafts: FormDrafts) -
     )
 
 
-def build_cancel_due_form(dues: Sequence[DueRow], drafts: FormDrafts) -> FormPanel:
-    """Build the form that cancels dues called by mistake, all for the same reason."""
+def build_cancel_due_form(dues: Sequence[DueRow], today: date, drafts: FormDrafts) -> FormPanel:
+    """Build the form that cancels dues called by mistake or given up, all for the same reason."""
     form = FormWidget()
     first = dues[0]
     form.add_text("reason", pgettext("dues", "Reason"), required=True)
+    _add_change_date(form, _("Given up on"), today)
+
     title = _("Cancel the due")
     sentence = _(
         "{name} will no longer be asked to pay {reference}.",
@@ -89,7 +100,7 @@ def build_cancel_due_form(dues: Sequence[DueRow], drafts: FormDrafts) -> FormPan
         sentence = _("These {count} dues will no longer be requested.", count=len(dues))
 
     def build_commands(values: Mapping[str, Any]) -> tuple[CancelDue, ...]:
-        return tuple(CancelDue(id=due.id, version=due.version, reason=values["reason"]) for due in dues)
+        return tuple(CancelDue(id=due.id, version=due.version, **values) for due in dues)
 
     return FormPanel(
         form,
@@ -246,6 +257,30 @@ def build_refund_form(payment: PaymentRow, currency_code: str, today: date, draf
     )
 
 
+def build_reservation_form(payment: PaymentRow, seasons: Mapping[int, str], drafts: FormDrafts) -> FormPanel:
+    """Build the form that says what a payment's credit is for; ``seasons`` gives labels by starting year."""
+    choices = [("any", _("Pay any unpaid dues")), ("refund", _("Keep for a refund"))]
+    choices += [(str(year), _("Keep for {year}", year=label)) for year, label in seasons.items()]
+    chosen = str(payment.reserved_year or "refund") if payment.is_reserved else "any"
+    form = FormWidget()
+    form.add_choice("use", _("Use of the credit"), chosen, choices)
+
+    def build_command(values: Mapping[str, Any]) -> ReserveCredit:
+        use = values["use"]
+        year = int(use) if use.isdigit() else None
+        return ReserveCredit(id=payment.id, version=payment.version, year=year, is_to_refund=use == "refund")
+
+    return FormPanel(
+        form,
+        build_command,
+        title=_("Reserve the credit"),
+        hint=_("If this credit has already paid other dues, reserving it makes them owed again."),
+        verb=_("Save"),
+        drafts=drafts,
+        draft_name=f"payment-reserved:{payment.id}",
+    )
+
+
 def build_gift_form(payment: PaymentRow, currency_code: str, today: date, drafts: FormDrafts) -> FormPanel:
     """Build the form that turns a payment's credit into a gift, dated today if the payment is of an earlier year."""
     form = FormWidget()
@@ -382,8 +417,8 @@ def build_due_actions(
                 (_("End the instalments"), partial(act, context, lambda _p: dues.agree_instalments(end_plan)))
             )
         actions += [
-            (_("Change the amount due…"), lambda: show(build_adjust_due_form(due, code, drafts))),
-            (_("Cancel the due…"), lambda: show(build_cancel_due_form([due], drafts))),
+            (_("Change the amount due…"), lambda: show(build_adjust_due_form(due, code, today, drafts))),
+            (_("Cancel the due…"), lambda: show(build_cancel_due_form([due], today, drafts))),
         ]
     return [(text, with_permission(Permission.MONEY, call)) for text, call in actions]
 

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection
+from collections.abc import Collection, Iterable, Mapping, Sequence
 from datetime import date
 from decimal import Decimal
 from typing import Any, NamedTuple
@@ -37,10 +37,16 @@ class PaymentCredit(NamedTuple):
     allocation: Allocation
     paid_on: date
     payment_amount: Decimal
+    is_reserved: bool = False
+    reserved_year: int | None = None
 
     @property
     def amount(self) -> Decimal:
         return self.allocation.amount
+
+    def may_pay(self, year: int) -> bool:
+        """Return whether it pays a season's dues unasked: it is neither kept for a later one nor to be refunded."""
+        return not self.is_reserved or (self.reserved_year is not None and self.reserved_year <= year)
 
 
 def is_booked(on: date = LATEST) -> ColumnElement[bool]:
@@ -97,7 +103,8 @@ def load_credits(session: Session, party_ids: Collection[int] | None = None) -> 
     """Load the money received and kept for its payers, by party id, oldest first. Unknown payers are under 0."""
     payment = alias(Transaction, "original")
     total = func.sum(Split.amount, type_=Cents)
-    columns = (payment.party_id, payment.id, Credit.id, payment.paid_on, payment.amount)
+    reservation = (payment.reserved_on, payment.reserved_year)
+    columns = (payment.party_id, payment.id, Credit.id, payment.paid_on, payment.amount, *reservation)
     query = (
         select_splits(*columns, total)
         .join(Credit, Credit.id == Split.receivable_id)
@@ -111,10 +118,25 @@ def load_credits(session: Session, party_ids: Collection[int] | None = None) -> 
     if party_ids is not None:
         query = query.where(payment.party_id.in_(party_ids))
     by_party: dict[int, list[PaymentCredit]] = {}
-    for party_id, payment_id, credit_id, paid_on, payment_amount, amount in session.execute(query):
+    for party_id, payment_id, credit_id, paid_on, payment_amount, reserved_on, year, amount in session.execute(query):
         allocation = Allocation(payment_id, credit_id, None, None, amount, is_held=False, is_credit=True)
-        by_party.setdefault(party_id or 0, []).append(PaymentCredit(allocation, paid_on, payment_amount))
+        credit = PaymentCredit(allocation, paid_on, payment_amount, reserved_on is not None, year)
+        by_party.setdefault(party_id or 0, []).append(credit)
     return by_party
+
+
+def list_usable_credits(
+    credits: Mapping[int, Sequence[PaymentCredit]], party_ids: Iterable[int], year: int
+) -> list[PaymentCredit]:
+    """List, among credits by party id, those of some members that pay their dues of a season."""
+    return [credit for party_id in party_ids for credit in credits.get(party_id, ()) if credit.may_pay(year)]
+
+
+def load_credit_date(session: Session, payment_id: int) -> date | None:
+    """Load the last day on which a payment's credit grew, or None if it never had any."""
+    query = select_splits(func.max(Transaction.booked_on)).join(Credit, Credit.id == Split.receivable_id)
+    day: date | None = session.scalar(query.where(Credit.payment_id == payment_id, Split.amount > 0))
+    return day
 
 
 def load_held_amounts(session: Session, *conditions: ColumnElement[bool]) -> dict[int, Decimal]:
