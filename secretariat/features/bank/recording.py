@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections import defaultdict
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from datetime import date
@@ -22,11 +23,13 @@ from secretariat.features.bank.queries.matching_context import select_bank_movem
 from secretariat.features.bank.rules.line_text_parsing import CHEQUE_PATTERN, DIRECT_DEBIT_PATTERN, extract_payer_name
 from secretariat.features.bank.rules.matching_types import BankLineShare, BankMovement, Counterpart, MatchKind
 from secretariat.features.dues.queries import load_open_charges
+from secretariat.features.dues.queries.expected_dues import load_labelled_year
 from secretariat.features.dues.rules.settlement import Charge, split_payment
 from secretariat.features.dues.service.due_changes import lock_due_creation
 from secretariat.features.dues.service.payer_enrolment import PayerEnrolment
 from secretariat.features.dues.service.promotion_codes import apply_promotion_codes
 from secretariat.features.ledger.bank_matches import (
+    bring_forward,
     iter_id_filters,
     load_transfer_splits,
     move_to_account,
@@ -40,6 +43,7 @@ from secretariat.features.ledger.mutations import (
     add_account,
     add_transaction,
     refund_credit,
+    reserve_credit,
     reverse_payment,
 )
 from secretariat.features.ledger.queries.receivable_balances import BalanceSql
@@ -93,9 +97,8 @@ class BankMatchRecorder:
             raise NotFoundError(N_("This line no longer exists or was chosen twice. Check the list."))
         shares = [share for command in commands for share in command.shares]
         lock_due_creation(unit)
-        first_day = min(map(self._get_booking_date, self.lines.values()), default=today)  # no payment predates its due
-        self._enrolment = PayerEnrolment(unit, first_day)
-        self._enrol_payers([share for share in shares if share.is_called])
+        self._enrolments: dict[date, PayerEnrolment] = {}
+        self._enrol_payers()
         self._balances: dict[int, Decimal] = {}
         for condition in iter_id_filters(Receivable.id, {share.receivable_id or 0 for share in shares}):
             # Lock first: another workstation may be paying them.
@@ -103,10 +106,21 @@ class BankMatchRecorder:
             ledger = BalanceSql(Receivable, LATEST, condition)
             self._balances |= dict(unit.session.execute(ledger.select(Receivable.id, ledger.balance)).all())
 
-    def _enrol_payers(self, shares: Sequence[BankLineShare]) -> None:
-        for year in dict.fromkeys(share.year for share in shares):
-            amounts = {share.party_id: share.amount for share in shares if share.party_id and share.year == year}
-            self._enrolment.enrol(amounts, year, paid_amounts=amounts)
+    def _get_enrolment(self, day: date) -> PayerEnrolment:
+        if day not in self._enrolments:
+            self._enrolments[day] = PayerEnrolment(self._unit, day, self._open_on)
+        return self._enrolments[day]
+
+    def _enrol_payers(self) -> None:
+        """Enrol each payer on the date of her first line, as if the lines had been matched day by day."""
+        amounts: defaultdict[tuple[date, int | None], dict[int, Decimal]] = defaultdict(dict)
+        for command in sorted(self._commands, key=lambda command: self.lines[command.line_id].booked_on):
+            for share in command.shares:
+                if share.is_called and share.party_id:
+                    amounts[self.lines[command.line_id].booked_on, share.year][share.party_id] = share.amount
+
+        for (day, year), by_party in amounts.items():
+            self._get_enrolment(day).enrol(by_party, year, paid_amounts=by_party)
 
     def apply(self) -> list[int]:
         """Record the transactions and the matches, and return the ids of the matches."""
@@ -116,7 +130,12 @@ class BankMatchRecorder:
             common = {"line_id": line.id, "matched_by": self._unit.actor, "matched_on": self._today}
             links = self._iter_links(line, command.shares)
             rows += (common | link._asdict() | {"rank": rank} for rank, link in enumerate(links))
-        self._enrolment.link_payments([row["transaction_id"] for row in rows if row["is_recorded"]])
+
+        recorded = [row for row in rows if row["is_recorded"]]
+        for day, enrolment in self._enrolments.items():
+            enrolment.link_payments(
+                [row["transaction_id"] for row in recorded if self.lines[row["line_id"]].booked_on == day]
+            )
         match_ids = self._unit.insert_rows(BankMatch, rows)
         apply_promotion_codes(self._unit, [line.id for line in self.lines.values() if line.is_online])
         self._cover_payouts()  # last, because the other lines may bring the payments of a payout
@@ -163,7 +182,9 @@ class BankMatchRecorder:
         amount = sum((share.amount for share in shares), ZERO)
         party_ids = {share.party_id for share in shares if share.party_id or share.kind is MatchKind.PAYMENT}
         party_id = next(iter(party_ids)) if len(party_ids) == 1 else None
-        splits = [split for share in shares for split in self._build_splits(share, may_keep_credit=bool(party_id))]
+        splits = [
+            split for share in shares for split in self._build_splits(line, share, may_keep_credit=bool(party_id))
+        ]
         settled = [self._unit.get(Receivable, split.receivable_id) for split in splits if split.receivable_id]
         is_personal = any(share.kind is MatchKind.PAYMENT or _is_personal_income(share) for share in shares)
         is_grant = bool(settled) and all(owed.kind is ReceivableKind.GRANT for owed in settled)
@@ -185,11 +206,15 @@ class BankMatchRecorder:
         # The text may name somebody, and a description is kept when a person is anonymised.
         text = "" if party_id or transaction.payer else line.text
         transaction.description = ", ".join(filter(None, labels)) or text
+        for share in shares:
+            if share.is_credit and share.year is not None:
+                reserve_credit(transaction, transaction.paid_on, share.year)
+
         if amount > 0:
             return receive_money(self._unit, transaction, splits, source=MoneySource.STATEMENT)
         return add_transaction(self._unit, transaction, splits)
 
-    def _build_splits(self, share: BankLineShare, *, may_keep_credit: bool) -> list[SplitDraft]:
+    def _build_splits(self, line: BankMovement, share: BankLineShare, *, may_keep_credit: bool) -> list[SplitDraft]:
         if share.counterpart is not None and share.counterpart.account_kind is not None:
             return [SplitDraft(share.amount, account_id=self._get_account_id(share.counterpart))]
         if share.counterpart is not None:
@@ -206,7 +231,9 @@ class BankMatchRecorder:
         charges = [] if share.is_credit else self._load_dues(party_id)
         first_ids = [charge.id for charge in charges if charge.year == share.year]
         if not (share.is_credit or share.is_called):
-            first_ids = self._enrolment.choose_dues(party_id, share.amount, charges, None, with_next=True)
+            year = load_labelled_year(session, self._today, line.text)
+            enrolment = self._get_enrolment(line.booked_on)
+            first_ids = enrolment.choose_dues(party_id, share.amount, charges, year, with_next=True)
             charges = self._load_dues(party_id)
         split = split_payment(share.amount, charges, first_ids=first_ids)
         if split.rest and not may_keep_credit:
@@ -243,16 +270,18 @@ class BankMatchRecorder:
         refund = Refund(
             payment_id=gift_id, account_id=line.account_id, paid_on=day, method=_detect_method(line), is_cleared=True
         )
-        return refund_income(self._unit, refund, self._build_splits(share, may_keep_credit=False)[0])
+        return refund_income(self._unit, refund, self._build_splits(line, share, may_keep_credit=False)[0])
 
     def _refund_credit(self, line: BankMovement, share: BankLineShare) -> Transaction:
         day = self._get_booking_date(line)
         method = _detect_method(line)
+        _check_paid_by(self._unit.get(Payment, share.payment_id or 0), day)
         try:
             refund = refund_credit(self._unit, share.payment_id or 0, -share.amount, day, method, line.account_id)
         except ValidationError as error:
             raise ValidationError({"shares": error.errors["amount"]}) from error
         refund.is_cleared = True
+        bring_forward(self._unit, refund, day)
         return refund
 
     def _reverse(self, line: BankMovement, share: BankLineShare) -> Iterator[_Link]:
@@ -260,8 +289,7 @@ class BankMatchRecorder:
         payment = self._unit.get(Payment, share.payment_id)
         day = self._get_booking_date(line)
         _check_counts(payment)
-        if day < payment.paid_on:
-            raise _refuse(N_("Payment {number} is dated after this line."), number=payment.number)
+        _check_paid_by(payment, day)
         if (reversal := self._unit.session.scalar(select(Reversal).filter_by(payment_id=payment.id))) is not None:
             yield from self._confirm(line, reversal, share.amount)
             return
@@ -273,10 +301,11 @@ class BankMatchRecorder:
         self._check_amount(payment.number, reversal.amount, share.amount)
         reversal.account_id = line.account_id
         reversal.is_cleared = True
+        bring_forward(self._unit, reversal, day)
         yield _Link(reversal.id)
 
     def _confirm(self, line: BankMovement, transaction: Transaction, amount: Decimal) -> Iterator[_Link]:
-        """Tick an existing transaction, in the line's account and if possible on its date."""
+        """Tick an existing transaction, in the line's account and on its date at the latest."""
         unit = self._unit
         day = self._get_booking_date(line)
         unit.session.execute(select(Transaction.id).where(Transaction.id == transaction.id).with_for_update())
@@ -290,15 +319,19 @@ class BankMatchRecorder:
             raise AlreadyMatchedError(N_("{number} is already matched with another line. Check the list."), number=name)
         self._claimed.add((transaction.id, line.account_id))
         _check_counts(transaction)
+        if original is not transaction:
+            _check_paid_by(original, day)
         if transaction.slip_id is not None:
             raise _refuse(N_("Payment {number} is on a deposit slip. Match the slip instead."), number=name)
         self._check_amount(name, -sum(split.amount for split in other_side) or transaction.amount, amount)
         tick_transaction(unit, transaction, line.account_id, is_cleared=True)
         if not is_here and (transfer := move_to_account(unit, transaction, line.account_id, day)):
             yield _Link(transfer.id)
-        takes_bank_date = self._takes_bank_date(line, transaction, day)
-        is_moved = takes_bank_date and not account_ids
-        yield _Link(transaction.id, False, redate_transaction(unit, transaction, day) if is_moved else None)
+
+        typed_on = bring_forward(unit, transaction, day)
+        if typed_on is None and not account_ids and self._takes_bank_date(line, transaction, day):
+            typed_on = redate_transaction(unit, transaction, day)
+        yield _Link(transaction.id, False, typed_on)
 
     def _takes_bank_date(self, line: BankMovement, transaction: Transaction, day: date) -> bool:
         typed_on = transaction.booked_on or day
@@ -307,7 +340,7 @@ class BankMatchRecorder:
         is_dated_by_bank = is_transfer or isinstance(transaction, Reversal)
         # The opening balance includes all earlier transactions, and the bank's did not include this one.
         was_in_transit = opened_on is not None and typed_on < opened_on <= line.booked_on
-        return line.booked_on >= self._open_on and (day < typed_on or is_dated_by_bank or was_in_transit)
+        return line.booked_on >= self._open_on and (is_dated_by_bank or was_in_transit)
 
     def _check_amount(self, name: str, expected: Decimal, amount: Decimal) -> None:
         if amount != expected:
@@ -322,6 +355,12 @@ class BankMatchRecorder:
 def _is_personal_income(share: BankLineShare) -> bool:
     is_income = share.kind is MatchKind.CLASSED and share.amount > 0 and share.account_kind is None
     return is_income and (share.party_id is not None or share.category_key is CategoryKey.GIFTS)
+
+
+def _check_paid_by(payment: Transaction, day: date) -> None:
+    """Refuse a line that gives money back before it was received."""
+    if day < payment.paid_on:
+        raise _refuse(N_("Payment {number} is dated after this line."), number=payment.number or payment.description)
 
 
 def _check_counts(transaction: Transaction) -> None:

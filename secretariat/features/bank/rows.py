@@ -140,7 +140,7 @@ class ReconciliationLineRow:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class OutstandingItem:
-    """Describe a transaction that counts in the ledger but not on a statement; in the opposite case it is negated."""
+    """Describe a transaction that counts in the ledger but not on a statement."""
 
     id: int
     booked_on: date
@@ -163,6 +163,7 @@ class BankReconciliation:
     waiting_total: Decimal
     book_balance: Decimal
     overdue: tuple[OutstandingItem, ...]
+    postdated: tuple[date, ...]  # the dates of the matched lines whose money the ledger counts only after ``on``
     has_two_balances: bool  # otherwise the opening balance comes from the only one, which is compared with itself
 
     @property
@@ -197,6 +198,7 @@ class BankAccountDetail:
     statement: StatementRow | None
     statements: tuple[StatementRow, ...]
     waiting_count: int
+    wrong_year_end: BankReconciliation | None = None
     unmatched: tuple[ReconciliationLineRow, ...]
     matched: tuple[ReconciliationLineRow, ...]
     findings: tuple[AccountFinding, ...]

@@ -133,16 +133,25 @@ def describe_balance_check(detail: BankAccountDetail) -> tuple[OptionalTone, str
         return "warn", _("The file gives no balance. Enter it to check for missing transactions.")
     if detail.waiting_count:
         return "", _("The balance will be checked once all lines are matched.")
+    if detail.wrong_year_end is not None and not detail.reconciliation.difference:
+        return _describe_reconciliation(detail.wrong_year_end, detail.currency)
     return _describe_reconciliation(detail.reconciliation, detail.currency)
 
 
 def _describe_reconciliation(reconciliation: BankReconciliation, currency: str) -> tuple[OptionalTone, str]:
     if difference := reconciliation.difference:
-        return "warn", _(
-            "Your accounts differ from the bank by {amount}. Check the opening balance, the ignored lines and the "
-            "transactions ticked by hand.",
+        gap = _(
+            "On {day}, your accounts differ from the bank by {amount}.",
+            day=format_short_date(reconciliation.on),
             amount=format_bank_amount(abs(difference), currency),
         )
+        advice = _("Check the opening balance, the ignored lines and the transactions ticked by hand.")
+        if reconciliation.postdated:
+            advice = _(
+                "The line of {day} is counted at a later date. Unlock its period, or unmatch it and match it again.",
+                day=format_short_date(reconciliation.postdated[0]),
+            )
+        return "warn", f"{gap} {advice}"
     if reconciliation.overdue:
         return "warn", ngettext(
             "{count} transaction should be on a statement by now. Check its account, and that it was not "

@@ -114,6 +114,34 @@ def redate_transaction(unit: WriteUnit, transaction: Transaction, day: date) -> 
     return before
 
 
+def bring_forward(unit: WriteUnit, transaction: Transaction, day: date) -> date | None:
+    """Move a transaction back to the open date on which the bank shows it, with the steps that have to precede it.
+
+    Those are a slip's cheques, or the deposit of a cheque that went back. Returns the former date, or None if it stays.
+    """
+    before = transaction.booked_on
+    if before is None or before <= day:
+        return None
+
+    steps = list(unit.session.scalars(select(Transaction).filter_by(slip_id=transaction.id)))
+    if transaction.payment_id is not None:
+        payment = unit.get(Transaction, transaction.payment_id)
+        steps.append(payment)
+        if isinstance(transaction, Reversal) and payment.slip_id is not None:
+            steps.append(unit.get(Transaction, payment.slip_id))
+
+    moved = [step for step in steps if bring_forward(unit, step, day)]
+    notice = _("Cheques dated after this bank line now bear its date: {day}.", day=format_short_date(day))
+    if moved and notice not in unit.notices:
+        unit.notices.append(notice)
+
+    transaction.paid_on = min(transaction.paid_on, day)
+    if transaction.deposit_from is not None:
+        transaction.deposit_from = min(transaction.deposit_from, day)
+    set_booking_date(unit, transaction, day)
+    return before
+
+
 def revert_matches(unit: WriteUnit, matches: Sequence[BankMatch]) -> None:
     """Delete bank matches, withdraw the transactions that they recorded, and untick those that they confirmed.
 
@@ -213,9 +241,9 @@ def follow_changes(unit: WriteUnit) -> None:
     if any(after["unlocked_on"] for _before, after in unit.find_changed_rows(PeriodLock, "unlocked_on").values()):
         open_on = load_first_unlocked_date(unit.session)
         query = select(Transaction, BankLine.booked_on).select_from(BankMatch).join(Transaction).join(BankLine)
-        query = query.where(BankMatch.is_recorded, Transaction.booked_on > BankLine.booked_on)
+        query = query.where(Transaction.booked_on > BankLine.booked_on)
         for transaction, day in unit.session.execute(query.order_by(Transaction.id)).all():
-            redate_transaction(unit, transaction, max(day, open_on))
+            bring_forward(unit, transaction, max(day, open_on))
 
 
 def iter_released_line_notices(unit: WriteUnit) -> Iterator[str]:
@@ -223,6 +251,23 @@ def iter_released_line_notices(unit: WriteUnit) -> Iterator[str]:
     if (days := unit.session.info.get(_RELEASED)) and "bank" in load_enabled_features(unit.session):
         for day in days:
             yield _("The bank line of {day} needs matching again.", day=format_short_date(day))
+
+
+def check_not_after_lines(unit: WriteUnit) -> None:
+    """Raise ``BankMatchConflictError`` if an action moves a matched transaction to a date after its line."""
+    if unit.kind != "do":
+        return
+    postponed_ids = [
+        id_
+        for id_, (before, after) in unit.find_changed_rows(Transaction, "booked_on").items()
+        if before.get("booked_on") and after["booked_on"] and before["booked_on"] < after["booked_on"]
+    ]
+
+    for condition in iter_id_filters(Transaction.id, postponed_ids):
+        query = select(BankLine.booked_on).join(BankMatch).join(Transaction)
+        if day := unit.session.scalar(query.where(condition, Transaction.booked_on > BankLine.booked_on).limit(1)):
+            message = N_("The bank shows this transaction on {day}. Enter that date at the latest.")
+            raise BankMatchConflictError(message, day=format_short_date(day))
 
 
 def check_matches_add_up(unit: WriteUnit) -> None:

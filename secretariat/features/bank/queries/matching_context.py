@@ -3,7 +3,8 @@
 from __future__ import annotations
 
 from collections import defaultdict
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import replace
 from datetime import date, timedelta
 from decimal import Decimal
 from typing import Any
@@ -14,6 +15,7 @@ from sqlalchemy.orm import Session
 from secretariat.core.text_normalization import name_key
 from secretariat.db.statement_cache import alias
 from secretariat.features.association.queries import load_currency, load_first_unlocked_date
+from secretariat.features.bank.rules.line_text_parsing import ParsedBankLine
 from secretariat.features.bank.rules.match_finders import MAX_GAP_DAYS
 from secretariat.features.bank.rules.matching_types import (
     BankMovement,
@@ -25,6 +27,7 @@ from secretariat.features.bank.rules.matching_types import (
     MatchingContext,
     MemberHeldCheque,
     PastMatch,
+    StatedPayout,
     TypedTransaction,
     UncalledDue,
     UnmatchedDeposit,
@@ -33,9 +36,15 @@ from secretariat.features.dues.models import Campaign, Due
 from secretariat.features.dues.queries.balance_sql import DuesBalanceSql, is_due_active, load_instalment_plans
 from secretariat.features.dues.queries.deposits import load_held_cheques
 from secretariat.features.dues.queries.enrolment_plan import plan_enrolments
-from secretariat.features.dues.queries.expected_dues import load_expected_dues, load_payment_season
+from secretariat.features.dues.queries.expected_dues import (
+    iter_past_expected_dues,
+    load_expected_dues,
+    load_payment_season,
+)
 from secretariat.features.dues.queries.household_dues import select_covered
 from secretariat.features.dues.queries.season_prices import load_season_terms
+from secretariat.features.dues.rows.enrolment_plans import ExpectedDue
+from secretariat.features.dues.rules.payment_season import PaymentSeason
 from secretariat.features.dues.rules.scale_brackets import format_bracket
 from secretariat.features.dues.rules.settlement import DuesOrigin
 from secretariat.features.events.models import Event, Registration
@@ -78,6 +87,7 @@ from secretariat.features.members.queries.former_identities import load_former_i
 from secretariat.features.members.queries.members import select_absorbed_ids
 
 _HISTORY_PERIOD = timedelta(days=3 * 366)
+_MAX_PAST_SEASONS = 10
 _CLASSED_KINDS = (TransactionKind.OTHER, TransactionKind.PAYMENT)
 
 
@@ -118,13 +128,17 @@ def load_offered_counterparts(session: Session) -> list[Counterpart]:
     ]
 
 
-def load_matching_context(session: Session, since: date, today: date | None = None) -> MatchingContext:
+def load_matching_context(
+    session: Session, since: date, today: date | None = None, lines: Sequence[BankMovement] = ()
+) -> MatchingContext:
     """Load the payers, receivables and transactions that bank lines may be matched with.
 
     Args:
         since: Date of the oldest bank line; transactions are loaded from ``MAX_GAP_DAYS`` days earlier.
         today: If given, also include the dues of the members whom a payment would enrol.
+        lines: The bank lines, which may name a season before ``since``.
     """
+    online = load_online_daily_totals(session)
     early = since - timedelta(days=MAX_GAP_DAYS)
     open_on = load_first_unlocked_date(session)
     slips = select(
@@ -149,9 +163,11 @@ def load_matching_context(session: Session, since: date, today: date | None = No
         payments=list(_iter_payments(session, early, covers, categories)),
         deposit_slips=[UnmatchedDeposit(*row) for row in session.execute(slips.order_by(DepositSlip.id))],
         lessons=list(_iter_past_matches(session, since - _HISTORY_PERIOD, categories, accounts)),
-        online=load_online_daily_totals(session),
+        online=online,
+        payouts=_load_stated_payouts(session) if online else (),
+        today=today or date.min,
         online_balances=_load_online_balances(session, accounts),
-        uncalled=list(_iter_uncalled_dues(session, today)) if today else (),
+        uncalled=list(_iter_uncalled_dues(session, since, today, lines)) if today else (),
         credits=list(_iter_credits(session, early)),
         kept=[
             MemberHeldCheque(party_id, cheque.amount, cheque.until)
@@ -161,21 +177,62 @@ def load_matching_context(session: Session, since: date, today: date | None = No
     )
 
 
-def _iter_uncalled_dues(session: Session, today: date) -> Iterator[UncalledDue]:
-    """Yield the dues expected for the running season and the next, then those of members without a known price."""
-    for expected in load_expected_dues(session, load_payment_season(session, today), with_next=True):
-        due = expected.plan
-        if amount := expected.charge.balance:
-            yield UncalledDue(
-                due.party_id, due.year, amount, label=due.label, starts_on=due.starts_on, covered_ids=due.party_ids[1:]
-            )
+def _iter_uncalled_dues(
+    session: Session, since: date, today: date, lines: Sequence[BankMovement]
+) -> Iterator[UncalledDue]:
+    """Yield the dues expected from the lines' seasons to the next one, then those of members without a known price."""
+    oldest = load_payment_season(session, today, paid_on=since)
+    for year in _list_past_years(lines, oldest):
+        for expected, last_on in iter_past_expected_dues(session, today, year):
+            if expected.charge.balance:
+                yield _build_uncalled_due(expected, last_on)
+
+    current = replace(oldest, paid_on=today, running_year=oldest.current_year)
+    for expected in load_expected_dues(session, current, with_next=True):
+        if expected.charge.balance:
+            yield _build_uncalled_due(expected)
+
     terms = load_season_terms(session, today)
     if terms.scale_id is None:
         return
     plan = plan_enrolments(session, terms)
-    yield from (UncalledDue(member.party_id, terms.year, None, label=terms.label) for member in plan.left_out)
+    starts_on = terms.starts_on
+    yield from (
+        UncalledDue(member.party_id, terms.year, None, label=terms.label, starts_on=starts_on)
+        for member in plan.left_out
+    )
     for (party_id, price), due in plan.by_price.items():
-        yield UncalledDue(party_id, terms.year, due.owed, price, format_bracket(due.bracket), terms.label)
+        yield UncalledDue(party_id, terms.year, due.owed, price, format_bracket(due.bracket), terms.label, starts_on)
+
+
+def _list_past_years(lines: Sequence[BankMovement], season: PaymentSeason) -> list[int]:
+    """List the past seasons since that of the oldest line, and the one before it if a line may be for that one."""
+    years = list(range(season.running_year, season.current_year))
+    previous = season.running_year - 1
+    named = (ParsedBankLine(line).dues_year for line in lines if str(previous) in line.text)
+    if season.is_rolling or previous in named:
+        years.insert(0, previous)
+    return years[-_MAX_PAST_SEASONS:]
+
+
+def _build_uncalled_due(expected: ExpectedDue, last_on: date = date.max) -> UncalledDue:
+    due = expected.plan
+    return UncalledDue(
+        due.party_id,
+        due.year,
+        expected.charge.balance,
+        label=due.label,
+        starts_on=due.starts_on,
+        covered_ids=due.party_ids[1:],
+        last_on=last_on,
+    )
+
+
+def _load_stated_payouts(session: Session) -> list[StatedPayout]:
+    day = BankLine.paid_out_on
+    query = select(day, func.sum(BankLine.amount), func.min(BankLine.booked_on), func.max(BankLine.booked_on))
+    query = query.join(Account).where(Account.kind == AccountKind.ONLINE, day.is_not(None))
+    return list(map(StatedPayout._make, session.execute(query.group_by(BankLine.account_id, day).order_by(day))))
 
 
 def load_online_daily_totals(session: Session) -> list[tuple[date, Decimal]]:

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace
 from datetime import date, timedelta
 from decimal import Decimal
@@ -11,7 +11,7 @@ from decimal import Decimal
 from sqlalchemy import exists, func, select
 from sqlalchemy.orm import Session
 
-from secretariat.features.association.queries import load_currency
+from secretariat.features.association.queries import load_currency, load_financial_years, load_first_unlocked_date
 from secretariat.features.bank.queries.statements import load_bank_statements
 from secretariat.features.bank.rows import BankReconciliation, OnlineTotals, OutstandingItem, StatementRow
 from secretariat.features.bank.rules.statement_checks import find_opening_balance
@@ -29,7 +29,7 @@ _CHEQUE_TRANSIT = timedelta(days=60)
 
 
 def load_reconciliations(session: Session, until: date = LATEST) -> dict[int, BankReconciliation]:
-    """Reconcile the bank accounts at their last stated balance up to a date, by account id.
+    """Reconcile the bank accounts by id, on a date that a statement covers, or else at the last balance before it.
 
     Accounts without a statement or in another currency are left out.
     """
@@ -41,6 +41,28 @@ def load_reconciliations(session: Session, until: date = LATEST) -> dict[int, Ba
     return {
         account.id: _reconcile(session, account, until) for account in session.scalars(query.order_by(Account.id)).all()
     }
+
+
+def load_wrong_year_ends(session: Session, account_ids: Collection[int]) -> dict[int, BankReconciliation]:
+    """Load by account id the first end of an unlocked financial year at which the ledger differs from the bank."""
+    if not account_ids:
+        return {}
+    years = load_financial_years(session)
+    open_on = load_first_unlocked_date(session)
+    spans = select(BankStatement.account_id, func.min(BankStatement.first_on), func.max(BankStatement.last_on))
+    spans = spans.where(BankStatement.account_id.in_(account_ids)).group_by(BankStatement.account_id)
+
+    wrong = {}
+    for account_id, first_on, last_on in session.execute(spans).all():
+        account = session.get_one(Account, account_id)
+        year = years.find(max(first_on, open_on, account.opened_on or date.min))
+        while year.ends_on < last_on:
+            reconciliation = _reconcile(session, account, year.ends_on)
+            if reconciliation.difference:
+                wrong[account_id] = reconciliation
+                break
+            year = years.find_next(year)
+    return wrong
 
 
 def load_online_totals(session: Session, account_id: int) -> OnlineTotals | None:
@@ -64,19 +86,27 @@ def _reconcile(session: Session, account: Account, until: date) -> BankReconcili
     statements = load_bank_statements(session, account.id)
     covered_until = max(statement.last_on for statement in statements)
     balances = {row.closing_on or row.last_on: row.closing for row in statements if row.closing is not None}
-    on = max((day for day in balances if day <= until), default=min(covered_until, until))
+    has_two_balances = len(balances) > 1 or _has_stated_opening(account, statements)
     opened_on = account.opened_on or date.min
+    is_covered = any(row.first_on <= until <= max(row.last_on, row.closing_on or date.min) for row in statements)
+    if balances and is_covered and opened_on <= until:
+        balances[until] = _load_bank_balance(session, account.id, balances, until)
+
+    on = max((day for day in balances if day <= until), default=min(covered_until, until))
     first_on = max(opened_on, statements[0].first_on)
     lines = select(BankLine).filter_by(account_id=account.id).where(~exists().where(BankMatch.line_id == BankLine.id))
     waiting = session.execute(lines.with_only_columns(BankLine.booked_on, BankLine.amount)).all()
     waiting_amounts = Counter(amount for _day, amount in waiting)
 
     outstanding = []
+    postdated = []
     unseen = []
     earlier = []
     for item, seen_on in _load_open_items(session, account.id, on):
-        if seen_on is not None:
-            outstanding.append(item if item.booked_on <= on else replace(item, amount=-item.amount))
+        if seen_on is not None and item.booked_on > on:
+            postdated.append(seen_on)
+        elif seen_on is not None:
+            outstanding.append(item)
         elif item.booked_on >= first_on:
             unseen.append(item)
             if item.booked_on <= on:
@@ -88,7 +118,8 @@ def _reconcile(session: Session, account: Account, until: date) -> BankReconcili
         on=on,
         statement_balance=balances.get(on),
         outstanding=tuple(outstanding),
-        has_two_balances=len(balances) > 1 or _has_stated_opening(account, statements),
+        postdated=tuple(postdated),
+        has_two_balances=has_two_balances,
         waiting_total=sum((amount for day, amount in waiting if opened_on <= day <= on), ZERO),
         book_balance=load_account_balances(session, on, until)[account.id],
         overdue=tuple(_iter_overdue(unseen, covered_until, waiting_amounts)),
@@ -98,6 +129,17 @@ def _reconcile(session: Session, account: Account, until: date) -> BankReconcili
         overdue = (*_iter_overdue(earlier, covered_until, waiting_amounts), *reconciliation.overdue)
         return replace(reconciliation, outstanding=(*earlier, *outstanding), overdue=overdue)
     return reconciliation
+
+
+def _load_bank_balance(session: Session, account_id: int, stated: Mapping[date, Decimal], on: date) -> Decimal:
+    """Work out what the bank held at the end of a day, from the next stated balance or else from the last."""
+    stated_on = min((day for day in stated if day >= on), default=max(stated))
+    first_on, last_on = sorted((on, stated_on))
+    between = select(func.sum(BankLine.amount)).where(
+        BankLine.account_id == account_id, BankLine.booked_on > first_on, BankLine.booked_on <= last_on
+    )
+    moved = session.scalar(between) or ZERO
+    return stated[stated_on] - moved if stated_on > on else stated[stated_on] + moved
 
 
 def _has_stated_opening(account: Account, statements: Sequence[StatementRow]) -> bool:

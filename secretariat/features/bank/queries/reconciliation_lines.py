@@ -19,7 +19,11 @@ from secretariat.features.bank.queries.matching_context import (
     load_offered_counterparts,
     select_bank_movements,
 )
-from secretariat.features.bank.queries.reconciliation import load_online_totals, load_reconciliations
+from secretariat.features.bank.queries.reconciliation import (
+    load_online_totals,
+    load_reconciliations,
+    load_wrong_year_ends,
+)
 from secretariat.features.bank.queries.statements import iter_statement_issues, load_bank_accounts, load_bank_statements
 from secretariat.features.bank.rows import (
     BankAccountDetail,
@@ -69,7 +73,7 @@ def _load_proposals(session: Session, today: date | None) -> tuple[tuple[Reconci
     if not (rows := _load_match_rows(session, build_unmatched_filter())):
         return (), MatchingContext()
     own_currency = load_currency(session).code
-    context = load_matching_context(session, rows[0].line.booked_on, today)
+    context = load_matching_context(session, rows[0].line.booked_on, today, [row.line for row in rows])
     proposals = propose_matches((row.line for row in rows if row.currency == own_currency), context)
     return tuple(replace(row, proposals=proposals.get(row.id, ())) for row in rows), context
 
@@ -114,7 +118,7 @@ def load_member_proposals(session: Session, today: date, line_id: int, party_id:
     if not rows:
         return ()
     line = rows[0].line
-    return propose_member_matches(line, party_id, load_matching_context(session, line.booked_on, today))
+    return propose_member_matches(line, party_id, load_matching_context(session, line.booked_on, today, [line]))
 
 
 def _load_match_rows(
@@ -229,6 +233,8 @@ def load_bank_detail(session: Session, today: date) -> BankOverview:
     details = []
     ignored = BankLine.id.in_(select(BankMatch.line_id).where(BankMatch.transaction_id.is_(None)).correlate(None))
     reconciliations = load_reconciliations(session)
+    # The balances are checked once all lines are matched.
+    year_ends = load_wrong_year_ends(session, reconciliations.keys() - counts.keys())
     for account in load_bank_accounts(session):
         in_account = BankLine.account_id == account.id
         recent = (
@@ -248,6 +254,7 @@ def load_bank_detail(session: Session, today: date) -> BankOverview:
                 statements=account_statements,
                 waiting_count=counts.get(account.id, 0),
                 reconciliation=reconciliations.get(account.id),
+                wrong_year_end=year_ends.get(account.id),
                 unmatched=tuple(row for row in rows if row.account_id == account.id),
                 matched=load_matched_lines(session, in_account, ignored | BankLine.id.in_(recent.correlate(None))),
                 findings=tuple(finding for finding in findings if finding.account.id == account.id),

@@ -87,6 +87,8 @@ def _split_off_fee(line: ParsedTransaction, fee: int, name: str, *, newest_first
     """Return a transaction and its fee in file order; the row's balance applies after both."""
     text = join_distinct_texts([name, line.payer or line.text])
     fee_line = ParsedTransaction(line.booked_on, fee, text, reference=line.reference, balance=line.balance)
+    if line.details is not None:
+        fee_line = fee_line._replace(details=OnlinePaymentDetails(paid_out_on=line.details.paid_out_on))
     paid = line if line.balance is None else line._replace(balance=line.balance - fee)
     return (fee_line, paid) if newest_first else (paid, fee_line)
 

@@ -12,6 +12,7 @@ from typing import NamedTuple
 from secretariat.core.text_normalization import is_named_in, normalize, sort_name, split_words
 from secretariat.features.bank.rules.matching_types import BankMovement, Counterpart, MatchableMember
 from secretariat.features.bank.rules.statement_checks import COMMON_BANK_WORDS
+from secretariat.features.dues.rules.payment_season import find_named_season
 from secretariat.features.ledger.rules.kinds import CategoryKey
 from secretariat.formats.statements.bank_keywords import parse_campaign_type, parse_ticket_number
 
@@ -199,10 +200,23 @@ class ParsedBankLine:
     def dues_year(self) -> int | None:
         """Return the year, or the first year of the season, that follows a word such as « cotisation »."""
         match = _DUES_YEAR.search(self.folded)
-        return int(match[1]) if match else None
+        return int(match[1]) if match else find_named_season(self.folded)
+
+    @property
+    def is_stated_gift(self) -> bool:
+        """Return whether a website received this money on a form for gifts. Crowdfunding may sell rewards."""
+        return self.line.amount > 0 and normalize(self.campaign_type).startswith("don")
+
+    def names_season(self, year: int, label: str) -> bool:
+        """Return whether the payer names this season beyond doubt."""
+        if label in ("", str(year)):
+            return self.dues_year is not None and str(year) in self.words
+        return find_named_season(self.folded) == year
 
     def names_other_season(self, year: int, label: str) -> bool:
         """Return whether the payer names another season than this one; « 2027 » alone may mean 2026-2027."""
+        if find_named_season(self.folded) is not None:
+            return not self.names_season(year, label)
         match = _DUES_YEAR.search(self.folded)
         if match is None or str(year) in self.words:
             return False

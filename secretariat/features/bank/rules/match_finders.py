@@ -36,6 +36,7 @@ from secretariat.features.bank.rules.matching_types import (
     build_typed_share,
 )
 from secretariat.features.bank.rules.payer_identification import MemberCandidate, PayerIndex
+from secretariat.features.dues.rules.payment_season import was_too_far_ahead
 from secretariat.features.dues.rules.settlement import format_year_label
 from secretariat.features.ledger.rules.kinds import ZERO, CategoryKey
 
@@ -61,6 +62,7 @@ class DuesMatcher:
     def __init__(self, context: MatchingContext, payers: PayerIndex) -> None:
         self._members = payers.members
         self._open_on = context.open_on
+        self._today = context.today
         self._categories = context.categories
         self._open: defaultdict[int, dict[int, MatchableDue]] = defaultdict(dict)
         self._by_amount: defaultdict[Decimal, list[MatchableDue]] = defaultdict(list)
@@ -83,13 +85,13 @@ class DuesMatcher:
 
     def settle(self, share: BankLineShare) -> None:
         """Remove a due from the candidates because a bank line certainly pays it in full."""
+        if share.is_called:
+            self._enrolled.add((share.party_id, share.year))
         if share.party_id is None or share.receivable_id is None:
             return
         if (due := self._open[share.party_id].pop(share.receivable_id, None)) is not None:
             for party_id in due.covered_ids:
                 self._open[party_id].pop(due.id, None)
-        if share.is_called:
-            self._enrolled.add((share.party_id, share.year))
 
     def propose(self, parsed: ParsedBankLine, candidates: Sequence[MemberCandidate]) -> Iterator[BankMatchProposal]:
         """Yield the dues that an incoming bank line may match.
@@ -167,18 +169,41 @@ class DuesMatcher:
                     _find_proof(parsed, candidate, quoted) if is_near else None,
                 )
 
-    def _list_uncalled(self, party_id: int, amount: Decimal | None = None) -> list[UncalledDue]:
-        """List a member's expected dues by season; without a headcount, in the bracket that costs ``amount``."""
+    def _list_uncalled(self, parsed: ParsedBankLine, party_id: int, amount: Decimal | None = None) -> list[UncalledDue]:
+        """List by season the expected dues that a line names, or else those that could be paid on its date.
+
+        Without a headcount, they are in the bracket that costs ``amount``.
+        """
         dues = [due for due in self._uncalled.get(party_id, ()) if (due.party_id, due.year) not in self._enrolled]
         by_year = {due.year: due for due in dues if due.price is None}
         by_year |= {due.year: due for due in dues if due.price == amount}
-        return [by_year[year] for year in sorted(by_year)]
+        dues = [by_year[year] for year in sorted(by_year)]
+
+        named = [due for due in dues if parsed.names_season(due.year, due.label)]
+        if named or any(parsed.names_season(due.year, due.label) for due in self._open[party_id].values()):
+            return named
+        day = parsed.line.booked_on
+        return [due for due in dues if day <= due.last_on and not was_too_far_ahead(due.starts_on, day, self._today)]
+
+    def _list_debts(self, parsed: ParsedBankLine, candidate: MemberCandidate) -> list[MatchableDue]:
+        """List a member's open dues, without those that came long after the line if it has anything else to pay."""
+        debts = list(self._open[candidate.party_id].values())
+        timely = [
+            due
+            for due in debts
+            if not was_too_far_ahead(due.called_on, parsed.line.booked_on, self._today)
+            or due in candidate.quoted
+            or parsed.names_season(due.year, due.label)
+        ]
+        if timely or self._list_uncalled(parsed, candidate.party_id):
+            return timely
+        return debts
 
     def _propose_for_member(self, parsed: ParsedBankLine, candidate: MemberCandidate) -> Iterator[BankMatchProposal]:
-        """Propose to enrol a member, or to pay what she owes. For the same amount, the running season comes first."""
+        """Propose to enrol a member, or to pay what she owes. For the same amount, the line's season comes first."""
         line = parsed.line
-        debts = self._open[candidate.party_id].values()
-        renewals = self._list_uncalled(candidate.party_id, line.amount)
+        debts = self._list_debts(parsed, candidate)
+        renewals = self._list_uncalled(parsed, candidate.party_id, line.amount)
         is_for_debt = any(
             due.left == line.amount or line.amount in due.parts or due in candidate.quoted for due in debts
         )
@@ -195,8 +220,10 @@ class DuesMatcher:
             elif not debts or (renewal.amount is not None and not is_for_debt):
                 yield proposal
             elif is_exact:
-                is_meant = not (candidate.quoted or is_typed) and _is_year_compatible(parsed, renewal.year)
+                is_meant = not (candidate.quoted or is_typed) and _is_year_compatible(parsed, renewal)
                 yield proposal._replace(score=proposal.score + (1 if is_meant else -1), proof=None)
+            elif parsed.names_season(renewal.year, renewal.label) and renewal.amount and not candidate.quoted:
+                yield proposal._replace(score=candidate.score + (-1 if is_typed else 1))
         if debts or all(renewal.starts_on > line.booked_on for renewal in renewals):
             if debts and not candidate.quoted and all(parsed.names_other_season(due.year, due.label) for due in debts):
                 yield from self._propose_for_other_year(parsed, candidate, renewals)
@@ -218,7 +245,7 @@ class DuesMatcher:
         )
         if is_later and candidate.is_payer and not can_enrol:
             name = self._members[party_id].name
-            share = BankLineShare(MatchKind.PAYMENT, parsed.line.amount, party_id, name=name, is_credit=True)
+            share = BankLineShare(MatchKind.PAYMENT, parsed.line.amount, party_id, name=name, is_credit=True, year=year)
             clue = Clue(ClueTopic.TEXT, "for", N_("the payer names the dues of {year}"), {"year": str(year)})
             yield BankMatchProposal((share,), candidate.score - 2, (*candidate.clues, clue))
         clue = Clue(ClueTopic.TEXT, "against", N_("the payer names another year: {year}"), {"year": str(year)})
@@ -269,7 +296,7 @@ class DuesMatcher:
                 (share,),
                 candidate.score,
                 clues,
-                _find_proof(parsed, candidate, None) if _is_year_compatible(parsed, year) else None,
+                _find_proof(parsed, candidate, None) if _is_year_compatible(parsed, newcomer) else None,
             )
         if parsed.hint and price is None and amount > owed:
             category = self._categories[parsed.hint[0]]
@@ -281,22 +308,31 @@ class DuesMatcher:
         amount = parsed.line.amount
         quoted = {due.id for due in candidate.quoted}
         dues = sorted(
-            self._open[candidate.party_id].values(),
+            self._list_debts(parsed, candidate),
             key=lambda due: (due.id not in quoted, str(due.year) not in parsed.words),
         )
         exact = [due for due in dues if due.left == amount]
+
+        # What the payer names comes before another debt that happens to equal the amount.
+        meant = [due for due in dues if due.id in quoted or parsed.names_season(due.year, due.label)]
+        is_overruled = bool(meant) and set(meant).isdisjoint(exact)
         for rank, due in enumerate(exact):
             named = due if due.id in quoted else None
             clues = (*candidate.clues, _build_exact_amount_clue(due), _build_reference_clue(parsed, candidate, named))
-            proof = _find_proof(parsed, candidate, named) if named or _is_year_compatible(parsed, due.year) else None
+            proof = _find_proof(parsed, candidate, named) if named or _is_year_compatible(parsed, due) else None
             score = candidate.score - (_PARTIAL_PENALTY if rank and exact[0].id in quoted else rank)
+            if is_overruled:
+                score -= _NO_DUE_PENALTY
+                proof = None
             if due.called_on > parsed.line.booked_on:
                 early = Clue(ClueTopic.DATE, "against", N_("before the dues request of {day}"), {"day": due.called_on})
                 clues = (*clues[:3], early)
                 proof = None
             yield BankMatchProposal((self._build_due_share(due, amount),), score, clues, proof)
-        dues = [due for due in dues if due.id in quoted or _is_called_in_time(due, parsed.line)]
-        if exact or not (candidate.is_payer or candidate.quoted or (candidate.name_match and dues)):
+        dues = [due for due in dues if due in meant or _is_called_in_time(due, parsed.line)]
+        if (exact and not is_overruled) or not (
+            candidate.is_payer or candidate.quoted or (candidate.name_match and dues)
+        ):
             return
         yield self._spread_over_dues(parsed, candidate, dues)
 
@@ -349,7 +385,7 @@ class DuesMatcher:
             for due in self._open[candidate.party_id].values():
                 if due.left < amount and (due in candidate.quoted or _is_called_in_time(due, parsed.line)):
                     payers[self._build_due_share(due, due.left)] = candidate
-            for renewal in self._list_uncalled(candidate.party_id)[:1]:
+            for renewal in self._list_uncalled(parsed, candidate.party_id)[:1]:
                 if renewal.amount and renewal.amount < amount:
                     payers[self._build_enrolment_share(renewal, renewal.amount)] = candidate
         quoted_ids = {due.id for candidate in candidates for due in candidate.quoted}
@@ -420,10 +456,10 @@ def _are_distinct_members(candidates: Sequence[MemberCandidate]) -> bool:
     return len(identities) > 1
 
 
-def _is_year_compatible(parsed: ParsedBankLine, year: int) -> bool:
-    """Return whether the text mentions this year or no year at all."""
+def _is_year_compatible(parsed: ParsedBankLine, due: MatchableDue | UncalledDue) -> bool:
+    """Return whether the text mentions a due's year or no year at all."""
     years = {word for word in parsed.words if len(word) == 4 and word.startswith("20")}
-    return not years or str(year) in years
+    return not years or (str(due.year) in years and not parsed.names_other_season(due.year, due.label))
 
 
 def _build_exact_amount_clue(due: MatchableDue) -> Clue:

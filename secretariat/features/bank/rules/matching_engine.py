@@ -51,6 +51,7 @@ from secretariat.features.bank.rules.matching_types import (
     MatchKind,
     MatchProof,
     PastMatch,
+    StatedPayout,
     UnmatchedDeposit,
     build_category_share,
     build_name_clue,
@@ -104,13 +105,22 @@ def propose_member_matches(
 class _PayoutFinder:
     """Find the days of HelloAsso receipts that a bank transfer pays out."""
 
-    def __init__(self, online: Sequence[tuple[date, Decimal]]) -> None:
+    def __init__(self, online: Sequence[tuple[date, Decimal]], stated: Sequence[StatedPayout]) -> None:
+        self._stated = list(stated)
         self._days = [day for day, _amount in online]
         self._sums = [Decimal(0), *accumulate(amount for _day, amount in online)]
         self._index_by_sum = {total: index for index, total in enumerate(self._sums)}
 
     def find_period(self, line: BankMovement) -> tuple[date, date] | None:
-        """Return the ``(first, last)`` dates of recent consecutive receipts that add up to a line, or None."""
+        """Return the ``(first, last)`` dates of the receipts that add up to a line, or None.
+
+        Where the file states no such payout, they are looked for among recent consecutive days.
+        """
+        for payout in self._stated:
+            if payout.amount == line.amount and abs(line.booked_on - payout.paid_out_on).days <= USUAL_GAP_DAYS:
+                self._stated.remove(payout)
+                return payout.first_on, payout.last_on
+
         least = bisect_left(self._days, line.booked_on - timedelta(days=_PAYOUT_DAYS))
         for last in range(bisect_right(self._days, line.booked_on), least, -1):
             if (first := self._index_by_sum.get(self._sums[last] - line.amount, last)) < last:
@@ -127,7 +137,7 @@ class _Matcher:
         self._owing = DuesMatcher(context, self._payers)
         self._credits = CreditRefundMatcher(context)
         self._online_balances = context.online_balances
-        self._payouts = _PayoutFinder(context.online)
+        self._payouts = _PayoutFinder(context.online, context.payouts)
         self._deposit_slips: defaultdict[Decimal, list[UnmatchedDeposit]] = defaultdict(list)
         self._awaited: defaultdict[Decimal, list[MatchablePayment]] = defaultdict(list)
         self._cheques: defaultdict[Decimal, list[MatchablePayment]] = defaultdict(list)
@@ -262,10 +272,12 @@ class _Matcher:
             yield from self._propose_dues(parsed, candidates)
         if purpose is CategoryKey.DUES:
             return
+
+        proof = MatchProof.GIFT if parsed.is_stated_gift and not settling else None
         for proposal in self._propose_from_history(parsed, candidates):
             if not settling:
                 if purpose is None or proposal.shares[0].category_key is purpose:
-                    yield proposal
+                    yield proposal._replace(proof=proof or proposal.proof)
                 else:
                     yield proposal._replace(proof=None)
             else:  # a habit would leave a bill or a place unpaid
@@ -277,7 +289,7 @@ class _Matcher:
             clue = clue._replace(about=ClueTopic.TEXT, verdict="for" if purpose else "open")
             share = self._build_income(amount, self._categories[hint[0]], candidates)
             payer_clues = next((other.clues for other in candidates if other.party_id == share.party_id), ())
-            yield BankMatchProposal((share,), _HINT_SCORE if purpose else _HINT_SCORE - 4, (*payer_clues, clue))
+            yield BankMatchProposal((share,), _HINT_SCORE if purpose else _HINT_SCORE - 4, (*payer_clues, clue), proof)
 
     def _build_income(
         self, amount: Decimal, counterpart: Counterpart, candidates: Sequence[MemberCandidate], label: str = ""
@@ -584,7 +596,15 @@ def _find_payments_near(
 def _build_claim_keys(proposal: BankMatchProposal) -> list[object]:
     """Return keys for the records in a proposal that only one bank line can match."""
     return [
-        (share.kind, share.party_id, share.receivable_id, share.payment_id, share.transaction_id, share.amount > 0)
+        (
+            share.kind,
+            share.party_id,
+            share.receivable_id,
+            share.payment_id,
+            share.transaction_id,
+            share.year,
+            share.amount > 0,
+        )
         for share in proposal.shares
         if share.left == 0 or share.payment_id or share.transaction_id
     ]

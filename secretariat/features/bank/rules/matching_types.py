@@ -125,6 +125,7 @@ class UncalledDue(NamedTuple):
     label: str = ""  # of the year
     starts_on: date = date.min
     covered_ids: tuple[int, ...] = ()  # the rest of the household
+    last_on: date = date.max  # a later line pays it only by naming its season
 
 
 class MatchablePayment(NamedTuple):
@@ -203,6 +204,15 @@ class MemberHeldCheque(NamedTuple):
     until: date
 
 
+class StatedPayout(NamedTuple):
+    """Describe the payments, made from ``first_on`` to ``last_on``, that HelloAsso says it paid out on one day."""
+
+    paid_out_on: date
+    amount: Decimal
+    first_on: date
+    last_on: date
+
+
 class PastMatch(NamedTuple):
     """Describe an earlier bank line with the members that it paid for, or with its single counterpart."""
 
@@ -234,7 +244,9 @@ class MatchingContext:
     lessons: Sequence[PastMatch] = ()
     online: Sequence[tuple[date, Decimal]] = ()
     online_balances: Mapping[int, Decimal] = field(default_factory=dict)  # in the ledger, by account id
+    payouts: Sequence[StatedPayout] = ()
     open_on: date = date.min
+    today: date = date.min
 
 
 # Minimum scores, out of 100, for a proposal to be accepted in bulk and to be labelled probable.
@@ -269,6 +281,7 @@ class MatchProof(TextChoices):
     TYPED = "typed", N_("Already entered")
     PAYOUT = "payout", N_("HelloAsso payout")
     FEE = "fee", N_("Payment fee")
+    GIFT = "gift", N_("HelloAsso gift")
 
 
 class Clue(NamedTuple):

@@ -29,6 +29,7 @@ from secretariat.features.dues.cli.never_reduced import add_never_reduced_option
 from secretariat.features.dues.commands import AddDueLines, AgreeInstalments, CallDues, RecordPayment, StartSeason
 from secretariat.features.dues.rows.dues import DueRow, format_due_status
 from secretariat.features.dues.rules.expected_payments import ScheduledInstalment
+from secretariat.features.dues.rules.payment_season import find_labelled_year
 from secretariat.features.dues.rules.rates import Rate
 from secretariat.features.dues.rules.settlement import split_payment
 from secretariat.features.dues.text.dues_phrases import describe_payment_parts
@@ -278,8 +279,10 @@ def record_payment(context: CommandContext, arguments: Namespace) -> None:
     amount = parse_amount(arguments.amount, currency_unit)
     party_id = None if arguments.unknown else find_member_id(app, arguments.number)
     debtors = [find_member_id(app, number) for number in arguments.debtors]
-    year = arguments.year or app.association.period().year
-    drafts = [app.dues.payment_draft(debtor, year) for debtor in debtors]
+    paid_on = parse_date(arguments.on, DateTense.PAST, today) if arguments.on else today
+    year = arguments.year or find_labelled_year(arguments.reference)
+    year = year or _find_year_of_payment(app, debtors[0] if debtors else party_id, paid_on)
+    drafts = [app.dues.payment_draft(debtor, year, paid_on=paid_on) for debtor in debtors]
     first_ids = [due.charge.id for draft in drafts for due in draft.dues if due.is_proposed]
     charges = [
         due.charge for draft in drafts for due in (*draft.dues, *draft.others) if due.is_proposed or due.reference
@@ -296,7 +299,7 @@ def record_payment(context: CommandContext, arguments: Namespace) -> None:
     command = RecordPayment(
         party_id=party_id,
         payer=arguments.number if arguments.unknown else "",
-        paid_on=parse_date(arguments.on, DateTense.PAST, today) if arguments.on else today,
+        paid_on=paid_on,
         amount=amount,
         method=method,
         cheque_number=arguments.cheque,
@@ -320,6 +323,15 @@ def record_payment(context: CommandContext, arguments: Namespace) -> None:
         ) from error
     _print_balances(context, debtors or filter(None, [party_id]), currency_unit)
     _print_allocation(context, payment_id, currency_unit, is_payer_unknown=arguments.unknown)
+
+
+def _find_year_of_payment(app: Application, party_id: int | None, paid_on: date) -> int:
+    """Return the season of a payment's date or, for an early renewal, the one that has begun since."""
+    season = app.association.period(paid_on)
+    if party_id is None or season.ends_on >= app.today:
+        return season.year
+    dues = app.dues.payment_draft(party_id, paid_on=paid_on).dues
+    return next((due.charge.year for due in dues if due.is_proposed), season.year)
 
 
 def _find_rest_category(app: Application, arguments: Namespace) -> int | CategoryKey | None:

@@ -2,6 +2,7 @@
 
 from collections.abc import Collection, Hashable, Iterable, Iterator, Sequence
 from dataclasses import replace
+from datetime import date
 from decimal import Decimal
 
 from sqlalchemy import ColumnElement, select
@@ -86,19 +87,21 @@ def plan_enrolments(
 
 
 def load_renewals(
-    session: Session, terms: SeasonTerms, party_ids: Collection[int] | None = None
+    session: Session, terms: SeasonTerms, party_ids: Collection[int] | None = None, *, on: date | None = None
 ) -> dict[int, PlannedDue]:
     """Load by party id what is expected from the members who are « À renouveler » for a season.
 
-    With rolling years, the running season means each member's own running year.
+    With rolling years, the running season means each member's own year on the date ``on``, by default today.
     """
     if terms.scale_id is None:
         return {}
     renewals = plan_enrolments(session, terms, party_ids).by_party
     if not renewals:
         return {}
-    if terms.starts_on <= terms.today:
-        waiting_ids = {party_id for party_id, due in renewals.items() if due.starts_on > terms.today}
+
+    on = on or terms.today
+    if terms.starts_on <= on:
+        waiting_ids = {party_id for party_id, due in renewals.items() if due.starts_on > on}
         if waiting_ids:
             renewals = {party_id: due for party_id, due in renewals.items() if party_id not in waiting_ids}
             previous = load_season_terms(session, terms.today, terms.year - 1)
@@ -119,8 +122,12 @@ def _load_members_to_enrol(
     if terms.origin is DuesOrigin.CALL:
         # A call dated in the past could not know who has joined since, whereas a future member is known in advance.
         has_joined &= (Membership.joined_on <= terms.called_on) | (Membership.joined_on > terms.today)
+
+    is_member = Membership.state == State.ACTIVE
+    if terms.origin is not DuesOrigin.CALL and terms.ends_on < terms.today:
+        is_member |= Membership.left_on >= terms.ends_on  # she has left since
     conditions = [
-        Membership.state == State.ACTIVE,
+        is_member,
         Party.is_archived.is_(False),
         Membership.joined_on.is_(None) | has_joined,
         Membership.left_on.is_(None) | (Membership.left_on > terms.starts_on),

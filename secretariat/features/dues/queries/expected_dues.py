@@ -10,10 +10,11 @@ from sqlalchemy.orm import Session
 from secretariat.features.association.models import Association
 from secretariat.features.association.rules import MembershipYearKind
 from secretariat.features.dues.queries.enrolment_plan import load_renewals, plan_enrolments
+from secretariat.features.dues.queries.enrolments import load_later_joiner_ids
 from secretariat.features.dues.queries.rates import find_open_next_season, load_period
 from secretariat.features.dues.queries.season_prices import load_season_terms
 from secretariat.features.dues.rows.enrolment_plans import ExpectedDue, FullPaymentChoices, PlannedDue
-from secretariat.features.dues.rules.payment_season import EARLY_PAYMENT, PaymentSeason
+from secretariat.features.dues.rules.payment_season import EARLY_PAYMENT, PaymentSeason, find_labelled_year
 from secretariat.features.dues.rules.settlement import Charge
 from secretariat.features.ledger.models import Split
 from secretariat.features.ledger.queries.allocations import (
@@ -33,14 +34,30 @@ def decode_expected_id(charge_id: int) -> tuple[int, int]:
     return divmod(-charge_id, _YEAR_FACTOR)
 
 
-def load_payment_season(session: Session, today: date, year: int | None = None) -> PaymentSeason:
-    """Load what decides the season of a payment; ``year`` is the one named or on screen, if any."""
+def load_payment_season(
+    session: Session, today: date, year: int | None = None, paid_on: date | None = None
+) -> PaymentSeason:
+    """Load what decides the season of a payment, by default of today; ``year`` is the one named or on screen."""
+    paid_on = min(paid_on or today, today)
+    current = load_period(session, today)
+    running = current if paid_on >= current.starts_on else load_period(session, paid_on)
     return PaymentSeason(
         today=today,
-        running_year=load_period(session, today).year,
+        paid_on=paid_on,
+        running_year=running.year,
+        current_year=current.year,
         year=year,
         is_rolling=session.scalar(select(Association.year_kind)) is MembershipYearKind.ROLLING,
     )
+
+
+def load_labelled_year(session: Session, today: date, label: str) -> int | None:
+    """Return the starting year of the season that a payment's label names, or None unless it can be paid."""
+    year = find_labelled_year(label)
+    if year is None or year > load_period(session, today).year + 1:
+        return None
+    terms = load_season_terms(session, today, year)
+    return None if terms.is_closed or terms.scale_id is None else year
 
 
 def load_expected_dues(
@@ -48,19 +65,44 @@ def load_expected_dues(
 ) -> list[ExpectedDue]:
     """Load the dues expected from members for a season, earliest first, even those with nothing left to pay.
 
-    ``with_next`` adds to the running season the next one, if it is open. A rolling year can always be paid a little
-    before its anniversary.
+    ``with_next`` adds to the running season the next one, if it is open or has begun since. A rolling year can always
+    be paid a little before its anniversary.
     """
     today = season.today
-    plans = list(load_renewals(session, load_season_terms(session, today, season.year), party_ids).values())
+    paid_on = season.paid_on
+    plans = _plan_paid_season(session, season, party_ids)
+
     if season.is_running and season.is_rolling:
-        horizon = today + EARLY_PAYMENT
-        for year in range(today.year, horizon.year + 1):
+        horizon = paid_on + EARLY_PAYMENT
+        for year in range(paid_on.year, horizon.year + 1):
             coming = plan_enrolments(session, load_season_terms(session, today, year), party_ids)
-            plans += [due for due in coming.by_party.values() if today < due.starts_on <= horizon]
-    elif season.is_running and with_next and (next_season := find_open_next_season(session, today)):
-        plans += load_renewals(session, load_season_terms(session, today, next_season.year), party_ids).values()
+            plans += [due for due in coming.by_party.values() if paid_on < due.starts_on <= horizon]
+    elif season.is_running and with_next and (season.is_late or find_open_next_season(session, today)):
+        plans += load_renewals(session, load_season_terms(session, today, season.running_year + 1), party_ids).values()
     return price_expected_dues(session, today, plans)
+
+
+def _plan_paid_season(session: Session, season: PaymentSeason, party_ids: Collection[int] | None) -> list[PlannedDue]:
+    terms = load_season_terms(session, season.today, season.year or season.running_year)
+    is_meant = season.year is not None or season.paid_on <= terms.ends_on - EARLY_PAYMENT
+    if terms.year < season.current_year and is_meant and terms.scale_id is not None and not season.is_rolling:
+        # A member who is typed late may have been enrolled for a later season first.
+        return list(plan_enrolments(session, terms, party_ids).by_party.values())
+    return list(load_renewals(session, terms, party_ids, on=season.paid_on).values())
+
+
+def iter_past_expected_dues(session: Session, today: date, year: int) -> Iterator[tuple[ExpectedDue, date]]:
+    """Yield the dues that a past season lacks, each with the last day on which a payment is taken to be for it."""
+    terms = load_season_terms(session, today, year)
+    if terms.scale_id is None:
+        return
+
+    later_ids = load_later_joiner_ids(session, year)
+    for due in price_expected_dues(session, today, plan_enrolments(session, terms).by_party.values()):
+        if due.plan.party_id in later_ids:
+            yield due, due.plan.ends_on - EARLY_PAYMENT
+        else:
+            yield due, due.plan.ends_on
 
 
 def price_expected_dues(session: Session, today: date, plans: Iterable[PlannedDue]) -> list[ExpectedDue]:

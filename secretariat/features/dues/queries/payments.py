@@ -28,6 +28,7 @@ from secretariat.features.dues.queries.expected_dues import (
 )
 from secretariat.features.dues.queries.household_dues import is_due_of, is_shared_due, load_covered_members
 from secretariat.features.dues.queries.other_debts import build_charge, is_owed_by, load_other_debts
+from secretariat.features.dues.queries.rates import load_period
 from secretariat.features.dues.rows.deposits import PayerAccount, PayerKey, PaymentDestinations, get_payer_key
 from secretariat.features.dues.rows.dues import OpenDue, PaymentDraft, PaymentPart, PaymentRow, RefundRow
 from secretariat.features.dues.rows.enrolment_plans import FullPaymentChoices
@@ -307,11 +308,16 @@ def load_payment_rows(
 
 
 def load_payment_draft(
-    session: Session, party_id: int, on: date, year: int | None, choices: FullPaymentChoices
+    session: Session,
+    party_id: int,
+    on: date,
+    year: int | None,
+    choices: FullPaymentChoices,
+    paid_on: date | None = None,
 ) -> PaymentDraft:
     """Load the initial data of the payment form for a member; fail if the member no longer exists.
 
-    The dues of the season ``year`` are proposed, unless ``choices`` say otherwise.
+    The dues of the season ``year``, or else of ``paid_on``, are proposed, unless ``choices`` say otherwise.
     """
     party = session.get(Party, party_id)
     if party is None:
@@ -323,7 +329,7 @@ def load_payment_draft(
     name_rows = session.execute(select(Due.id, Due.reference, Campaign.label).join(Campaign).where(Due.id.in_(ids)))
     names = {id_: (reference, label) for id_, reference, label in name_rows}
     owed = sum((charge.balance for charge in charges), ZERO)
-    season = load_payment_season(session, on, year)
+    season = load_payment_season(session, on, year, paid_on)
     enrollees = {}
     for due in load_offered_renewals(session, season, party_id, choices):
         charges += (due.charge,)
@@ -396,11 +402,13 @@ def _propose_dues(charges: Sequence[Charge], season: PaymentSeason, choices: Ful
     return [*debts, *season.select_dues(charges)]
 
 
-def load_payment_destinations(session: Session) -> PaymentDestinations:
+def load_payment_destinations(session: Session, today: date) -> PaymentDestinations:
     """Load the accounts and categories that payment entry offers."""
     currency = load_currency(session).code
     accounts = select(Account).where(~Account.is_closed, Account.currency.in_(("", currency)))
+    is_rolling = load_payment_season(session, today).is_rolling
     return PaymentDestinations(
+        same_season_from=today if is_rolling else load_period(session, today).starts_on,
         accounts=tuple((row.id, row.display_name, row.kind) for row in session.scalars(accounts.order_by(Account.id))),
         categories=tuple(row for row in load_category_rows(session) if row.key is not CategoryKey.DUES),
         banks=load_bank_names(session),
@@ -451,13 +459,18 @@ def load_payer_and_debtor_keys(
 
 
 def load_payer_accounts(
-    session: Session, on: date, keys: Collection[PayerKey] | None = None, without: int | None = None
+    session: Session,
+    on: date,
+    keys: Collection[PayerKey] | None = None,
+    without: int | None = None,
+    paid_on: date | None = None,
 ) -> dict[PayerKey, PayerAccount]:
     """Load the open debts, expected amount, last bank and other payers of members and other debtors.
 
     Args:
         keys: Payers to load; by default all that have any such data.
         without: Id of a payment being corrected, whose allocations are ignored.
+        paid_on: Date of the payment, which chooses its season; by default ``on``.
     """
     party_ids = None if keys is None else [key for key in keys if isinstance(key, int)]
     conditions = () if party_ids is None else (is_due_of(party_ids),)
@@ -467,7 +480,7 @@ def load_payer_accounts(
             reversals[allocation.receivable_id or 0] -= allocation.amount
     charges: defaultdict[PayerKey, tuple[Charge, ...]] = defaultdict(tuple)
     charges.update(load_open_charges(session, party_ids, settled=reversals, with_covered=True).items())
-    season = load_payment_season(session, on)
+    season = load_payment_season(session, on, paid_on=paid_on)
     renewals: Mapping[Any, list[Charge]] = load_expected_charges(session, season, party_ids, with_next=True)
     references = dict(session.execute(select(Due.id, Due.reference).where(*conditions)).all())
     names = _load_outside_payers(session, party_ids)

@@ -163,6 +163,7 @@ class PaymentDestinations:
     accounts: tuple[tuple[int, str, AccountKind], ...] = ()
     categories: tuple[FinanceCategoryRow, ...] = ()
     banks: tuple[str, ...] = ()
+    same_season_from: date = date.min  # an earlier payment may be for another season than one of today
     currency: str = "EUR"
 
     def find_category_id(self, key: CategoryKey) -> int | None:

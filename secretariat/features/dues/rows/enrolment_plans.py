@@ -34,7 +34,7 @@ class SeasonTerms:
     @property
     def priced_on(self) -> date:
         """Return the date of the headcounts and ages that count."""
-        return self.called_on if self.origin is DuesOrigin.CALL else self.today
+        return self.called_on if self.origin is DuesOrigin.CALL else min(self.today, self.ends_on)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -86,18 +86,21 @@ class DepositSlipActions(PaymentActions):
             waiting = unit.session.scalars(select(Payment.id).where(deposits.is_awaiting_deposit(self._today(unit))))
             return queries.load_payment_rows(unit.session, since, ids, set(waiting))
 
-    def payer_accounts(self, without: int | None = None) -> dict[PayerKey, PayerAccount]:
+    def payer_accounts(self, without: int | None = None, paid_on: date | None = None) -> dict[PayerKey, PayerAccount]:
         """Load the payers' open debts and payment habits, ignoring the payment id ``without``."""
         with self._store.read() as unit:
-            return load_payer_accounts(unit.session, self._today(unit), without=without)
+            return load_payer_accounts(unit.session, self._today(unit), without=without, paid_on=paid_on)
 
     def reload_payer_accounts(
-        self, payment_ids: Collection[int], due_ids: Collection[int]
+        self, payment_ids: Collection[int], due_ids: Collection[int], paid_on: date | None = None
     ) -> dict[PayerKey, PayerAccount]:
         """Load the open dues and payment habits of the parties affected by changed payments and dues."""
         with self._store.read() as unit:
             return load_payer_accounts(
-                unit.session, self._today(unit), load_payer_and_debtor_keys(unit.session, payment_ids, due_ids)
+                unit.session,
+                self._today(unit),
+                load_payer_and_debtor_keys(unit.session, payment_ids, due_ids),
+                paid_on=paid_on,
             )
 
     def payment_batch(self, payment_ids: Collection[int] = ()) -> PaymentBatchDetail:

@@ -2,6 +2,7 @@
 
 from collections.abc import Collection, Sequence
 from dataclasses import replace
+from datetime import date
 
 from sqlalchemy import select
 from sqlalchemy.orm import Session
@@ -31,6 +32,7 @@ from secretariat.features.dues.service.enrolling import check_can_enrol, enrol
 from secretariat.features.dues.service.enrolment_saving import enrol_new_member, label_enrolments, save_enrolment
 from secretariat.features.dues.service.price_following import following_prices
 from secretariat.features.dues.service.rates import load_season_to_price
+from secretariat.features.ledger.corrections import find_correction_date
 from secretariat.features.members.commands import AddMember
 from secretariat.features.members.models import Party
 from secretariat.features.members.mutations.bulk_insert import insert_members
@@ -48,6 +50,12 @@ class EnrolmentActions(BaseService):
         """Load the next season if the user has opened it, else None."""
         with self._store.read() as unit:
             return find_open_next_season(unit.session, self._today(unit))
+
+    def unenrolled_ids(self, year: int) -> list[int]:
+        """Load the party ids of those who were members in a season, and have no enrolment for it."""
+        with self._store.read() as unit:
+            plan = plan_enrolments(unit.session, load_season_terms(unit.session, self._today(unit), year))
+            return [*plan.by_party, *(member.party_id for member in plan.unpriced)]
 
     def preview_enrolment(
         self, party_ids: Collection[int] | None = None, year: int | None = None, *, with_household: bool = True
@@ -69,16 +77,26 @@ class EnrolmentActions(BaseService):
             )
 
     def enrol(
-        self, party_ids: Collection[int] | None = None, year: int | None = None, *, with_household: bool = True
+        self,
+        party_ids: Collection[int] | None = None,
+        year: int | None = None,
+        *,
+        with_household: bool = True,
+        on: date | None = None,
     ) -> EnrolmentPlan:
         """Enrol members, by default all who are to renew, and return what was done.
 
+        They are enrolled on the date ``on``: by default today, or the first day of a season that is over.
         The cancelled due of a member who is named is asked again. ``with_household`` adds those who share a household
         rate with them. Raises ``NobodyToEnrolError``, or ``UserError`` for a season that is closed or too far ahead.
         """
         with self._store.write("") as unit:
             terms = load_season_terms(unit.session, self._today(unit), year)
             check_can_enrol(unit.session, terms)
+            if on is not None or terms.ends_on < terms.today:
+                on = find_correction_date(unit, on or terms.starts_on)
+                terms = load_season_terms(unit.session, terms.today, year, on)
+
             plan = _combine(
                 [
                     enrol(unit, season, chosen_ids, with_household=with_household, with_cancelled=party_ids is not None)

@@ -27,11 +27,15 @@ from secretariat.features.ledger.rules.kinds import ZERO
 
 
 class PayerEnrolment:
-    """Enrol the payers of one action. Call :meth:`link_payments` once their payments are saved."""
+    """Enrol the payers of one day. Call :meth:`link_payments` once their payments are saved.
 
-    def __init__(self, unit: WriteUnit, paid_on: date) -> None:
+    ``paid_on`` chooses the season. If that day is locked, the enrolments date from ``open_on``.
+    """
+
+    def __init__(self, unit: WriteUnit, paid_on: date, open_on: date = date.min) -> None:
         self._unit = unit
         self._paid_on = paid_on
+        self._enrolled_on = max(paid_on, open_on)
         self._today = load_today(unit)
         self._enrolments: list[Enrolment] = []
 
@@ -45,7 +49,7 @@ class PayerEnrolment:
     ) -> None:
         """Enrol those who are not enrolled yet. Raises ``UserError`` for a season that is closed or too far ahead."""
         session = self._unit.session
-        terms = load_season_terms(session, self._today, year, self._paid_on)
+        terms = load_season_terms(session, self._today, year, self._enrolled_on)
         check_can_enrol(session, terms)
         plan = enrol(
             self._unit, terms, party_ids, with_household=with_household, is_from_payment=True, paid_amounts=paid_amounts
@@ -71,7 +75,7 @@ class PayerEnrolment:
         another due among her open ``debts``. Raises ``UserError`` if ``year`` cannot be paid.
         """
         session = self._unit.session
-        season = load_payment_season(session, self._today, year)
+        season = load_payment_season(session, self._today, year, self._paid_on)
         expected = load_expected_charges(session, season, [party_id], with_next=with_next).get(party_id, ())
         dues = season.select_dues([*debts, *expected])
         if not dues and not season.is_running:
@@ -79,6 +83,7 @@ class PayerEnrolment:
         if year is None:
             dues = [due for due in dues if self._paid_on >= due.starts_on - EARLY_PAYMENT]
         rivals = [debt for debt in debts if year is None or not debt.is_due]
+        rivals = [debt for debt in rivals if not season.is_too_far_ahead(debt)]
         exact = [debt for debt in (*dues, *rivals) if debt.balance == amount]
         return list(self.create_dues(split_payment(amount, exact[:1] or dues).parts))
 

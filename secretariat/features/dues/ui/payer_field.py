@@ -7,6 +7,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Container, Mapping, Sequence
 from dataclasses import dataclass, field
+from datetime import date
 from heapq import nsmallest
 from typing import Any
 
@@ -53,6 +54,7 @@ class PayerCache:
     payers: Sequence[PayerRow] = ()
     accounts: Mapping[PayerKey, PayerAccount] | None = None
     destinations: PaymentDestinations = field(default_factory=PaymentDestinations)
+    late_on: date | None = None  # the payment's date, if it is before the running season
 
     @property
     def currency(self) -> str:
@@ -69,7 +71,7 @@ class PayerCache:
             or changes.tables.keys() - PAYMENT_TABLES
         ):
             return None
-        return lambda app: {**accounts, **app.dues.reload_payer_accounts(payments, dues)}
+        return lambda app: {**accounts, **app.dues.reload_payer_accounts(payments, dues, self.late_on)}
 
     def get_account(self, payer: PayerChoice | PayerRow | None) -> PayerAccount:
         """Return a payer's open debts and payment habits; an empty account for an unknown payer."""

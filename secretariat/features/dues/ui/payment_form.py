@@ -77,6 +77,7 @@ class PaymentForm(CardPanel):
 
     submitted = Signal(object, object)
     changed = Signal()
+    season_changed = Signal()
     list_requested = Signal()
     payment_requested = Signal(str)
 
@@ -92,6 +93,7 @@ class PaymentForm(CardPanel):
         self._suggested_amount: Decimal | None = None
         self.keeps_input = False  # whether the other fields stay when another name is typed
         self._is_narrow = False
+        self._is_changing_season = False
         self._duplicate_number = ""
         self._to_confirm: PaymentEntry | None = None  # possible duplicate; accepted if resubmitted unchanged
         self._is_excess_announced = False
@@ -151,7 +153,10 @@ class PaymentForm(CardPanel):
         )
         self._payers_query = LiveQuery(screen, context, lambda app: app.dues.payers(), self._show_payers)
         self.accounts_query = LiveQuery(
-            screen, context, lambda app: app.dues.payer_accounts(self._excluded_payment_id), self._show_accounts
+            screen,
+            context,
+            lambda app: app.dues.payer_accounts(self._excluded_payment_id, cache.late_on),
+            self._show_accounts,
         )
         self.accounts_query.find_incremental_query = lambda changes: (
             None if self._excluded_payment_id else cache.get_partial_reload(changes)
@@ -194,6 +199,7 @@ class PaymentForm(CardPanel):
         self.name.dropped.connect(self._on_payer_dropped)
         self.later.closed.connect(lambda: self._close_line(self.later))
         self.method.value_changed.connect(self._on_edited)
+        self.paid_on.value_changed.connect(self._follow_date)
 
     def _add_shortcut(self, key: str, link: QWidget, call: Callable[[], object]) -> None:
         link.setToolTip(key)
@@ -236,6 +242,19 @@ class PaymentForm(CardPanel):
             self._excluded_payment_id = payment_id
             self.accounts_query.reload()
 
+    def _follow_date(self) -> None:
+        """Load the debts again if the date may give the payment to another season."""
+        paid_on = self.paid_on.value()
+        if paid_on is None:
+            return
+
+        late_on = paid_on if paid_on < self.cache.destinations.same_season_from else None
+        if late_on != self.cache.late_on:
+            self.cache.late_on = late_on
+            self._is_changing_season = True
+            self.season_changed.emit()
+            self.accounts_query.reload()
+
     def _show_payers(self, payers: Sequence[PayerRow]) -> None:
         self.cache.payers = payers
         self.name.update_suggestions()
@@ -253,6 +272,9 @@ class PaymentForm(CardPanel):
         self.cache.accounts = accounts
         if is_first:
             self.name.update_suggestions()  # the user may have typed before the accounts were loaded
+        if self._is_changing_season:
+            self._is_changing_season = False
+            self._suggest_amount()
         self.update_hints()
 
     def show_debts(self, draft: PaymentDraft | None) -> None:
@@ -364,6 +386,7 @@ class PaymentForm(CardPanel):
 
     def update_hints(self) -> None:
         """Update the hints under the fields, and which fields are visible, from the input and the dues."""
+        self._follow_date()
         self._update_method_fields()
         cache = self.cache
         entry = self.read_entry()
@@ -519,6 +542,13 @@ class PaymentForm(CardPanel):
 
     def submit(self) -> None:
         """Emit the payment, or focus the first invalid field."""
+        self._follow_date()
+        if self._is_changing_season:
+            # An amount that changes with the season has to be seen first.
+            seen = self.amount.value()
+            self.accounts_query.call_when_loaded(lambda: self.submit() if self.amount.value() == seen else None)
+            return
+
         if self.income.is_whole.isChecked():
             self.name.accept_text()
         if (

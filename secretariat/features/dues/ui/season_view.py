@@ -46,7 +46,7 @@ from secretariat.features.dues.ui.season_columns import (
     build_season_columns,
     build_season_filters,
 )
-from secretariat.features.dues.ui.shared.enrol_dialog import ask_and_enrol
+from secretariat.features.dues.ui.shared.enrol_dialog import ask_and_enrol, ask_and_enrol_late
 from secretariat.features.dues.ui.shared.enrolment_dialog import open_enrolment_dialog
 from secretariat.features.dues.ui.shared.hookspecs import DUE_MENUS, DueMenuAction, DuesView
 from secretariat.features.dues.ui.shared.mark_paid_dialog import ask_and_mark_paid
@@ -232,7 +232,7 @@ class SeasonView(QWidget):
         if not self._has_calls:  # elsewhere the user chooses the columns
             layout.set_shown("expected", totals.expected.count > 0)
             layout.set_shown("earlier", totals.earlier > 0)
-            self.enrol.setVisible(totals.expected.count > 0)
+            self.enrol.setVisible(totals.expected.count > 0 or season.year < season.running_year)
         elif season.activity_names:
             layout.set_shown("rate", True)
         if self.activity.value() not in season.activity_names:
@@ -417,6 +417,10 @@ class SeasonView(QWidget):
     @needs(Permission.MONEY)
     def enrol_selection(self) -> None:
         """Offer to enrol the selected members who are to renew, or else the listed ones, or else all."""
+        if self.season.year < self.season.running_year:
+            ask_and_enrol_late(self, self._context, self.season.period)
+            return
+
         for members in (self.list.table.selected_rows(), self.list.model.shown_rows(), self.season.rows):
             if to_renew := [member for member in members if member.is_to_renew]:
                 self._enrol(to_renew)

@@ -9,10 +9,12 @@ from typing import TYPE_CHECKING
 from PySide6.QtCore import QSize
 from PySide6.QtWidgets import QWidget
 
+from secretariat.core.date_parsing import DateTense
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import _, ngettext
 from secretariat.core.locale_formatting import format_money
 from secretariat.core.roles import Permission
+from secretariat.features.association.rules import MembershipPeriod
 from secretariat.features.dues.rows.enrolment_plans import EnrolmentPlan, PlannedDue
 from secretariat.features.dues.rules.rates import PricedActivity
 from secretariat.ui.actions import act
@@ -21,6 +23,7 @@ from secretariat.ui.dialogs.base import ModalDialog
 from secretariat.ui.live_query import LiveQuery
 from secretariat.ui.permissions import needs
 from secretariat.ui.widgets.basic_controls import fill_layout, label, row, set_shown, with_accessible_name, wrap_layout
+from secretariat.ui.widgets.date_time_fields import DateEdit
 from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
 from secretariat.ui.widgets.notice_bar import ResultStrip
 from secretariat.ui.widgets.table_checkable import CheckableTableView
@@ -59,6 +62,19 @@ def ask_and_enrol(
     act(context, lambda _progress: _load_seasons(app, year), on_done=open_dialog, owner=parent)
 
 
+@needs(Permission.MONEY)
+def ask_and_enrol_late(parent: QWidget, context: UiContext, season: MembershipPeriod) -> None:
+    """Open « Réinscrire » for a season that is over, whose list has only those who are enrolled."""
+    dues = context.opened.dues
+
+    def open_dialog(party_ids: list[int]) -> None:
+        dialog = EnrolDialog(parent, context, party_ids, {season.year: season.label}, season.year)
+        dialog.begin_late(season)
+        dialog.open()
+
+    act(context, lambda _progress: dues.unenrolled_ids(season.year), on_done=open_dialog, owner=parent)
+
+
 class EnrolDialog(ModalDialog):
     """List the members to enrol, all ticked, with their amounts; ``seasons`` gives the labels to choose from."""
 
@@ -73,6 +89,7 @@ class EnrolDialog(ModalDialog):
         self._party_ids = frozenset(party_ids)
         self._unticked_ids: set[int] = set()
         self._plan: EnrolmentPlan | None = None
+        self.enrolled_on: DateEdit | None = None
         self.season = with_accessible_name(ComboField(sorted(seasons.items())), _("Season"))
         self.season.setMinimumContentsLength(len(seasons[year]))
         self.season.set_value(year)
@@ -97,16 +114,30 @@ class EnrolDialog(ModalDialog):
         self.table.ticked.connect(self._tick)
         self._load()
 
+    def begin_late(self, season: MembershipPeriod) -> None:
+        """Ask for the date of the enrolments, and tick nobody: most of these members did not come back."""
+        self.enrolled_on = DateEdit(DateTense.PAST, season.starts_on, today=self._context.today)
+        with_accessible_name(self.enrolled_on, _("Date of enrolment"), width=140)
+        self.body.insertWidget(0, wrap_layout(row(label(_("Date of enrolment")), self.enrolled_on, None)))
+        self._unticked_ids = set(self._party_ids)
+        self._load()
+
     def submit(self) -> None:
         """Enrol the members whose amounts are shown and close, or show why that was refused."""
         plan = self._plan
         if plan is None:
             return
+        try:
+            on = self.enrolled_on.checked_value() if self.enrolled_on else None
+        except UserError as error:
+            self._show_error(error)
+            return
+
         dues = self._context.opened.dues
         self.save_button.setEnabled(False)
         act(
             self._context,
-            lambda _progress: dues.enrol(tuple(plan.by_party), plan.terms.year, with_household=False),
+            lambda _progress: dues.enrol(tuple(plan.by_party), plan.terms.year, with_household=False, on=on),
             on_done=lambda _plan: self.accept(),
             on_refused=self._show_error,
             owner=self,

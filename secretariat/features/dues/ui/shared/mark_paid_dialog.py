@@ -17,6 +17,7 @@ from secretariat.core.locale_formatting import format_list, format_money
 from secretariat.core.roles import Permission
 from secretariat.features.association.rules import MembershipPeriod
 from secretariat.features.dues.rows.enrolment_plans import SEASON_CHOICES, FullPaymentChoices, FullPaymentPlan
+from secretariat.features.dues.rules.payment_season import EARLY_PAYMENT
 from secretariat.features.dues.ui.shared.payment_dialog import open_payment_form
 from secretariat.features.ledger.rules.kinds import ZERO, PaymentMethod
 from secretariat.features.ledger.ui.shared.payment_means_picker import PaymentMeansPicker
@@ -44,6 +45,8 @@ class _Proposal:
     choices: FullPaymentChoices
     plan: FullPaymentPlan
     seasons: tuple[MembershipPeriod, ...]
+    running_year: int
+    past_before: date  # a payment before this date is for the season of its date
 
 
 @needs(Permission.MONEY)
@@ -76,15 +79,34 @@ def ask_and_mark_paid(
 def _load_proposal(
     app: Application, party_ids: tuple[int, ...], year: int | None, choices: FullPaymentChoices
 ) -> _Proposal:
+    running = app.association.period()
+    past_before = date.min
+    if year in (None, running.year) and not choices.for_debts:
+        past_before = running.starts_on - EARLY_PAYMENT
+
     seasons: tuple[MembershipPeriod, ...] = ()
     if year is None and not choices.for_debts and (next_season := app.dues.next_season()):
-        seasons = (app.association.period(), next_season)
+        seasons = (running, next_season)
         year = seasons[0].year
     plan = app.dues.preview_mark_paid(party_ids, year, choices)
     if seasons and not plan.charges:
         year = seasons[1].year
         plan = app.dues.preview_mark_paid(party_ids, year, choices)
-    return _Proposal(party_ids=party_ids, year=year, choices=choices, plan=plan, seasons=seasons)
+    return _Proposal(
+        party_ids=party_ids,
+        year=year,
+        choices=choices,
+        plan=plan,
+        seasons=seasons,
+        running_year=running.year,
+        past_before=past_before,
+    )
+
+
+def _find_past_year(app: Application, proposal: _Proposal, paid_on: date) -> int | None:
+    """Return the starting year of the season of a date, or None if the members have nothing to pay for it."""
+    year = app.association.period(paid_on).year
+    return year if app.dues.preview_mark_paid(proposal.party_ids, year, proposal.choices).total else None
 
 
 class MarkPaidDialog(ModalDialog):
@@ -103,11 +125,14 @@ class MarkPaidDialog(ModalDialog):
         self._year = proposal.year
         self._choices = proposal.choices
         self._plan = proposal.plan
+        self._proposal = proposal
+        self._past_on: date | None = None
+        self._has_chosen_season = False
         if proposal.seasons:
             options = [(str(season.year), season.label) for season in proposal.seasons]
             self.season = SegmentedControl(options, name=_("Season"), stretch=True)
             self.season.choose(str(proposal.year))
-            self.season.chosen.connect(self._change_season)
+            self.season.chosen.connect(self._choose_season)
             self.body.addWidget(self.season)
         self.summary = label("", wrap=True)
         self.season_box: QCheckBox | None = None
@@ -117,6 +142,7 @@ class MarkPaidDialog(ModalDialog):
         self.method = PaymentMeansPicker(context)
         self.method.set_value(PaymentMethod.CHEQUE if context.member_kind.has_persons else PaymentMethod.TRANSFER)
         self.paid_on = DateEdit(DateTense.PAST, context.today(), today=context.today)
+        self.paid_on.value_changed.connect(self._follow_date)
         self.form = FormWidget()
         self.form.add("method", pgettext("payment", "Method"), self.method)
         self.form.add("paid_on", _("Received on"), self.paid_on, 6, missing=_("Enter the date it was received."))
@@ -137,7 +163,7 @@ class MarkPaidDialog(ModalDialog):
         mark_paid = partial(
             self._context.opened.dues.mark_paid,
             self._party_ids,
-            year=self._year,
+            year=self._year or self._proposal.running_year,
             choices=self._choices,
             account_id=self.method.account_id(),
         )
@@ -198,8 +224,39 @@ class MarkPaidDialog(ModalDialog):
         self._boxes.addWidget(box)
         return box
 
-    def _change_season(self, key: str) -> None:
-        self._year = int(key)
+    def _choose_season(self, key: str) -> None:
+        self._has_chosen_season = True
+        self._change_season(int(key))
+
+    def _follow_date(self, paid_on: date | None) -> None:
+        """Show the season of an old payment's date, unless the user has chosen one."""
+        if paid_on is None or self._has_chosen_season:
+            return
+        proposal = self._proposal
+        past_on = paid_on if paid_on < proposal.past_before else None
+        if past_on == self._past_on:
+            return
+
+        def show(past_year: int | None) -> None:
+            if past_on != self._past_on:
+                return
+            if proposal.seasons:
+                set_shown(self.season, past_year is None)
+            if (year := past_year or proposal.year) != self._year:
+                self._change_season(year)
+            else:
+                self._reload()
+
+        self._past_on = past_on
+        self.save_button.setEnabled(False)
+        if past_on is None:
+            show(None)
+        else:
+            app = self._context.opened
+            act(self._context, lambda _progress: _find_past_year(app, proposal, paid_on), on_done=show, owner=self)
+
+    def _change_season(self, year: int | None) -> None:
+        self._year = year
         clear_layout(self._boxes)
         self.season_box = None
         self.housemate_boxes.clear()

@@ -22,6 +22,7 @@ from secretariat.features.dues.commands import RecordPayment
 from secretariat.features.dues.rows.deposits import PaymentDestinations
 from secretariat.features.dues.rows.dues import PaymentDraft
 from secretariat.features.dues.rows.enrolment_plans import SEASON_CHOICES, FullPaymentChoices
+from secretariat.features.dues.rules.payment_season import EARLY_PAYMENT
 from secretariat.features.dues.service.payments import build_balance_changed_error
 from secretariat.features.dues.ui.payer_field import PayerChoice
 from secretariat.features.dues.ui.payment_entry import PaymentEntry
@@ -115,11 +116,26 @@ def open_payment_form(
 
 
 def _load_debts(
-    app: Application, party_id: int | None, debt_ids: tuple[int, ...], year: int | None, choices: FullPaymentChoices
+    app: Application,
+    party_id: int | None,
+    debt_ids: tuple[int, ...],
+    year: int | None,
+    choices: FullPaymentChoices,
+    late_on: date | None = None,
 ) -> PaymentDraft | None:
     if debt_ids:
         return app.dues.receivable_draft(debt_ids)
-    return None if party_id is None else app.dues.payment_draft(party_id, year, choices)
+    if party_id is None:
+        return None
+
+    if late_on is not None:
+        # A page opens on the running season, so that one is no choice for money that came long before it.
+        running = app.association.period()
+        if year is None or (year == running.year and late_on < running.starts_on - EARLY_PAYMENT):
+            dated = app.dues.payment_draft(party_id, None, choices, late_on)
+            if year is None or any(due.is_proposed for due in dated.dues):
+                return dated
+    return app.dues.payment_draft(party_id, year, choices)
 
 
 def _build_draft_name(entry: PaymentEntry) -> str:
@@ -173,6 +189,7 @@ class PaymentDialog(ModalDialog):
         self._content.installEventFilter(self)
         self.form.submitted.connect(self._on_submitted)
         self.form.changed.connect(self._on_changed)
+        self.form.season_changed.connect(self._follow_payer)
         self.form.name.chosen.connect(self._follow_payer)
         self.form.name.chosen.connect(self._move_draft)
         self.form.name.dropped.connect(self._forget_payer)
@@ -228,9 +245,10 @@ class PaymentDialog(ModalDialog):
         super().reject()
 
     def _follow_payer(self) -> None:
+        late_on = self.form.cache.late_on
         if (payer := self.form.name.choice) is not None:
             self._debts_query.set_query(
-                lambda app: _load_debts(app, payer.party_id, payer.debt_ids, self._year, self._choices),
+                lambda app: _load_debts(app, payer.party_id, payer.debt_ids, self._year, self._choices, late_on),
                 self._show_debts,
                 on_refused=self._show_error,
             )
