@@ -13,6 +13,7 @@ from decimal import Decimal
 from xml.etree.ElementTree import Element, indent, tostring
 
 from secretariat.core.i18n import _
+from secretariat.core.locale_formatting import format_money
 
 _NAMESPACES = {
     "rsm": "CrossIndustryInvoice",
@@ -65,6 +66,7 @@ class FacturXInvoice:
     tax: Decimal
     paid: Decimal = Decimal(0)
     paid_on: date | None = None
+    held: Decimal = Decimal(0)  # the part of what is left that cheques kept for later cover
     iban: str = ""
     order_reference: str = ""
     cancels: tuple[str, date] | None = None
@@ -129,6 +131,9 @@ def _build_notes(bill: FacturXInvoice) -> Iterable[_OptionalElement]:
         "AAB": _("No discount for early payment."),
         "BAR": processing_type,
     }
+    if bill.held:
+        amount = format_money(bill.held, "EUR")
+        text_by_code["AAI"] = _("Cheques already received cover {amount}. They will be deposited later.", amount=amount)
     return (
         _group("IncludedNote", _text("Content", text), _text("SubjectCode", code))
         for code, text in text_by_code.items()

@@ -135,7 +135,7 @@ _COUNTS = {
     "collected": "sum(paid) FROM owed WHERE year = :year",
     "collection": "sum(paid), sum(called) FROM owed WHERE year = :year",
     "subsidies": "sum(amount) FROM received",
-    "funding": "sum(amount), sum(amount) + (SELECT sum(paid) FROM owed WHERE year = :year) FROM received",
+    "grant_share": "sum(amount), (SELECT sum(amount) FROM earned WHERE kind = 'income') FROM received",
     "funder:": "funder_id, sum(amount) FROM received GROUP BY 1",
     "due:": "category_id, sum(paid) FROM owed WHERE year = :year GROUP BY 1",
 }

@@ -19,6 +19,8 @@ from secretariat.features.grants.queries.book import load_grant_income
 from secretariat.features.grants.queries.grants import load_grants
 from secretariat.features.grants.routes import GrantsRoute
 from secretariat.features.grants.rows import GrantIncomeRow
+from secretariat.features.ledger.queries.financial_report import load_category_totals
+from secretariat.features.ledger.rules.kinds import ZERO, CategoryKey, CategoryKind
 from secretariat.features.ledger.rules.periods import AccountingPeriod
 from secretariat.features.reports.hookspecs import REPORT_FIGURES, ChapterSource, ReportContribution
 from secretariat.features.reports.queries.counted_records import (
@@ -33,7 +35,6 @@ from secretariat.features.reports.queries.figure_builders import (
     group_by_key,
     to_hundredths,
 )
-from secretariat.features.reports.queries.figures import count_dues
 from secretariat.features.reports.queries.report_versions import to_association_date
 from secretariat.features.reports.rules import FigureSourceLine, FigureUnit, Indicator, ReportCard
 from secretariat.features.reports.service import load_frozen_headlines
@@ -82,7 +83,7 @@ def _load_received(session: Session, span: AccountingPeriod) -> list[GrantIncome
 
 
 def count_grants(context: ReportContext, span: AccountingPeriod) -> Iterator[CountedFigure]:
-    """Yield the grants received in a period: total, share relative to dues, and by funder."""
+    """Yield the grants received in a period: total, share of all income, and by funder."""
     received = _load_received(context.session, span)
     lines = {
         receipt: FigureSourceLine(
@@ -97,9 +98,11 @@ def count_grants(context: ReportContext, span: AccountingPeriod) -> Iterator[Cou
     grants = build_sum_figure("subsidies", lines.values())
     yield grants
     if received:
-        dues = next(figure for figure in count_dues(context, span) if figure.key == "collected")
-        if dues.value:  # with no dues in the file, the share would always be 100 %
-            yield grants._replace(key="funding", whole=grants.value + dues.value)
+        totals = load_category_totals(context.session, span)
+        income = {row: amount for row, amount in totals.items() if row.kind is CategoryKind.INCOME}
+        other = sum((amount for row, amount in income.items() if row.key is not CategoryKey.GRANTS), ZERO)
+        if other > 0:  # with no other income in the file, the share would always be 100 %
+            yield grants._replace(key="grant_share", whole=grants.value + to_hundredths(other))
     funders = dict(context.session.execute(select(Grant.id, Grant.funder_id)).all())
     for funder_id, receipts in group_by_key(received, lambda receipt: funders.get(receipt.subsidy_id or 0, 0)).items():
         name = receipts[0].name if funder_id else _("Other funders")
@@ -125,11 +128,19 @@ def list_funders(context: ReportContext, span: AccountingPeriod) -> str:
 
 
 _RETIRED_KEY = "budget"  # no longer counted, but reports that an earlier version froze still show it
+_RETIRED_SHARE_KEY = "funding"  # likewise
 _RECEIVED = N_("Grants received: the payments received during the period, whichever year they were granted for.")
 REPORT_CONTRIBUTION = ReportContribution(
     indicators={
         "subsidies": Indicator(ReportCard.MONEY, N_("Grants received"), _RECEIVED, FigureUnit.MONEY),
-        "funding": Indicator(
+        "grant_share": Indicator(
+            ReportCard.MONEY,
+            N_("Share of grants"),
+            N_("Grants received as a share of all the income of the period."),
+            FigureUnit.RATE,
+            FigureUnit.MONEY,
+        ),
+        _RETIRED_SHARE_KEY: Indicator(
             ReportCard.MONEY,
             N_("Share of grants"),
             N_("Grants received as a share of grants plus dues. Other income is not included."),

@@ -102,7 +102,9 @@ class InvoiceLetters(LetterCorrespondence):
         if day is not None:
             return build_facturx_xml(replace(bill, cancels=(invoice.cancels, day)))
         return build_facturx_xml(
-            replace(bill, paid=debt.paid, paid_on=debt.last_paid_on, iban=self.stationery.association.iban)
+            replace(
+                bill, paid=debt.paid, held=debt.held, paid_on=debt.last_paid_on, iban=self.stationery.association.iban
+            )
         )
 
     @document_language()

@@ -114,6 +114,7 @@ def build_balance_tables(report: FinancialReport) -> list[ReportTable]:
     owed, to_pay = (ReceivableFilter(on=last_on, side=side) for side in (CategoryKind.INCOME, CategoryKind.EXPENSE))
     cells = {
         _("Still owed to the association"): ReportCell(report.owed, owed),
+        _("of which cheques received, to be deposited later"): ReportCell(report.held_cheques),
         _("Bills and expense claims to pay"): ReportCell(report.to_pay, to_pay),
         _("VAT to pay to the State"): ReportCell(report.vat, replace(held, figure=BookFigure.VAT)),
         _("Income for a later period"): ReportCell(report.deferred, replace(held, figure=BookFigure.DEFERRED)),

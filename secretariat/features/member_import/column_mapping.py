@@ -149,6 +149,7 @@ def detect_column_mapping(
             keys[index] = exported[index]
         elif not keys[index] and index in table.first_filled:
             is_useless = match.is_technical or match.subject is Subject.PAYER or match.key == "kind"
+            is_useless = is_useless or _is_card_link(table, index)
             is_skipped = index not in roles and (
                 (is_useless and names[index] not in custom_names) or _is_redundant_column(table, keys, index)
             )
@@ -173,6 +174,12 @@ def detect_other_parent_roles(
         if is_parent and is_kept and match.key in _GUARDIAN_ROLES:
             roles[index] = _GUARDIAN_ROLES[match.key]
     return roles
+
+
+def _is_card_link(table: ParsedTable, index: int) -> bool:
+    """Return whether a column holds the links by which a website shows its own membership cards."""
+    cells = (row.cells[index] for row in table.rows if row.cells[index])
+    return "carte" in normalize_header(table.headers[index]) and all(cell.startswith("http") for cell in cells)
 
 
 @document_language()

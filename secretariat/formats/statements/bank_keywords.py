@@ -80,6 +80,8 @@ _VALUE = _set("available rente rentedatum val valeur valor value valuta valutada
 _INITIATED = _set("creation created debut initiated started transaction")
 MONEY = OUT | IN | AMOUNT | BALANCE
 LEDGER = _set("journalcode ecriturenum comptenum")
+TILL_SALES = _set("sku quantite prix transaction")
+"""Words of SumUp's report of sales, which has one line per article, paid by card or in cash."""
 _DAY = _set("data date dateop datum fecha jour")
 _PEOPLE = _set(
     "adherent adhesion adresse cotisation courriel email firstname mail member membre prenom siret telephone"

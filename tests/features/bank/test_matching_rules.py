@@ -278,7 +278,8 @@ def test_a_purpose_word_in_the_name_of_the_member_leaves_its_reference_certain()
 
 
 @pytest.mark.parametrize(
-    ("campaign_type", "proof"), [("Adhésion", MatchProof.EMAIL), ("Billetterie", MatchProof.TICKET), ("Don", None)]
+    ("campaign_type", "proof"),
+    [("Adhésion", MatchProof.EMAIL), ("Billetterie", MatchProof.TICKET), ("Don", MatchProof.GIFT)],
 )
 def test_the_campaign_type_decides_between_dues_and_a_place_of_the_same_price(
     campaign_type: str, proof: MatchProof | None

@@ -2,11 +2,14 @@
 
 from datetime import date
 
+import pytest
 from sqlalchemy import select
 
 from secretariat.application import Application
+from secretariat.core.errors import UserError
 from secretariat.features.bank.service import BankService
 from secretariat.features.ledger.bank_models import BankLine, RefusedPayment
+from tests.helpers.services.bank_sample import import_bank_lines
 
 HEADER = (
     "Référence commande;Référence paiement;Montant total;Date du paiement;Statut du paiement;Date du versement;"
@@ -48,3 +51,29 @@ def test_a_refused_payment_is_kept_once_until_it_is_paid(app: Application) -> No
 
         with app.store.read() as unit:
             assert unit.session.scalars(select(RefusedPayment.amount)).all() == expected
+
+
+def test_gifts_and_payouts_that_skip_a_payment_are_certain(app: Application) -> None:
+    import_payments(
+        app,
+        build_gift(1, 20, "15/01/2026", payout="10/02/2026"),
+        build_gift(2, 35, "16/01/2026", payout="10/06/2026"),
+        build_gift(3, 50, "17/01/2026", payout="10/02/2026"),
+    )
+    rows = import_bank_lines(app, "13/02/2026;VIR HELLOASSO;;70,00", "13/06/2026;VIR HELLOASSO;;35,00")
+
+    assert [row.proposals[0].proof for row in rows if row.proposals[0].is_certain] == ["gift"] * 3 + ["payout"] * 2
+
+
+def test_a_report_of_till_sales_is_refused(app: Application) -> None:
+    sales = (
+        "Date,Type,Réf. transaction,Moyen de paiement,Quantité,Description,SKU,Prix (TTC)\n"
+        "10 oct. 2026 11:02,Vente,TAA2,Espèces,4,Crêpe,,10\n"
+    )
+    with pytest.raises(UserError, match="versements SumUp"):
+        app.service(BankService).import_file(sales.encode(), file_name="ventes.csv")
+
+
+def test_the_link_to_an_online_card_is_not_imported(app: Application) -> None:
+    members = "Nom adhérent;Prénom adhérent;Carte d'adhérent\nRenaud;Alice;https://example.org/carte?id=1\n"
+    assert app.imports.read_source(members.encode()).mapping.keys[2] == ""

@@ -25,7 +25,7 @@ CONTRIBUTED = {
     "projects": {"presented", "labelled", "label_rate", "aids"},
     "charters": {"signatories"},
     "press": {"press"},
-    "grants": {"subsidies", "funding", "funder"},
+    "grants": {"subsidies", "grant_share", "funder"},
 }
 
 

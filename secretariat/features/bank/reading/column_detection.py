@@ -155,6 +155,13 @@ class StatementColumnDetector:
             raise UnreadableFileError(
                 N_("This is a ledger (FEC), not a statement. Download the statement from your bank.")
             )
+        elif set().union(*self._words) >= bank_keywords.TILL_SALES:
+            raise UnreadableFileError(
+                N_(
+                    "This file lists SumUp’s sales, not an account’s transactions. "
+                    "Import your bank’s statement and give a category to SumUp’s payouts."
+                )
+            )
         else:
             self._assign_dates()
         row_filter = build_row_filter(self._rows, self._header_info, self._last, answers)

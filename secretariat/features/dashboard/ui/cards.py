@@ -131,6 +131,7 @@ class KeyFigureCard(KeyFigureButton):
     def __init__(self) -> None:
         chart_area = QWidget()
         super().__init__("", graph=chart_area)
+        self.sentence.setWordWrap(True)
         chart_area.setFixedHeight(_CHART_HEIGHT)
         self._chart_layout = column(spacing=0)
         chart_area.setLayout(self._chart_layout)

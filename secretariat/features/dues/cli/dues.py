@@ -126,7 +126,7 @@ def list_debts(context: CommandContext, arguments: Namespace) -> None:
     rows = (*dues, *others)
     if arguments.json:
         echo_json_rows(
-            rows, "number name names reference year label called paid balance overdue due_on standing is_due"
+            rows, "number name names reference year label called paid balance held overdue due_on standing is_due"
         )
         return
     currency_code = app.association.detail().currency
@@ -151,6 +151,13 @@ def list_debts(context: CommandContext, arguments: Namespace) -> None:
     echo(ngettext("{count} member owes {owed}.", "{count} members owe {owed}.", count, owed=owed))
     if others:
         echo(_("{amount} to collect besides dues", amount=other_owed))
+    if held := sum((row.held for row in rows), ZERO):
+        echo(
+            _(
+                "Cheques already received cover {amount}. They will be deposited later.",
+                amount=format_money(held, currency_code),
+            )
+        )
 
 
 def list_dues(context: CommandContext, arguments: Namespace) -> None:

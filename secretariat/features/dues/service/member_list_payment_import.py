@@ -22,7 +22,7 @@ from secretariat.core.member_kind import MemberKind
 from secretariat.db.column_types import Cents
 from secretariat.db.statement_cache import alias
 from secretariat.db.unit_of_work import WriteUnit
-from secretariat.features.association.queries import load_currency, load_member_kind, load_today
+from secretariat.features.association.queries import load_currency, load_financial_years, load_member_kind, load_today
 from secretariat.features.association.rules import MembershipPeriod
 from secretariat.features.dues import queries
 from secretariat.features.dues.commands import RecordPayment
@@ -55,6 +55,7 @@ from secretariat.features.dues.service.rates import load_season_to_price, retire
 from secretariat.features.dues.service.record_following import follow_record_changes
 from secretariat.features.dues.service.repricing import keep_protected
 from secretariat.features.dues.text.dues_phrases import format_payment_method
+from secretariat.features.ledger.corrections import find_correction_date
 from secretariat.features.ledger.duplicates import load_cheques_by_number
 from secretariat.features.ledger.models import (
     Payment,
@@ -207,6 +208,10 @@ class DuesPaymentImporter:
         self._scale = find_year_scale(session, period)
         if period.year not in self._years and (self._is_club or self._scale is not None):
             self._years[period.year] = period
+        if self._is_club:
+            # Nobody is enrolled yet for a season that is entered after its end.
+            skipped = [year for year in range(min(self._years), self._running.year) if year not in self._years]
+            self._years |= {year: load_season(session, year) for year in skipped}
         club_year = self._years[period.year] if self._is_club else None
         years = tuple(self._years.values())
         named = self._years.get(self._answers.year or 0)
@@ -860,7 +865,8 @@ class DuesPaymentImporter:
         follow_record_changes(unit, year=year, approve=keep_protected)
         if enrolments is None:
             return {}
-        terms = load_season_terms(unit.session, self._today, year)
+        on = find_correction_date(unit, self._period.starts_on) if year < self._running.year else None
+        terms = load_season_terms(unit.session, self._today, year, on)
         if enrolments.unannounced_refs:
             enrol(unit, terms, enrolments.unannounced_refs, with_household=False, is_announced=False)
         reasons = self._enrol_payers(unit, new_ids, paid_on)
@@ -887,11 +893,12 @@ class DuesPaymentImporter:
             ),
         ]
 
-        # An order enrols on its own day, whichever others its file holds.
+        # An order enrols on its own day, whichever others its file holds; another payment, in its financial year.
+        financial_years = load_financial_years(unit.session)
         batches: dict[tuple[int, date], list[_Account]] = defaultdict(list)
         for account in listed:
             first_on = min(claim.entry.paid_on or paid_on for claim in account.claims)
-            batches[account.year, first_on if self.orders else paid_on].append(account)
+            batches[account.year, first_on if self.orders else financial_years.find_start(first_on)].append(account)
 
         for (year, _day), accounts in sorted(batches.items()):
             payers = self._list_party_ids(year, {ref for account in accounts for ref in account.refs}, new_ids)

@@ -54,7 +54,8 @@ def load_financial_report(
         (budget.category_id, budget.year): budget.amount
         for budget in session.scalars(select(Budget).where(Budget.year.in_((year.key, next_year.key))))
     }
-    unsettled = [row.balance for row in load_unsettled_rows(session, period.last_on)]
+    receivables = load_unsettled_rows(session, period.last_on)
+    unsettled = [row.balance for row in receivables]
 
     return FinancialReport(
         financial_year=year,
@@ -82,6 +83,7 @@ def load_financial_report(
         ),
         accounts=_load_account_figures(session, period, current),
         owed=sum((balance for balance in unsettled if balance > 0), ZERO),
+        held_cheques=sum((min(row.held, row.balance) for row in receivables if row.balance > 0), ZERO),
         to_pay=sum((-balance for balance in unsettled if balance < 0), ZERO),
         credits=_sum_held(ever, BookFigure.CREDITS),
         vat=_sum_held(ever, BookFigure.VAT),

@@ -58,6 +58,7 @@ class FinancialReport:
     categories: tuple[CategoryFigures, ...]
     accounts: tuple[AccountFigures, ...]
     owed: Decimal
+    held_cheques: Decimal  # the part of ``owed`` that cheques kept for later cover
     to_pay: Decimal
     credits: Decimal
     vat: Decimal

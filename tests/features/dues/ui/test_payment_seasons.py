@@ -8,11 +8,13 @@ from typing import Any
 from unittest.mock import Mock
 
 import pytest
-from PySide6.QtWidgets import QApplication, QCheckBox, QWidget
+from PySide6.QtTest import QTest
+from PySide6.QtWidgets import QApplication, QCheckBox, QLineEdit, QWidget
 from pytestqt.qtbot import QtBot
 
 from secretariat.application import Application
 from secretariat.features.dues.commands import RecordPayment
+from secretariat.features.dues.ui.payment_batch import PaymentBatchView
 from secretariat.features.dues.ui.payment_form import PaymentForm
 from secretariat.features.dues.ui.shared.mark_paid_dialog import MarkPaidDialog, ask_and_mark_paid
 from secretariat.features.dues.ui.shared.payment_dialog import PaymentDialog, open_payment_form
@@ -205,3 +207,45 @@ def test_a_gift_or_a_sale_leaves_the_dues_of_its_payer_unpaid(club: ClubWindow, 
     club.settle()
     assert [payment.parts[0].label for payment in app.dues.payments()[:2]] == ["Maillot", "Don"]
     assert club.balances(club.paul) == {2026: 40}
+
+
+def type_last_march(field: QLineEdit) -> None:
+    field.selectAll()
+    QTest.keyClicks(field, "15/03/2028")
+
+
+@pytest.mark.parametrize("shown_year", [None, 2028])
+def test_the_form_follows_an_old_date_even_if_it_is_submitted_at_once(club: ClubWindow, shown_year: int | None) -> None:
+    club.go_to(date(2028, 10, 10))
+    form = club.open_form(party_id=club.anne, year=shown_year)
+    type_last_march(form.paid_on)
+    form.submit()
+    club.settle()
+    assert club.balances(club.anne) == {2026: 0, 2027: 0}
+
+
+def test_has_paid_follows_an_old_date(club: ClubWindow) -> None:
+    club.go_to(date(2028, 10, 10))
+    dialog = club.open_dialog(club.anne)
+    type_last_march(dialog.paid_on)
+    club.settle()
+    assert "2027-2028" in dialog.summary.text()
+
+    dialog.save_button.click()
+    club.settle()
+    assert club.balances(club.anne) == {2026: 0, 2027: 0}
+
+
+def test_batch_entry_follows_an_old_date(club: ClubWindow, qtbot: QtBot) -> None:
+    club.go_to(date(2028, 10, 10))
+    batch = PaymentBatchView(club.context)
+    qtbot.addWidget(batch)
+    batch.show()
+    type_last_march(batch.row.paid_on)
+    club.settle()
+
+    batch.row.name.set_choice(batch.row.cache.build_choice(club.anne, "Anne Royer"))
+    batch.row.amount.set_value(Decimal(40))
+    batch.row.submit()
+    club.settle()
+    assert club.balances(club.anne) == {2026: 0, 2027: 0}

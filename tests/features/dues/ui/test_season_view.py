@@ -572,3 +572,20 @@ def test_certificates_follow_the_ticks(club: Club) -> None:
     menu = club.view.build_more_menu()
     next(action for action in list_entries(menu) if action.text().startswith("Attestations")).trigger()
     assert club.routes == [SendDuesCertificatesRoute(2026, (club.ids["Alice"],))]
+
+
+def test_a_forgotten_member_is_renewed_in_a_season_that_is_over(club: Club) -> None:
+    club.move_to(date(2028, 10, 10))
+    assert 2027 in club.view.season.labels
+    club.page.go_to(CampaignYearRoute(2027))
+    club.settle()
+    assert club.view.enrol.isVisible()
+
+    club.click(club.view.enrol)
+    dialog = club.page.findChild(EnrolDialog)
+    assert not dialog.save_button.isEnabled()
+    dialog.table.ticked.emit([dialog.model.row_at(0)], True)
+    club.settle()
+    club.click(dialog.save_button)
+
+    assert [due.party_id for due in club.app.dues.debts(date(2027, 9, 1)) if due.year == 2027] == [club.ids["Alice"]]

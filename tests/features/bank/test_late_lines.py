@@ -1,0 +1,164 @@
+"""Test statements, payments and lists that are entered long after their dates."""
+
+from datetime import date
+from decimal import Decimal
+
+import pytest
+from sqlalchemy import update
+
+from secretariat.application import Application
+from secretariat.core.errors import ValidationError
+from secretariat.core.questions import answering
+from secretariat.features.accounts_tab.report_service import FinancialReportService
+from secretariat.features.bank.service import BankService
+from secretariat.features.bank.text import describe_balance_check
+from secretariat.features.closing.rows import ClosingIssueKind
+from secretariat.features.dues.commands import AdjustDue, RecordPayment
+from secretariat.features.ledger.bank_matches import BankMatchConflictError
+from secretariat.features.ledger.commands import SaveAccount
+from secretariat.features.ledger.models import Transaction
+from secretariat.features.ledger.rules.kinds import AccountKind, CategoryKey, PaymentMethod
+from secretariat.features.members.commands import BulkChange
+from secretariat.features.members.rules.members import State
+from tests.helpers.club_year import record
+from tests.helpers.renewing_club import RenewingClub
+from tests.helpers.services.bank import HEADERS, take
+from tests.helpers.services.bank_sample import accept_first_proposals, import_bank_lines
+from tests.helpers.services.online_orders import import_members_list
+
+NOVEMBER = date(2027, 11, 15)
+
+
+@pytest.fixture(autouse=True)
+def club(app: Application) -> RenewingClub:
+    """Return a club in October 2028, where nothing was entered for 2027-2028."""
+    club = RenewingClub(app)
+    club.go_to(date(2028, 10, 10))
+    app.association.set_feature_enabled("bank", True)
+    return club
+
+
+def pay(
+    app: Application, party_id: int, day: date, method: PaymentMethod = PaymentMethod.CASH, **values: object
+) -> int:
+    return app.dues.record_payment(
+        RecordPayment(party_id=party_id, paid_on=day, amount=Decimal(40), method=method, **values)
+    )
+
+
+@pytest.mark.parametrize(
+    ("day", "label", "year"),
+    [
+        ("15/11/2027", "COTISATION 2027-2028", 2027),
+        ("15/11/2027", "", 2027),
+        ("15/06/2027", "", 2027),
+        ("15/09/2028", "2027/28", 2027),
+        ("15/06/2028", "COTISATION 2028-2029", 2028),
+        ("15/09/2028", "", 2028),
+    ],
+)
+def test_a_line_pays_the_season_that_it_names_or_else_that_of_its_date(
+    app: Application, club: RenewingClub, day: str, label: str, year: int
+) -> None:
+    accept_first_proposals(app, *import_bank_lines(app, f"{day};VIR ANNE ROYER {label};;40,00"))
+    assert club.balances(club.anne) == {2026: 0, year: 0}
+
+
+def test_an_old_line_leaves_the_due_of_the_running_season(app: Application, club: RenewingClub) -> None:
+    app.dues.enrol([club.anne])
+    accept_first_proposals(app, *import_bank_lines(app, "15/11/2027;VIR ANNE ROYER;;40,00"))
+    assert club.balances(club.anne) == {2026: 0, 2027: 0, 2028: 40}
+
+
+def test_lines_matched_together_enrol_each_payer_on_her_own_date(app: Application) -> None:
+    rows = import_bank_lines(app, "15/11/2027;VIR ANNE ROYER;;40,00", "15/02/2028;VIR MICHEL DUVAL;;215,00")
+    accept_first_proposals(app, *rows)
+    assert app.ledger.report(2027).income == 255
+    assert [due.year for due in app.dues.debts(date(2027, 12, 31))] == [2026]
+
+
+@pytest.mark.parametrize(("day", "label"), [(NOVEMBER, ""), (date(2027, 8, 25), ""), (date(2028, 10, 1), "2027-2028")])
+def test_a_typed_payment_renews_for_a_past_season(app: Application, club: RenewingClub, day: date, label: str) -> None:
+    pay(app, club.anne, day, reference=label)
+    assert club.balances(club.anne) == {2026: 0, 2027: 0}
+
+
+def test_a_member_who_has_left_since_can_pay_a_past_season(app: Application, club: RenewingClub) -> None:
+    app.members.bulk_change(BulkChange(party_ids=(club.anne,), state=State.RESIGNED, since=app.today))
+    pay(app, club.anne, NOVEMBER)
+    assert club.balances(club.anne) == {2026: 0, 2027: 0}
+
+
+def test_a_listed_payment_is_for_the_season_of_its_date(app: Application, club: RenewingClub) -> None:
+    import_members_list(app, "Nom;Prénom;Montant payé;Date de paiement\nRoyer;Anne;40;15/11/2027\n".encode())
+    assert club.balances(club.anne) == {2026: 0, 2027: 0}
+
+
+def test_a_slip_typed_after_its_line_moves_back_with_its_cheques(app: Application, club: RenewingClub) -> None:
+    club.go_to(date(2027, 9, 5))
+    app.dues.create_deposit_slip([pay(app, club.paul, app.today, PaymentMethod.CHEQUE, year=2026)])
+    accept_first_proposals(app, *import_bank_lines(app, "28/08/2027;REMISE CHEQUES;;40,00"))
+
+    report = app.ledger.report(2026)
+    assert ([account.closing for account in report.accounts], report.owed) == ([40, 255], 0)
+
+
+def test_a_refund_takes_the_date_of_its_line_even_if_its_credit_came_later(
+    app: Application, club: RenewingClub
+) -> None:
+    (due,) = app.dues.member_dues(club.anne)
+    with answering(lambda _question: True):
+        app.dues.adjust_due(
+            AdjustDue(id=due.id, version=due.version, amount=Decimal(25), reason="Blessure", keep_credit=True)
+        )
+    accept_first_proposals(app, *import_bank_lines(app, "13/04/2027;VIR REMBOURSEMENT ANNE ROYER;15,00;"))
+
+    assert app.ledger.report(2026).accounts[0].closing == -15
+
+
+def match_april_rent(app: Application, last_day: str) -> int:
+    rent_id = record(app, "-50", CategoryKey.RENT, date(2027, 4, 13))
+    take(app, f"{HEADERS}13/04/2027;LOYER;50,00;;950,00\n{last_day};FRAIS;10,00;;940,00\n")
+    accept_first_proposals(app, *app.service(BankService).unmatched_lines())
+    return rent_id
+
+
+def test_matched_money_cannot_be_moved_after_its_line(app: Application) -> None:
+    rent_id = match_april_rent(app, "30/08/2027")
+    with pytest.raises(BankMatchConflictError, match="13/04/2027"), app.store.write("") as unit:
+        unit.get(Transaction, rent_id).booked_on = NOVEMBER
+
+
+@pytest.mark.parametrize("last_day", ["30/08/2027", "30/12/2027"])
+def test_money_counted_after_the_statement_or_the_year_is_never_green(app: Application, last_day: str) -> None:
+    rent_id = match_april_rent(app, last_day)
+    assert describe_balance_check(app.service(BankService).detail().accounts[0])[0] == "ok"
+
+    # Earlier versions could date it so.
+    with app.store.engine.begin() as connection:
+        connection.execute(update(Transaction).filter_by(id=rent_id).values(booked_on=NOVEMBER))
+
+    tone, message = describe_balance_check(app.service(BankService).detail().accounts[0])
+    warnings = {issue.lack: issue.amount for issue in app.service(FinancialReportService).detail(2026).warnings}
+    assert (tone, warnings.get(ClosingIssueKind.BANK_DIFFERENCE)) == ("warn", 50)
+    assert "13/04/2027" in message
+
+
+def test_cash_dated_before_the_opening_balance_needs_an_answer(app: Application, club: RenewingClub) -> None:
+    cash = next(row for row in app.ledger.accounts() if row.kind is AccountKind.CASH)
+    app.ledger.save_account(
+        SaveAccount(id=cash.id, version=cash.version, name=cash.name, kind=cash.kind, opened_on=date(2028, 9, 1))
+    )
+
+    with answering(lambda _question: True):
+        pay(app, club.paul, date(2028, 9, 1))
+        with pytest.raises(ValidationError, match="01/09/2028"):
+            pay(app, club.anne, NOVEMBER)
+    assert club.balances(club.anne) == {2026: 0}
+
+
+def test_the_report_names_the_debts_that_held_cheques_cover(app: Application, club: RenewingClub) -> None:
+    app.dues.enrol([club.anne])
+    pay(app, club.anne, app.today, PaymentMethod.CHEQUE, deposit_from=date(2028, 12, 1))
+    report = app.ledger.report(2028)
+    assert (report.owed, report.held_cheques) == (80, 40)
