@@ -45,6 +45,7 @@ class ClosingIssueKind(enum.StrEnum):
     UNSEEN = "unseen"
     NEGATIVE_CASH = "negative_cash"
     NEGATIVE_ONLINE = "negative_online"
+    UNINVOICED = "uninvoiced"
     CHEQUES = "cheques"
     KEPT = "kept"
     CREDITS = "credits"

@@ -94,6 +94,11 @@ def format_closing_issue(gap: ClosingIssue, code: str) -> tuple[str, str]:
         case ClosingIssueKind.NEGATIVE_ONLINE:
             title = _("“{account}” has paid out more than it received", account=gap.account)
             return title, _("Its balance is {amount}. Import or enter the missing payments.", amount=amount)
+        case ClosingIssueKind.UNINVOICED:
+            title = ngettext(
+                "{count} due has no invoice in this period", "{count} dues have no invoice in this period", count
+            )
+            return title, _("{amount}, from which no tax is deducted. Tell your accountant.", amount=amount)
         case ClosingIssueKind.CHEQUES:
             title = ngettext("{count} cheque not deposited", "{count} cheques not deposited", count)
             return title, _("{amount}, counted as cheques to deposit", amount=amount)

@@ -19,7 +19,13 @@ from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.queries import load_financial_years, load_first_unlocked_date, load_today
 from secretariat.features.association.rules.financial_years import FinancialYears
 from secretariat.features.events.models import Event, Registration
-from secretariat.features.events.rules.events import CHARGED_STATES, EventKind, EventState, get_registration_day
+from secretariat.features.events.rules.events import (
+    CHARGED_STATES,
+    EventKind,
+    EventState,
+    RegistrationState,
+    get_registration_day,
+)
 from secretariat.features.ledger.commands import SplitDraft
 from secretariat.features.ledger.corrections import find_correction_date, is_new_fact
 from secretariat.features.ledger.invoicing import check_not_invoiced, credit_active_invoice
@@ -122,7 +128,7 @@ class TicketLedger:
                 continue
             self._update_labels(row, receivable)
             former = receivable.amount + change
-            owed = self._compute_owed(row)
+            owed = self._compute_owed(row, former)
             if owed == former:
                 continue
 
@@ -342,8 +348,17 @@ class TicketLedger:
         )
         return receivable.called_on >= self.open_on and self._session.scalar(locked.limit(1)) is None
 
-    def _compute_owed(self, row: Any) -> Decimal:
-        is_charged = row.state in CHARGED_STATES and self._get_event(row).state is not EventState.CANCELLED
+    def _compute_owed(self, row: Any, former: Decimal = ZERO) -> Decimal:
+        """Return what a place owes, given what it owed so far."""
+        event = self._get_event(row)
+        if event.state is EventState.CANCELLED:
+            return ZERO
+
+        is_charged = row.state in CHARGED_STATES
+        if row.state is RegistrationState.EXCUSED and former:
+            # An excuse frees a seat at a dinner, but does not end an order for a training or an invoiced place.
+            is_invoiced = exists().where(InvoiceItem.receivable_id == row.receivable_id)
+            is_charged = event.kind is EventKind.TRAINING or bool(self._session.scalar(select(is_invoiced)))
         return Decimal(row.price) if is_charged else ZERO
 
     def _get_event(self, row: Any) -> Event:

@@ -72,18 +72,22 @@ def list_invoices(context: CommandContext, arguments: Namespace) -> None:
 
 def issue_invoices(context: CommandContext, arguments: Namespace) -> None:
     """Issue invoices for the given receivables. One that is already invoiced keeps its invoice."""
-    from secretariat.features.invoices.rules import format_undeliverable_invoice_warning
+    from secretariat.features.invoices.rules import IBAN_MISSING, format_undeliverable_invoice_warning
 
     app = context.app
     service = _get_service(app)
     due_ids = tuple((service.find_debt(text) or find_due_by_reference(app, text)).id for text in arguments.references)
     debts = service.debts(due_ids)
-    taxation = arguments.tax or service.invoices().find_last_taxation(is_for_dues=debts[0].is_due)
+    book = service.invoices()
+    taxation = arguments.tax or book.find_last_taxation(is_for_dues=debts[0].is_due)
     if taxation is None:
         raise UserError(N_("Say with --tax which tax applies: your accountant knows."))
+    if not (book.has_iban or book.rows):
+        echo_error(_(IBAN_MISSING))
+
     command = IssueInvoices(due_ids=due_ids, taxation=Taxation(taxation), order_reference=arguments.order)
     _echo_invoices(app, _get_service(app).issue_invoices(command), arguments)
-    if warning := format_undeliverable_invoice_warning(debts, _get_service(app).invoices(), command.taxation):
+    if warning := format_undeliverable_invoice_warning(debts, book, command.taxation):
         echo_error(warning)
 
 

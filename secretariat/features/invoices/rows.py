@@ -24,6 +24,7 @@ class InvoiceBook:
     territory: Territory
     currency: str
     has_seller_address: bool = True
+    has_iban: bool = True
     unaddressed: frozenset[int] = frozenset()
     due_ids: frozenset[int] = frozenset()  # the invoiced receivables that are dues
 

@@ -15,6 +15,8 @@ from secretariat.features.invoices.rows import InvoiceBook, InvoicedDebt
 from secretariat.features.ledger.rules.invoice_tax import Taxation
 from secretariat.features.ledger.rules.kinds import ZERO
 
+IBAN_MISSING = N_("The association’s IBAN is missing. Without it, invoices offer only payment by cheque.")
+
 
 def get_invoice_key(debt: InvoicedDebt) -> tuple[int | None, int | str]:
     """Return a key that is equal for debts that share an invoice: the places of one debtor at one event."""

@@ -98,13 +98,15 @@ def load_invoice_book(session: Session) -> InvoiceBook:
     rows = load_invoice_rows(session)
     # Reading the dues makes the screens load this book again after each payment.
     due_ids = session.scalars(select(Due.id).join(InvoiceItem, InvoiceItem.receivable_id == Due.id)) if rows else ()
+    association = load_association_detail(session)
     return InvoiceBook(
         unaddressed=frozenset(unaddressed),
         rows=rows,
         due_ids=frozenset(due_ids),
         territory=load_territory(session),
         currency=load_currency(session).code,
-        has_seller_address=load_association_detail(session).has_address,
+        has_seller_address=association.has_address,
+        has_iban=bool(association.iban),
     )
 
 

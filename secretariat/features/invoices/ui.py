@@ -22,7 +22,7 @@ from secretariat.features.dues.ui.shared.payment_dialog import open_payment_form
 from secretariat.features.invoices.commands import CreditInvoice, IssueInvoices, SaveDebtor
 from secretariat.features.invoices.routes import InvoiceRoute, SendInvoicesRoute
 from secretariat.features.invoices.rows import DebtorDetails, InvoiceBook, InvoicedDebt, ListedInvoice
-from secretariat.features.invoices.rules import format_undeliverable_invoice_warning, group_by_invoice
+from secretariat.features.invoices.rules import IBAN_MISSING, format_undeliverable_invoice_warning, group_by_invoice
 from secretariat.features.invoices.service import InvoicesService
 from secretariat.features.ledger.routes import InvoiceReceivablesRoute
 from secretariat.features.ledger.rows.invoices import InvoiceRow
@@ -303,6 +303,10 @@ def build_invoice_form(offered: Sequence[InvoicedDebt], book: InvoiceBook, conte
     if not book.has_seller_address:
         form.add_widget(label(_("The address of the association is missing."), "small", tone="warn", wrap=True))
         form.add_widget(button(_("Give the address"), on=lambda: context.go_to(IdentitySettingsRoute())))
+    if not book.has_iban:
+        form.add_widget(label(_(IBAN_MISSING), "small", tone="warn", wrap=True))
+        form.add_widget(button(_("Give the IBAN"), on=lambda: context.go_to(IdentitySettingsRoute())))
+
     taxes = ComboField([(regime, _(regime.label)) for regime in Taxation if regime.territory is book.territory])
     last_taxation = book.find_last_taxation(is_for_dues=debts[0].is_due)
     taxes.setCurrentIndex(taxes.findData(last_taxation) if last_taxation else -1)

@@ -116,7 +116,7 @@ def build_balance_tables(report: FinancialReport) -> list[ReportTable]:
         _("Still owed to the association"): ReportCell(report.owed, owed),
         _("of which cheques received, to be deposited later"): ReportCell(report.held_cheques),
         _("Bills and expense claims to pay"): ReportCell(report.to_pay, to_pay),
-        _("VAT to pay to the State"): ReportCell(report.vat, replace(held, figure=BookFigure.VAT)),
+        _("VAT invoiced"): ReportCell(report.vat, replace(held, figure=BookFigure.VAT)),
         _("Income for a later period"): ReportCell(report.deferred, replace(held, figure=BookFigure.DEFERRED)),
     }
     unsettled = tuple(ReportLine(label, (cell,)) for label, cell in cells.items() if cell.amount or cell.filter is owed)

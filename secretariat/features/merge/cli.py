@@ -107,6 +107,9 @@ def _merge_members(context: CommandContext, arguments: Namespace) -> None:
     def get_chosen_value(point: FieldComparison) -> str:
         return (point.kept if sources[point.key] == kept_id else point.absorbed).text
 
+    credited = [other.invoice for _staying, other in call_pairs if other.invoice]
+    credited += [staying.invoice for staying, _other in call_pairs if staying.invoice and staying.added]
+
     if not arguments.dry_run:
         merge_service.merge(
             MergeRecords(kept_id=kept_id, absorbed_id=absorbed_id, sources=sources, staying=kept_call_ids)
@@ -121,6 +124,8 @@ def _merge_members(context: CommandContext, arguments: Namespace) -> None:
             if staying.added:
                 amount = format_money(staying.amount + staying.added, comparison.currency)
                 echo(_("With the activities of both records, the dues come to {amount}.", amount=amount))
+        for number in credited:
+            echo(_("A credit note cancels the invoice {number}, for good.", number=number))
         _echo_consequences(comparison.effects)
     if comparison.doubt:
         echo_error(comparison.doubt)
@@ -142,6 +147,7 @@ def _merge_members(context: CommandContext, arguments: Namespace) -> None:
             "absorbed": comparison.absorbed.number,
             "fields": fields,
             "cancelled_calls": cancelled,
+            "cancelled_invoices": credited,
             "follows": _format_consequences(comparison.effects),
         },
     )

@@ -83,6 +83,7 @@ def load_departure_impact(
         name=departing.name,
         function=departing.function,
         former_firm=build_record_card(firm),
+        has_firm_left=firm.membership is not None and firm.membership.state in ENDED,
         is_representative=ContactRoleKind.REPRESENTATIVE in departing.roles,
         colleagues=tuple(sorted(colleagues, key=lambda colleague: not colleague.is_alternate)),
         assembly=assembly.title if assembly else "",
@@ -384,7 +385,7 @@ def replace_representative(
 ) -> None:
     """Make the successor the organisation's representative, also on the next assembly's roll.
 
-    Without a successor, a task is created instead.
+    Without a successor, a task is created instead, unless the organisation is no longer a member.
     """
     successor = next((colleague for colleague in impact.colleagues if colleague.id == successor_id), None)
     if successor is not None:
@@ -401,7 +402,7 @@ def replace_representative(
         raise ContactChangeError(
             N_("This person is no longer a contact at {name}. Choose another one."), name=impact.former_firm.name
         )
-    else:
+    elif not impact.has_firm_left:
         add_departure_task(
             unit,
             impact,

@@ -33,6 +33,7 @@ from secretariat.features.events.models import Registration
 from secretariat.features.events.rules.events import EXPECTED, RegistrationState
 from secretariat.features.ledger.models import Receivable, Transaction
 from secretariat.features.ledger.mutations import reassign_to_party
+from secretariat.features.ledger.queries.invoices import load_invoice_rows
 from secretariat.features.ledger.queries.receivable_balances import load_amount_and_paid
 from secretariat.features.mail.models import Message
 from secretariat.features.mail.rules.message_states import QUEUED_STATES, UNDELIVERED_STATES, MessageState
@@ -426,4 +427,12 @@ def unmerge_records(unit: WriteUnit, merge_id: int) -> tuple[str, str]:
     delete_inserted_rows(unit, [row_change for row_change in merged.row_changes if row_change.operation == "insert"])
     repair_enrolments(unit)
     repair_dues(unit, (merge.kept_id, merge.absorbed_id))
+
+    for note in load_invoice_rows(session, merged.credit_notes):
+        notice = _(
+            "The invoice {invoice} stays cancelled by the credit note {note}. Issue a new one from “Invoices”.",
+            invoice=note.cancels,
+            note=note.number,
+        )
+        unit.notices.append(notice)
     return merge.name, unit.get(Party, merge.kept_id).name

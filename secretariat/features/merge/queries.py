@@ -391,6 +391,8 @@ def build_merge_preview(
         doubt = _(
             "These records differ in: {fields}. Check that they are really duplicates.", fields=format_list(conflicts)
         )
+        if kept.kind is PartyKind.ORGANISATION:
+            doubt += " " + _("If one took over the other, do not merge them: search the help for “absorption”.")
     return MergePreview(
         kept=build_record_card(kept),
         absorbed=build_record_card(absorbed),

@@ -175,6 +175,7 @@ class DepartureImpact:
     name: str
     function: str
     former_firm: RecordCard
+    has_firm_left: bool
     is_representative: bool
     colleagues: tuple[Colleague, ...]
     assembly: str

@@ -615,7 +615,10 @@ class MainWindow(QMainWindow, WindowPagesMixin, ScanHandler):
             return
         self._last_typed.reset()
         self.context.notices.has_side_effect_notice = bool(changes.notices)
-        if changes.kind == "undo":
+        if changes.kind == "undo" and changes.notices:
+            undone = _("Undone: {label}", label=changes.label)
+            self.context.notify(" ".join((f"{undone}.", *changes.notices)), kind="warning")
+        elif changes.kind == "undo":
             self.context.notify(_("Undone: {label}", label=changes.label))
         elif changes.operation in self.context.notices.quiet_operations and not changes.notices:
             self._enable_undo_in_dialog()

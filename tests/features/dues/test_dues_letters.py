@@ -141,7 +141,8 @@ def test_the_second_reminder_quotes_the_first_one(app: Application, members: dic
         assert "Cotisations 2026 et 2027 : il reste 120,00 €" in text
         assert (
             "Monsieur, cher adhérent, Malgré notre rappel du 2 avril 2027, nous n’avons toujours pas reçu le paiement "
-            "de vos cotisations 2026 et 2027. Il reste 120,00 € à payer depuis le 28 février 2026."
+            "de vos cotisations 2026 et 2027. Il reste 120,00 € à payer depuis le 28 février 2026 (60,00 €) "
+            "et le 28 février 2027 (60,00 €)."
         ) in text
     assert letters.format_variant_name(addressee(letters, members["Yann"])) == "Deuxième relance"
 

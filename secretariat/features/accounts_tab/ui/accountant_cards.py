@@ -11,7 +11,7 @@ from PySide6.QtWidgets import QCheckBox, QLabel, QWidget
 from secretariat.core.i18n import _, ngettext, pgettext
 from secretariat.core.locale_formatting import format_money, format_short_date
 from secretariat.core.roles import Permission
-from secretariat.core.routes import BankLinesRoute, NewPaymentRoute, PaymentsRoute, Route
+from secretariat.core.routes import BankLinesRoute, DuesRoute, NewPaymentRoute, PaymentsRoute, Route
 from secretariat.features.accounts_tab.transaction_routes import AccountListRoute
 from secretariat.features.closing.documents.accountant_archive import get_export_extension, get_export_file_name
 from secretariat.features.closing.documents.export_tables import AccountingTable
@@ -61,6 +61,7 @@ def _get_remedy(lack: ClosingIssueKind) -> tuple[str, str, Route]:
         ClosingIssueKind.UNSEEN: ("alert", see, BankLinesRoute()),
         ClosingIssueKind.NEGATIVE_CASH: ("alert", see, TransactionsRoute()),
         ClosingIssueKind.NEGATIVE_ONLINE: ("alert", see, TransactionsRoute()),
+        ClosingIssueKind.UNINVOICED: ("file", see, DuesRoute()),
         ClosingIssueKind.CHEQUES: ("cheque", _("Deposit"), NewDepositSlipRoute()),
         ClosingIssueKind.KEPT: ("clock", see, NewPaymentRoute()),
         ClosingIssueKind.CREDITS: ("euro", see, PaymentsRoute()),

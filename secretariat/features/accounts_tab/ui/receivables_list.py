@@ -124,7 +124,9 @@ class ReceivablesList(BookList[ReceivableRow]):
         if row.kind is ReceivableKind.OTHER and row.amount < 0:
             actions += self.list_receipt_actions(row)
             if row.balance < 0:
-                actions.append((_("The volunteer waives it…"), partial(self.start_waiver, row), Permission.MONEY))
+                # A name that is not in the directory may be a supplier's, and a company may give up its bill too.
+                text = _("The volunteer waives it…") if row.is_person else _("Turn into a gift…")
+                actions.append((text, partial(self.start_waiver, row), Permission.MONEY))
         if row.event_id is not None:
             actions.append(link(_("See the event"), EventRoute(row.event_id)))
         if row.amount > 0 and row.kind is not ReceivableKind.GRANT and not row.is_cancelled:
@@ -182,7 +184,7 @@ class ReceivablesList(BookList[ReceivableRow]):
         form = ClaimWaiverForm(self, claim)
         hint = _(
             "{name} waives the refund of {amount}. This sum will count as an expense and as a gift. Keep the "
-            "volunteer’s written waiver with the receipts.",
+            "written waiver with the receipts.",
             name=claim.name,
             amount=self.format_amount(-claim.balance),
         )

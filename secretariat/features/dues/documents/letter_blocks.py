@@ -24,15 +24,17 @@ from secretariat.pdf.letter_content import LetterTable, PaymentInstructions, Rep
 MAX_REFERENCE_LENGTH = 140
 
 
-def build_dues_table(dues: Sequence[DueRow], currency: str, on: date) -> LetterTable:
-    """Build a letter table with one row per due, and a total if there are several."""
+def build_dues_table(dues: Sequence[DueRow], currency: str, on: date, *, is_reminder: bool = False) -> LetterTable:
+    """Build a letter table with one row per due, and a total if there are several. A reminder gives the due dates."""
 
     def format_sum(amounts: Iterable[Decimal]) -> str:
         total = sum(amounts, ZERO)
         return format_money(total, currency) if total else NOTHING
 
     date_title = _("Requested on")
-    if all(due.is_automatic or not due.is_due for due in dues):
+    if is_reminder:
+        date_title = _("Due date")
+    elif all(due.is_automatic for due in dues):
         date_title = _("Owed since") if all(due.called_on <= on for due in dues) else _("Owed from")
     total_row: tuple[str, ...] = ()
     if len(dues) > 1:
@@ -56,8 +58,8 @@ def build_dues_table(dues: Sequence[DueRow], currency: str, on: date) -> LetterT
         rows=tuple(
             (
                 due.label,
-                due.reference,
-                format_short_date(due.called_on),
+                _format_reference(due),
+                format_short_date(due.due_on if is_reminder else due.called_on),
                 *(format_sum([amount]) for amount in (due.called, due.paid, due.balance)),
             )
             for due in dues
@@ -65,6 +67,10 @@ def build_dues_table(dues: Sequence[DueRow], currency: str, on: date) -> LetterT
         total=total_row,
         figures=frozenset({3, 4, 5}),
     )
+
+
+def _format_reference(due: DueRow) -> str:
+    return _("Invoice {number}", number=due.invoice) if due.invoice else due.reference
 
 
 def build_shares_table(
@@ -93,7 +99,10 @@ def build_owed_shares_table(
     lines = []
     for due in dues:
         for share in shares[due.id]:
-            lines.append(replace(share, label=f"{share.label}, {due.label}") if has_several_years else share)
+            label = f"{share.label}, {due.label}" if has_several_years else share.label
+            if due.invoice:
+                label += f" ({_format_reference(due)})"
+            lines.append(replace(share, label=label))
 
     # A reminder leaves out later instalments, and changes that have not taken effect yet.
     later = sum_shares(lines) - sum(due.called for due in dues)
@@ -162,10 +171,10 @@ def build_payment_instructions(association: AssociationDetail, owed: Decimal, re
 
 
 def join_due_references(dues: Sequence[DueRow]) -> str:
-    """Join as many due references as fit in the 140 characters of a bank transfer label."""
+    """Join as many invoice numbers or due references as fit in the 140 characters of a bank transfer label."""
     text = ""
-    for due in dues:
-        longer = f"{text} {due.reference}".strip()
+    for reference in dict.fromkeys(due.invoice or due.reference for due in dues):
+        longer = f"{text} {reference}".strip()
         if len(longer) > MAX_REFERENCE_LENGTH:
             break
         text = longer

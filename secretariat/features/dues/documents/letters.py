@@ -69,7 +69,7 @@ class DebtLetters(LetterCorrespondence):
     def build_placeholder_part(self, placeholder: Placeholder, addressee: Addressee) -> LetterPart | None:
         """Build the debtor's dues table or payment instructions; return None for other placeholders."""
         debtor = self._get_debtor(addressee)
-        if placeholder in (DUES_TABLE, DEBTS_TABLE):
+        if placeholder == DUES_TABLE:
             return build_dues_table(debtor.dues, self.stationery.association.currency, self.stationery.on)
         if placeholder == PAYMENT_INSTRUCTIONS:
             return build_payment_instructions(
@@ -283,6 +283,7 @@ class ReminderLetters(DebtLetters):
 
     assembly: date | None = None
     shares: Mapping[int, tuple[NamedShare, ...]] = field(default_factory=dict)  # by due id
+    invoice_dates: Mapping[int, date] = field(default_factory=dict)  # the due dates on invoices, by due id
 
     @property
     def has_joint_letters(self) -> bool:
@@ -290,10 +291,12 @@ class ReminderLetters(DebtLetters):
 
     def build_placeholder_part(self, placeholder: Placeholder, addressee: Addressee) -> LetterPart | None:
         """Build the inherited block, but list each person's lines for a family or for dues with activities."""
-        dues = self._get_debtor(addressee).dues
+        dues = self._list_dues_as_invoiced(addressee)
         has_activities = any(share.activity_id for due in dues for share in self.shares.get(due.id, ()))
         if placeholder == DUES_TABLE and (addressee.joint_ids or has_activities):
             return build_owed_shares_table(dues, self.shares, self.stationery.association.currency)
+        if placeholder in (DUES_TABLE, DEBTS_TABLE):
+            return build_dues_table(dues, self.stationery.association.currency, self.stationery.on, is_reminder=True)
         return super().build_placeholder_part(placeholder, addressee)
 
     def format_variant_name(self, addressee: Addressee) -> str:
@@ -306,12 +309,34 @@ class ReminderLetters(DebtLetters):
         """Add reminder history, bounced payment, reply deadline and assembly date to the template values."""
         return {
             **super().build_extra_values(addressee),
+            "due_on": self._format_due_dates(addressee),
             "bounced": self._format_bounced_payment(addressee),
             "earlier_reminders": format_reminders_phrase(self._get_reminder_dates(addressee)),
             "is_last_reminder": len(self._get_reminder_dates(addressee)) + 1 == self._get_debtor(addressee).cycle.count,
             "answer_by": format_date(self.stationery.on + REMINDER_GRACE_PERIOD),
             "assembly": format_long_date(self.assembly) if self.assembly else "",
         }
+
+    def _list_dues_as_invoiced(self, addressee: Addressee) -> list[DueRow]:
+        """List the debtor's dues with the due dates of their invoices, unless instalments were agreed."""
+        dues = []
+        for due in self._get_debtor(addressee).dues:
+            if due.id in self.invoice_dates and not due.instalments:
+                dues.append(replace(due, due_on=self.invoice_dates[due.id]))
+            else:
+                dues.append(due)
+        return dues
+
+    def _format_due_dates(self, addressee: Addressee) -> str:
+        """Format what follows « depuis le »: the due date or, if there are several, each with its amount."""
+        amounts: dict[date, Decimal] = {}
+        for due in self._list_dues_as_invoiced(addressee):
+            amounts[due.due_on] = amounts.get(due.due_on, ZERO) + due.balance
+        if len(amounts) == 1:
+            return format_date(min(amounts))
+
+        first, *later = (f"{format_date(day)} ({self._format_money(amounts[day])})" for day in sorted(amounts))
+        return format_list([first, *(_("since {date_and_amount}", date_and_amount=text) for text in later)])
 
     def _format_bounced_payment(self, addressee: Addressee) -> str:
         """Name the debtor's bounced payment, if any; without it the reminder would look like a mistake."""

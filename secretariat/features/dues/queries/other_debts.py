@@ -16,9 +16,9 @@ from secretariat.core.text_normalization import name_key, search_key, sort_name
 from secretariat.features.dues.rows.deposits import PayerKey, get_payer_key
 from secretariat.features.dues.rows.dues import DueRow
 from secretariat.features.dues.rules.settlement import Charge, compute_single_due_status
-from secretariat.features.ledger.models import Receivable, Split, Transaction
+from secretariat.features.ledger.models import Invoice, InvoiceItem, Receivable, Split, Transaction
 from secretariat.features.ledger.queries.allocations import is_held, select_splits
-from secretariat.features.ledger.queries.invoices import build_due_date
+from secretariat.features.ledger.queries.invoices import build_due_date, select_invoiced
 from secretariat.features.ledger.queries.receivable_balances import BalanceSql
 from secretariat.features.ledger.rules.kinds import LATEST, ZERO, ReceivableKind
 from secretariat.features.members.models import Membership, Party
@@ -60,8 +60,9 @@ def load_other_debts(
         number.scalar_subquery(),
     )
     due_date = build_due_date(on).label("pay_by")
+    invoice = select_invoiced(Invoice.number).where(InvoiceItem.receivable_id == Receivable.id).scalar_subquery()
     query = (
-        ledger.select(Receivable, Party.name, Party.sort_key, due_date, *columns)
+        ledger.select(Receivable, Party.name, Party.sort_key, due_date, *columns, invoice)
         .outerjoin(Party, Party.id == Receivable.party_id)
         .where(Receivable.cancelled_on.is_(None) | (Receivable.cancelled_on > on), Receivable.called_on <= on)
         .where(ledger.amount > 0, (ledger.amount > ledger.paid) | Receivable.id.in_(settled))
@@ -69,7 +70,7 @@ def load_other_debts(
     )
     rows = []
     stand_in_ids = dict[str, int]()
-    for row in session.execute(query):
+    for *row, invoice_number in session.execute(query):
         debt, party_name, sort_key, due_on, amount, paid, cheques_total, last_paid_on, kept_until, member_number = row
         held = min(cheques_total, max(amount - paid, ZERO))
         name = party_name or debt.counterparty
@@ -111,6 +112,7 @@ def load_other_debts(
                 lines=(),
                 reason="",
                 search_key=search_key(name, member_number or "", debt.reference, debt.description),
+                invoice=invoice_number or "",
                 is_due=False,
             )
         )

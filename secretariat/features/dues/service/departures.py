@@ -18,6 +18,7 @@ from secretariat.features.dues.models import Campaign, Due, Enrolment, StoredSha
 from secretariat.features.dues.queries.due_balances import load_unpaid_dues
 from secretariat.features.dues.queries.due_shares import load_due_shares
 from secretariat.features.dues.queries.enrolments import DueState, load_due_states
+from secretariat.features.dues.queries.other_debts import load_other_debts
 from secretariat.features.dues.queries.record_changes import load_record_changes
 from secretariat.features.dues.rules.shares import DueShare, ShareKey, ShareKind, list_priced_amounts, sum_shares
 from secretariat.features.dues.service.due_changes import find_change_date, set_amount_by_hand
@@ -25,7 +26,7 @@ from secretariat.features.dues.service.stored_shares import add_share_by_hand
 from secretariat.features.ledger.corrections import (
     load_amount_date,
 )
-from secretariat.features.ledger.models import ReceivableAdjustment
+from secretariat.features.ledger.models import Receivable, ReceivableAdjustment
 from secretariat.features.ledger.rules.kinds import LATEST, ZERO
 from secretariat.features.members.models import Membership
 from secretariat.features.members.queries.season_members import narrow_to_parties
@@ -57,6 +58,7 @@ def follow_departures(unit: WriteUnit) -> None:
             # Cancelling a due, instead of lowering it, would take the member off the lists of her season.
             for debt in debts:
                 _change_amount(unit, debt, -1, _(_LEFT))
+        _tell_other_debts(unit, changes.leaver_ids)
 
     if returning_ids := changes.new_ids | changes.staying_ids:
         debts = list(_iter_written_off_debts(unit.session, returning_ids))
@@ -64,6 +66,21 @@ def follow_departures(unit: WriteUnit) -> None:
             for debt in debts:
                 _change_amount(unit, debt, 1, _(_RETURNED))
     unit.session.flush()
+
+
+def _tell_other_debts(unit: WriteUnit, leaver_ids: Collection[int]) -> None:
+    """Name the places and sales that leavers have not paid, which a departure does not cancel."""
+    rows = load_other_debts(unit.session, LATEST, narrow_to_parties(Receivable.party_id, leaver_ids))
+    debts = [row for row in rows if row.party_id in leaver_ids and row.unpaid > 0]
+    if not debts:
+        return
+
+    names = list(dict.fromkeys(debt.invoice or debt.label for debt in debts))
+    listed = ", ".join(names[:_MAX_LISTED_DEBTS])
+    if len(names) > _MAX_LISTED_DEBTS:
+        listed += "…"
+    amount = format_money(sum((debt.unpaid for debt in debts), ZERO), load_currency(unit.session))
+    unit.notices.append(_("Apart from dues, {amount} is still to be paid: {debts}.", amount=amount, debts=listed))
 
 
 def _iter_unpaid_debts(session: Session, leaver_ids: Collection[int]) -> Iterator[_Debt]:

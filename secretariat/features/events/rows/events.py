@@ -12,6 +12,7 @@ from secretariat.core.locale_formatting import format_money
 from secretariat.core.text_normalization import normalize, search_key
 from secretariat.features.association.rules import Territory
 from secretariat.features.events.rules.events import (
+    CHARGED_STATES,
     EventGroup,
     EventKind,
     EventMode,
@@ -134,6 +135,13 @@ class RegistrationRow:
     paid: Decimal = ZERO
     left: Decimal = ZERO
     held: Decimal = ZERO  # in cheques kept for later
+
+    @property
+    def is_charged(self) -> bool:
+        """Return whether the price of the place is asked for, as it still is from an excused trainee."""
+        if self.state is RegistrationState.EXCUSED:
+            return self.paid + self.left > 0
+        return self.state in CHARGED_STATES
 
     @property
     def uncovered(self) -> Decimal:

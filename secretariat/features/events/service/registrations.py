@@ -9,11 +9,12 @@ from zoneinfo import ZoneInfo
 
 from secretariat.core.errors import NotFoundError, UserError
 from secretariat.core.field_copying import copy_fields
-from secretariat.core.i18n import N_
-from secretariat.core.locale_formatting import format_time
+from secretariat.core.i18n import N_, _
+from secretariat.core.locale_formatting import format_money, format_time
 from secretariat.core.text_normalization import capitalize_name, collapse_spaces, is_same_name, name_key
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.base_service import BaseService
+from secretariat.features.association.queries import load_currency
 from secretariat.features.events.commands.events import RegisterParticipant
 from secretariat.features.events.models import Event, HalfDay, HalfDayAttendance, Registration
 from secretariat.features.events.queries.attendance_list import load_attendance_list
@@ -46,7 +47,6 @@ from secretariat.features.events.rows.events import (
     RegistrationRow,
 )
 from secretariat.features.events.rules.events import (
-    CHARGED_STATES,
     TAKES_REGISTRATIONS,
     EventState,
     RegistrationState,
@@ -320,7 +320,18 @@ class RegistrationActions(BaseService):
                 row.state = state
             if row.price:
                 TicketLedger(unit).record_change(Registration.id == row.id)
+            if state is RegistrationState.EXCUSED and row.price:
+                _tell_what_stays_owed(unit, row)
             return _build_registration_result(unit, row, promote_waiting(unit, event))
+
+
+def _tell_what_stays_owed(unit: WriteUnit, row: Registration) -> None:
+    left = load_amounts_left(unit.session, Registration.id == row.id).get(row.id, AmountLeft())
+    if left.balance > 0:
+        amount = format_money(left.balance, load_currency(unit.session))
+        unit.notices.append(
+            _("The place is still to be paid ({amount}). To give up this sum, choose “Unregister”.", amount=amount)
+        )
 
 
 def _apply_tick(
@@ -337,7 +348,7 @@ def _apply_tick(
         return row
     if known is None or known.state is RegistrationState.CANCELLED:
         row.is_walk_in = True
-    if known is None or known.state not in CHARGED_STATES:
+    if known is None or not known.is_charged:
         if not charges_price:
             paid = known.paid if known else ZERO
             if paid < row.price:

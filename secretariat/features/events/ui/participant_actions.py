@@ -15,7 +15,7 @@ from secretariat.core.i18n import _, document_language, ngettext, pgettext
 from secretariat.core.roles import Permission
 from secretariat.features.dues.routes import SendReceivableReceiptsRoute, SendReceivableRemindersRoute
 from secretariat.features.events.rows.events import EventDetail, RegistrationRow
-from secretariat.features.events.rules.events import CHARGED_STATES, OCCUPYING_STATES, EventState, EventStatus
+from secretariat.features.events.rules.events import OCCUPYING_STATES, EventState, EventStatus
 from secretariat.features.events.rules.tickets import (
     count_catering_requests,
     find_form_answer,
@@ -190,7 +190,7 @@ class ParticipantActions(QObject):
         """Yield the entries for the invoices, receipts and reminders of some registrations."""
         go_to = self._context.go_to
         booked = {row.receivable_id: row for row in rows if row.receivable_id}
-        charged = tuple(id_ for id_, row in booked.items() if row.price and row.state in CHARGED_STATES)
+        charged = tuple(id_ for id_, row in booked.items() if row.price and row.is_charged)
         if charged and "invoices" in self._context.features and detail.row.state is not EventState.CANCELLED:
             text = ngettext("Invoice the place…", "Invoice the places…", len(charged))
             yield text, "file", partial(go_to, InvoiceReceivablesRoute(charged))

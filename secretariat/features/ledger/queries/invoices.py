@@ -27,8 +27,16 @@ def select_invoiced(*columns: Any) -> Select[Any]:
     return select(*columns).join_from(InvoiceItem, Invoice).where(Invoice.cancels_id.is_(None), ~is_credited())
 
 
+def select_invoiced_on(on: date) -> Select[Any]:
+    """Select the ids of the receivables that had an invoice in force on a date."""
+    note = alias(Invoice, "later")
+    was_credited = exists().where(note.cancels_id == Invoice.id, note.issued_on <= on)
+    query = select(InvoiceItem.receivable_id).join_from(InvoiceItem, Invoice)
+    return query.where(Invoice.cancels_id.is_(None), Invoice.issued_on <= on, ~was_credited)
+
+
 def build_due_date(on: date) -> ColumnElement[date]:
-    """Build the SQL for a receivable's due date as of a date: that of its invoice in force, if later.
+    """Build the SQL for a receivable's due date as of a date: that of its invoice in force, if any.
 
     Dues keep their own, on which the right to vote may depend.
     """
@@ -39,10 +47,14 @@ def build_due_date(on: date) -> ColumnElement[date]:
         Receivable.kind != ReceivableKind.DUE,
         Invoice.cancels_id.is_(None),
         Invoice.issued_on <= on,
-        Invoice.due_on > Receivable.due_on,
         ~exists().where(note.cancels_id == Invoice.id, note.issued_on <= on),
     )
     return func.coalesce(invoiced.scalar_subquery(), Receivable.due_on)
+
+
+def load_invoice_due_dates(session: Session) -> dict[int, date]:
+    """Load by receivable id the due date that is printed on its invoice in force."""
+    return dict(session.execute(select_invoiced(InvoiceItem.receivable_id, Invoice.due_on)).all())
 
 
 def load_invoice_rows(

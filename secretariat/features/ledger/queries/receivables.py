@@ -16,6 +16,7 @@ from secretariat.features.ledger.queries.receivable_balances import BalanceSql
 from secretariat.features.ledger.rows.book import ReceivableFilter, ReceivableRow
 from secretariat.features.ledger.rules.kinds import LATEST, CategoryKind, ReceivableKind
 from secretariat.features.members.models import Party
+from secretariat.features.members.rules.members import PartyKind
 
 
 def load_receivable_rows(session: Session, chosen: ReceivableFilter) -> tuple[ReceivableRow, ...]:
@@ -24,7 +25,7 @@ def load_receivable_rows(session: Session, chosen: ReceivableFilter) -> tuple[Re
     balances = BalanceSql(Receivable, on, *_build_conditions(chosen))
     due_date = build_due_date(on).label("pay_by")
     query = (
-        balances.select(Receivable, Party.name, balances.amount, balances.paid, balances.held, due_date)
+        balances.select(Receivable, Party.name, Party.kind, balances.amount, balances.paid, balances.held, due_date)
         .outerjoin(Party, Party.id == Receivable.party_id)
         .where(Receivable.called_on <= on, Receivable.kind.not_in((ReceivableKind.CREDIT, ReceivableKind.VAT)))
         .order_by(due_date, Receivable.id)
@@ -57,9 +58,10 @@ def load_receivable_rows(session: Session, chosen: ReceivableFilter) -> tuple[Re
             paid=paid,
             receipt_name=receivable.receipt_name,
             held=held,
+            is_person=party_kind is PartyKind.PERSON,
             year=format_year_containing(receivable.starts_on, month) if receivable.kind is ReceivableKind.DUE else "",
         )
-        for receivable, name, amount, paid, held, due_on in session.execute(query)
+        for receivable, name, party_kind, amount, paid, held, due_on in session.execute(query)
     )
 
 

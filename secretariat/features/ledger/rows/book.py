@@ -196,6 +196,7 @@ class ReceivableRow:
     year: str = ""  # of a due
     receipt_name: str = ""
     held: Decimal = ZERO  # what cheques kept for later will pay
+    is_person: bool = False  # the other party is a person of the directory
 
     @property
     def is_covered_by_cheques(self) -> bool:

@@ -18,6 +18,8 @@ class Taxation(TextChoices):
     EXEMPT_TRAINING = "261-4-4", N_("Exempt from VAT, art. 261-4-4° a of the CGI")
     FRANCHISE = "293b", N_("VAT not applicable, art. 293 B of the CGI")
     VAT = "vat-20", N_("VAT at 20 %")
+    VAT_INTERMEDIATE = "vat-10", N_("VAT at 10 %")
+    VAT_REDUCED = "vat-5.5", N_("VAT at 5.5 %")
     VAT_OVERSEAS = "vat-8.5", N_("VAT at 8.5 %")
     NO_TGC = "no-tgc", N_("TGC not applicable")
     TGC_SERVICES = "tgc-6", N_("TGC at 6 %")

@@ -100,7 +100,7 @@ class ContactHandoverCard(CardPanel):
         self.setFocusProxy(self.successor or next(choices, None))  # type: ignore[arg-type]
 
     def _iter_line_widgets(self, departure: DepartureImpact) -> Iterator[QWidget]:
-        if departure.is_representative:
+        if departure.is_representative and not departure.has_firm_left:
             yield self._build_successor_line(departure)
         name = departure.former_firm.name
         stays = _("Stays with {name}", name=name) if len(name) <= _MAX_NAME_LENGTH else _("Stays there")
