@@ -85,6 +85,14 @@ def parse_country_code(text: str) -> str:
     return _codes_by_name().get(_country_key(typed), typed)
 
 
+def parse_three_letter_country(text: str) -> str:
+    """Return the two-letter code for a three-letter one such as « BEL », or else as ``parse_country_code`` does."""
+    from babel.core import get_global
+
+    codes = get_global("territory_aliases").get(text)
+    return str(codes[0]) if codes else parse_country_code(text)
+
+
 def format_country_name(country: str) -> str:
     """Return the French name of an ISO 3166 code, or the text itself if it is none."""
     return _load_country_names("fr").get(country, country)

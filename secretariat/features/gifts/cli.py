@@ -39,7 +39,7 @@ def _load_book(context: CommandContext, year: int | None) -> GiftBook:
 
 def list_gifts(context: CommandContext, arguments: Namespace) -> None:
     book = _load_book(context, arguments.year)
-    rows = [(gift, gift.receipt.number if gift.receipt else "") for gift in reversed(book.gifts)]
+    rows = [(gift, gift.receipt_numbers) for gift in reversed(book.gifts)]
     if arguments.json:
         gifts = [
             {

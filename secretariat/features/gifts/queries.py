@@ -12,7 +12,8 @@ from sqlalchemy import ColumnElement, func, select
 from sqlalchemy.orm import Session
 
 from secretariat.core.field_copying import copy_fields
-from secretariat.core.text_normalization import search_key, sort_name
+from secretariat.core.postal_addresses import parse_three_letter_country
+from secretariat.core.text_normalization import has_same_words, search_key, sort_name
 from secretariat.db.column_types import Cents
 from secretariat.db.statement_cache import alias
 from secretariat.features.association.queries import load_association_detail, load_signatories
@@ -35,6 +36,7 @@ from secretariat.features.gifts.rows import (
     is_ready_for_receipt,
 )
 from secretariat.features.gifts.rules import ReceiptNeed
+from secretariat.features.ledger.bank_models import BankLine, BankMatch
 from secretariat.features.ledger.models import Receivable, Split, Transaction
 from secretariat.features.ledger.named_means import build_means_name
 from secretariat.features.ledger.queries.accounts import load_category_id
@@ -69,8 +71,11 @@ def load_gifts(session: Session, *conditions: ColumnElement[bool]) -> GiftsByKey
         original.kind,
     )
     category_id = func.coalesce(Split.category_id, Receivable.finance_category_id)
+    online_receipt = (
+        select(func.max(BankLine.receipt_number)).join(BankMatch).where(BankMatch.transaction_id == original.id)
+    )
     query = (
-        select_splits(*keys, build_means_name(original), total)
+        select_splits(*keys, build_means_name(original), online_receipt.scalar_subquery(), total)
         .outerjoin(Receivable, Receivable.id == Split.receivable_id)
         .join(original, original.id == original_payment_id())
         .outerjoin(Party, Party.id == original.party_id)
@@ -83,7 +88,7 @@ def load_gifts(session: Session, *conditions: ColumnElement[bool]) -> GiftsByKey
     if not (rows := session.execute(query).all()):
         return {}
     adults = PayingAdults(session)
-    for id_, day, method, party_id, name, payer, payer_name, guardian_id, kind, means_name, amount in rows:
+    for id_, day, method, party_id, name, payer, payer_name, guardian_id, kind, means_name, receipt, amount in rows:
         parts = by_payment[id_]
         rest = amount
         while rest < 0 and parts:  # what goes back comes off the latest part
@@ -103,6 +108,7 @@ def load_gifts(session: Session, *conditions: ColumnElement[bool]) -> GiftsByKey
                 record_id=party_id,
                 is_waived=is_waived,
                 means_name=means_name,
+                online_receipt=receipt or "",
             )
             if adult := adults.find_donor(party_id, day, payer_name, guardian_id):
                 gift = gift._replace(party_id=adult.party_id, name=adult.name, is_for_child=True)
@@ -158,17 +164,21 @@ def _load_certified_amounts(session: Session, *conditions: ColumnElement[bool]) 
 
 
 def load_pending_gifts(session: Session, gifts: GiftsByKey) -> GiftsByKey:
-    """Load the parts of named donors' gifts that no receipt in force certifies."""
+    """Load the parts of named donors' gifts that no receipt in force certifies, ours or HelloAsso's."""
     certified = _load_certified_amounts(session)
     pseudonyms = _load_pseudonyms(session)
-    rests = (gift._replace(amount=gift.amount - certified.get(key, ZERO)) for key, gift in gifts.items())
+    rests = (
+        gift._replace(amount=gift.amount - certified.get(key, ZERO))
+        for key, gift in gifts.items()
+        if not gift.online_receipt
+    )
     return {gift.key: gift for gift in rests if gift.amount > 0 and gift.donor_key and gift.name not in pseudonyms}
 
 
 def load_donor_details(
     session: Session, gifts: GiftsByKey, transactions: Iterable[TransactionRow], receipts: Iterable[TaxReceiptRow]
 ) -> dict[DonorKey, DonorDetails]:
-    """Load what is known of each named donor: a complete record, else the last receipt in force, else the name."""
+    """Load what is known of each named donor: a complete record, else the last receipt, else what HelloAsso told."""
     named: list[Gift | TransactionRow] = [*gifts.values(), *transactions]
     details = {build_donor_key(row.party_id, row.name): DonorDetails(name=row.name) for row in named if row.name}
     in_force = (row for row in receipts if not (row.cancelled_on or row.must_be_cancelled))
@@ -191,7 +201,34 @@ def load_donor_details(
             # The address of a family is often on the child's record only.
             own = replace(_build_donor_details(parties[gift.record_id]), name=own.name, email=own.email)
         details[party.id] = replace(own, is_minor=gift is not None and is_minor(party.born_on, gift.given_on))
+
+    _add_online_addresses(session, gifts, details)
     return details
+
+
+def _add_online_addresses(session: Session, gifts: GiftsByKey, details: dict[DonorKey, DonorDetails]) -> None:
+    """Give the donors who have no address the one that they typed with their latest online gift."""
+    donor_keys = {
+        gift.transaction_id: gift.donor_key
+        for gift in gifts.values()
+        if gift.name and not details[gift.donor_key].street
+    }
+    if not donor_keys:
+        return
+
+    lines = select(BankMatch.transaction_id, BankLine).join_from(BankMatch, BankLine).where(BankLine.street != "")
+    for transaction_id, line in session.execute(lines.order_by(BankLine.booked_on, BankLine.id)):
+        key = donor_keys.get(transaction_id)
+        # The address is the payer's, and the gift may have been put under somebody else's name.
+        if key is not None and has_same_words(details[key].name, line.payer):
+            details[key] = replace(
+                details[key],
+                street=line.street,
+                postcode=line.postal_code,
+                city=line.city,
+                country=parse_three_letter_country(line.country) or "FR",
+                email=details[key].email or line.email,
+            )
 
 
 def _build_donor_details(party: Party) -> DonorDetails:
@@ -228,16 +265,29 @@ def load_entitlement(session: Session) -> EntitlementRow | None:
     )
 
 
+def load_gifts_receipted_online(session: Session) -> list[Gift]:
+    """Load the gifts whose only tax receipt is the one that HelloAsso issued in the association's name."""
+    receipted = select(BankMatch.transaction_id).join(BankLine).where(BankLine.receipt_number != "")
+    if session.scalar(receipted.where(BankMatch.transaction_id.is_not(None)).limit(1)) is None:
+        return []
+
+    certified = _load_certified_amounts(session)
+    return [gift for key, gift in load_gifts(session).items() if gift.online_receipt and key not in certified]
+
+
 def load_declaration(session: Session, period: FinancialYear) -> GiftDeclaration:
     """Load the figures to declare for a financial year."""
     query = select(func.count(TaxReceiptLine.receipt_id.distinct()), func.sum(TaxReceiptLine.amount, type_=Cents))
     query = query.join(TaxReceipt).where(TaxReceipt.cancelled_on.is_(None))
     count, total = session.execute(query.where(TaxReceiptLine.given_on.between(period.starts_on, period.ends_on))).one()
+    online = [
+        gift for gift in load_gifts_receipted_online(session) if period.starts_on <= gift.given_on <= period.ends_on
+    ]
     declared_until = session.scalar(select(TaxEntitlement.declared_until))
     return GiftDeclaration(
         period=period,
-        count=count,
-        total=total or ZERO,
+        count=count + len({gift.online_receipt for gift in online}),
+        total=sum((gift.amount for gift in online), total or ZERO),
         deadline=compute_tax_receipt_deadline(period.ends_on),
         is_declared=(declared_until or date.min) >= period.ends_on,
     )
@@ -266,7 +316,7 @@ def load_gift_book(session: Session, today: date, year: int | None = None) -> Gi
     listed_keys = {build_donor_key(row.party_id, row.name) for row in transactions}
     return GiftBook(
         years=tuple(sorted({*map(years.find, days)}, key=lambda other: other.starts_on, reverse=True)),
-        gifts=tuple(_build_gift_row(row, donors, pending, in_force) for row in transactions),
+        gifts=tuple(_build_gift_row(row, donors, gifts, pending, in_force) for row in transactions),
         donors=tuple(donor for key, donor in donors.items() if key in listed_keys),
         all_donors=tuple(donors.values()),
         receipts=tuple(
@@ -335,6 +385,7 @@ def _build_donor_rows(
 def _build_gift_row(
     row: TransactionRow,
     donors: Mapping[DonorKey, DonorRow],
+    gifts: GiftsByKey,
     pending: GiftsByKey,
     receipts: Mapping[tuple[int, date], TaxReceiptRow],
 ) -> GiftRow:
@@ -353,6 +404,7 @@ def _build_gift_row(
         donor=donor,
         pending=gift,
         receipt=receipt,
+        online_receipt=gifts[key].online_receipt if row.share > 0 and key in gifts else "",
         need=ReceiptNeed.CANCELLATION if receipt and receipt.must_be_cancelled else need,
         is_waived=row.kind is TransactionKind.WAIVER,
         is_plain=len(row.splits) == 1 and row.payment_id is None and not row.is_cancelled,

@@ -40,6 +40,7 @@ class Gift(NamedTuple):
     is_for_child: bool = False
     is_waived: bool = False
     means_name: str = ""
+    online_receipt: str = ""  # the number of the tax receipt that HelloAsso issued
 
     @property
     def lacks_method(self) -> bool:
@@ -123,6 +124,15 @@ class GiftRow:
     is_waived: bool
     is_plain: bool  # the whole transaction is this gift
     search_key: str
+    online_receipt: str
+
+    @property
+    def receipt_numbers(self) -> str:
+        """Return the number of the gift's receipt. There are two if HelloAsso's became known after ours."""
+        numbers = [self.receipt.number] if self.receipt else []
+        if self.online_receipt:
+            numbers.append(f"HelloAsso {self.online_receipt}")
+        return ", ".join(numbers)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

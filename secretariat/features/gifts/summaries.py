@@ -12,7 +12,7 @@ from secretariat.core.locale_formatting import format_date, format_day_month, fo
 from secretariat.core.money import EUR
 from secretariat.features.association.queries import load_association_detail
 from secretariat.features.gifts.models import TaxReceipt
-from secretariat.features.gifts.queries import load_declaration, load_receipt_rows
+from secretariat.features.gifts.queries import load_declaration, load_gifts_receipted_online, load_receipt_rows
 from secretariat.features.gifts.routes import TaxReceiptsRoute
 from secretariat.features.gifts.rows import GiftDeclaration, TaxReceiptRow
 from secretariat.features.members_tab.rows import MemberTimelineEntry, MemberTimelineTopic
@@ -48,7 +48,8 @@ def format_receipt_state(receipt: TaxReceiptRow) -> str:
 
 def iter_todo_items(session: Session, today: date) -> Iterator[TodoItem]:
     """Yield the receipts to cancel, and last year's declaration from two months before its deadline."""
-    if not (receipts := list(iter_routed_receipts(session))):
+    receipts = list(iter_routed_receipts(session))
+    if not (receipts or load_gifts_receipted_online(session)):
         return
     for row, route in (pair for pair in receipts if pair[0].must_be_cancelled):
         yield TodoItem(

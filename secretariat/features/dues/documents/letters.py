@@ -291,7 +291,7 @@ class ReminderLetters(DebtLetters):
 
     def build_placeholder_part(self, placeholder: Placeholder, addressee: Addressee) -> LetterPart | None:
         """Build the inherited block, but list each person's lines for a family or for dues with activities."""
-        dues = self._list_dues_as_invoiced(addressee)
+        dues = self._list_dated_dues(addressee)
         has_activities = any(share.activity_id for due in dues for share in self.shares.get(due.id, ()))
         if placeholder == DUES_TABLE and (addressee.joint_ids or has_activities):
             return build_owed_shares_table(dues, self.shares, self.stationery.association.currency)
@@ -317,11 +317,13 @@ class ReminderLetters(DebtLetters):
             "assembly": format_long_date(self.assembly) if self.assembly else "",
         }
 
-    def _list_dues_as_invoiced(self, addressee: Addressee) -> list[DueRow]:
-        """List the debtor's dues with the due dates of their invoices, unless instalments were agreed."""
+    def _list_dated_dues(self, addressee: Addressee) -> list[DueRow]:
+        """List the debtor's dues with the dates to quote: that of an instalment, else that of the invoice."""
         dues = []
         for due in self._get_debtor(addressee).dues:
-            if due.id in self.invoice_dates and not due.instalments:
+            if due.refused_on is not None:
+                dues.append(replace(due, due_on=due.refused_on))
+            elif due.id in self.invoice_dates and not due.instalments:
                 dues.append(replace(due, due_on=self.invoice_dates[due.id]))
             else:
                 dues.append(due)
@@ -330,7 +332,7 @@ class ReminderLetters(DebtLetters):
     def _format_due_dates(self, addressee: Addressee) -> str:
         """Format what follows « depuis le »: the due date or, if there are several, each with its amount."""
         amounts: dict[date, Decimal] = {}
-        for due in self._list_dues_as_invoiced(addressee):
+        for due in self._list_dated_dues(addressee):
             amounts[due.due_on] = amounts.get(due.due_on, ZERO) + due.balance
         if len(amounts) == 1:
             return format_date(min(amounts))
@@ -340,8 +342,11 @@ class ReminderLetters(DebtLetters):
 
     def _format_bounced_payment(self, addressee: Addressee) -> str:
         """Name the debtor's bounced payment, if any; without it the reminder would look like a mistake."""
-        if (bounce := self._get_debtor(addressee).bounce) is None:
-            return ""
+        debtor = self._get_debtor(addressee)
+        if (bounce := debtor.bounce) is None:
+            refused_on = max((due.refused_on for due in debtor.dues if due.refused_on), default=None)
+            return _("the HelloAsso payment of {day}", day=format_date(refused_on)) if refused_on else ""
+
         amount = self._format_money(bounce.amount)
         if bounce.cheque_number:
             return _("the cheque no. {number} of {amount}", number=bounce.cheque_number, amount=amount)

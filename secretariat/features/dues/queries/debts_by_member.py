@@ -20,6 +20,7 @@ from secretariat.features.dues.queries.household_dues import is_due_of
 from secretariat.features.dues.queries.letter_recipients import add_credits, load_debtors, load_other_debtors
 from secretariat.features.dues.queries.other_debts import load_other_debts
 from secretariat.features.dues.queries.payments import load_payment_rows
+from secretariat.features.dues.queries.refused_instalments import apply_refused_instalments
 from secretariat.features.dues.rows.debts import Debtor, DebtRow, DebtsDetail
 from secretariat.features.dues.rows.dues import PaymentRow
 from secretariat.features.dues.rules.reminder_schedule import (
@@ -46,7 +47,8 @@ _NEWCOMER_PERIOD = timedelta(days=14)
 def load_debts_detail(session: Session, on: date) -> DebtsDetail:
     """Load each debtor's balance and next reminder as of a date, in a constant number of queries."""
     credits = load_credits(session)
-    all_debtors = add_credits(load_debtors(session, on, load_unpaid_dues(session, on), checks_bank=True), credits)
+    dues = apply_refused_instalments(session, on, load_unpaid_dues(session, on))
+    all_debtors = add_credits(load_debtors(session, on, dues, checks_bank=True), credits)
     bounced_emails = load_bounced_addresses(session)
     credit_by_party = {
         party_id: sum((credit.amount for credit in allocations), ZERO) for party_id, allocations in credits.items()

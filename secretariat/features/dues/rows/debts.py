@@ -160,6 +160,11 @@ class DebtRow:
     is_newcomer: bool = False  # joined in the last two weeks, and owes nothing older
 
     @property
+    def refused_on(self) -> date | None:
+        """Return the date of the latest online instalment that was refused and is still owed."""
+        return max((due.refused_on for due in self.dues if due.refused_on), default=None)
+
+    @property
     def is_for_dues(self) -> bool:
         return self.dues[0].is_due
 

@@ -96,6 +96,7 @@ class DueRow:
     awaits_call: bool = False  # enrolled outside the call, and sent none since
     covered: tuple[CoveredMember, ...] = ()  # the other members of a household that shares this due
     awaited_online_until: date | None = None  # HelloAsso should collect another instalment by then
+    refused_on: date | None = None  # of an online instalment; set by ``apply_refused_instalments``
     is_due: bool = True
     held: Decimal = ZERO  # the part of the balance that cheques kept for later cover
 

@@ -130,8 +130,10 @@ class GiftList(_BookList[GiftRow]):
     def _build_pill(self, row: GiftRow) -> PillSpec:
         if row.amount < 0:
             return PillSpec(text=_("Gift cancelled"))
-        if row.receipt is not None and row.need is ReceiptNeed.NOTHING:
-            return PillSpec(text=row.receipt.number, tone="ok", sign="done")
+        if row.receipt is not None and row.online_receipt:
+            return PillSpec(text=_("Duplicate receipt"), tone="warn")
+        if row.receipt_numbers and row.need is ReceiptNeed.NOTHING:
+            return PillSpec(text=row.receipt_numbers, tone="ok", sign="done")
         return self.build_need_pill(row.need)
 
     def format_footer(self, rows: Sequence[GiftRow]) -> str:
@@ -142,7 +144,11 @@ class GiftList(_BookList[GiftRow]):
         return RecordSummary(
             _format_donor(row),
             (self.format_amount(row.amount), format_short_date(row.given_on), _format_method(row)),
-            {_("Transaction"): row.description, _("Address"): row.donor.details.address if row.donor else ""},
+            {
+                _("Transaction"): row.description,
+                _("Address"): row.donor.details.address if row.donor else "",
+                _("Tax receipt"): row.receipt_numbers if row.online_receipt else "",
+            },
             self._build_pill(row),
         )
 

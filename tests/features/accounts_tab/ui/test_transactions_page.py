@@ -388,10 +388,29 @@ def test_a_claim_holds_its_receipt_and_is_waived(book: BookDriver, home: Path) -
     assert (picker.currentText(), picker.findText("Impayés abandonnés")) == ("Déplacements", -1)
     book.save()
     assert book.app.ledger.receipt(book.select("Essence").id, is_receivable=True).content == b"scan"
-    book.run_action("Essence", "Le bénévole y renonce")
+    book.run_action("Essence", "Transformer en don")
     book.save()
     show_book(book.window)
     assert book.lines("account", "income", "expense") == ["Abandon de frais 36 36"]
+
+
+@pytest.mark.parametrize("is_member", [True, False])
+def test_only_a_person_of_the_directory_is_called_a_volunteer(book: BookDriver, is_member: bool) -> None:
+    add_alice(book)
+    category = next(row for row in book.app.ledger.categories() if row.name == "Déplacements")
+    creditor = {"party_id": book.app.overview.rows()[0].id} if is_member else {"counterparty": "Cars Martin"}
+    book.app.ledger.save_receivable(
+        SaveReceivable(
+            called_on=book.app.today, amount=Decimal(-90), category_id=category.id, description="Trajet", **creditor
+        )
+    )
+    show_book(book.window, ReceivablesRoute())
+
+    book.run_action("Trajet", "Le bénévole y renonce" if is_member else "Transformer en don")
+    book.save()
+
+    show_book(book.window)
+    assert book.lines("account", "income", "expense") == ["Abandon de frais 90 90"]
 
 
 def test_the_panel_of_a_due_shows_its_last_button(book: BookDriver) -> None:

@@ -8,6 +8,7 @@ import pytest
 from PySide6.QtWidgets import QPushButton
 
 from secretariat.core.routes import DuesRoute
+from secretariat.features.association.models import Association
 from secretariat.features.events.commands.events import RegisterParticipant
 from secretariat.features.invoices.commands import IssueInvoices
 from secretariat.features.invoices.routes import InvoicesRoute
@@ -110,3 +111,17 @@ def test_the_form_asks_the_address_of_a_sponsor_who_has_no_record(opened: MainWi
     panel.submit()
     settle(opened)
     assert [row.name for row in app.service(InvoicesService).invoices().rows] == ["Sylva"]
+
+
+@pytest.mark.parametrize("iban", ["", "FR7630006000011234567890189"])
+def test_the_form_warns_of_a_missing_iban_before_numbering(opened: MainWindow, iban: str) -> None:
+    app = get_app(opened)
+    with app.store.write("Sample") as unit:
+        unit.get(Association, 1).iban = iban
+    due = next(row for row in app.dues.debts() if not row.invoice)
+
+    opened.go_to(InvoiceReceivablesRoute((due.id,)))
+    settle(opened)
+
+    buttons = [button.text() for button in opened.current_page().findChildren(QPushButton)]
+    assert ("Indiquer l’IBAN" in buttons) is not bool(iban)

@@ -1,0 +1,239 @@
+"""Test what other actions do to an invoiced debt: credit notes, excuses, reminders, departures and closing."""
+
+import sys
+from datetime import date, time, timedelta
+from decimal import Decimal
+from pathlib import Path
+
+import pytest
+
+from secretariat.application import Application
+from secretariat.core.clock import FixedClock
+from secretariat.core.errors import OperationCancelledError
+from secretariat.core.questions import ActionQuestion, answering
+from secretariat.db.change_feed import Changes
+from secretariat.features.dues.commands import AdjustDue, CancelDue
+from secretariat.features.events.commands.events import CreateEvent, RegisterParticipant
+from secretariat.features.events.models import Event
+from secretariat.features.events.rows.events import RegistrationRow
+from secretariat.features.events.rules.events import EventKind, RegistrationState
+from secretariat.features.invoices.commands import CreditInvoice, IssueInvoices
+from secretariat.features.invoices.service import InvoicesService
+from secretariat.features.ledger.rules.invoice_tax import Taxation
+from secretariat.features.ledger.rules.kinds import AccountingBasis
+from secretariat.features.ledger.rules.periods import AccountingPeriod
+from secretariat.features.members.commands import ChangeState
+from secretariat.features.members.rules.members import State
+from secretariat.features.merge.commands import MergeRecords
+from tests.helpers.cli.runner import Run
+from tests.helpers.pdf.pdf_samples import flat
+from tests.helpers.services import employer_change
+from tests.helpers.services.dues_letters_sample import create_debtors, read_letter_texts
+from tests.helpers.services.invoices import SIRET, due_of, issue, settle
+
+pytestmark = pytest.mark.both_databases
+
+
+@pytest.fixture
+def members(app: Application) -> dict[str, int]:
+    return create_debtors(app)
+
+
+def list_numbers(app: Application) -> list[str]:
+    return [row.number for row in app.service(InvoicesService).invoices().rows]
+
+
+def register(
+    app: Application, firm_id: int, kind: EventKind = EventKind.TRAINING, *, is_invoiced: bool = True
+) -> RegistrationRow:
+    """Give the only place, at 300, of an event of 10 June to somebody of a firm."""
+    day = date(2027, 6, 10)
+    hours = {"starts_on": day, "starts": time(9), "ends_on": day, "ends": time(17)}
+    prices = {"member_price": Decimal(300), "guest_price": Decimal(300)}
+    event_id = app.events.create_event(CreateEvent(title="Atelier IA", kind=kind, capacity=1, **hours, **prices))
+    app.events.register(RegisterParticipant(event_id=event_id, name="Luc Roy", organisation_id=firm_id))
+
+    (place,) = app.events.registrations(event_id)
+    if is_invoiced:
+        app.service(InvoicesService).issue_invoices(
+            IssueInvoices(due_ids=(place.receivable_id,), taxation=Taxation.OUTSIDE)
+        )
+    return place
+
+
+def listen(app: Application) -> list[Changes]:
+    seen: list[Changes] = []
+    app.store.changes.subscribe(seen.append)
+    return seen
+
+
+def test_the_highlighted_answer_keeps_the_invoice_and_the_place(app: Application, members: dict[str, int]) -> None:
+    place = register(app, members["Écume"])
+
+    with answering(lambda question: question.highlights_alternative), pytest.raises(OperationCancelledError):
+        app.events.cancel_registration(place.id)
+    assert app.events.registrations(place.event_id)[0] == place
+
+    app.events.cancel_registration(place.id)
+    assert list_numbers(app) == ["FAC-2027-0001", "AV-2027-0001"]
+
+
+def test_a_batch_asks_once_and_names_each_invoice_with_its_sum(app: Application, members: dict[str, int]) -> None:
+    issue(app, members["Écume"], members["Awa"])
+    invoices = app.service(InvoicesService).invoices().rows
+    dues = [due_of(app, members[name]) for name in ("Écume", "Awa")]
+    questions: list[ActionQuestion] = []
+
+    with answering(lambda question: bool(questions.append(question))):
+        app.dues.cancel_dues([CancelDue(id=due.id, version=due.version, reason="Erreur") for due in dues])
+
+    (question,) = questions
+    for invoice in invoices:
+        assert f"{invoice.number} · {invoice.name} · {invoice.total:.0f},00 €" in flat(question.text)
+
+
+def test_the_command_line_issues_a_credit_note_only_with_consent(
+    run: Run, demo: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    def invoice() -> None:
+        assert run("--db", demo, "invoices", "issue", "COT-2026-0020", "--tax", "outside").code == 0
+
+    invoice()
+    refused = run("--db", demo, "undo")
+    assert (refused.code, "FAC-" in refused.err, "--yes" in refused.err) == (1, True, True)
+    assert run("--yes", "--db", demo, "undo").code == 0
+
+    invoice()
+    answers = iter("21")
+    monkeypatch.setattr(sys.stdin, "isatty", lambda: True)
+    monkeypatch.setattr("builtins.input", lambda: next(answers))
+    assert [run("--db", demo, "undo").code for _answer in "21"] == [1, 0]
+
+
+@pytest.mark.parametrize(
+    ("kind", "is_invoiced", "owed"),
+    [
+        (EventKind.TRAINING, True, 300),
+        (EventKind.TRAINING, False, 300),
+        (EventKind.OTHER, True, 300),
+        (EventKind.OTHER, False, 0),
+    ],
+)
+def test_excusing_leaves_a_training_or_an_invoiced_place_owed(
+    app: Application, members: dict[str, int], kind: EventKind, is_invoiced: bool, owed: int
+) -> None:
+    place = register(app, members["Écume"], kind, is_invoiced=is_invoiced)
+    seen = listen(app)
+
+    app.events.mark_registration(place.id, RegistrationState.EXCUSED)
+
+    assert app.events.registrations(place.event_id)[0].left == owed
+    assert "AV-2027-0001" not in list_numbers(app)
+    assert ("reste à payer" in " ".join(seen[0].notices)) is bool(owed)
+    app.undo()
+    assert app.events.registrations(place.event_id)[0].left == 300
+
+
+def test_somebody_excused_from_the_waiting_list_owes_nothing(app: Application, members: dict[str, int]) -> None:
+    event_id = register(app, members["Écume"]).event_id
+    app.events.register(RegisterParticipant(event_id=event_id, name="Zoé Roy"))
+
+    app.events.mark_registration(app.events.registrations(event_id)[1].id, RegistrationState.EXCUSED)
+
+    assert [row.left for row in app.events.registrations(event_id)] == [300, 0]
+
+
+def test_the_reminder_for_a_moved_event_quotes_the_invoice_and_its_due_date(
+    app: Application, members: dict[str, int], clock: FixedClock
+) -> None:
+    place = register(app, members["Écume"])
+    with app.store.write("Moved") as unit:
+        event = unit.get(Event, place.event_id)
+        event.starts_at += timedelta(days=20)
+        event.ends_at += timedelta(days=20)
+    clock.instant += timedelta(days=40)
+
+    for text in read_letter_texts(app.dues_letters.prepare_payment_reminders(), members["Écume"]):
+        assert "FAC-2027-0001" in text
+        assert "10/06/2027" in text
+        assert "01/06/2027" not in text
+
+
+def test_the_reminder_for_dues_invoiced_late_quotes_the_invoice_and_its_due_date(
+    app: Application, members: dict[str, int], clock: FixedClock
+) -> None:
+    issue(app, members["Écume"])
+    clock.instant += timedelta(days=40)
+
+    for text in read_letter_texts(app.dues_letters.prepare_reminders(), members["Écume"]):
+        assert "FAC-2027-0001" in text
+        assert "à payer depuis le 1er juin 2027" in text
+
+
+def test_a_departure_names_the_unpaid_invoice_of_a_place(app: Application, members: dict[str, int]) -> None:
+    register(app, members["Écume"])
+    seen = listen(app)
+
+    app.members.change_state(ChangeState(party_id=members["Écume"], state=State.DISSOLVED, since=app.today))
+
+    assert "il reste 300,00 € à payer : FAC-2027-0001" in flat(" ".join(seen[0].notices))
+
+
+def test_a_dissolved_firm_gets_no_task_to_find_a_representative(app: Application) -> None:
+    marc = employer_change.marc(app)
+    app.members.change_state(ChangeState(party_id=marc.members["Abeille"], state=State.DISSOLVED, since=app.today))
+
+    employer_change.move(app, marc, successor_id=None)
+
+    assert [text for text in employer_change.tasks(app) if "représente" in text] == []
+
+
+def test_undoing_a_merge_names_the_invoice_to_issue_again(app: Application, members: dict[str, int]) -> None:
+    issue(app, members["Écume"])
+    issue(app, members["Horizon"])
+    app.merge.merge(MergeRecords(kept_id=members["Écume"], absorbed_id=members["Horizon"]))
+    seen = listen(app)
+
+    app.undo()
+
+    assert "FAC-2027-0002 reste annulée par l’avoir AV-2027-0001" in " ".join(seen[0].notices)
+
+
+@pytest.mark.parametrize(("tax", "net"), [("vat-10", "545.45"), ("vat-5.5", "568.72")])
+def test_an_invoice_takes_a_reduced_rate(app: Application, members: dict[str, int], tax: str, net: str) -> None:
+    settle(app, siret=SIRET)
+
+    issue(app, members["Écume"], taxation=Taxation(tax))
+
+    assert app.service(InvoicesService).invoices().rows[0].net == Decimal(net)
+
+
+@pytest.mark.parametrize("taxation", [Taxation.VAT, Taxation.OUTSIDE])
+def test_the_accounts_warn_of_dues_without_invoice_where_dues_are_taxed(
+    app: Application, members: dict[str, int], taxation: Taxation
+) -> None:
+    settle(app, siret=SIRET)
+    issue(app, members["Écume"], taxation=taxation)
+    count = sum(due.called > 0 for due in app.dues.campaign_detail(2027).rows) - 1
+
+    warnings = app.closing.balance_warnings(AccountingPeriod(date(2027, 1, 1), date(2027, 12, 31)))
+
+    assert (f"{count} cotisations sans facture" in flat(" ".join(warnings))) is taxation.is_vat
+
+
+def test_correcting_an_invoiced_due_leaves_the_year_of_its_invoice_as_invoiced(
+    app: Application, members: dict[str, int], clock: FixedClock
+) -> None:
+    (invoice_id,) = issue(app, members["Écume"])
+    issue(app, members["Awa"])
+    income = app.ledger.report(2027, AccountingBasis.ACCRUAL).income
+    clock.instant += timedelta(days=365)
+
+    app.service(InvoicesService).credit_invoice(CreditInvoice(id=invoice_id, reason="Erreur"))
+    due = due_of(app, members["Écume"])
+    app.dues.adjust_due(AdjustDue(id=due.id, version=due.version, amount=Decimal(700), reason="Erreur"))
+    due = due_of(app, members["Awa"])
+    app.dues.cancel_due(CancelDue(id=due.id, version=due.version, reason="Erreur"))
+
+    assert [row.issued_on for row in app.service(InvoicesService).invoices().rows[2:]] == [app.today] * 2
+    assert app.ledger.report(2027, AccountingBasis.ACCRUAL).income == income
