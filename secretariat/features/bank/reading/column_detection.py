@@ -225,9 +225,10 @@ class StatementColumnDetector:
         )
 
     def _find_online_details(self) -> dict[str, int | None]:
-        """Return the column of each field of ``OnlinePaymentDetails``."""
+        """Return the column of each value that ``OnlinePaymentDetails`` is made from."""
         return {
             "receipt_number": self._find_by_words({"numero", "recu"}),
+            "company": self._find_by_words({"raison", "sociale"}),
             "street": self._find_by_words({"adresse", "payeur"}),
             "postal_code": self._find_by_words({"code", "postal", "payeur"}),
             "city": self._find_by_words({"ville", "payeur"}),
