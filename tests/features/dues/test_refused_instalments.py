@@ -10,6 +10,7 @@ from secretariat.features.bank.service import BankService
 from secretariat.features.dues.commands import RecordPayment
 from secretariat.features.dues.queries.debts_by_member import load_debts_detail
 from secretariat.features.dues.rows.debts import DebtRow
+from secretariat.features.dues.rules.rates import Rate
 from tests.helpers.club import create_club
 from tests.helpers.services.dues_letters_sample import read_letter_texts
 from tests.helpers.services.online_orders import (
@@ -27,7 +28,7 @@ FIRST, SECOND, THIRD = (date(2027, month, 5) for month in (3, 4, 5))
 
 def import_order(app: Application, *paid_days: date) -> None:
     """Import an order of three times 50 and a gift, whose second instalment was refused."""
-    create_club(app)
+    create_club(app, (Rate(name="Compétition", amount=Decimal(150)),))
     member = OrderedMember("Nina Perrot", "Compétition", 150)
     order = SampleOrder(4, FIRST, member.name, [member], gift=10, instalments=[(day, 50) for day in paid_days])
     refused = order._replace(instalments=[(SECOND, 50)], status="Refusé")

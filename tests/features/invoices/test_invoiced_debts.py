@@ -3,6 +3,7 @@
 import sys
 from datetime import date, time, timedelta
 from decimal import Decimal
+from io import BytesIO
 from pathlib import Path
 
 import pytest
@@ -27,6 +28,7 @@ from secretariat.features.members.rules.members import State
 from secretariat.features.merge.commands import MergeRecords
 from tests.helpers.cli.runner import Run
 from tests.helpers.pdf.pdf_samples import flat
+from tests.helpers.proofreading import extract_pdf_text
 from tests.helpers.services import employer_change
 from tests.helpers.services.dues_letters_sample import create_debtors, read_letter_texts
 from tests.helpers.services.invoices import SIRET, due_of, issue, settle
@@ -153,10 +155,14 @@ def test_the_reminder_for_a_moved_event_quotes_the_invoice_and_its_due_date(
         event.ends_at += timedelta(days=20)
     clock.instant += timedelta(days=40)
 
-    for text in read_letter_texts(app.dues_letters.prepare_payment_reminders(), members["Écume"]):
-        assert "FAC-2027-0001" in text
-        assert "10/06/2027" in text
-        assert "01/06/2027" not in text
+    letters = app.dues_letters.prepare_payment_reminders()
+    pages = BytesIO()
+    letters.write_pages(pages, letters.addressees, ())
+
+    text = flat(extract_pdf_text(pages.getvalue()))
+    assert "FAC-2027-0001" in text
+    assert "10/06/2027" in text
+    assert "01/06/2027" not in text
 
 
 def test_the_reminder_for_dues_invoiced_late_quotes_the_invoice_and_its_due_date(
