@@ -172,7 +172,7 @@ def check_period_unlocked(unit: WriteUnit) -> None:
 
 def check_locked_years_unmoved(unit: WriteUnit) -> None:
     """Raise ``PeriodLockedError`` if a unit of work changes the dates of a locked financial year."""
-    if not unit.find_changed_rows(Association, "year_kind", "year_start_month", "financial_year_starts"):
+    if not any(change.table == Association.__tablename__ for change in unit.row_changes):
         return
     if not (locks := load_and_hold_active_locks(unit.session, is_exclusive=False)):
         return
@@ -184,7 +184,7 @@ def check_locked_years_unmoved(unit: WriteUnit) -> None:
             )
             for row in rows
         )
-        if moves_locked_year(before, after, locks[-1].until):
+        if before != after and moves_locked_year(before, after, locks[-1].until):
             error = PeriodLockedError(N_("The dates of a locked financial year cannot change. Unlock it first."))
             raise _add_unlocking_advice(unit, error)
 
