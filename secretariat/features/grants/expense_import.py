@@ -17,6 +17,7 @@ from secretariat.core.money import Currency, check_amount, parse_amount
 from secretariat.core.text_normalization import collapse_spaces, name_key
 from secretariat.core.total_row_detection import is_likely_total, is_total_label, mentions_total
 from secretariat.features.grants.rows import GrantRow
+from secretariat.features.grants.rules import find_grant_year
 from secretariat.importing.columns import ImportColumn
 from secretariat.importing.fields import ImportField
 from secretariat.importing.proposal import ColumnProposal, PointedColumns, propose_columns
@@ -163,7 +164,7 @@ def _iter_years(text: str, grant: GrantRow) -> Iterator[int]:
         year = _parse_financial_year(text, match["day"], grant) if match["day"] else int(match["first"])
         yield year
         if match["last"]:
-            yield grant.find_year(date(int(f"20{match['last']}"), 1, 1))
+            yield find_grant_year(grant.financial_years, grant.year_from, date(int(f"20{match['last']}"), 1, 1))
 
 
 def _parse_day(label: str, text: str, grant: GrantRow) -> date:
@@ -173,7 +174,7 @@ def _parse_day(label: str, text: str, grant: GrantRow) -> date:
 
 def _parse_financial_year(label: str, text: str, grant: GrantRow) -> int:
     day = _parse_day(label, text, grant)
-    return grant.find_year(day)
+    return find_grant_year(grant.financial_years, grant.year_from, day)
 
 
 def _find_line_years(label: str, line: dict[str, str], grant: GrantRow) -> list[tuple[str, int]]:

@@ -105,13 +105,6 @@ class GrantRow:
         """Return the year in which the financial year after the grant starts."""
         return self.financial_years.find_next(self.financial_years.find(self.closed_on)).starts_on.year
 
-    def find_year(self, day: date) -> int:
-        """Return the year for which a day counts, which may be outside the grant's."""
-        year = self.financial_years.find(day)
-        if year == self.financial_years.get(self.year_from):  # a long year may have started the year before
-            return self.year_from
-        return year.starts_on.year
-
     @property
     def amount(self) -> Decimal:
         """Return the amount granted, or the amount requested if nothing is granted yet."""

@@ -75,6 +75,14 @@ def compute_grant_period(years: FinancialYears, year_from: int, year_to: int) ->
     return FinancialYear(key=first.key, starts_on=first.starts_on, ends_on=last.ends_on)
 
 
+def find_grant_year(years: FinancialYears, year_from: int, day: date) -> int:
+    """Return the year for which a day counts in a grant that starts in ``year_from``; it may be outside the grant."""
+    year = years.find(day)
+    if year == years.get(year_from):  # a long year may have started the year before
+        return year_from
+    return year.starts_on.year
+
+
 def compute_report_due_date(closed_on: date) -> date:
     """Return the legal due date of a grant's financial report: six months after the year's end.
 

@@ -10,6 +10,7 @@ import pytest
 
 from secretariat.core.errors import UserError
 from secretariat.core.money import get_currency
+from secretariat.features.association.rules.financial_years import FinancialYears
 from secretariat.features.grants.expense_import import parse_expense_table
 
 
@@ -18,7 +19,7 @@ def read(table: str, year_to: int = 2026, closed_on: date = date(2026, 12, 31)) 
         year_from=2026,
         year_to=year_to,
         years="2026",
-        closed_on=closed_on,
+        financial_years=FinancialYears.from_month(closed_on.month % 12 + 1),
         currency=get_currency("EUR"),
         today=date(2027, 6, 1),
     )

@@ -25,7 +25,7 @@ from secretariat.features.grants.rows import (
     GrantRow,
     GrantStatementLine,
 )
-from secretariat.features.grants.rules import ZERO, compute_overclaimed_amount, split_expense
+from secretariat.features.grants.rules import ZERO, compute_overclaimed_amount, find_grant_year, split_expense
 from secretariat.features.ledger.models import (
     FinanceCategory,
     GrantReceivable,
@@ -130,7 +130,7 @@ def load_costs(session: Session, row: GrantRow) -> tuple[tuple[GrantExpenseRow, 
             for (share, name), amount in zip(records, split_expense(paid, percents, row.currency), strict=True)
         )
         own = next((share for share in shares if share.action_id == row.action_id), empty_share)
-        year = row.find_year(expense.booked_on)
+        year = find_grant_year(row.financial_years, row.year_from, expense.booked_on)
         year = records[0][0].year if records else min(year, row.year_to)
         if not row.year_from <= year <= row.year_to:
             continue
