@@ -94,6 +94,7 @@ FROZEN = {
     "0053_online_payment_details.py": "1772d4904c8e3e28",
     "0054_advances.py": "5c1781a8eb4180cd",
     "0055_payer_name.py": "a7ffebe398c732f8",
+    "0056_ordered_items.py": "7654850e178fbfb2",
 }
 
 

@@ -74,7 +74,7 @@ def load_first_changeable_date(unit: WriteUnit, receivable: Receivable) -> date:
     query = select(Invoice).join(InvoiceItem).where(InvoiceItem.receivable_id == receivable.id)
     last = unit.session.scalar(query.order_by(Invoice.id.desc()).limit(1))
     if last is None:
-        return min(receivable.called_on, today)
+        return min(receivable.called_on, receivable.renewed_on or today)
     if last.cancels_id is None:
         return today
     return min(max(receivable.called_on, last.issued_on), today)

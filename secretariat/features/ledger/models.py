@@ -149,6 +149,7 @@ class Receivable(Record):
     former_rules_until: Mapped[date | None] = mapped_column(default=None)
     # An upgrade clears this on a due paid before its season in a locked period, so that its entries stay as they were.
     allows_advance: Mapped[bool] = mapped_column(default=True)
+    renewed_on: Mapped[date | None] = mapped_column(default=None)  # of a due made before its season
     bracket: Mapped[str] = mapped_column(default="")  # the headcount bracket of a due
     receipt_name: Mapped[str] = mapped_column(default="")
     receipt_digest: Mapped[str | None] = mapped_column(default=None)

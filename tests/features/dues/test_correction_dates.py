@@ -17,6 +17,7 @@ from secretariat.features.dues.commands import (
     RecordPayment,
     RefundCredit,
     ReserveCredit,
+    SaveEnrolment,
 )
 from secretariat.features.dues.rules.rates import Rate
 from secretariat.features.dues.rules.reminder_schedule import ReminderHoldReason
@@ -192,3 +193,12 @@ def test_an_advance_kept_for_a_season_waits_for_it_and_stops_reminders(app: Appl
 
     app.dues.enrol([anne], 2027)
     assert [due.paid for due in app.dues.member_dues(anne)] == [150, 0]
+
+
+def test_an_advance_pays_a_june_renewal_in_june_though_both_are_typed_in_october(app: Application, anne: int) -> None:
+    app.dues.save_enrolment(SaveEnrolment(party_ids=(anne,), year=2027, changed_on=date(2027, 6, 15)))
+
+    pay(app, anne, 185)
+
+    report = app.ledger.report(2026)
+    assert (report.credits, report.advance_dues) == (0, 35)

@@ -112,7 +112,7 @@ def _load_timelines(session: Session, due_ids: Collection[int], today: date) -> 
             id=due.id,
             year=year,
             amount=due.amount,
-            exists_on=min(due.called_on, today),
+            exists_on=min(due.called_on, due.renewed_on or today),
             called_on=due.called_on,
             cancelled_on=due.cancelled_on,
         )

@@ -65,6 +65,7 @@ def insert_dues(
         "finance_category_id": load_category_id(unit.session, CategoryKey.DUES),
         "campaign_id": _open_campaign(unit, terms, open_on).id,
         "origin": terms.origin,
+        "renewed_on": terms.renewed_on,
     }
     series = f"COT-{terms.year}"
     first = unit.take_number(series)
@@ -125,20 +126,15 @@ def _open_campaign(unit: WriteUnit, terms: SeasonTerms, open_on: date) -> Campai
     return unit.add(campaign)
 
 
-def use_credits(
-    unit: WriteUnit, party_ids_by_due: Mapping[int, Collection[int]], renewed_on: date | None = None
-) -> None:
-    """Pay dues from the credit of their members, and tell the user how much was used.
-
-    ``renewed_on`` is the date of enrolments made before their season. ``redo_allocations`` settles the other dates.
-    """
+def use_credits(unit: WriteUnit, party_ids_by_due: Mapping[int, Collection[int]]) -> None:
+    """Pay dues from the credit of their members, and tell the user how much was used. ``redo_allocations`` dates it."""
     credits = load_credits(unit.session) if party_ids_by_due else {}
     used = ZERO
     for due_id, party_ids in party_ids_by_due.items():
         if not credits.keys().isdisjoint(party_ids):
             due = unit.get(Due, due_id)
             available = list_usable_credits(credits, party_ids, unit.get(Campaign, due.campaign_id).year)
-            on = renewed_on or min(due.called_on, load_today(unit))
+            on = min(due.called_on, due.renewed_on or load_today(unit))
 
             amount, paid = load_amount_and_paid(unit.session, due_id)
             held = load_held_amounts(unit.session, Split.receivable_id == due_id).get(due_id, ZERO)

@@ -72,7 +72,7 @@ def enrol(
         if is_announced:
             add_shares(unit, due.due_id, due.shares)
             set_holder(unit, state.due, due.holder)
-            change_price(unit, state, due.owed, terms.called_on)
+            change_price(unit, state, due.owed, terms.renewed_on or terms.called_on)
             by_id[due.due_id] = due
         else:
             enrollees = tuple(replace(member, activities={}) for member in due.enrollees)
@@ -91,7 +91,7 @@ def enrol(
         for activity_id, amount in member.activities.items()
     ]
     unit.insert_rows(EnrolmentActivity, activities)
-    use_credits(unit, {due_id: due.party_ids for due_id, due in by_id.items()}, terms.renewed_on)
+    use_credits(unit, {due_id: due.party_ids for due_id, due in by_id.items()})
     return plan
 
 
