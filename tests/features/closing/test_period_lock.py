@@ -247,8 +247,8 @@ def save_opening(app: Application, amount: int, on: date) -> int:
 FREE = {
     "campaign": {"ends_on", "due_on", "closed_on", "sent_on"},
     "invoice": {"due_on"},
-    "payment": {"paid_on", "cancelled_on", "deposit_from"},
-    "due": {"ends_on", "promised_on", "debited_on", "full_amount", "former_rules_until"},
+    "payment": {"reserved_on", "paid_on", "cancelled_on", "deposit_from"},
+    "due": {"renewed_on", "ends_on", "promised_on", "debited_on", "full_amount", "former_rules_until"},
 }
 """Days and amounts from which no figure follows."""
 

@@ -202,3 +202,11 @@ def test_an_advance_pays_a_june_renewal_in_june_though_both_are_typed_in_october
 
     report = app.ledger.report(2026)
     assert (report.credits, report.advance_dues) == (0, 35)
+
+
+def test_a_change_can_be_dated_before_one_that_was_typed_earlier(app: Application, anne: int) -> None:
+    adjust(app, anne, 200, changed_on=app.today)
+
+    adjust(app, anne, 180, changed_on=APRIL)
+
+    assert [app.dues.member_dues(anne, day)[0].called for day in (APRIL, app.today)] == [130, 180]

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 from datetime import date
 from decimal import Decimal
+from itertools import accumulate
 
 from sqlalchemy import select
 
@@ -140,7 +141,7 @@ class DueActions(BaseService):
 
             if not (command.keep_credit or command.is_to_refund):
                 _check_not_below_paid(due, amount, paid, currency)
-            on = _choose_line_date(unit, due, command.changed_on)
+            on = _choose_line_date(unit, due, command.changed_on, called - amount)
             keep_as_credit(unit, due, paid - amount, on, is_to_refund=command.is_to_refund)
 
             unit.label(
@@ -160,7 +161,7 @@ class DueActions(BaseService):
         with self._store.write(N_("Due adjusted")) as unit:
             due = unit.load(Due, command.id, command.version)
             currency = load_currency(unit.session)
-            on = _choose_line_date(unit, due, command.changed_on)
+            on = _choose_line_date(unit, due, command.changed_on, command.amounts.get(AdjustmentKind.REDUCTION, ZERO))
             amounts = {kind: check_field_amount(unit, "amounts", amount) for kind, amount in command.amounts.items()}
             for kind, amount in amounts.items():
                 _add_line(unit, due, kind, -amount if kind is AdjustmentKind.REDUCTION else amount, command.reason, on)
@@ -261,8 +262,15 @@ class DueActions(BaseService):
                     unit.load(Receivable, due.id).promised_on = promised_on
 
 
-def _choose_line_date(unit: WriteUnit, due: Due, changed_on: date | None) -> date:
+def _choose_line_date(unit: WriteUnit, due: Due, changed_on: date | None, decrease: Decimal) -> date:
+    """Date a change of amount. A typed date may precede the due's other changes, unless it would then go below zero."""
     check_not_invoiced(unit, due)
+    if changed_on is not None:
+        lines = select(ReceivableAdjustment.amount).filter_by(receivable_id=due.id)
+        changes = unit.session.scalars(lines.order_by(ReceivableAdjustment.noted_on, ReceivableAdjustment.id))
+        if decrease <= min(accumulate(changes, initial=due.amount)):
+            return choose_change_date(unit, load_first_changeable_date(unit, due), changed_on)
+
     return choose_change_date(unit, load_amount_date(unit, due), changed_on)
 
 

@@ -342,6 +342,9 @@ class _PaymentEditor:
         session = self._unit.session
         due_ids = select(Enrolment.due_id).filter_by(payment_id=self._payment.id)
         query = select(Due).where(Due.id.in_(due_ids), Due.id.not_in(select(InvoiceItem.receivable_id)))
+        for due in session.scalars(query.where(Due.renewed_on == former_on)).all():
+            due.renewed_on = self._paid_on if self._paid_on < due.called_on else None
+
         for due in session.scalars(query.where(Due.called_on == former_on, Due.called_on >= self._open_on)).all():
             on = max(self._paid_on, min(due.starts_on, former_on), self._open_on)
             due.called_on = on
