@@ -14,6 +14,7 @@ from secretariat.core.errors import ValidationError
 from secretariat.core.questions import answering
 from secretariat.db.change_feed import Changes
 from secretariat.db.store import Store
+from secretariat.features.dues.commands import EditPayment
 from secretariat.features.events.commands.tickets import EditRegistration
 from secretariat.features.events.rows.events import RegistrationRow
 from secretariat.features.ledger.queries.entries import load_entries
@@ -113,3 +114,9 @@ def test_impossible_dates_are_refused(app: Application, old_place: RegistrationR
         app.events.cancel_registration(old_place.id, changed_on=date(2028, 10, 11))
     with pytest.raises(ValidationError):
         set_registration_date(app, old_place, REFUNDED_ON)
+
+
+def test_a_place_follows_the_corrected_date_of_its_payment(app: Application, old_place: RegistrationRow) -> None:
+    (payment,) = pay(app, old_place, 20, paid_on=REGISTERED_ON).payments
+    app.dues.edit_payment(EditPayment(id=payment.id, paid_on=CANCELLED_ON))
+    assert min(day for day, _postings in load_postings(app)) == CANCELLED_ON

@@ -54,6 +54,7 @@ from tests.helpers.pdf.pdf_samples import flat
 from tests.helpers.proofreading import extract_pdf_text
 from tests.helpers.services.accounting_sample import add_invoicing_details
 from tests.helpers.services.dues_letters_sample import addressee, create_debtors, pay, read_letter_texts
+from tests.helpers.services.events import edited
 from tests.helpers.services.invoices import SIRET, due_of, issue, settle
 
 pytestmark = pytest.mark.both_databases
@@ -456,6 +457,22 @@ def test_a_training_is_invoiced_to_the_company_and_credited_when_withdrawn(
         app.tickets.edit_registration(cheaper)
     app.events.cancel_registration(place.id)
     assert (numbers(app), service.debts([place.receivable_id])[0].balance) == (["FAC-2027-0001", "AV-2027-0001"], 0)
+
+
+@pytest.mark.parametrize(("agrees", "owed", "paper_count"), [(False, 300, 1), (True, 280, 2)])
+def test_an_invoiced_place_takes_a_new_price_only_on_a_yes(
+    app: Application, members: dict[str, int], agrees: bool, owed: int, paper_count: int
+) -> None:
+    place = register_for_training(app, organisation_id=members["Écume"])
+    prices = {"kind": EventKind.TRAINING, "member_price": Decimal(300), "guest_price": Decimal(300)}
+    app.events.edit_event(edited(app, place.event_id, **prices))
+    command = IssueInvoices(due_ids=(place.receivable_id,), taxation=Taxation.EXEMPT_TRAINING)
+    app.service(InvoicesService).issue_invoices(command)
+
+    prices |= {"member_price": Decimal(280), "guest_price": Decimal(280)}
+    with answering(lambda question: agrees and not question.needs_consent):
+        app.events.edit_event(edited(app, place.event_id, **prices))
+    assert (app.events.registrations(place.event_id)[0].left, len(numbers(app))) == (owed, paper_count)
 
 
 def test_a_credited_place_stays_free_when_it_is_then_withdrawn(app: Application, members: dict[str, int]) -> None:
