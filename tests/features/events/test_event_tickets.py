@@ -25,6 +25,7 @@ from secretariat.features.events.rows.events import RegistrationRow
 from secretariat.features.events.rules.tickets import TicketType
 from secretariat.features.events.service.tickets import NoOverpaymentError
 from secretariat.features.ledger.queries.entries import load_entries
+from secretariat.features.ledger.rows.book import ReceivableFilter
 from secretariat.features.ledger.rules.kinds import AccountingBasis
 from tests.helpers.services.bank_sample import accept_first_proposals, import_bank_lines
 from tests.helpers.services.event_tickets import again, listed, pay, refund
@@ -212,7 +213,9 @@ def test_money_that_looks_noted_is_noted_once_it_is_said_to_be_another(app: Appl
     with pytest.raises(DuplicatePaymentError):
         pay(app, row, 40, paid_on=date(2027, 5, 3))
     assert pay(app, row, 40, is_another=True).left == 0
-    assert sum(payment.credit for payment in app.dues.payments()) == 30
+    # The excess is an advance, which pays her company's overdue dues.
+    debts = [debt for debt in app.ledger.receivables(ReceivableFilter()) if debt.party_id == row.organisation_id]
+    assert sum(debt.amount - debt.balance for debt in debts) == 30
     with pytest.raises(DuplicatePaymentError, match="90"):
         refund(app, row, 30, paid=row.paid)
     refund(app, row, 30)

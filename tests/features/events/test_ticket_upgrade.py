@@ -28,7 +28,7 @@ PLACES = {
     "cash beside a transfer": (2, "present", 0, [(1000, "cash")], [(2000, "VIR ZOE")], 30, 5),
     "cheque partly banked": (2, "present", 0, [(3500, "cheque")], [(2000, "REMISE CHÈQUES")], 35, 0),
     "kept": (2, "cancelled", 2000, [(3500, "cash"), (-1000, "cash")], [], 25, -5),
-    "waiting": (2, "waiting", 0, [(3500, "cash")], [], 35, 0),
+    "waiting": (2, "waiting", 0, [(3500, "cash")], [], 35, -35),
     "unpaid": (2, "absent", 0, [], [], 0, 35),
     "locked and banked": (1, "present", 0, [], [(3500, "VIR ANA")], 35, 0),
     "locked cash": (1, "present", 0, [(3500, "cash")], [], 35, 0),

@@ -114,7 +114,7 @@ def test_the_mother_is_the_guardian_where_no_father_is_named(app: Application, t
     text = (
         "Nom;Prénom;Date de naissance;Nom du père;Nom de la mère;E-mail de la mère\n"
         "Marin;Lou;02/03/2018;Yves Marin;Anne Marin;anne@example.org\n"
-        "Noel;Tom;04/05/2017;;Bea Noel;bea@example.org\n"
+        "Ozan;Tom;04/05/2017;;Béatrice Ozan;bea@example.org\n"
     )
     import_list(app, tmp_path, text)
-    assert load_guardians(app) == {"Lou": ("Yves Marin", "", ""), "Tom": ("Bea Noel", "bea@example.org", "")}
+    assert load_guardians(app) == {"Lou": ("Yves Marin", "", ""), "Tom": ("Béatrice Ozan", "bea@example.org", "")}
