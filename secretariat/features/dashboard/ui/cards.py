@@ -120,6 +120,7 @@ def _build_group_header(title: str, count: int) -> QWidget:
     return head
 
 
+_MAX_LINE_LENGTH = 40
 _CHART_HEIGHT = 44
 
 
@@ -131,7 +132,6 @@ class KeyFigureCard(KeyFigureButton):
     def __init__(self) -> None:
         chart_area = QWidget()
         super().__init__("", graph=chart_area)
-        self.sentence.setWordWrap(True)
         chart_area.setFixedHeight(_CHART_HEIGHT)
         self._chart_layout = column(spacing=0)
         chart_area.setLayout(self._chart_layout)
@@ -144,6 +144,8 @@ class KeyFigureCard(KeyFigureButton):
             return
         self.shown = figure
         self.title.setText(figure.title)
+        # A label that may wrap asks for a second line even if its text is short.
+        self.sentence.setWordWrap(len(figure.sentence) > _MAX_LINE_LENGTH)
         self.set_figure(figure.figure, figure.sentence, figure.tone)
         clear_layout(self._chart_layout)
         self._chart_layout.addWidget(self._build_chart(figure.chart))

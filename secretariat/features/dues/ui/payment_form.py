@@ -6,6 +6,7 @@ from collections.abc import Callable, Mapping, Sequence
 from dataclasses import replace
 from datetime import date
 from decimal import Decimal
+from functools import partial
 from itertools import pairwise
 from pathlib import Path
 
@@ -544,9 +545,7 @@ class PaymentForm(CardPanel):
         """Emit the payment, or focus the first invalid field."""
         self._follow_date()
         if self._is_changing_season:
-            # An amount that changes with the season has to be seen first.
-            seen = self.amount.value()
-            self.accounts_query.call_when_loaded(lambda: self.submit() if self.amount.value() == seen else None)
+            self.accounts_query.call_when_loaded(partial(self._submit_as_seen, self.amount.value()))
             return
 
         if self.income.is_whole.isChecked():
@@ -565,6 +564,11 @@ class PaymentForm(CardPanel):
             self.show_error(error)
             return
         self.submitted.emit(entry, command)
+
+    def _submit_as_seen(self, amount: Decimal | None) -> None:
+        """Submit once the season is loaded, unless it changed the amount, which the user must see first."""
+        if self.amount.value() == amount:
+            self.submit()
 
     def show_error(self, error: UserError) -> None:
         """Show why the payment was not recorded; the focus stays in the name unless a field is invalid."""
