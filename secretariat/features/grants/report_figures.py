@@ -102,7 +102,9 @@ def count_grants(context: ReportContext, span: AccountingPeriod) -> Iterator[Cou
         income = {row: amount for row, amount in totals.items() if row.kind is CategoryKind.INCOME}
         other = sum((amount for row, amount in income.items() if row.key is not CategoryKey.GRANTS), ZERO)
         if other > 0:  # with no other income in the file, the share would always be 100 %
-            yield grants._replace(key="grant_share", whole=grants.value + to_hundredths(other))
+            # On an accrual basis, a grant received may be the income of another year.
+            whole = max(to_hundredths(sum(income.values(), ZERO)), grants.value + to_hundredths(other))
+            yield grants._replace(key="grant_share", whole=whole)
     funders = dict(context.session.execute(select(Grant.id, Grant.funder_id)).all())
     for funder_id, receipts in group_by_key(received, lambda receipt: funders.get(receipt.subsidy_id or 0, 0)).items():
         name = receipts[0].name if funder_id else _("Other funders")
