@@ -359,7 +359,7 @@ class OrderRecorder:
         if (after := self._sum_received(order.payments)) < before:
             note = _(
                 "HelloAsso has received {received} for order {order}, not {assumed}. Its payment was corrected.",
-                order=order.reference,
+                order=f"{order.reference} ({order.payer})" if order.payer else order.reference,
                 received=format_money(after, self._currency),
                 assumed=format_money(before, self._currency),
             )
