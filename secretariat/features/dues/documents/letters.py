@@ -323,7 +323,7 @@ class ReminderLetters(DebtLetters):
         for due in self._get_debtor(addressee).dues:
             if due.refused_on is not None:
                 dues.append(replace(due, due_on=due.refused_on))
-            elif due.id in self.invoice_dates and not due.instalments:
+            elif self.invoice_dates.get(due.id, date.max) <= self.stationery.on and not due.instalments:
                 dues.append(replace(due, due_on=self.invoice_dates[due.id]))
             else:
                 dues.append(due)
