@@ -112,4 +112,4 @@ def test_ticket_of_an_erased_guest_is_left_out(dinner: Dinner) -> None:
 
     dinner.import_files("tp", COUPLE, DONOR._replace(gift=0))
     assert dinner.figures() == {"HelloAsso": 75, "Événements": 75}
-    assert not find_values_in_tables(dinner.app, ("Rémi", "payeur63"))
+    assert not find_values_in_tables(dinner.app, ("Salle", "payeur63"))
