@@ -91,6 +91,13 @@ def test_class_is_owed_from_its_own_order_when_imported_late(club: Club) -> None
             assert unit.session.scalars(balances.select(balances.balance)).all() == [0]
 
 
+def test_renewal_of_only_the_second_class_owes_only_that(club: Club) -> None:
+    club.import_members(order(1, "Adulte", 120), order(2, "Enfant", 80))
+    club.go_to(2027, 9, 25)
+    club.import_members(order(3, "Enfant", 80, day=date(2027, 9, 14)))
+    assert (club.dues(), club.dues(2027)) == ({"Alice": (200, 200)}, {"Alice": (80, 80)})
+
+
 def test_class_adds_to_a_membership_paid_at_the_desk(club: Club) -> None:
     party_id = club.add_adult("Alice", "Renaud")
     club.app.dues.record_payment(

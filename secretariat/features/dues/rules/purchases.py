@@ -7,7 +7,7 @@ from dataclasses import dataclass, field
 from datetime import date
 from decimal import Decimal
 
-from secretariat.core.text_normalization import normalize
+from secretariat.core.text_normalization import group_key, normalize
 from secretariat.features.ledger.rules.kinds import ZERO
 
 _MEMBERSHIP = re.compile(r"\b(?:re)?(?:adhesion|cotisation)")
@@ -74,7 +74,7 @@ def is_repeat(purchase: Purchase, earlier: Sequence[Purchase], usual_price: Deci
         return True
 
     for other in earlier:
-        if other.written != purchase.written and normalize(other.name) != normalize(purchase.name):
+        if other.written != purchase.written and group_key(other.name) != group_key(purchase.name):
             continue
         # Two campaigns may both call their rate « Adulte ». Only the prices then tell them apart.
         was_deposit = other.price < (usual_price or ZERO)

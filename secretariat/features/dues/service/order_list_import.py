@@ -170,7 +170,8 @@ class OrderListImporter(DuesPaymentImporter):
         matcher = PurchaseMatcher(rates, activities, self.rate_amounts, new.values(), may_create=may_create)
         taken = load_taken_activities(self._session)
         for ref, own in purchases.new.items():
-            matcher.match(own, purchases.known[ref], taken.get(ref, {}).values())
+            current = taken.get(ref, {}) if ref in self._enrolled_rates else {}
+            matcher.match(own, purchases.known[ref], current.values())
 
         choices = {}
         for line in lines:

@@ -36,7 +36,7 @@ class PurchaseMatcher:
         self._usual_prices.update(rate_amounts)
 
     def match(self, new: Sequence[Purchase], known: Sequence[Purchase], taken: Collection[str]) -> None:
-        """Set the kind and the name of one person's new purchases. ``taken`` are the activities on her record."""
+        """Set the kind and the name of one person's new purchases. ``taken`` are the activities that she has now."""
         earlier = list(known)
         for purchase in sorted(new, key=_rank):
             rate = next((other for other in earlier if other.kind is PurchaseKind.RATE), None)
@@ -47,6 +47,9 @@ class PurchaseMatcher:
                 self._make_activity(rate)
             elif rate is not None or self._is_activity(purchase, taken):
                 self._make_activity(purchase)
+            else:
+                # Last season's second class may be her first now, and must not be owed twice.
+                purchase.declined |= {purchase.name}
 
             # A further order adds to the first, and an option is owed once.
             ordered = {name for other in earlier for name in other.options}
