@@ -11,6 +11,7 @@ from pathlib import Path
 
 from secretariat.application import Application
 from secretariat.core.clock import FixedClock
+from secretariat.db.raw_sqlite import raw_connection
 from secretariat.db.store import Store
 from secretariat.features.ledger.rules.kinds import AccountingBasis
 
@@ -42,3 +43,18 @@ def test_upgrade_keeps_the_dates_and_totals_of_every_year(tmp_path: Path, clock:
     app.close_without_backup()
 
     assert figures == json.loads((FOLDER / "figures.json").read_text("utf-8"))
+
+
+def test_upgrade_stores_the_guardian_as_the_payer_of_a_child(tmp_path: Path, clock: FixedClock) -> None:
+    file = tmp_path / "club.secretariat"
+    file.write_bytes(lzma.decompress((FOLDER / "club.secretariat.xz").read_bytes()))
+    with raw_connection(file, mode="rw") as connection:
+        connection.execute("UPDATE party SET born_on = CASE id WHEN 1 THEN '2015-01-01' ELSE '1990-01-01' END")
+        connection.execute("INSERT INTO guardianship (version, minor_id, guardian_id) VALUES (1, 1, 3), (1, 2, 3)")
+        connection.commit()
+
+    app = Application(Store.open(file, clock=clock))
+    payments = app.dues.payments()
+    app.close_without_backup()
+
+    assert {(row.party_id, row.guardian_id) for row in payments if row.payer_name} == {(1, 3)}

@@ -9,13 +9,23 @@ from secretariat.features.privacy import FEATURE
 from secretariat.features.privacy.routes import DataRequestsRoute, PeopleToEraseRoute, PersonalDataRoute
 from secretariat.hookspecs.cli import CLI_COMMANDS, CliCommands, Subparsers
 from secretariat.hookspecs.palette import PALETTE_COMMANDS, PaletteCommand
+from secretariat.hookspecs.people import EXTERNAL_PEOPLE, ExternalPerson
 from secretariat.hookspecs.window import MENU_ENTRIES, SETTINGS_SECTIONS, Menu, MenuEntry, SectionSpec, Tab
 
 if TYPE_CHECKING:
-    from collections.abc import Callable
+    from collections.abc import Callable, Iterable
+
+    from sqlalchemy.orm import Session
 
     from secretariat.ui.context import UiContext
     from secretariat.ui.kit.settings_section import SettingsSection
+
+
+@EXTERNAL_PEOPLE.implement(FEATURE)
+def _list_named_payers(session: Session) -> Iterable[ExternalPerson]:
+    from secretariat.features.privacy.queries.named_payers import iter_named_payers
+
+    return iter_named_payers(session)
 
 
 def _add_commands(commands: Subparsers) -> None:

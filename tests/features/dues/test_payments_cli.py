@@ -28,6 +28,8 @@ def test_debts_and_payments_are_listed_moved_and_cancelled(run: Run, demo: Path)
     assert (other["dues"], unknown["name"], unknown["credit"]) == (second["reference"], "SARL Untel", "25.00")
     assert first["reference"] in run_output("payments", "share", unknown["number"], first["reference"])
     assert second["reference"] in run_output("payments", "assign", unknown["number"], second["number"])
+    edit = ("payments", "edit", unknown["number"], "--amount", "20", "--payer", "Holding Untel", "--json")
+    assert [(row["amount"], row["payer"]) for row in json.loads(run_output(*edit))] == [("20.00", "Holding Untel")]
     assert unknown["number"] in run_output("payments", "cancel", unknown["number"], "--reason", "Erreur")
     run_output("dues", "pay", "SARL Autre", "40", "--unknown")
     assert "15,00" in run_output(

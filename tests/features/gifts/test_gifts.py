@@ -21,7 +21,7 @@ from secretariat.core.workstation_settings import Settings
 from secretariat.features.association.models import Association
 from secretariat.features.association.rules import Territory
 from secretariat.features.closing.queries.period_lists import list_period_receipts
-from secretariat.features.dues.commands import CancelPayment
+from secretariat.features.dues.commands import CancelPayment, EditPayment
 from secretariat.features.gifts.commands import CancelTaxReceipt
 from secretariat.features.gifts.rules import ReceiptNeed, TaxReceiptError
 from secretariat.features.gifts.service import GiftsService
@@ -403,3 +403,14 @@ def test_a_receipt_needs_a_confirmation_after_working_anyway(app: Application, g
         receipt_id = issue(forced, gift)
     forced.close_without_backup()
     assert "RF-2027-0001" in read_receipt(gifts, receipt_id)
+
+
+def test_a_gift_is_its_named_payers_who_stays_once_it_has_a_receipt(app: Application, gifts: GiftsService) -> None:
+    child = add_person_member(app, "Léa", "Belloir", born_on=date(2017, 1, 1), **ADDRESS)
+    gift = pay(app, child, 50, allocation={}, rest_category=CategoryKey.GIFTS, payer_name=DONOR)
+    assert [row.name for row in gifts.book().gifts] == [DONOR]
+    issue(app, gift)
+
+    for attempt in (app.dues.preview_payment_edit, app.dues.edit_payment):
+        with pytest.raises(TaxReceiptError, match="RF-2027-0001"):
+            attempt(EditPayment(id=gift, payer_name="Marc Belloir"))

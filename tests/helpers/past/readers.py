@@ -105,7 +105,8 @@ def read_receipts(sample: PastSample) -> list[object]:
         payer = letters.payers[addressee.party_id]
         values = letters.build_extra_values(addressee)
         references = [due.reference for due in payer.dues]
-        receipts.append((references, payer.reader.address_lines[:1], values["payments"], values["owed"]))
+        name = payer.reader.family.name if payer.reader.family else payer.reader.name
+        receipts.append((references, name.upper(), values["payments"], values["owed"]))
     return [*sorted(receipts)]
 
 

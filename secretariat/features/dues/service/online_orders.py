@@ -532,10 +532,12 @@ class OrderRecorder:
             note = _("Payments dated in a locked period are recorded on {day}.", day=format_short_date(self._open_on))
             if note not in self.notes:
                 self.notes.append(note)
+        # An organisation pays in its own name, whoever places its order.
+        is_for_person = party_id is not None and self._unit.get(Party, party_id).kind is PartyKind.PERSON
         values = {
             "party_id": party_id,
+            "payer_name": order.payer if is_for_person else "",
             "payer": "" if party_id else order.payer or "?",
-            "payer_name": "" if order.place_ids or self._has_erased_member(order) else order.payer,
             "paid_on": self._get_date(day),
             "amount": _sum_amounts(splits),
             "method": order.method,

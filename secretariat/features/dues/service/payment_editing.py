@@ -25,6 +25,7 @@ from secretariat.features.dues.queries.payment_edits import (
     load_payment_edit_draft,
 )
 from secretariat.features.dues.queries.payments import load_payment_rows
+from secretariat.features.dues.queries.rates import load_period
 from secretariat.features.dues.rows.payment_edits import PaymentEditDraft, PaymentEditPreview
 from secretariat.features.dues.service.advances import redo_allocations
 from secretariat.features.dues.service.due_changes import lock_due_creation
@@ -125,6 +126,7 @@ class _PaymentEditor:
     def apply(self) -> Payment:
         unit = self._unit
         former_party_id = self._payment.party_id
+        former_on = self._payment.paid_on
         debt_ids = [split.receivable_id or 0 for split in load_current_splits(unit, self._payment)]
         lock_debts(unit, self._party_id, ids=debt_ids)
         self._validate()
@@ -145,6 +147,7 @@ class _PaymentEditor:
         debtor_ids = unit.session.scalars(select(Due.party_id).where(Due.id.in_(debt_ids)))
         redo_allocations(unit, set(filter(None, (former_party_id, self._party_id, *debtor_ids))))
         self._check_covers_later_uses()
+        self._warn_of_other_season(former_on)
         unit.touch(self._payment)
         return self._payment
 
@@ -205,6 +208,17 @@ class _PaymentEditor:
 
         if has_receipt(self._unit.session, self._payment):
             self._unit.notices.append(_("A receipt was written for this payment. Send a new one after the change."))
+
+    def _warn_of_other_season(self, former_on: date) -> None:
+        """Point out that the wrong date may have chosen the season. Only the user knows, so it stays."""
+        if self._command.paid_on is None or self._command.year is not None:
+            return
+
+        session = self._unit.session
+        former = load_period(session, former_on)
+        if load_period(session, self._paid_on) != former and load_paid_years(session, self._payment) == [former.year]:
+            notice = _("The new date is outside {season}, which this payment still pays.", season=former.label)
+            self._unit.notices.append(notice)
 
     def _replace_locked_payment(self) -> None:
         """Reverse a locked payment on the first open day, and go on with a copy of that day."""

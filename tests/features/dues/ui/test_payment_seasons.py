@@ -9,20 +9,25 @@ from unittest.mock import Mock
 
 import pytest
 from PySide6.QtTest import QTest
-from PySide6.QtWidgets import QApplication, QCheckBox, QLineEdit, QWidget
+from PySide6.QtWidgets import QApplication, QCheckBox, QLabel, QLineEdit, QWidget
 from pytestqt.qtbot import QtBot
 
 from secretariat.application import Application
 from secretariat.features.dues.commands import RecordPayment
+from secretariat.features.dues.routes import PaymentRoute
+from secretariat.features.dues.ui.page import DuesPage
 from secretariat.features.dues.ui.payment_batch import PaymentBatchView
 from secretariat.features.dues.ui.payment_form import PaymentForm
 from secretariat.features.dues.ui.shared.mark_paid_dialog import MarkPaidDialog, ask_and_mark_paid
 from secretariat.features.dues.ui.shared.payment_dialog import PaymentDialog, open_payment_form
+from secretariat.features.dues.ui.shared.payment_edit_dialog import PaymentEditDialog
 from secretariat.features.ledger.rows.book import TransactionFilter
 from secretariat.features.ledger.rules.kinds import CategoryKey, CategoryKind, PaymentMethod
 from secretariat.ui.context import make_context
 from secretariat.ui.theme import Theme
+from tests.helpers.families import add_person
 from tests.helpers.renewing_club import RenewingClub
+from tests.helpers.services.accounting_sample import pay
 from tests.helpers.services.other_debts import add_sale
 from tests.helpers.ui.layout_checks import assert_accessible, assert_no_cut_text
 
@@ -249,3 +254,63 @@ def test_batch_entry_follows_an_old_date(club: ClubWindow, qtbot: QtBot) -> None
     batch.row.submit()
     club.settle()
     assert club.balances(club.anne) == {2026: 0, 2027: 0}
+
+
+def test_the_name_on_the_cheque_stays_the_payers_when_a_relative_is_chosen(
+    club: ClubWindow, app: Application, qtbot: QtBot
+) -> None:
+    add_person(app, "Léa Tessier", email="yves.tessier@example.org")
+    form = club.open_form()
+    qtbot.waitUntil(lambda: form.name.hasFocus() and form.cache.accounts is not None)
+    QTest.keyClicks(form.name, "Yves Tessier")
+    form.name.proposals.setCurrentRow(0)
+    form.name.accept_suggestion()
+    club.settle()
+    form.submit()
+    club.settle()
+
+    assert app.dues.payments()[0].paid_by == "Yves Tessier (Léa Tessier)"
+
+
+def test_a_large_overpayment_fits_the_form_and_is_kept_once_confirmed(
+    club: ClubWindow, app: Application, qtbot: QtBot
+) -> None:
+    form = club.open_form(party_id=club.paul)
+    dialog = club.window.findChild(PaymentDialog)
+    QTest.keyClicks(form.amount, "270")
+    dialog.record.click()
+    club.settle()
+
+    assert form.strip.isVisible()
+    assert form.minimumSizeHint().width() <= form.width() < dialog.width()
+    qtbot.waitUntil(lambda: not form._double_enter_timer.isActive())
+    dialog.record.click()
+    club.settle()
+    assert app.dues.payments()[0].credit == 230
+
+
+def test_a_deposited_cheque_is_edited_from_its_panel_after_a_preview(
+    club: ClubWindow, app: Application, qtbot: QtBot
+) -> None:
+    payment_id = pay(app, club.paul, 40, method=PaymentMethod.CHEQUE)
+    app.dues.create_deposit_slip([payment_id])
+    page = DuesPage(club.context)
+    qtbot.addWidget(page)
+    page.resize(1366, 768)
+    page.show()
+    page.go_to(PaymentRoute(payment_id))
+    club.settle()
+    page.payments.inspector.edit.click()
+    club.settle()
+
+    dialog = page.findChild(PaymentEditDialog)
+    amount = dialog.form.get_control("amount", QLineEdit)
+    amount.selectAll()
+    QTest.keyClicks(amount, "25")
+    qtbot.waitUntil(lambda: any("passe de 40" in text.text() for text in dialog.outcome.findChildren(QLabel)))
+    assert_no_cut_text(dialog)
+    assert_accessible(dialog)
+    dialog.record.click()
+    club.settle()
+
+    assert (app.dues.deposit_slips()[0].total, club.balances(club.paul)) == (25, {2026: 15})
