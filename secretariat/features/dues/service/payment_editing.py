@@ -359,12 +359,17 @@ class _PaymentEditor:
         for due in session.scalars(query.where(Due.renewed_on == former_on)).all():
             due.renewed_on = self._paid_on if self._paid_on < due.called_on else None
 
-        for due in session.scalars(query.where(Due.called_on == former_on, Due.called_on >= self._open_on)).all():
-            on = max(self._paid_on, min(due.starts_on, former_on), self._open_on)
-            due.called_on = on
-            due.due_on += on - former_on
+        paid_on = max(self._paid_on, self._open_on)
+        for due in session.scalars(query.where(Due.called_on >= self._open_on)).all():
+            if former_on < self._open_on or former_on not in (due.called_on, due.renewed_on):
+                continue
+
+            called_on = max(paid_on, min(due.starts_on, due.called_on))
+            due.due_on += called_on - due.called_on
+            due.called_on = called_on
+            due.renewed_on = paid_on if paid_on < due.starts_on else None
             for line in session.scalars(select(ReceivableAdjustment).filter_by(receivable_id=due.id)):
-                line.noted_on = on if line.noted_on == former_on else max(line.noted_on, on)
+                line.noted_on = paid_on if line.noted_on == former_on else max(line.noted_on, paid_on)
 
     def _update_amount(self) -> None:
         payment = self._payment
