@@ -534,9 +534,10 @@ class OrderRecorder:
                 self.notes.append(note)
         # An organisation pays in its own name, whoever places its order.
         is_for_person = party_id is not None and self._unit.get(Party, party_id).kind is PartyKind.PERSON
+        names_payer = is_for_person and not (order.place_ids or self._has_erased_member(order))
         values = {
             "party_id": party_id,
-            "payer_name": order.payer if is_for_person else "",
+            "payer_name": order.payer if names_payer else "",
             "payer": "" if party_id else order.payer or "?",
             "paid_on": self._get_date(day),
             "amount": _sum_amounts(splits),

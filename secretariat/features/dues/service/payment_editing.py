@@ -239,7 +239,14 @@ class _PaymentEditor:
         locked.cancelled_on = load_today(unit)
 
         values = Payment.column_values(locked) | {"paid_on": on, "booked_on": on, "is_cleared": False}
-        values |= dict.fromkeys(("operation", "cancelled_on", "booked_to", "slip_id", "deposit_from"))
+        own_columns = (
+            Payment.operation,
+            Payment.cancelled_on,
+            Payment.booked_to,
+            Payment.slip_id,
+            Payment.deposit_from,
+        )
+        values |= {column.key: None for column in own_columns}
         copy = unit.get(Payment, receive_money_in_bulk(unit, [IncomingMoney(values, splits)])[0])
         # A locked slip goes on listing the locked cheque.
         if locked.deposit_from is not None and (self._slip is None or self._slip.paid_on >= on):
