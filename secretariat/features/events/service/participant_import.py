@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 from dataclasses import replace
-from datetime import date, datetime, timedelta
+from datetime import date, timedelta
 from pathlib import Path
 from typing import Any
 
@@ -207,7 +207,7 @@ def _write_registrations(
     for key, registration in registrations.items():
         values = _build_column_values(registration) | ({"person_id": people[key]} if key in people else {})
         if registration.id is None:
-            new[key] = values | {"event_id": event.id, "registered_at": _get_registration_time(unit, registration)}
+            new[key] = values | {"event_id": event.id, "registered_at": unit.now}
             continue
         row = unit.get(Registration, registration.id)
         if row.state is RegistrationState.CANCELLED and registration.state is not row.state:
@@ -221,13 +221,6 @@ def _write_registrations(
     return {key: registration.id for key, registration in registrations.items() if registration.id} | dict(
         zip(new, inserted, strict=True)
     )
-
-
-def _get_registration_time(unit: WriteUnit, registration: PlannedRegistration) -> datetime:
-    """Return the time of a ticket's order, from which it is owed. On the waiting list, nobody is overtaken."""
-    if registration.ticket and registration.listed_at and registration.state is not RegistrationState.WAITING:
-        return min(registration.listed_at, unit.now)
-    return unit.now
 
 
 def _build_column_values(registration: PlannedRegistration) -> dict[str, Any]:
