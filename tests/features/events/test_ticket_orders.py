@@ -7,6 +7,8 @@ import pytest
 
 from secretariat.application import Application
 from secretariat.features.events.commands.events import CreateEvent
+from secretariat.features.ledger.rows.book import ReceivableFilter
+from secretariat.features.ledger.rules.kinds import ReceivableKind
 from tests.helpers.services.event_tickets import refund
 from tests.helpers.services.online_club import Club
 from tests.helpers.services.online_orders import OrderedMember, SampleOrder, build_payments_list
@@ -113,3 +115,9 @@ def test_ticket_of_an_erased_guest_is_left_out(dinner: Dinner) -> None:
     dinner.import_files("tp", COUPLE, DONOR._replace(gift=0))
     assert dinner.figures() == {"HelloAsso": 75, "Événements": 75}
     assert not find_values_in_tables(dinner.app, ("Salle", "payeur63"))
+
+
+def test_ticket_imported_late_is_owed_from_its_order(dinner: Dinner) -> None:
+    dinner.import_files("t", DONOR)
+    (debt,) = dinner.app.ledger.receivables(ReceivableFilter(kinds=(ReceivableKind.TICKET,), is_open=False))
+    assert debt.called_on == DAY
