@@ -20,13 +20,16 @@ CHOIR_RATES = (
 )
 
 
-def create_club(app: Application, rates: tuple[Rate, ...] = CHOIR_RATES) -> dict[str, int]:
+def create_club(
+    app: Application, rates: tuple[Rate, ...] = CHOIR_RATES, accounts_start_month: int | None = None
+) -> dict[str, int]:
     """Create the association in an empty file, and return the category id of each rate by name."""
     association = CreateAssociation(
         name="Chorale La Clé des Champs",
         member_kind=MemberKind.PERSONS,
         year_kind=MembershipYearKind.FIXED,
         year_start_month=9,
+        accounts_start_month=accounts_start_month,
     )
     InitialSetup(association, rates).perform(app)
     return {category.name: category.id for category in app.members.categories()}

@@ -16,9 +16,12 @@ from tests.helpers.families import add_person
 class LicenceClub:
     """Charge 20 a household or a person, with Éveil at 200, Jazz at 300 and Licence at 50."""
 
-    def __init__(self, app: Application, *, is_per_household: bool = True) -> None:
+    def __init__(
+        self, app: Application, *, is_per_household: bool = True, accounts_start_month: int | None = None
+    ) -> None:
         self.app = app
-        create_club(app, (Rate(name="Base", amount=Decimal(20), is_per_household=is_per_household),))
+        rate = Rate(name="Base", amount=Decimal(20), is_per_household=is_per_household)
+        create_club(app, (rate,), accounts_start_month)
         app.dues.save_activities(
             [
                 PricedActivity(name="Éveil", amount=Decimal(200)),
@@ -41,9 +44,9 @@ class LicenceClub:
             )
         return lou, mia
 
-    def pay(self, party_id: int, amount: int, **fields: Any) -> int:
+    def pay(self, party_id: int, amount: int, paid_on: date | None = None, **fields: Any) -> int:
         return self.app.dues.record_payment(
-            RecordPayment(party_id=party_id, paid_on=self.app.today, amount=Decimal(amount), **fields)
+            RecordPayment(party_id=party_id, paid_on=paid_on or self.app.today, amount=Decimal(amount), **fields)
         )
 
     def set_amount(self, party_id: int, amount: int) -> None:

@@ -1,112 +1,238 @@
-"""Play a dance club's two seasons, entering each fact on its day. Every figure was worked out by hand."""
+"""Enter a dance club's two seasons on time, late, and with mistakes. Every figure was worked out by hand.
 
+The season starts in September, and the accounts close in December, on the cash basis.
+"""
+
+import re
 from datetime import UTC, date, datetime
 from decimal import Decimal
+from enum import StrEnum, auto
 
 import pytest
 
 from secretariat.application import Application
 from secretariat.core.clock import FixedClock
-from secretariat.features.dues.commands import SaveEnrolment, StartSeason
+from secretariat.features.bank.service import BankService
+from secretariat.features.dues.commands import EditPayment, SaveEnrolment, StartSeason
+from secretariat.features.dues.documents.deposit_slips import build_deposit_slip_document
+from secretariat.features.dues.queries.deposits import load_slip_lines
 from secretariat.features.dues.rules.enrolment_edits import EnrolmentEdit
-from secretariat.features.ledger.rules.kinds import PaymentMethod
+from secretariat.features.events.commands.events import RegisterParticipant
+from secretariat.features.ledger.commands import SaveAccount, SaveTransaction, SplitDraft
+from secretariat.features.ledger.rules.kinds import CategoryKey, PaymentMethod
 from secretariat.features.members.commands import NewGuardian
 from secretariat.features.members.rules.discounts import Discount
 from secretariat.features.reports.text import format_figure_value
 from tests.helpers.due_shares import LicenceClub
 from tests.helpers.pdf.pdf_samples import flat
+from tests.helpers.services import event_tickets
+from tests.helpers.services.bank_sample import accept_first_proposals, statement
 from tests.helpers.services.dues_letters_sample import read_letter_texts
+from tests.helpers.services.events import draft, edited
+
+SLIP_DAY = date(2026, 9, 10)
+READING_DAY = date(2028, 10, 10)
+
+
+class Way(StrEnum):
+    ON_TIME = auto()
+    LATE = auto()  # what follows the deposit slip is typed on the reading day
+    MISTAKEN = auto()
 
 
 class Scenario:
-    """Hold the club on 16 June 2027, when the two sisters have renewed."""
+    """Hold the club with its facts up to 16 June 2027, when the two sisters have renewed."""
 
-    def __init__(self, app: Application) -> None:
+    def __init__(self, app: Application, way: Way) -> None:
         self.app = app
-        self.go_to(date(2026, 9, 5))
-        self.club = LicenceClub(app)
+        self.way = way
+
+        day = self.go_to(date(2026, 9, 1))
+        self.club = LicenceClub(app, accounts_start_month=1)
+        self.bank_id = app.ledger.save_account(SaveAccount(name="Banque", opening_balance=Decimal(500), opened_on=day))
+
+        self._play_september()
         self._play_autumn()
         self._play_winter()
+        self._play_dinner()
         self._play_june()
 
-    def go_to(self, day: date) -> None:
-        self.app.store.clock = FixedClock(datetime(day.year, day.month, day.day, 10, tzinfo=UTC))
+    def go_to(self, day: date) -> date:
+        """Move the clock to when the facts of a day are typed, and return that day."""
+        typed_on = READING_DAY if self.way is Way.LATE and day > SLIP_DAY else day
+        self.app.store.clock = FixedClock(datetime(typed_on.year, typed_on.month, typed_on.day, 10, tzinfo=UTC))
+        return day
 
-    def renew_cyril(self) -> None:
+    def play_second_autumn(self) -> None:
         self.go_to(date(2027, 11, 15))
-        self.club.pay(self.cyril, 320, method=PaymentMethod.TRANSFER)
+        if self.way is Way.LATE:
+            bank = self.app.service(BankService)
+            content = statement("15/11/2027;VIR CYRIL OZAN;;320,00")
+            bank.import_file(content, file_name="relevé.csv", account_id=self.bank_id)
+            accept_first_proposals(self.app, *bank.unmatched_lines())
+        else:
+            self.club.pay(self.cyril, 320, method=PaymentMethod.TRANSFER, keep_credit=self.way is Way.MISTAKEN)
+
+        self._pay_rent(420, self.go_to(date(2027, 12, 1)))
+
+    def correct_mistakes(self) -> None:
+        self.app.dues.edit_payment(EditPayment(id=self.cyril_cheque, amount=Decimal(230)))
+        self.app.dues.edit_payment(EditPayment(id=self.yves_cheque, payer_name="Yves Marin"))
+        self.app.dues.edit_payment(EditPayment(id=self.anne_transfer, paid_on=date(2026, 10, 3)))
 
     def list_pupils(self, activity: str) -> set[str]:
         activity_id = self.club.activity_ids[activity]
         return {row.first_name for row in self.app.overview.rows() if activity_id in row.activities}
 
-    def _play_autumn(self) -> None:
-        app = self.app
+    def _play_september(self) -> None:
         club = self.club
+        day = self.go_to(date(2026, 9, 5))
         anne = NewGuardian(first_name="Anne", last_name="Marin", email="anne@example.org")
-        self.lou = club.add(
-            "Lou Marin", "Éveil", "Licence", joined_on=app.today, born_on=date(2021, 1, 1), guardian=anne
-        )
-        self.bea = club.add("Bea Noel", "Jazz", "Licence", joined_on=app.today, discount=Discount(percent=10))
-        self.cyril = club.add("Cyril Ozan", "Jazz", joined_on=app.today)
+        self.lou = club.add("Lou Marin", "Éveil", "Licence", joined_on=day, born_on=date(2021, 1, 1), guardian=anne)
+        self.bea = club.add("Bea Noel", "Jazz", "Licence", joined_on=day, discount=Discount(percent=10))
+        self.cyril = club.add("Cyril Ozan", "Jazz", joined_on=day)
 
         self.go_to(date(2026, 9, 6))
-        club.pay(self.lou, 270, method=PaymentMethod.CHEQUE)
         club.pay(self.bea, 338, method=PaymentMethod.TRANSFER)
-        club.pay(self.cyril, 230, method=PaymentMethod.CHEQUE)
+        if self.way is Way.MISTAKEN:
+            self.yves_cheque = club.pay(self.lou, 270, method=PaymentMethod.CHEQUE)
+            self.cyril_cheque = club.pay(self.cyril, 320, method=PaymentMethod.CHEQUE)
+        else:
+            club.pay(self.lou, 270, method=PaymentMethod.CHEQUE, payer_name="Yves Marin")
+            club.pay(self.cyril, 230, method=PaymentMethod.CHEQUE)
 
-        self.go_to(date(2026, 9, 10))
-        app.dues.create_deposit_slip(app.dues.undeposited_cheques().ids)
+        self.go_to(SLIP_DAY)
+        self.app.dues.create_deposit_slip(self.app.dues.undeposited_cheques().ids)
 
-        self.go_to(date(2026, 10, 3))
-        family = {"housemate_id": self.lou, "guardian": app.members.member(self.lou).guardian.party_id}
-        self.mia = club.add("Mia Marin", "Jazz", "Licence", joined_on=app.today, born_on=date(2016, 1, 1), **family)
-        club.pay(self.mia, 350, method=PaymentMethod.TRANSFER)
+    def _play_autumn(self) -> None:
+        day = self.go_to(date(2026, 10, 3))
+        family = {"housemate_id": self.lou, "guardian": self.app.members.member(self.lou).guardian.party_id}
+        self.mia = self.club.add(
+            "Mia Marin", "Jazz", "Licence", joined_on=day, season_year=2026, born_on=date(2016, 1, 1), **family
+        )
+        if self.way is not Way.MISTAKEN:
+            self.club.pay(self.mia, 350, day, method=PaymentMethod.TRANSFER)
+
+        self._pay_rent(400, self.go_to(date(2026, 12, 1)))
+
+        if self.way is Way.MISTAKEN:
+            self.go_to(date(2027, 1, 3))
+            self.anne_transfer = self.club.pay(self.mia, 350, method=PaymentMethod.TRANSFER)
 
     def _play_winter(self) -> None:
-        self.go_to(date(2027, 1, 15))
-        stop = EnrolmentEdit(removed_ids=frozenset({self.club.activity_ids["Jazz"]}))
-        self.app.dues.save_enrolment(
-            SaveEnrolment(
-                party_ids=(self.bea,), year=2026, edit=stop, amount=Decimal(178), refund_method=PaymentMethod.TRANSFER
-            )
+        day = self.go_to(date(2027, 1, 15))
+        stop = SaveEnrolment(
+            party_ids=(self.bea,),
+            year=2026,
+            edit=EnrolmentEdit(removed_ids=frozenset({self.club.activity_ids["Jazz"]})),
+            changed_on=day,
+            amount=Decimal(178),
+            refund_method=PaymentMethod.TRANSFER,
         )
+        self.app.dues.save_enrolment(stop)
 
-        self.go_to(date(2027, 1, 20))
-        self.club.pay(self.cyril, 90, method=PaymentMethod.CASH)
+        day = self.go_to(date(2027, 1, 20))
+        self.club.pay(self.cyril, 90, day, method=PaymentMethod.CASH, keep_credit=self.way is Way.MISTAKEN)
+
+    def _play_dinner(self) -> None:
+        events = self.app.events
+        held_on = date(2027, 3, 13)
+        self.go_to(date(2027, 3, 1))
+        prices = {} if self.way is Way.MISTAKEN else {"member_price": Decimal(25)}
+        event_id = events.create_event(draft("Repas", held_on, **prices))
+        for person_id in (self.bea, self.cyril):
+            events.register(RegisterParticipant(event_id=event_id, person_id=person_id))
+
+        if self.way is Way.MISTAKEN:
+            self.go_to(date(2027, 3, 8))
+            events.edit_event(edited(self.app, event_id, member_price=Decimal(25)))
+
+        self.go_to(held_on)
+        for place in events.registrations(event_id):
+            event_tickets.pay(self.app, place, 25, paid_on=held_on)
 
     def _play_june(self) -> None:
         dues = self.app.dues
         activity_ids = self.club.activity_ids
         self.go_to(date(2027, 6, 10))
-        dues.start_season(StartSeason(year=2027, rates=dues.rates()))
+        if self.way is not Way.LATE:
+            dues.start_season(StartSeason(year=2027, rates=dues.rates()))
         move = EnrolmentEdit(
             added_ids=frozenset({activity_ids["Jazz"]}), removed_ids=frozenset({activity_ids["Éveil"]})
         )
         dues.save_enrolment(SaveEnrolment(party_ids=(self.lou,), year=2027, edit=move, is_choice_only=True))
 
-        self.go_to(date(2027, 6, 15))
-        self.club.pay(self.lou, 720, method=PaymentMethod.TRANSFER, year=2027)
+        day = self.go_to(date(2027, 6, 15))
+        self.club.pay(self.lou, 720, day, method=PaymentMethod.TRANSFER, year=2027)
         self.go_to(date(2027, 6, 16))
+
+    def _pay_rent(self, amount: int, day: date) -> None:
+        ledger = self.app.ledger
+        rent = next(category for category in ledger.categories() if category.key is CategoryKey.RENT)
+        splits = (SplitDraft(-Decimal(amount), category_id=rent.id),)
+        ledger.save_transaction(
+            SaveTransaction(paid_on=day, splits=splits, account_id=self.bank_id, description="Loyer")
+        )
 
 
 @pytest.fixture
 def scenario(app: Application) -> Scenario:
-    return Scenario(app)
+    return Scenario(app, Way.ON_TIME)
 
 
-@pytest.fixture
-def finished(scenario: Scenario) -> Scenario:
-    scenario.renew_cyril()
-    scenario.go_to(date(2028, 10, 10))
+@pytest.fixture(params=Way)
+def finished(app: Application, request: pytest.FixtureRequest) -> Scenario:
+    scenario = Scenario(app, request.param)
+    scenario.play_second_autumn()
+
+    scenario.go_to(READING_DAY)
+    if scenario.way is Way.MISTAKEN:
+        scenario.correct_mistakes()
     return scenario
+
+
+def read_report(app: Application, year: int) -> dict[str, Decimal]:
+    """Return by name the figures of a financial report that are not zero."""
+    report = app.ledger.report(year)
+    figures = {category.name: category.amount for category in report.categories if category.key is not CategoryKey.RENT}
+    figures |= {account.name: account.closing for account in report.accounts}
+    figures |= {"expenses": report.expenses, "result": report.result, "owed": report.owed}
+    figures |= {"advances": report.credits, "dues in advance": report.advance_dues}
+    return {name: amount for name, amount in figures.items() if amount}
+
+
+def test_the_financial_reports_follow_calendar_years(app: Application, finished: Scenario) -> None:
+    assert read_report(app, 2026) == {"Cotisations": 1188, "expenses": 400, "result": 788, "Banque": 1288, "owed": 90}
+    assert read_report(app, 2027) == {
+        "Cotisations": 970,
+        "Événements": 50,
+        "expenses": 420,
+        "result": 600,
+        "Banque": 1748,
+        "Caisse": 140,
+    }
+    assert read_report(app, 2028) == {"Banque": 1748, "Caisse": 140}
+
+
+def test_the_slip_names_who_wrote_each_cheque_after_a_change_of_guardian(app: Application, finished: Scenario) -> None:
+    app.members.set_guardian(finished.lou, NewGuardian(first_name="Paul", last_name="Roy", email="paul@example.org"))
+
+    (slip,) = app.dues.deposit_slips()
+    with app.store.read() as unit:
+        lines = load_slip_lines(unit.session, app.today, slip.id)
+    document = build_deposit_slip_document(app.association.detail(), None, slip, lines)
+    text = flat(" ".join(cell for row in document.copies[-1].rows for cell in row))
+
+    assert re.search(r"Yves Marin[^€]* 270,00 €", text)
+    assert re.search(r"Cyril Ozan[^€]* 230,00 €", text)
+    assert slip.total == 500
 
 
 def test_class_lists_follow_the_running_season(scenario: Scenario) -> None:
     assert scenario.list_pupils("Éveil") == {"Lou"}
     assert scenario.list_pupils("Jazz") == {"Mia", "Cyril"}
 
-    scenario.renew_cyril()
+    scenario.play_second_autumn()
     scenario.go_to(date(2027, 11, 16))
     assert scenario.list_pupils("Jazz") == {"Lou", "Mia", "Cyril"}
 
