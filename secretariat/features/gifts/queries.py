@@ -208,7 +208,7 @@ def load_donor_details(
 
 def _add_online_addresses(session: Session, gifts: GiftsByKey, details: dict[DonorKey, DonorDetails]) -> None:
     """Give the donors who have no address the one that they typed with their latest online gift."""
-    donor_keys = {
+    donor_keys: dict[int | None, DonorKey] = {
         gift.transaction_id: gift.donor_key
         for gift in gifts.values()
         if gift.name and not details[gift.donor_key].street

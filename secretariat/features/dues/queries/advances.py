@@ -7,7 +7,7 @@ from datetime import date
 from decimal import Decimal
 from typing import Any
 
-from sqlalchemy import ColumnElement, select, union
+from sqlalchemy import ColumnElement, CompoundSelect, select, union
 from sqlalchemy.orm import InstrumentedAttribute, Session
 
 from secretariat.features.dues.models import Campaign, Due, Enrolment
@@ -42,7 +42,7 @@ def load_advance_holder_ids(
     """Load the parties whom these rows concern, and who ever had an advance or a payment that was changed later."""
     paying_ids = select_splits(original_payment_id()).where(_is_among(Split.receivable_id, receivable_ids))
     is_changed = Transaction.id.in_(paying_ids.correlate(None)) | _is_among(Transaction.id, transaction_ids)
-    concerned_ids = union(
+    concerned_ids: CompoundSelect[int | None] = union(
         select(Receivable.party_id).where(_is_among(Receivable.id, receivable_ids)),
         select(Enrolment.party_id).where(_is_among(Enrolment.due_id, receivable_ids)),
         select(Transaction.party_id).where(is_changed).correlate(None),

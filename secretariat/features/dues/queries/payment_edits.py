@@ -34,7 +34,7 @@ def load_payment_edit_draft(session: Session, today: date, payment: Payment) -> 
         year=paid_years[0] if len(paid_years) == 1 else None,
         seasons=tuple((year, load_season(session, year).label) for year in years),
         members=members,
-        destinations=load_payment_destinations(session),
+        destinations=load_payment_destinations(session, today),
     )
 
 

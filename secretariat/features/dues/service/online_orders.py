@@ -288,7 +288,7 @@ class OrderRecorder:
     def _replace_other_income(self, order: OnlineOrder, match: BankMatch) -> None:
         """Replace by a payment the income from nobody as which a line was accepted, if it was."""
         income = self._unit.get(Transaction, match.transaction_id)
-        if income.kind is not TransactionKind.OTHER or income.amount <= 0:
+        if income.kind is not TransactionKind.OTHER or income.amount <= 0 or income.account_id is None:
             return
         splits = load_records_by(self._session, Split.transaction_id, income.id)
         is_refunded = find_record_by(self._session, Transaction.payment_id, income.id) is not None

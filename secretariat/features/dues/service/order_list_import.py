@@ -529,7 +529,7 @@ class OrderListImporter(DuesPaymentImporter):
         is_whole = len(refunded) == len(rows) >= sum(not item.is_gift for item in stored)
         total = ZERO
         for item in sorted(stored, key=lambda item: not item.is_refunded):
-            if not item.is_refunded and (item.party_id, item.amount) in staying:
+            if not item.is_refunded and item.party_id is not None and (item.party_id, item.amount) in staying:
                 staying.remove((item.party_id, item.amount))
                 continue
             if (item.is_gift, item.amount) in amounts:
