@@ -1,0 +1,1 @@
+"""Generate the money of a club over two seasons, and enter it in several ways."""

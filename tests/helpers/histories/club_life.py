@@ -1,0 +1,274 @@
+"""Draw two seasons of facts. Each is entered on its day, so that the next can start from what the screens show."""
+
+from collections.abc import Callable
+from dataclasses import replace
+from datetime import date, timedelta
+from decimal import Decimal
+from itertools import count
+from random import Random
+
+from secretariat.features.ledger.rules.kinds import ZERO, PaymentMethod
+from tests.helpers.histories.facts import (
+    Bounce,
+    Deposit,
+    Enrol,
+    Fact,
+    GiveUpDebt,
+    HoldDinner,
+    Join,
+    Leave,
+    OpenSeason,
+    Pay,
+    PayPlace,
+    PayRent,
+    RefundAdvance,
+    RefundPlace,
+)
+from tests.helpers.histories.files import (
+    MembersFile,
+    PaymentsFile,
+    Reconcile,
+    StatementFile,
+    StatementLine,
+    TicketsFile,
+)
+from tests.helpers.histories.orders import NAMES, OrderDrawer, sum_payments
+from tests.helpers.histories.treasurer import (
+    ACTIVITY_PRICES,
+    FIRST_DAY,
+    LAST_DAY,
+    RENEWAL_DAY,
+    SEASONS,
+    Treasurer,
+    find_season,
+)
+from tests.helpers.services.online_orders import SampleOrder
+
+METHODS = (PaymentMethod.CHEQUE, PaymentMethod.CHEQUE, PaymentMethod.CASH, PaymentMethod.TRANSFER)
+
+_DAY_COUNT = 20
+_TURNING_DAYS = (date(2026, 12, 31), date(2027, 1, 1), date(2027, 8, 31), date(2027, 9, 1), date(2027, 12, 31))
+
+
+class ClubLife:
+    """Draw a history. To add a kind of fact, write a method and give it a weight in ``_choose_action``."""
+
+    def __init__(self, random: Random, treasurer: Treasurer) -> None:
+        self._random = random
+        self._treasurer = treasurer
+        self._dues = treasurer.app.dues
+        self._orders = OrderDrawer(random)
+        self._numbers = count(1)
+        self._day = FIRST_DAY
+        self._rise = random.choice((0, 0, 10))
+
+        self._facts: list[Fact] = []
+        self._newcomers = list(NAMES)
+        self._first_seasons: dict[str, int] = {}  # of the current members, by name
+        self._cheques_in_hand: list[Pay] = []
+        self._deposited_cheques: list[Pay] = []
+        self._unpaid_places: list[tuple[str, str]] = []
+        self._paid_places: list[PayPlace] = []
+        self._bank_lines: list[StatementLine] = []
+
+    def live(self) -> list[Fact]:
+        """Draw and enter the facts, and return them in order."""
+        self._join()
+
+        offsets = self._random.sample(range(1, (LAST_DAY - FIRST_DAY).days), _DAY_COUNT)
+        days = {FIRST_DAY + timedelta(days=offset) for offset in offsets}
+        for day in sorted({*days, RENEWAL_DAY, *self._random.sample(_TURNING_DAYS, 2)}):
+            self._day = day
+            self._treasurer.go_to(day)
+            if day == RENEWAL_DAY:
+                self._enter(OpenSeason(day, self._rise))
+            self._choose_action()()
+
+        return self._facts
+
+    def _choose_action(self) -> Callable[[], None]:
+        member_count = len(self._first_seasons)
+        weights = {
+            self._join: 6 if member_count < 3 else 0.5,
+            self._enrol: 4,
+            self._give_up_debt: 1,
+            self._leave: 0.3 if member_count > 2 else 0,
+            self._pay: 7,
+            self._transfer_unannounced: 1.5,
+            self._deposit: 5 if self._list_cheques_to_deposit() else 0,
+            self._bounce: 1.5 if self._deposited_cheques else 0,
+            self._refund_advance: 2,
+            self._pay_rent: 0.5,
+            self._hold_dinner: 1,
+            self._pay_place: 2 if self._unpaid_places else 0,
+            self._refund_place: 0.5 if self._paid_places else 0,
+            self._order_membership: 1,
+            self._reconcile: len(self._bank_lines),
+        }
+        return self._random.choices(list(weights), list(weights.values()))[0]
+
+    def _enter(self, fact: Fact) -> None:
+        self._facts.append(fact)
+        fact.enter(self._treasurer)
+
+    def _happens(self, probability: float) -> bool:
+        return self._random.random() < probability
+
+    def _choose_season(self) -> int:
+        if self._day >= RENEWAL_DAY and self._happens(0.7):
+            return SEASONS[1]
+        return find_season(self._day)
+
+    def _choose_member(self) -> tuple[str, int]:
+        """Return a current member, and a season that she can be enrolled for."""
+        name = self._random.choice(list(self._first_seasons))
+        return name, max(self._choose_season(), self._first_seasons[name])
+
+    def _choose_amount(self, name: str, year: int) -> Decimal:
+        """Return what a member is asked for a season, or less, or more."""
+        form = self._dues.payment_draft(self._treasurer.member_ids[name], year)
+        asked = sum((due.expected for due in form.dues if due.is_proposed), ZERO)
+        return self._random.choice((asked, asked, asked // 2, asked + 35)) or Decimal(45)
+
+    def _add_bank_line(self, text: str, amount: Decimal, confirms: int | None = None) -> None:
+        self._bank_lines.append(StatementLine(self._day, f"{text} REF X{next(self._numbers)}Z", amount, confirms))
+
+    def _join(self) -> None:
+        name = self._newcomers.pop(0)
+        relatives = [other for other in self._first_seasons if other.split()[1] == name.split()[1]]
+        fact = Join(
+            self._day,
+            name,
+            self._choose_season(),
+            rate=self._random.choice(("Foyer", "Foyer", "Adulte")),
+            activities=tuple(self._random.sample(list(ACTIVITY_PRICES), self._random.randint(0, 2))),
+            housemate=relatives[0] if relatives else None,
+            percent_off=self._random.choice((0, 0, 10)),
+            amount=Decimal(170) if not relatives and self._happens(0.2) else None,
+        )
+        self._enter(fact)
+        self._first_seasons[name] = fact.year
+
+    def _enrol(self) -> None:
+        name, year = self._choose_member()
+        activity = self._random.choice(list(ACTIVITY_PRICES))
+        enrolment = self._dues.enrolment(self._treasurer.member_ids[name], year)
+
+        if enrolment is None and self._happens(0.5):
+            self._enter(Enrol(self._day, name, year))
+        elif enrolment is None or self._treasurer.activity_ids[activity] not in enrolment.activities:
+            self._enter(Enrol(self._day, name, year, starts=(activity,)))
+        else:
+            stop = Enrol(self._day, name, year, stops=(activity,))
+            if self._happens(0.5):
+                stop = replace(stop, refund=self._dues.quote_enrolment(stop.build_command(self._treasurer)).excess)
+            self._enter(stop)
+
+    def _give_up_debt(self) -> None:
+        name, _year = self._choose_member()
+        due = self._treasurer.find_due(name, self._first_seasons[name])
+        if due is not None and due.balance > 1:
+            self._enter(GiveUpDebt(self._day, name, due.year, due.balance // 2))
+
+    def _leave(self) -> None:
+        name, _year = self._choose_member()
+        if self._first_seasons[name] <= find_season(self._day):
+            self._enter(Leave(self._day, name))
+            del self._first_seasons[name]
+
+    def _pay(self) -> None:
+        name, year = self._choose_member()
+        if self._happens(0.2):
+            year = self._first_seasons[name]
+        fact = Pay(self._day, next(self._numbers), name, self._choose_amount(name, year), self._random.choice(METHODS))
+        if self._happens(0.7):
+            fact = replace(fact, year=year, is_ticked=self._happens(0.5))
+        if fact.method is PaymentMethod.CHEQUE and self._happens(0.2):
+            fact = replace(fact, held_until=self._day + timedelta(days=45))
+        self._enter(fact)
+
+        if fact.method is PaymentMethod.CHEQUE:
+            self._cheques_in_hand.append(fact)
+        elif fact.method is PaymentMethod.TRANSFER:
+            self._add_bank_line(f"VIR {name.upper()}", fact.amount, fact.number)
+
+    def _transfer_unannounced(self) -> None:
+        """Receive a transfer that the treasurer will only learn of from a statement."""
+        name, year = self._choose_member()
+        purpose = self._random.choice(("COTISATION", f"COTISATION {year}-{year + 1}"))
+        self._add_bank_line(f"VIR {name.upper()} {purpose}", self._choose_amount(name, year))
+
+    def _list_cheques_to_deposit(self) -> list[Pay]:
+        return [cheque for cheque in self._cheques_in_hand if (cheque.held_until or cheque.day) <= self._day]
+
+    def _deposit(self) -> None:
+        cheques = self._list_cheques_to_deposit()
+        slip = Deposit(self._day, next(self._numbers), tuple(cheque.number for cheque in cheques))
+        self._enter(slip)
+
+        self._add_bank_line("REMISE CHEQUES", sum((cheque.amount for cheque in cheques), ZERO), slip.number)
+        self._cheques_in_hand = [cheque for cheque in self._cheques_in_hand if cheque not in cheques]
+        self._deposited_cheques = cheques
+
+    def _bounce(self) -> None:
+        cheque = self._deposited_cheques.pop()
+        if not self._treasurer.find_payment(cheque.number).refunds:
+            self._enter(Bounce(self._day, cheque.number))
+
+    def _refund_advance(self) -> None:
+        for name in self._treasurer.member_ids:
+            if advances := self._treasurer.list_advances(name):
+                method = self._random.choice((PaymentMethod.CASH, PaymentMethod.TRANSFER))
+                fact = RefundAdvance(self._day, next(self._numbers), name, advances[0].credit, method)
+                self._enter(fact)
+                if method is PaymentMethod.TRANSFER:
+                    self._add_bank_line(f"VIR EMIS {name.upper()} REMBOURSEMENT", -fact.amount, fact.number)
+                return
+
+    def _pay_rent(self) -> None:
+        fact = PayRent(self._day, next(self._numbers), Decimal(self._random.randint(400, 450)))
+        self._enter(fact)
+        self._add_bank_line("PRLV LOYER", -fact.amount, fact.number)
+
+    def _hold_dinner(self) -> None:
+        # A registration that is typed has no date of its own, so members register on the day of the dinner.
+        title = f"Repas {next(self._numbers)}"
+        names = tuple(name for name in self._first_seasons if self._happens(0.6))
+        self._enter(HoldDinner(self._day, title, self._day, Decimal(25), names))
+        self._unpaid_places += [(title, name) for name in names]
+
+        if self._happens(0.5):
+            order = self._orders.draw_tickets(
+                max(FIRST_DAY, self._day - timedelta(days=20)), ("Rémi Salle", "Zoé Salle")
+            )
+            self._import_order(TicketsFile(self._day, title, (order,)), order)
+
+    def _pay_place(self) -> None:
+        title, name = self._unpaid_places.pop()
+        if left := self._treasurer.find_place(title, name).uncovered:
+            fact = PayPlace(self._day, title, name, left)
+            self._enter(fact)
+            self._paid_places.append(fact)
+
+    def _refund_place(self) -> None:
+        payment = self._paid_places.pop()
+        self._enter(RefundPlace(self._day, payment.title, payment.name, payment.amount))
+
+    def _order_membership(self) -> None:
+        name, year = self._choose_member()
+        if self._dues.enrolment(self._treasurer.member_ids[name], year) and self._happens(0.8):
+            name = self._newcomers.pop()
+            self._first_seasons[name] = year
+
+        order = self._orders.draw_membership(self._day, (name,), self._rise if year == SEASONS[1] else 0)
+        self._import_order(MembersFile(self._day, year, (order,)), order)
+
+    def _import_order(self, file: Fact, order: SampleOrder) -> None:
+        self._enter(file)
+        self._enter(PaymentsFile(self._day, (order,)))
+        self._add_bank_line("VIR SEPA HELLOASSO VERSEMENT", sum_payments([order]))
+
+    def _reconcile(self) -> None:
+        self._enter(StatementFile(self._day, tuple(self._bank_lines)))
+        self._enter(Reconcile(self._day, tuple(self._bank_lines)))
+        self._bank_lines.clear()

@@ -1,0 +1,303 @@
+"""Define the facts that a treasurer types. Each enters itself through the service that its screen calls."""
+
+from abc import ABC, abstractmethod
+from dataclasses import dataclass, replace
+from datetime import date
+from decimal import Decimal
+
+from secretariat.features.dues.commands import (
+    AdjustDue,
+    CancelPayment,
+    RecordPayment,
+    RefundCredit,
+    SaveEnrolment,
+    StartSeason,
+)
+from secretariat.features.dues.rules.enrolment_edits import EnrolmentEdit
+from secretariat.features.dues.ui.payment_entry import TickedDebts
+from secretariat.features.events.commands.events import RegisterParticipant
+from secretariat.features.ledger.commands import SaveTransaction, SplitDraft
+from secretariat.features.ledger.rules.kinds import CategoryKey, PaymentMethod, PaymentReversal
+from secretariat.features.members.commands import ChangeState
+from secretariat.features.members.rules.discounts import Discount
+from secretariat.features.members.rules.members import State
+from tests.helpers.families import add_person
+from tests.helpers.histories.treasurer import (
+    ACTIVITY_PRICES,
+    LAST_DAY,
+    RATE_PRICES,
+    SEASONS,
+    Treasurer,
+    UnexpectedScreenError,
+)
+from tests.helpers.services import event_tickets
+from tests.helpers.services.events import draft
+
+GUEST_SURCHARGE = 5
+
+
+@dataclass(frozen=True)
+class Fact(ABC):
+    """Describe something that happened on a day. It holds no id, so it can be entered in any file."""
+
+    day: date
+
+    @abstractmethod
+    def enter(self, treasurer: Treasurer) -> None:
+        """Enter the fact with its true date, whatever today's is."""
+
+
+@dataclass(frozen=True)
+class Join(Fact):
+    """Add a member and enrol her; ``amount`` is a price agreed with her."""
+
+    name: str
+    year: int
+    rate: str
+    activities: tuple[str, ...] = ()
+    housemate: str | None = None
+    percent_off: int = 0
+    amount: Decimal | None = None
+
+    def enter(self, treasurer: Treasurer) -> None:
+        treasurer.member_ids[self.name] = add_person(
+            treasurer.app,
+            self.name,
+            joined_on=self.day,
+            season_year=self.year,
+            category_id=treasurer.rate_ids[self.rate],
+            activity_ids=tuple(treasurer.activity_ids[name] for name in self.activities),
+            housemate_id=treasurer.member_ids[self.housemate] if self.housemate else None,
+            discount=Discount(percent=self.percent_off) if self.percent_off else None,
+            amount=self.amount,
+        )
+
+
+@dataclass(frozen=True)
+class OpenSeason(Fact):
+    """Open the second season, in which each price is higher by ``rise``."""
+
+    rise: int
+
+    def enter(self, treasurer: Treasurer) -> None:
+        if treasurer.app.today > LAST_DAY and not self.rise:
+            return  # it has come and gone with the former prices
+
+        dues = treasurer.app.dues
+        rates = [replace(rate, amount=Decimal(RATE_PRICES[rate.name] + self.rise)) for rate in dues.rates()]
+        activities = [
+            replace(item, amount=Decimal(ACTIVITY_PRICES[item.name] + self.rise)) for item in dues.activities()
+        ]
+        dues.start_season(StartSeason(year=SEASONS[1], rates=tuple(rates), activities=tuple(activities)))
+
+
+@dataclass(frozen=True)
+class Enrol(Fact):
+    """Renew a member, or start or stop some of her activities. ``refund`` is given back in cash at once."""
+
+    name: str
+    year: int
+    starts: tuple[str, ...] = ()
+    stops: tuple[str, ...] = ()
+    refund: Decimal | None = None
+
+    def build_command(self, treasurer: Treasurer) -> SaveEnrolment:
+        edit = EnrolmentEdit(
+            added_ids=frozenset(treasurer.activity_ids[name] for name in self.starts),
+            removed_ids=frozenset(treasurer.activity_ids[name] for name in self.stops),
+        )
+        return SaveEnrolment(
+            party_ids=(treasurer.member_ids[self.name],),
+            year=self.year,
+            edit=edit,
+            changed_on=self.day,
+            refund_method=PaymentMethod.CASH if self.refund else None,
+        )
+
+    def enter(self, treasurer: Treasurer) -> None:
+        command = self.build_command(treasurer)
+        if self.stops:
+            enrolment = treasurer.app.dues.enrolment(treasurer.member_ids[self.name], self.year)
+            if enrolment is None or not command.edit.removed_ids.issubset(enrolment.activities):
+                raise UnexpectedScreenError("she does not take this activity")
+        if self.refund and treasurer.app.dues.quote_enrolment(command).excess != self.refund:
+            raise UnexpectedScreenError("the form proposes another refund")
+        treasurer.app.dues.save_enrolment(command)
+
+
+@dataclass(frozen=True)
+class GiveUpDebt(Fact):
+    """Give up part of what a member owes for a season."""
+
+    name: str
+    year: int
+    amount: Decimal
+
+    def enter(self, treasurer: Treasurer) -> None:
+        due = treasurer.find_due(self.name, self.year)
+        if due is None or due.balance < self.amount:
+            raise UnexpectedScreenError("she owes less")
+
+        command = AdjustDue(
+            id=due.id,
+            version=due.version,
+            amount=due.called - self.amount,
+            reason="Geste",
+            changed_on=self.day,
+            keep_credit=True,
+        )
+        treasurer.app.dues.adjust_due(command)
+
+
+@dataclass(frozen=True)
+class Leave(Fact):
+    name: str
+
+    def enter(self, treasurer: Treasurer) -> None:
+        command = ChangeState(party_id=treasurer.member_ids[self.name], state=State.RESIGNED, since=self.day)
+        treasurer.app.members.change_state(command)
+
+
+@dataclass(frozen=True)
+class Pay(Fact):
+    """Receive a member's money. Without ``year``, the program chooses the season.
+
+    With ``is_ticked``, the season's dues are ticked in the payment form; otherwise the amount finds its debts.
+    """
+
+    number: int
+    name: str
+    amount: Decimal
+    method: PaymentMethod
+    year: int | None = None
+    is_ticked: bool = False
+    held_until: date | None = None
+
+    def enter(self, treasurer: Treasurer) -> None:
+        party_id = treasurer.member_ids[self.name]
+        command = RecordPayment(
+            party_id=party_id,
+            paid_on=self.day,
+            amount=self.amount,
+            method=self.method,
+            deposit_from=self.held_until,
+            year=self.year,
+            keep_credit=True,
+            is_another=True,
+        )
+
+        if self.is_ticked:
+            form = treasurer.app.dues.payment_draft(party_id, self.year)
+            ticked = TickedDebts(dues=tuple(due for due in form.dues if due.is_proposed), first_ids=(), owed=form.owed)
+            parts = ticked.split(self.amount).parts
+            command = replace(command, allocation=parts, renewals=ticked.compute_renewals(parts))
+
+        treasurer.transaction_ids[self.number] = treasurer.app.dues.record_payment(command)
+
+
+@dataclass(frozen=True)
+class Deposit(Fact):
+    """Put on a slip the cheques that have these numbers."""
+
+    number: int
+    cheques: tuple[int, ...]
+
+    def enter(self, treasurer: Treasurer) -> None:
+        payment_ids = [treasurer.transaction_ids[number] for number in self.cheques]
+        treasurer.transaction_ids[self.number] = treasurer.app.dues.create_deposit_slip(payment_ids, on=self.day).id
+
+
+@dataclass(frozen=True)
+class Bounce(Fact):
+    cheque: int
+
+    def enter(self, treasurer: Treasurer) -> None:
+        payment = treasurer.find_payment(self.cheque)
+        command = CancelPayment(
+            id=payment.id,
+            version=payment.version,
+            reason="Sans provision",
+            ended_on=self.day,
+            ending=PaymentReversal.BOUNCED,
+        )
+        treasurer.app.dues.cancel_payment(command)
+
+
+@dataclass(frozen=True)
+class RefundAdvance(Fact):
+    number: int
+    name: str
+    amount: Decimal
+    method: PaymentMethod
+
+    def enter(self, treasurer: Treasurer) -> None:
+        payments = [payment for payment in treasurer.list_advances(self.name) if payment.credit >= self.amount]
+        if not payments:
+            raise UnexpectedScreenError("she has no such advance")
+
+        payment = payments[0]
+        command = RefundCredit(
+            id=payment.id, version=payment.version, amount=self.amount, refunded_on=self.day, method=self.method
+        )
+        treasurer.transaction_ids[self.number] = treasurer.app.dues.refund_credit(command)
+
+
+@dataclass(frozen=True)
+class PayRent(Fact):
+    number: int
+    amount: Decimal
+
+    def build_command(self, treasurer: Treasurer) -> SaveTransaction:
+        rent = next(category for category in treasurer.app.ledger.categories() if category.key is CategoryKey.RENT)
+        splits = (SplitDraft(-self.amount, category_id=rent.id),)
+        return SaveTransaction(paid_on=self.day, splits=splits, account_id=treasurer.account_id, description="Loyer")
+
+    def enter(self, treasurer: Treasurer) -> None:
+        treasurer.transaction_ids[self.number] = treasurer.app.ledger.save_transaction(self.build_command(treasurer))
+
+
+@dataclass(frozen=True)
+class HoldDinner(Fact):
+    """Create an event on ``held_on``, and register some members."""
+
+    title: str
+    held_on: date
+    price: Decimal
+    names: tuple[str, ...] = ()
+
+    def enter(self, treasurer: Treasurer) -> None:
+        events = treasurer.app.events
+        event_id = events.create_event(
+            draft(self.title, self.held_on, member_price=self.price, guest_price=self.price + GUEST_SURCHARGE)
+        )
+        treasurer.event_ids[self.title] = event_id
+
+        for name in self.names:
+            events.register(RegisterParticipant(event_id=event_id, person_id=treasurer.member_ids[name]))
+
+
+@dataclass(frozen=True)
+class PayPlace(Fact):
+    title: str
+    name: str
+    amount: Decimal
+
+    def enter(self, treasurer: Treasurer) -> None:
+        place = treasurer.find_place(self.title, self.name)
+        if place.left < self.amount:
+            raise UnexpectedScreenError("less is owed for this place")
+        event_tickets.pay(treasurer.app, place, self.amount, paid_on=self.day, is_another=True)
+
+
+@dataclass(frozen=True)
+class RefundPlace(Fact):
+    """Cancel a place that was paid, and give the money back."""
+
+    title: str
+    name: str
+    amount: Decimal
+
+    def enter(self, treasurer: Treasurer) -> None:
+        place = treasurer.find_place(self.title, self.name)
+        treasurer.app.events.cancel_registration(place.id)
+        event_tickets.refund(treasurer.app, place, int(self.amount), paid_on=self.day)

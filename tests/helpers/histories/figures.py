@@ -1,0 +1,80 @@
+"""Read the figures that must not depend on how the facts were entered. References and the history are left out."""
+
+from datetime import date
+from decimal import Decimal
+
+from secretariat.application import Application
+from secretariat.features.ledger.rules.kinds import ZERO
+from tests.helpers.histories.treasurer import FIRST_DAY, READING_DAY, SEASONS, Treasurer
+
+Figures = dict[str, Decimal | int]
+
+
+def read_figures(treasurer: Treasurer) -> Figures:
+    """Read by label the reports, debts, seasons, places and slips, after both seasons. Zeros are left out."""
+    treasurer.go_to(READING_DAY)
+    app = treasurer.app
+    assert app.ledger.count_unbalanced() == 0
+
+    figures: Figures = {}
+    for year in app.association.financial_years().list_between(FIRST_DAY, READING_DAY):
+        figures |= _read_report(app, year.key)
+        figures |= _read_debts(app, min(year.ends_on, READING_DAY))
+    for season in (*SEASONS, READING_DAY.year):
+        figures |= _read_season(app, season)
+
+    for title, event_id in treasurer.event_ids.items():
+        for place in app.events.registrations(event_id):
+            _add(figures, f"{title}, {place.name}, paid", place.paid)
+            _add(figures, f"{title}, {place.name}, left", place.left)
+    for slip in app.dues.deposit_slips():
+        _add(figures, f"slip of {slip.deposited_on}", slip.total)
+    for row in treasurer.bank.unmatched_lines():
+        _add(figures, f"unmatched line, {row.line.text}", row.line.amount)
+
+    return {label: value for label, value in figures.items() if value}
+
+
+def list_differences(expected: Figures, found: Figures) -> list[str]:
+    labels = sorted(label for label in expected | found if expected.get(label) != found.get(label))
+    return [f"{label}: {found.get(label, 0)} instead of {expected.get(label, 0)}" for label in labels]
+
+
+def _add(figures: Figures, label: str, amount: Decimal | int) -> None:
+    figures[label] = figures.get(label, ZERO) + amount
+
+
+def _read_report(app: Application, year: int) -> Figures:
+    report = app.ledger.report(year)
+    figures: Figures = {
+        "owed": report.owed,
+        "to pay": report.to_pay,
+        "advances": report.credits,
+        "dues of the next season": report.advance_dues,
+        "deferred income": report.deferred,
+    }
+    for category in report.categories:
+        _add(figures, category.name, category.amount)
+    for account in report.accounts:
+        _add(figures, account.name, account.closing)
+    return {f"report {year}, {label}": value for label, value in figures.items()}
+
+
+def _read_debts(app: Application, day: date) -> Figures:
+    figures: Figures = {}
+    for debt in (*app.dues.debts(day), *app.dues.other_debts(day)):
+        _add(figures, f"debts on {day}, {debt.name}, {debt.label}", debt.balance)
+    return figures
+
+
+def _read_season(app: Application, year: int) -> Figures:
+    season = app.dues.season_list(year)
+    figures: Figures = {"asked": season.totals.asked, "received": season.totals.received}
+    for row in season.rows:
+        _add(figures, f"{row.name}, enrolled", row.is_enrolled)
+        _add(figures, f"{row.name}, asked", row.asked)
+        _add(figures, f"{row.name}, paid", row.paid)
+        _add(figures, f"{row.name}, advance", row.credit)
+    for activity_id, total in season.activity_totals.items():
+        figures[season.activity_names[activity_id]] = total
+    return {f"season {year}, {label}": value for label, value in figures.items()}

@@ -1,0 +1,143 @@
+"""Define the facts that come as files: HelloAsso's lists and the bank's statements."""
+
+from dataclasses import dataclass
+from datetime import date
+from decimal import Decimal
+from typing import NamedTuple
+
+from secretariat.features.bank.commands import MatchLine
+from secretariat.features.bank.rows import ReconciliationLineRow
+from secretariat.features.bank.rules.matching_types import BankMatchProposal
+from tests.helpers.histories.facts import Fact
+from tests.helpers.histories.treasurer import Treasurer
+from tests.helpers.services.bank_sample import accept_first_proposals, statement
+from tests.helpers.services.online_orders import (
+    SampleOrder,
+    build_members_list,
+    build_payments_list,
+    import_members_list,
+)
+from tests.helpers.services.tickets_sample import HELLOASSO, build_list_import, ticket
+
+TICKET_RATE = "Repas"
+
+
+@dataclass(frozen=True)
+class MembersFile(Fact):
+    year: int
+    orders: tuple[SampleOrder, ...]
+
+    def enter(self, treasurer: Treasurer) -> None:
+        import_members_list(treasurer.app, build_members_list(*self.orders), year=self.year)
+        for row in treasurer.app.dues.season_list(self.year).rows:
+            treasurer.member_ids.setdefault(row.name, row.id)
+
+
+@dataclass(frozen=True)
+class TicketsFile(Fact):
+    title: str
+    orders: tuple[SampleOrder, ...]
+
+    def enter(self, treasurer: Treasurer) -> None:
+        lines = []
+        for order in self.orders:
+            for rank, guest in enumerate(order.members):
+                line = ticket(
+                    order.reference,
+                    guest.name,
+                    f"payeur{sum(order.payer.encode())}@example.org",
+                    f"{guest.price},00",
+                    payer=order.payer,
+                    number=f"{order.reference}{rank}",
+                    tariff=guest.rate,
+                    promo=f"{guest.promo},00" if guest.promo else "",
+                    day=f"{order.day:%d/%m/%Y}",
+                    status=order.status or "Validé",
+                )
+                lines.append(line)
+
+        treasurer.app.tickets.import_participants(build_list_import(treasurer.event_ids[self.title], HELLOASSO, *lines))
+
+
+@dataclass(frozen=True)
+class PaymentsFile(Fact):
+    orders: tuple[SampleOrder, ...]
+
+    def enter(self, treasurer: Treasurer) -> None:
+        lines = build_payments_list().splitlines()
+        for order in self.orders:
+            content = build_payments_list(order)
+            if order.members[0].rate == TICKET_RATE:
+                content = content.replace("Inscriptions;Adhésion".encode(), b"Repas du club;Billetterie")
+            lines += content.splitlines()[1:]
+
+        treasurer.bank.import_file(b"\n".join(lines), file_name="paiements.csv", answers={"days": "dmy"})
+
+
+@dataclass(frozen=True)
+class AcceptProposals(Fact):
+    """Accept without reading the first proposal of each line that waits in « Banque »."""
+
+    def enter(self, treasurer: Treasurer) -> None:
+        while rows := [row for row in treasurer.bank.unmatched_lines() if row.proposals]:
+            accept_first_proposals(treasurer.app, rows[0])
+
+
+class StatementLine(NamedTuple):
+    """Describe a line of the bank. ``confirms`` is the number of the fact under which it was typed, if it was."""
+
+    day: date
+    text: str
+    amount: Decimal
+    confirms: int | None = None
+
+
+@dataclass(frozen=True)
+class StatementFile(Fact):
+    lines: tuple[StatementLine, ...]
+
+    def enter(self, treasurer: Treasurer) -> None:
+        rows = []
+        for line in self.lines:
+            amount = f"{abs(line.amount):.2f}".replace(".", ",")
+            cells = f";{amount}" if line.amount > 0 else f"{amount};"
+            rows.append(f"{line.day:%d/%m/%Y};{line.text};{cells}")
+
+        answers = {"days": "dmy", "sign": "in"}
+        treasurer.bank.import_file(
+            statement(*rows), file_name="relevé.csv", answers=answers, account_id=treasurer.account_id
+        )
+
+
+@dataclass(frozen=True)
+class Reconcile(Fact):
+    """Match the lines of a statement. One that was typed waits until its own transaction is proposed."""
+
+    lines: tuple[StatementLine, ...]
+
+    def enter(self, treasurer: Treasurer) -> None:
+        self._match(treasurer, [line for line in self.lines if line.confirms])
+
+        # Each of these changes what is proposed for the next.
+        for line in self.lines:
+            if not line.confirms:
+                self._match(treasurer, [line])
+
+    def _match(self, treasurer: Treasurer, lines: list[StatementLine]) -> None:
+        by_text = {line.text: line for line in lines}
+        commands = []
+        for row in treasurer.bank.unmatched_lines():
+            line = by_text.get(row.line.text)
+            if line and (proposal := _choose_proposal(treasurer, row, line)):
+                commands.append(MatchLine(line_id=row.id, shares=proposal.shares))
+
+        if commands:
+            treasurer.bank.match(commands)
+
+
+def _choose_proposal(treasurer: Treasurer, row: ReconciliationLineRow, line: StatementLine) -> BankMatchProposal | None:
+    typed_id = treasurer.transaction_ids[line.confirms] if line.confirms else None
+    for proposal in row.proposals:
+        if all(share.transaction_id == typed_id for share in proposal.shares):
+            return proposal
+    return None

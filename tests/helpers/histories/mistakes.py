@@ -1,0 +1,217 @@
+"""Mistype facts, and correct them as the user guide says."""
+
+from abc import ABC, abstractmethod
+from collections.abc import Sequence
+from dataclasses import dataclass, replace
+from datetime import date, timedelta
+from decimal import Decimal
+from random import Random
+from typing import Any
+
+from secretariat.core.questions import ActionQuestion, answering
+from secretariat.features.dues.commands import AdjustDue, CancelPayment, EditPayment
+from secretariat.features.ledger.rows.book import TransactionFilter
+from secretariat.features.ledger.rules.kinds import PaymentMethod
+from secretariat.features.merge.commands import MergeRecords
+from secretariat.features.merge.service import MergeService
+from tests.helpers.histories.facts import GUEST_SURCHARGE, Enrol, Fact, HoldDinner, Join, OpenSeason, Pay, PayRent
+from tests.helpers.histories.treasurer import FIRST_DAY, LAST_DAY, READING_DAY, RENEWAL_DAY, SEASONS, Treasurer
+from tests.helpers.services.events import edited
+
+_REASON = "Erreur de saisie"
+
+
+@dataclass
+class Mistake(ABC):
+    fact: Fact
+
+    @property
+    def last_day(self) -> date:
+        """Return the last day on which one correction repairs this."""
+        return READING_DAY
+
+    @abstractmethod
+    def make(self, treasurer: Treasurer) -> None:
+        """Enter the fact wrongly."""
+
+    @abstractmethod
+    def correct(self, treasurer: Treasurer) -> None: ...
+
+
+@dataclass
+class WrongPayment(Mistake):
+    """Type another ``value`` in one field of a payment."""
+
+    fact: Pay
+    field: str
+    value: Any
+
+    def make(self, treasurer: Treasurer) -> None:
+        replace(self.fact, **{self.field: self.value}).enter(treasurer)
+
+    def correct(self, treasurer: Treasurer) -> None:
+        fact = self.fact
+        command = EditPayment(
+            id=treasurer.transaction_ids[fact.number],
+            amount=fact.amount,
+            paid_on=fact.day,
+            method=fact.method,
+            party_id=treasurer.member_ids[fact.name],
+            year=fact.year,
+        )
+        treasurer.app.dues.edit_payment(command)
+
+
+@dataclass
+class PaymentTwice(Mistake):
+    fact: Pay
+
+    def make(self, treasurer: Treasurer) -> None:
+        self.fact.enter(treasurer)
+        replace(self.fact, number=-self.fact.number).enter(treasurer)
+
+    def correct(self, treasurer: Treasurer) -> None:
+        payment = treasurer.find_payment(-self.fact.number)
+        treasurer.app.dues.cancel_payment(CancelPayment(id=payment.id, version=payment.version, reason=_REASON))
+
+
+@dataclass
+class MemberTwice(Mistake):
+    fact: Join
+
+    @property
+    def other_name(self) -> str:
+        return f"{self.fact.name.split()[0]} Doublon"
+
+    def make(self, treasurer: Treasurer) -> None:
+        self.fact.enter(treasurer)
+        replace(self.fact, name=self.other_name, housemate=None).enter(treasurer)
+
+    def correct(self, treasurer: Treasurer) -> None:
+        ids = treasurer.member_ids
+        treasurer.app.service(MergeService).merge(
+            MergeRecords(kept_id=ids[self.fact.name], absorbed_id=ids[self.other_name])
+        )
+
+
+@dataclass
+class WrongAgreedAmount(Mistake):
+    fact: Join
+    excess: int
+
+    def make(self, treasurer: Treasurer) -> None:
+        assert self.fact.amount is not None
+        replace(self.fact, amount=self.fact.amount + self.excess).enter(treasurer)
+
+    def correct(self, treasurer: Treasurer) -> None:
+        due = treasurer.find_due(self.fact.name, self.fact.year)
+        assert due is not None
+        command = AdjustDue(
+            id=due.id, version=due.version, amount=due.called - self.excess, reason=_REASON, keep_credit=True
+        )
+        treasurer.app.dues.adjust_due(command)
+
+
+@dataclass
+class ForgottenActivities(Mistake):
+    fact: Join
+
+    @property
+    def last_day(self) -> date:
+        # A renewal would copy the mistake into another season.
+        return RENEWAL_DAY if self.fact.year == SEASONS[0] else READING_DAY
+
+    def make(self, treasurer: Treasurer) -> None:
+        replace(self.fact, activities=()).enter(treasurer)
+
+    def correct(self, treasurer: Treasurer) -> None:
+        Enrol(self.fact.day, self.fact.name, self.fact.year, starts=self.fact.activities).enter(treasurer)
+
+
+@dataclass
+class WrongSeasonPrices(Mistake):
+    fact: OpenSeason
+    excess: int
+
+    @property
+    def last_day(self) -> date:
+        return LAST_DAY  # the prices of a season that is over cannot change
+
+    def make(self, treasurer: Treasurer) -> None:
+        replace(self.fact, rise=self.fact.rise + self.excess).enter(treasurer)
+
+    def correct(self, treasurer: Treasurer) -> None:
+        with answering(_applies_new_prices):
+            self.fact.enter(treasurer)
+
+
+@dataclass
+class WrongDinnerPrice(Mistake):
+    fact: HoldDinner
+    price: int
+
+    def make(self, treasurer: Treasurer) -> None:
+        replace(self.fact, price=Decimal(self.price)).enter(treasurer)
+
+    def correct(self, treasurer: Treasurer) -> None:
+        price = self.fact.price
+        command = edited(
+            treasurer.app, treasurer.event_ids[self.fact.title], member_price=price, guest_price=price + GUEST_SURCHARGE
+        )
+        with answering(_applies_new_prices):
+            treasurer.app.events.edit_event(command)
+
+
+@dataclass
+class WrongRent(Mistake):
+    fact: PayRent
+    day: date
+
+    def make(self, treasurer: Treasurer) -> None:
+        replace(self.fact, day=self.day, amount=self.fact.amount * 10).enter(treasurer)
+
+    def correct(self, treasurer: Treasurer) -> None:
+        ledger = treasurer.app.ledger
+        (row,) = ledger.transactions(TransactionFilter(ids=(treasurer.transaction_ids[self.fact.number],)))
+        ledger.save_transaction(replace(self.fact.build_command(treasurer), id=row.id, version=row.version))
+
+
+def draw_mistake(random: Random, fact: Fact, typed_on: date, names: Sequence[str]) -> Mistake | None:
+    """Draw a way to mistype a fact, if there is one. ``names`` are the members in the file."""
+    earlier_day = max(FIRST_DAY, fact.day - timedelta(days=random.choice((30, 120, 365))))
+    wrong_day = typed_on if typed_on > fact.day else earlier_day
+
+    mistakes: list[Mistake] = []
+    match fact:
+        case Pay():
+            mistakes = [*_list_wrong_payments(random, fact, wrong_day, names), PaymentTwice(fact)]
+        case Join(amount=Decimal()):
+            mistakes = [WrongAgreedAmount(fact, random.choice((-60, 60)))]
+        case Join(activities=()):
+            mistakes = [MemberTwice(fact)]
+        case Join():
+            mistakes = [MemberTwice(fact), ForgottenActivities(fact)]
+        case OpenSeason():
+            mistakes = [WrongSeasonPrices(fact, random.choice((-5, 5)))]
+        case HoldDinner():
+            mistakes = [WrongDinnerPrice(fact, random.choice((0, 20, 52)))]
+        case PayRent():
+            mistakes = [WrongRent(fact, wrong_day)]
+    return random.choice(mistakes) if mistakes else None
+
+
+def _list_wrong_payments(random: Random, fact: Pay, wrong_day: date, names: Sequence[str]) -> list[WrongPayment]:
+    values: dict[str, object] = {
+        "amount": random.choice((fact.amount + 90, fact.amount // 2 + 1)),
+        "day": wrong_day,
+        "name": random.choice(names),
+    }
+    if fact.held_until is None:
+        values["method"] = random.choice((PaymentMethod.CHEQUE, PaymentMethod.CASH, PaymentMethod.TRANSFER))
+    if fact.year is not None and fact.day >= RENEWAL_DAY:
+        values["year"] = next(year for year in SEASONS if year != fact.year)
+    return [WrongPayment(fact, field, value) for field, value in values.items() if value != getattr(fact, field)]
+
+
+def _applies_new_prices(question: ActionQuestion) -> bool:
+    return question.alternative.startswith("Appliquer")

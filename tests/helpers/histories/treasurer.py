@@ -1,0 +1,115 @@
+"""Hold one file of the generated club, with what its treasurer remembers between two actions."""
+
+import re
+from dataclasses import dataclass
+from datetime import UTC, date, datetime
+from decimal import Decimal
+
+from secretariat.application import Application
+from secretariat.application.initial_setup import InitialSetup
+from secretariat.core.clock import FixedClock
+from secretariat.core.member_kind import MemberKind
+from secretariat.features.association.commands import CreateAssociation
+from secretariat.features.association.rules import MembershipYearKind
+from secretariat.features.bank.service import BankService
+from secretariat.features.dues.rows.dues import DueRow, PaymentRow
+from secretariat.features.dues.rules.rates import PricedActivity, Rate
+from secretariat.features.events.rows.events import RegistrationRow
+from secretariat.features.ledger.commands import SaveAccount
+from secretariat.features.ledger.rules.kinds import AccountingBasis
+from tests.helpers.setup_cache import cached_setup
+
+SEASONS = (2026, 2027)
+FIRST_DAY = date(2026, 9, 1)
+RENEWAL_DAY = date(2027, 6, 10)
+LAST_DAY = date(2028, 8, 31)
+READING_DAY = date(2028, 10, 10)
+
+RATE_PRICES = {"Foyer": 20, "Adulte": 60}
+ACTIVITY_PRICES = {"Éveil": 200, "Jazz": 300, "Licence": 50}
+
+
+class UnexpectedScreenError(Exception):
+    """Raised when a fact cannot be entered, because the screen does not show what it starts from."""
+
+
+@dataclass(frozen=True)
+class Bookkeeping:
+    """Hold the club's choices. Its seasons always start in September."""
+
+    basis: AccountingBasis
+    closes_in_december: bool
+
+
+class Treasurer:
+    """Create the club in an empty file, and find its records by the names that facts give them."""
+
+    def __init__(self, app: Application, bookkeeping: Bookkeeping) -> None:
+        self.app = app
+        self.bank = app.service(BankService)
+        self.go_to(FIRST_DAY)
+        self.account_id = _create_club(app, bookkeeping)
+
+        self.rate_ids = {rate.name: rate.category_id or 0 for rate in app.dues.rates()}
+        self.activity_ids = {activity.name: activity.activity_id or 0 for activity in app.dues.activities()}
+        self.member_ids: dict[str, int] = {}
+        self.event_ids: dict[str, int] = {}
+        self.transaction_ids: dict[int, int] = {}  # by the number of the fact
+
+    def go_to(self, day: date) -> None:
+        self.app.store.clock = FixedClock(datetime(day.year, day.month, day.day, 10, tzinfo=UTC))
+
+    def note(self, step: object) -> None:
+        """Print a step with today's date and plain values; pytest shows it if the test fails."""
+        text = re.sub(r"datetime.date\((\d+), (\d+), (\d+)\)", r"\3/\2/\1", str(step))
+        text = re.sub(r"(?:Decimal\(|<[\w.]+: )'(.*?)'[)>]", r"\1", text)
+        print(self.app.today, text)
+
+    def find_due(self, name: str, year: int) -> DueRow | None:
+        dues = self.app.dues.member_dues(self.member_ids[name])
+        return next((due for due in dues if due.year == year and not due.is_cancelled), None)
+
+    def find_payment(self, number: int) -> PaymentRow:
+        (payment,) = self.app.dues.payments(ids=[self.transaction_ids[number]])
+        return payment
+
+    def list_advances(self, name: str) -> list[PaymentRow]:
+        """List the payments of a member that are not fully used, latest first."""
+        party_id = self.member_ids[name]
+        payments = self.app.dues.payments_for(party_id)
+        return [
+            payment for payment in payments if payment.is_received and payment.party_id == party_id and payment.credit
+        ]
+
+    def find_place(self, title: str, name: str) -> RegistrationRow:
+        places = self.app.events.registrations(self.event_ids[title])
+        return next(place for place in places if place.name == name)
+
+
+def find_season(day: date) -> int:
+    return day.year if day.month >= FIRST_DAY.month else day.year - 1
+
+
+@cached_setup
+def _create_club(app: Application, bookkeeping: Bookkeeping) -> int:
+    """Create the club with its prices, and return the id of its bank account."""
+    association = CreateAssociation(
+        name="Les Entrechats",
+        member_kind=MemberKind.PERSONS,
+        year_kind=MembershipYearKind.FIXED,
+        year_start_month=FIRST_DAY.month,
+        accounts_start_month=1 if bookkeeping.closes_in_december else None,
+    )
+    rates = [
+        Rate(name=name, amount=Decimal(price), is_per_household=name == "Foyer") for name, price in RATE_PRICES.items()
+    ]
+    InitialSetup(association, tuple(rates)).perform(app)
+
+    activities = [
+        PricedActivity(name=name, amount=Decimal(price), is_never_reduced=name == "Licence")
+        for name, price in ACTIVITY_PRICES.items()
+    ]
+    app.dues.save_activities(activities)
+
+    app.ledger.set_basis(bookkeeping.basis)
+    return app.ledger.save_account(SaveAccount(name="Banque", opening_balance=Decimal(5000), opened_on=FIRST_DAY))

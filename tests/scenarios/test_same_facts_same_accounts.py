@@ -1,0 +1,87 @@
+"""Test that the accounts depend on the facts alone, not on how they were entered.
+
+Each seed draws a history, which is entered in two files. ``tests/helpers/histories`` holds the facts and the figures.
+"""
+
+import shutil
+from collections.abc import Iterator
+from pathlib import Path
+from random import Random
+
+import pytest
+
+from secretariat.application import Application
+from secretariat.db.store import Store
+from secretariat.features.ledger.rules.kinds import AccountingBasis
+from tests.helpers.histories.club_life import ClubLife
+from tests.helpers.histories.figures import list_differences, read_figures
+from tests.helpers.histories.orders import draw_files
+from tests.helpers.histories.treasurer import Bookkeeping, Treasurer
+from tests.helpers.histories.ways import enter_late, enter_with_mistakes, import_files, shuffle_files
+from tests.helpers.setup_cache import skip_file_checks
+from tests.helpers.stress_rounds import rounds
+
+BOOKKEEPINGS = [
+    Bookkeeping(basis, closes_in_december) for basis in AccountingBasis for closes_in_december in (False, True)
+]
+GATE_SEEDS = range(len(BOOKKEEPINGS))
+RELEASE_SEEDS = [pytest.param(seed, marks=pytest.mark.release) for seed in range(len(GATE_SEEDS), rounds(40, 200))]
+
+pytestmark = [pytest.mark.gate, pytest.mark.parametrize("seed", [*GATE_SEEDS, *RELEASE_SEEDS])]
+
+
+@pytest.fixture
+def careful(app: Application, seed: int) -> Treasurer:
+    return Treasurer(app, BOOKKEEPINGS[seed % len(BOOKKEEPINGS)])
+
+
+@pytest.fixture
+def careless(empty_file: Path, tmp_path: Path, seed: int) -> Iterator[Treasurer]:
+    """Yield the treasurer of the same club in a second file."""
+    with skip_file_checks():
+        store = Store.open(
+            shutil.copy(empty_file, tmp_path / "other.secretariat"), actor="Camille Morel", workstation="seat-1"
+        )
+    store.stop_background_checkpoints()
+    app = Application(store)
+
+    yield Treasurer(app, BOOKKEEPINGS[seed % len(BOOKKEEPINGS)])
+
+    with skip_file_checks():
+        app.close_without_backup()
+
+
+def check_same_figures(careful: Treasurer, careless: Treasurer) -> None:
+    expected = read_figures(careful)
+    assert expected["season 2026, asked"], "an empty reading proves nothing"
+
+    if differences := list_differences(expected, read_figures(careless)):
+        pytest.fail("\n".join(differences), pytrace=False)
+
+
+def test_late_equals_on_time(careful: Treasurer, careless: Treasurer, seed: int) -> None:
+    random = Random(f"late {seed}")
+    facts = ClubLife(random, careful).live()
+
+    enter_late(random, careless, facts)
+
+    check_same_figures(careful, careless)
+
+
+def test_corrected_equals_right_the_first_time(careful: Treasurer, careless: Treasurer, seed: int) -> None:
+    random = Random(f"corrected {seed}")
+    facts = ClubLife(random, careful).live()
+
+    enter_with_mistakes(random, careless, facts)
+
+    check_same_figures(careful, careless)
+
+
+def test_any_order_of_files_gives_the_same_accounts(careful: Treasurer, careless: Treasurer, seed: int) -> None:
+    random = Random(f"files {seed}")
+    typed, files = draw_files(random)
+
+    import_files(careful, typed, files)
+    import_files(careless, typed, shuffle_files(random, files))
+
+    check_same_figures(careful, careless)
