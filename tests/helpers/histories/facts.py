@@ -190,7 +190,7 @@ class Pay(Fact):
             form = treasurer.app.dues.payment_draft(party_id, self.year)
             ticked = TickedDebts(dues=tuple(due for due in form.dues if due.is_proposed), first_ids=(), owed=form.owed)
             parts = ticked.split(self.amount).parts
-            command = replace(command, allocation=parts, renewals=ticked.compute_renewals(parts))
+            command = replace(command, year=None, allocation=parts, renewals=ticked.compute_renewals(parts))
 
         treasurer.transaction_ids[self.number] = treasurer.app.dues.record_payment(command)
 
@@ -299,5 +299,5 @@ class RefundPlace(Fact):
 
     def enter(self, treasurer: Treasurer) -> None:
         place = treasurer.find_place(self.title, self.name)
-        treasurer.app.events.cancel_registration(place.id)
+        treasurer.app.events.cancel_registration(place.id, changed_on=self.day)
         event_tickets.refund(treasurer.app, place, int(self.amount), paid_on=self.day)

@@ -39,14 +39,14 @@ class OrderDrawer:
     def draw_membership(self, day: date, names: Sequence[str], rise: int = 0) -> SampleOrder:
         members = []
         for name in names:
-            activities = self._random.sample(list(ACTIVITY_PRICES), self._random.randint(0, 2))
+            activities = self._random.sample(("Éveil", "Jazz", "Licence"), self._random.randint(0, 2))
             options = {activity: ACTIVITY_PRICES[activity] + rise for activity in activities}
             members.append(OrderedMember(name, "Adulte", RATE_PRICES["Adulte"] + rise, options, self._draw_promotion()))
         return self._build(day, members)
 
     def draw_class(self, day: date, name: str) -> SampleOrder:
         """Draw an order of a second campaign, which sells one class."""
-        return self._build(day, [OrderedMember(name, "Yoga", 180)])
+        return self._build(day, [OrderedMember(name, "Yoga", ACTIVITY_PRICES["Yoga"])])
 
     def draw_tickets(self, day: date, names: Sequence[str]) -> SampleOrder:
         return self._build(day, [OrderedMember(name, TICKET_RATE, 25, promo=self._draw_promotion()) for name in names])

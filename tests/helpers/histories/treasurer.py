@@ -26,7 +26,7 @@ LAST_DAY = date(2028, 8, 31)
 READING_DAY = date(2028, 10, 10)
 
 RATE_PRICES = {"Foyer": 20, "Adulte": 60}
-ACTIVITY_PRICES = {"Éveil": 200, "Jazz": 300, "Licence": 50}
+ACTIVITY_PRICES = {"Éveil": 200, "Jazz": 300, "Licence": 50, "Yoga": 180}
 
 
 class UnexpectedScreenError(Exception):
