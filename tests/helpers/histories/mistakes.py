@@ -107,7 +107,12 @@ class WrongAgreedAmount(Mistake):
         due = treasurer.find_due(self.fact.name, self.fact.year)
         assert due is not None
         command = AdjustDue(
-            id=due.id, version=due.version, amount=due.called - self.excess, reason=_REASON, keep_credit=True
+            id=due.id,
+            version=due.version,
+            amount=due.called - self.excess,
+            reason=_REASON,
+            keep_credit=True,
+            changed_on=self.fact.day,
         )
         treasurer.app.dues.adjust_due(command)
 

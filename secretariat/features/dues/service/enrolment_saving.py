@@ -21,6 +21,8 @@ from secretariat.features.dues.queries.enrolment_plan import plan_enrolments
 from secretariat.features.dues.queries.enrolments import DueState, load_due_states
 from secretariat.features.dues.queries.season_prices import load_season_terms
 from secretariat.features.dues.rows.enrolment_form import EnrolmentQuote, SeasonOffer
+from secretariat.features.dues.rows.enrolment_plans import SeasonTerms
+from secretariat.features.dues.rules.payment_season import EARLY_PAYMENT
 from secretariat.features.dues.service.enrolling import check_can_enrol, enrol
 from secretariat.features.dues.service.record_following import follow_record_changes, list_open_years, mark_followed
 from secretariat.features.dues.service.renewal_choices import save_renewal_choices
@@ -139,6 +141,7 @@ def enrol_new_member(unit: WriteUnit, party_id: int, year: int, amount: Decimal 
         if terms.today < terms.starts_on:
             membership.joined_on = max(joined_on, terms.starts_on)
         follow_record_changes(unit, year=year)
+        _date_early_enrolment(unit, party_id, terms, min(joined_on, terms.today))
     else:
         follow_record_changes(unit)
 
@@ -147,6 +150,14 @@ def enrol_new_member(unit: WriteUnit, party_id: int, year: int, amount: Decimal 
     if amount is not None:
         _set_amount(unit, party_id, year, check_field_amount(unit, "amount", amount), membership.joined_on)
     return snapshot.load_quote()
+
+
+def _date_early_enrolment(unit: WriteUnit, party_id: int, terms: SeasonTerms, on: date) -> None:
+    """Let the due of a member who came shortly before her first season be paid and changed from that day."""
+    if terms.starts_on - EARLY_PAYMENT <= on < terms.starts_on:
+        own_due_ids = select(Enrolment.due_id).filter_by(party_id=party_id, year=terms.year)
+        for due in unit.session.scalars(select(Due).where(Due.id.in_(own_due_ids), Due.renewed_on.is_(None))).all():
+            due.renewed_on = on
 
 
 def label_enrolments(unit: WriteUnit, names: list[str], season: str) -> None:
