@@ -9,6 +9,7 @@ from random import Random
 
 from secretariat.features.ledger.rules.kinds import ZERO, PaymentMethod
 from tests.helpers.histories.facts import (
+    DINNER_PRICE,
     Bounce,
     Deposit,
     Enrol,
@@ -108,6 +109,7 @@ class ClubLife:
         return self._random.choices(list(weights), list(weights.values()))[0]
 
     def _enter(self, fact: Fact) -> None:
+        self._treasurer.note(fact)
         self._facts.append(fact)
         fact.enter(self._treasurer)
 
@@ -219,7 +221,9 @@ class ClubLife:
         for name in self._treasurer.member_ids:
             if advances := self._treasurer.list_advances(name):
                 method = self._random.choice((PaymentMethod.CASH, PaymentMethod.TRANSFER))
-                fact = RefundAdvance(self._day, next(self._numbers), name, advances[0].credit, method)
+                fact = RefundAdvance(
+                    self._day, next(self._numbers), name, advances[0].paid_on, advances[0].credit, method
+                )
                 self._enter(fact)
                 if method is PaymentMethod.TRANSFER:
                     self._add_bank_line(f"VIR EMIS {name.upper()} REMBOURSEMENT", -fact.amount, fact.number)
@@ -234,7 +238,7 @@ class ClubLife:
         # A registration that is typed has no date of its own, so members register on the day of the dinner.
         title = f"Repas {next(self._numbers)}"
         names = tuple(name for name in self._first_seasons if self._happens(0.6))
-        self._enter(HoldDinner(self._day, title, self._day, Decimal(25), names))
+        self._enter(HoldDinner(self._day, title, self._day, Decimal(DINNER_PRICE), names))
         self._unpaid_places += [(title, name) for name in names]
 
         if self._happens(0.5):

@@ -33,6 +33,7 @@ from tests.helpers.histories.treasurer import (
 from tests.helpers.services import event_tickets
 from tests.helpers.services.events import draft
 
+DINNER_PRICE = 25
 GUEST_SURCHARGE = 5
 
 
@@ -225,14 +226,17 @@ class Bounce(Fact):
 
 @dataclass(frozen=True)
 class RefundAdvance(Fact):
+    """Give back what is left of the payment that a member made on ``paid_on``."""
+
     number: int
     name: str
+    paid_on: date
     amount: Decimal
     method: PaymentMethod
 
     def enter(self, treasurer: Treasurer) -> None:
-        payments = [payment for payment in treasurer.list_advances(self.name) if payment.credit >= self.amount]
-        if not payments:
+        payments = [payment for payment in treasurer.list_advances(self.name) if payment.paid_on == self.paid_on]
+        if not payments or payments[0].credit < self.amount:
             raise UnexpectedScreenError("she has no such advance")
 
         payment = payments[0]

@@ -29,8 +29,11 @@ class MembersFile(Fact):
 
     def enter(self, treasurer: Treasurer) -> None:
         import_members_list(treasurer.app, build_members_list(*self.orders), year=self.year)
+
+        names = {member.name for order in self.orders for member in order.members}
         for row in treasurer.app.dues.season_list(self.year).rows:
-            treasurer.member_ids.setdefault(row.name, row.id)
+            if row.name in names:
+                treasurer.member_ids.setdefault(row.name, row.id)
 
 
 @dataclass(frozen=True)

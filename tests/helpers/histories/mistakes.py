@@ -14,7 +14,18 @@ from secretariat.features.ledger.rows.book import TransactionFilter
 from secretariat.features.ledger.rules.kinds import PaymentMethod
 from secretariat.features.merge.commands import MergeRecords
 from secretariat.features.merge.service import MergeService
-from tests.helpers.histories.facts import GUEST_SURCHARGE, Enrol, Fact, HoldDinner, Join, OpenSeason, Pay, PayRent
+from tests.helpers.histories.facts import (
+    GUEST_SURCHARGE,
+    Enrol,
+    Fact,
+    HoldDinner,
+    Join,
+    Leave,
+    OpenSeason,
+    Pay,
+    PayRent,
+)
+from tests.helpers.histories.files import MembersFile
 from tests.helpers.histories.treasurer import FIRST_DAY, LAST_DAY, READING_DAY, RENEWAL_DAY, SEASONS, Treasurer
 from tests.helpers.services.events import edited
 
@@ -29,6 +40,10 @@ class Mistake(ABC):
     def last_day(self) -> date:
         """Return the last day on which one correction repairs this."""
         return READING_DAY
+
+    def is_revealed_by(self, _fact: Fact, /) -> bool:
+        """Return whether it must be corrected before a fact, after which the program keeps it on purpose."""
+        return False
 
     @abstractmethod
     def make(self, treasurer: Treasurer) -> None:
@@ -57,7 +72,7 @@ class WrongPayment(Mistake):
             paid_on=fact.day,
             method=fact.method,
             party_id=treasurer.member_ids[fact.name],
-            year=fact.year,
+            year=fact.year if self.field in ("name", "year") else None,
         )
         treasurer.app.dues.edit_payment(command)
 
@@ -78,20 +93,21 @@ class PaymentTwice(Mistake):
 @dataclass
 class MemberTwice(Mistake):
     fact: Join
-
-    @property
-    def other_name(self) -> str:
-        return f"{self.fact.name.split()[0]} Doublon"
+    duplicate_id: int = 0
 
     def make(self, treasurer: Treasurer) -> None:
         self.fact.enter(treasurer)
-        replace(self.fact, name=self.other_name, housemate=None).enter(treasurer)
+
+        duplicate = replace(self.fact, name=f"{self.fact.name.split()[0]} Doublon", housemate=None)
+        duplicate.enter(treasurer)
+        self.duplicate_id = treasurer.member_ids.pop(duplicate.name)
 
     def correct(self, treasurer: Treasurer) -> None:
-        ids = treasurer.member_ids
-        treasurer.app.service(MergeService).merge(
-            MergeRecords(kept_id=ids[self.fact.name], absorbed_id=ids[self.other_name])
-        )
+        merging = treasurer.app.service(MergeService)
+        kept_id = treasurer.member_ids[self.fact.name]
+        differences = merging.compare(kept_id, self.duplicate_id, kept_id=kept_id).differences
+        sources = {difference.key: kept_id for difference in differences}
+        merging.merge(MergeRecords(kept_id=kept_id, absorbed_id=self.duplicate_id, sources=sources))
 
 
 @dataclass
@@ -141,6 +157,10 @@ class WrongSeasonPrices(Mistake):
     @property
     def last_day(self) -> date:
         return LAST_DAY  # the prices of a season that is over cannot change
+
+    def is_revealed_by(self, fact: Fact) -> bool:
+        # New prices reach neither those who have left nor what was ordered online.
+        return isinstance(fact, Leave | MembersFile)
 
     def make(self, treasurer: Treasurer) -> None:
         replace(self.fact, rise=self.fact.rise + self.excess).enter(treasurer)

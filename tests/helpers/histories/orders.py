@@ -7,7 +7,7 @@ from itertools import count
 from random import Random
 
 from secretariat.features.ledger.rules.kinds import ZERO
-from tests.helpers.histories.facts import Fact, HoldDinner, Join
+from tests.helpers.histories.facts import DINNER_PRICE, GUEST_SURCHARGE, Fact, HoldDinner, Join
 from tests.helpers.histories.files import (
     TICKET_RATE,
     MembersFile,
@@ -49,7 +49,13 @@ class OrderDrawer:
         return self._build(day, [OrderedMember(name, "Yoga", ACTIVITY_PRICES["Yoga"])])
 
     def draw_tickets(self, day: date, names: Sequence[str]) -> SampleOrder:
-        return self._build(day, [OrderedMember(name, TICKET_RATE, 25, promo=self._draw_promotion()) for name in names])
+        return self._build(
+            day,
+            [
+                OrderedMember(name, TICKET_RATE, DINNER_PRICE + GUEST_SURCHARGE, promo=self._draw_promotion())
+                for name in names
+            ],
+        )
 
     def _draw_promotion(self) -> int:
         return self._random.choice((0, 0, 0, 10))
@@ -76,7 +82,7 @@ def draw_files(random: Random) -> tuple[list[Fact], list[Fact]]:
     drawer = OrderDrawer(random)
     today = random.choice((date(2028, 5, 15), READING_DAY))
     dinner_year = random.choice(SEASONS)
-    typed.append(HoldDinner(FIRST_DAY, "Repas du club", date(dinner_year + 1, 1, 20), Decimal(25)))
+    typed.append(HoldDinner(FIRST_DAY, "Repas du club", date(dinner_year + 1, 1, 20), Decimal(DINNER_PRICE)))
 
     files: list[Fact] = []
     for year in SEASONS:

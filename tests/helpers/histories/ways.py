@@ -46,6 +46,7 @@ def enter_with_mistakes(random: Random, treasurer: Treasurer, facts: Sequence[Fa
 
     for fact in facts:
         today = fact.day + delay
+        pending = [(min(day, today) if made.is_revealed_by(fact) else day, made) for day, made in pending]
         _correct_until(treasurer, pending, today)
         treasurer.go_to(today)
 
