@@ -86,8 +86,10 @@ class OpenSeason(Fact):
 
         dues = treasurer.app.dues
         rates = [replace(rate, amount=Decimal(RATE_PRICES[rate.name] + self.rise)) for rate in dues.rates()]
+        # A second membership that was ordered online has become an activity, under the name of its rate.
         activities = [
-            replace(item, amount=Decimal(ACTIVITY_PRICES[item.name] + self.rise)) for item in dues.activities()
+            replace(item, amount=Decimal(ACTIVITY_PRICES.get(item.name, RATE_PRICES["Adulte"]) + self.rise))
+            for item in dues.activities()
         ]
         dues.start_season(StartSeason(year=SEASONS[1], rates=tuple(rates), activities=tuple(activities)))
 

@@ -34,6 +34,7 @@ class SeasonPurchases:
     Attributes:
         trusted_refs: Those whose due follows their order even if it was called or paid.
         later_refs: Those who are enrolled for a later season, which is the one that their record describes.
+        reordering_refs: Those who ordered classes for an earlier season, and have chosen none for this one.
         full_price_keys: The keys of the rates that an earlier import was told are no deposits.
         payment_ids: The payments that the list of payments has made for the new orders.
     """
@@ -42,6 +43,7 @@ class SeasonPurchases:
     known: dict[int, list[Purchase]] = field(default_factory=lambda: defaultdict(list))
     trusted_refs: set[int] = field(default_factory=set)
     later_refs: set[int] = field(default_factory=set)
+    reordering_refs: set[int] = field(default_factory=set)
     full_price_keys: set[str] = field(default_factory=set)
     payment_ids: set[int] = field(default_factory=set)
 
@@ -75,6 +77,8 @@ class OrderedSeason(ListedSeason):
         member = super()._apply_line(member, line)
         if line.ref not in self.enrolled and line.ref not in self._purchases.later_refs:
             activities = dict(member.activities)
+        if line.ref in self._purchases.reordering_refs:
+            activities = {}  # last season's classes are owed only if she orders them again
 
         declined_ids = {self.activity_ids.get(name) for purchase in purchases for name in purchase.declined}
         activities = {id_: price for id_, price in activities.items() if id_ not in declined_ids}

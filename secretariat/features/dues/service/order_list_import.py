@@ -300,7 +300,22 @@ class OrderListImporter(DuesPaymentImporter):
         for ref, line in lines.items():
             if joined_on := self.find_earlier_joining(ref):
                 lines[ref] = line._replace(values={**line.values, "state": State.ACTIVE, "joined_on": joined_on})
+        self._purchases.reordering_refs = self._load_reordering_ids()
         return OrderedSeason(self._session, terms, lines, self._new_prices, self._purchases)
+
+    def _load_reordering_ids(self) -> set[int]:
+        """Load the members who ordered classes last season, and are enrolled at most by the payment of a new order."""
+        has_class = OrderItem.is_activity | (OrderItem.amount > OrderItem.price)
+        is_enrolled = (Enrolment.party_id == OrderItem.party_id) & (Enrolment.year == self._period.year)
+        query = select(OrderItem.party_id, Enrolment).outerjoin(Enrolment, is_enrolled)
+
+        party_ids = set()
+        for party_id, enrolment in self._session.execute(
+            query.where(OrderItem.year == self._period.year - 1, has_class)
+        ):
+            if enrolment is None or (enrolment.is_from_payment and enrolment.payment_id in self._purchases.payment_ids):
+                party_ids.add(party_id or 0)
+        return party_ids
 
     def _plan_enrolments(self, season: ListedSeason, amounts: Mapping[int, Sequence[Decimal]]) -> ListedEnrolments:
         if not self._source.may_set_amounts:

@@ -120,7 +120,7 @@ def move_payment(unit: WriteUnit, payment: Payment, party_id: int, year: int | N
     allocate_anew(unit, payment, [*splits, SplitDraft(rest)], open_on)
     enrolment.link_payments([payment.id])
     if year is not None:
-        if rest and not splits:  # or it would go straight back to the season that it has left
+        if rest and not due_ids:  # it waits for the due of that season
             reserve_credit(payment, payment.paid_on, year)
         _withdraw_newcomer_dues(unit, payment, [split.receivable_id for split in former], year)
 
