@@ -14,6 +14,7 @@ from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.queries import load_today
 from secretariat.features.dues.models import Campaign
 from secretariat.features.dues.queries.season_prices import SeasonPrices, load_season_terms
+from secretariat.features.dues.service.price_backdating import backdate_price_change
 from secretariat.features.dues.service.record_following import list_open_years
 from secretariat.features.dues.service.repricing import DuesChange, Repricing, format_changes
 
@@ -61,7 +62,13 @@ def _follow_season(unit: WriteUnit, former: SeasonPrices) -> None:
             repricing.regroup(party_id)
         charged = {id_: activities.get(id_, price) for id_, price in member.activities.items()}
         repricing.edit(replace(member, activities=charged))
+
+    states = {state.due.id: state for state in map(repricing.find_state, repricing.members) if state is not None}
+    line_counts = {due_id: len(state.lines) for due_id, state in states.items()}
     repricing.apply(partial(_ask_about_prices, terms.label))
+    for due_id, state in states.items():
+        if len(state.lines) > line_counts[due_id] and not regrouped_ids:
+            backdate_price_change(unit, state, former, prices)
 
 
 def _list_amounts(prices: SeasonPrices, category_id: int) -> list[tuple[str, Decimal]]:

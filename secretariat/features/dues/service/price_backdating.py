@@ -1,0 +1,85 @@
+"""Give each financial year its part of a corrected price, when the enrolment has changed since that year."""
+
+from collections.abc import Sequence
+from dataclasses import replace
+from datetime import date
+from decimal import Decimal
+
+from sqlalchemy import select
+
+from secretariat.db.unit_of_work import WriteUnit
+from secretariat.features.association.queries import load_financial_years, load_first_unlocked_date
+from secretariat.features.dues.queries.enrolments import DueState
+from secretariat.features.dues.queries.season_prices import SeasonPrices
+from secretariat.features.dues.rules.pricing import Enrollee
+from secretariat.features.ledger.corrections import load_first_changeable_date
+from secretariat.features.ledger.models import ReceivableAdjustment
+from secretariat.features.ledger.rules.kinds import ZERO, AdjustmentKind
+from secretariat.features.members.models import FormerChoice
+
+
+def backdate_price_change(unit: WriteUnit, state: DueState, former: SeasonPrices, prices: SeasonPrices) -> None:
+    """Spread over earlier open years the last line of a due, by which it has just followed new prices."""
+    *earlier_lines, correction = state.lines
+    if state.tax or not earlier_lines:
+        return
+
+    first_on = max(load_first_changeable_date(unit, state.due), load_first_unlocked_date(unit.session))
+    earlier_years = load_financial_years(unit.session).list_between(first_on, correction.noted_on)[1:]
+    moved = ZERO
+    for year in reversed(earlier_years):
+        members = _load_enrollees_on(unit, state, prices.terms.year, max(year.ends_on, prices.terms.starts_on))
+        if not members or not all(_has_one_price(season, members[0]) for season in (former, prices)):
+            break
+
+        days = [line.noted_on for line in earlier_lines if line.noted_on <= year.ends_on]
+        if part := _compute_price(prices, members) - _compute_price(former, members) - moved:
+            line = ReceivableAdjustment(
+                receivable_id=state.due.id,
+                kind=_choose_kind(part),
+                amount=part,
+                reason=correction.reason,
+                noted_on=max(first_on, year.starts_on, *days),
+                is_automatic=True,
+            )
+            unit.add(line)
+            moved += part
+
+    if moved == correction.amount:
+        unit.delete(correction)
+    else:
+        correction.amount -= moved
+        correction.kind = _choose_kind(correction.amount)
+
+
+def _load_enrollees_on(unit: WriteUnit, state: DueState, season: int, day: date) -> list[Enrollee]:
+    """Load those who shared a due on a day, with the choices that they had then. Their activities have no price."""
+    members = []
+    for member in state.enrollees:
+        if (member.joined_on or day) > day:
+            continue
+
+        query = select(FormerChoice).filter_by(party_id=member.party_id, year=season)
+        query = query.where(FormerChoice.changed_on > day).order_by(FormerChoice.changed_on, FormerChoice.id)
+        if (before := unit.session.scalar(query.limit(1))) is None:
+            members.append(member)
+        else:
+            choice = before.choice
+            activities = dict.fromkeys(choice.activity_ids, ZERO)
+            members.append(
+                replace(member, category_id=choice.category_id, activities=activities, discount=choice.discount)
+            )
+    return members
+
+
+def _has_one_price(prices: SeasonPrices, member: Enrollee) -> bool:
+    return [line.bracket for line in prices.lines.get(member.category_id, ())] == [""]
+
+
+def _compute_price(prices: SeasonPrices, members: Sequence[Enrollee]) -> Decimal:
+    priced = [replace(member, activities=prices.price_activities(member.activities)) for member in members]
+    return prices.plan_due(priced).owed
+
+
+def _choose_kind(amount: Decimal) -> AdjustmentKind:
+    return AdjustmentKind.COMPLEMENT if amount > 0 else AdjustmentKind.REDUCTION
