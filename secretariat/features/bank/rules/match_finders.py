@@ -36,7 +36,7 @@ from secretariat.features.bank.rules.matching_types import (
     build_typed_share,
 )
 from secretariat.features.bank.rules.payer_identification import MemberCandidate, PayerIndex
-from secretariat.features.dues.rules.payment_season import was_too_far_ahead
+from secretariat.features.dues.rules.payment_season import EARLY_PAYMENT, was_too_far_ahead
 from secretariat.features.dues.rules.settlement import format_year_label
 from secretariat.features.ledger.rules.kinds import ZERO, CategoryKey
 
@@ -213,9 +213,11 @@ class DuesMatcher:
             is_exact = renewal.amount == line.amount
             if renewal.starts_on > line.booked_on:
                 # Money for a season to come is never certain: it may be this season's, paid twice.
+                is_near = renewal.starts_on - line.booked_on <= EARLY_PAYMENT
+                is_likely = is_near or parsed.names_season(renewal.year, renewal.label)
                 if is_exact and not is_typed:
                     yield proposal._replace(score=proposal.score - 1, proof=None)
-                elif candidate.is_payer and not debts:
+                elif candidate.is_payer and not debts and is_likely:
                     yield proposal._replace(score=candidate.score - _NO_DUE_PENALTY, proof=None)
             elif not debts or (renewal.amount is not None and not is_for_debt):
                 yield proposal

@@ -31,8 +31,8 @@ def find_labelled_year(text: str) -> int | None:
 
 
 def was_too_far_ahead(starts_on: date, paid_on: date, today: date) -> bool:
-    """Return whether a season that has begun by now could not yet be paid on a payment's date."""
-    return starts_on <= today and starts_on - paid_on > EARLIEST_RENEWAL
+    """Return whether a season that is near or has begun by now could not yet be paid on a payment's date."""
+    return starts_on - today <= EARLY_PAYMENT and starts_on - paid_on > EARLIEST_RENEWAL
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

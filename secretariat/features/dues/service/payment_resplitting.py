@@ -10,8 +10,9 @@ from secretariat.core.i18n import N_, _
 from secretariat.core.locale_formatting import format_money
 from secretariat.core.questions import ActionQuestion, chooses_alternative
 from secretariat.db.unit_of_work import WriteUnit
-from secretariat.features.association.queries import load_currency, load_first_unlocked_date
+from secretariat.features.association.queries import load_currency, load_first_unlocked_date, load_today
 from secretariat.features.dues.models import Campaign, Due, Enrolment
+from secretariat.features.dues.queries.expected_dues import load_expected_dues, load_payment_season
 from secretariat.features.dues.queries.household_dues import is_due_of
 from secretariat.features.dues.queries.payment_edits import load_paid_years
 from secretariat.features.dues.queries.payments import load_open_charges
@@ -147,7 +148,15 @@ def _choose_dues(
         return due_ids
 
     debts = load_open_charges(unit.session, [party_id], with_covered=True).get(party_id, ())
-    return enrolment.choose_dues(party_id, amount, debts, year, with_next=True)
+    due_ids = enrolment.choose_dues(party_id, amount, debts, year, with_next=True)
+    if due_ids or year is None or not amount:
+        return due_ids
+
+    # The renewal seems to ask for nothing when this very payment lies there as an advance.
+    season = load_payment_season(unit.session, load_today(unit), year)
+    if load_expected_dues(unit.session, season, [party_id]):
+        enrolment.enrol([party_id], year)
+    return list(unit.session.scalars(of_season.where(Due.cancelled_on.is_(None))))
 
 
 def _pay_dues(
