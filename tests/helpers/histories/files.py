@@ -8,6 +8,7 @@ from typing import NamedTuple
 from secretariat.features.bank.commands import MatchLine
 from secretariat.features.bank.rows import ReconciliationLineRow
 from secretariat.features.bank.rules.matching_types import BankMatchProposal
+from secretariat.features.member_import.rows import ImportAnswers, ImportMembers, LineStatus, MemberImportAction
 from tests.helpers.histories.facts import Fact
 from tests.helpers.histories.treasurer import Treasurer
 from tests.helpers.services.bank_sample import accept_first_proposals, statement
@@ -15,7 +16,6 @@ from tests.helpers.services.online_orders import (
     SampleOrder,
     build_members_list,
     build_payments_list,
-    import_members_list,
 )
 from tests.helpers.services.tickets_sample import HELLOASSO, build_list_import, ticket
 
@@ -28,7 +28,14 @@ class MembersFile(Fact):
     orders: tuple[SampleOrder, ...]
 
     def enter(self, treasurer: Treasurer) -> None:
-        import_members_list(treasurer.app, build_members_list(*self.orders), year=self.year)
+        imports = treasurer.app.imports
+        source = imports.read_source(build_members_list(*self.orders))
+        answers = ImportAnswers(year=self.year)
+
+        # The club has no namesakes: a possible duplicate is the same member, with another payer's e-mail address.
+        lines = imports.preview(source, answers=answers).lines
+        choices = {line.key: MemberImportAction.MERGE for line in lines if line.status is LineStatus.DOUBTFUL}
+        imports.run(ImportMembers(source=source, mapping=source.mapping, choices=choices, answers=answers))
 
         names = {member.name for order in self.orders for member in order.members}
         for row in treasurer.app.dues.season_list(self.year).rows:

@@ -1,0 +1,102 @@
+"""Test by hand-worked figures the cases in which generated histories once gave two different accounts."""
+
+from datetime import date
+from decimal import Decimal
+
+import pytest
+
+from secretariat.application import Application
+from secretariat.features.ledger.rules.kinds import AccountingBasis, PaymentMethod
+from tests.helpers.histories.facts import Enrol, Fact, Join, OpenSeason, Pay
+from tests.helpers.histories.figures import read_figures
+from tests.helpers.histories.files import AcceptProposals, MembersFile, StatementFile, StatementLine
+from tests.helpers.histories.mistakes import WrongPayment, WrongSeasonPrices
+from tests.helpers.histories.treasurer import FIRST_DAY, READING_DAY, RENEWAL_DAY, Bookkeeping, Treasurer
+from tests.helpers.histories.ways import enter_on
+from tests.helpers.services.online_orders import OrderedMember, SampleOrder
+
+pytestmark = pytest.mark.gate
+
+BEA = "Bea Noel"
+OCTOBER = date(2027, 10, 5)
+JOINING = Join(FIRST_DAY, BEA, 2026, "Adulte")
+
+
+@pytest.fixture
+def treasurer(app: Application) -> Treasurer:
+    return Treasurer(app, Bookkeeping(AccountingBasis.CASH, closes_in_december=False))
+
+
+def enter(treasurer: Treasurer, *facts: Fact) -> None:
+    for fact in facts:
+        enter_on(treasurer, fact.day, fact)
+
+
+def pay(day: date, amount: int, year: int) -> Pay:
+    return Pay(day, 1, BEA, Decimal(amount), PaymentMethod.CASH, year)
+
+
+def pay_for_the_wrong_season(treasurer: Treasurer, amount: int) -> None:
+    treasurer.go_to(OCTOBER)
+    mistake = WrongPayment(pay(OCTOBER, amount, 2027), "year", 2026)
+    mistake.make(treasurer)
+    mistake.correct(treasurer)
+
+
+def test_an_advance_that_is_moved_to_a_season_enrols_for_it(treasurer: Treasurer) -> None:
+    enter(treasurer, JOINING, pay(FIRST_DAY, 60, 2026))
+
+    pay_for_the_wrong_season(treasurer, 60)
+
+    assert read_figures(treasurer)["season 2027, received"] == 60
+
+
+def test_a_payment_that_is_moved_to_a_paid_season_still_pays_an_older_debt(treasurer: Treasurer) -> None:
+    enter(treasurer, JOINING, pay(date(2027, 9, 5), 60, 2027))
+
+    pay_for_the_wrong_season(treasurer, 45)
+
+    assert read_figures(treasurer)["season 2026, received"] == 45
+
+
+def test_a_class_ordered_last_season_is_not_owed_with_the_next_order(treasurer: Treasurer) -> None:
+    first = SampleOrder(1, FIRST_DAY, BEA, [OrderedMember(BEA, "Adulte", 60, {"Jazz": 300})])
+    second = SampleOrder(2, OCTOBER, BEA, [OrderedMember(BEA, "Adulte", 60)])
+
+    enter(treasurer, MembersFile(FIRST_DAY, 2026, (first,)), MembersFile(OCTOBER, 2027, (second,)))
+
+    assert read_figures(treasurer)["season 2027, asked"] == 60
+
+
+def test_an_extra_transfer_of_march_that_is_found_late_enrols_for_no_season(treasurer: Treasurer) -> None:
+    line = StatementLine(date(2027, 3, 13), "VIR BEA NOEL COTISATION", Decimal(45))
+
+    enter(treasurer, JOINING, pay(FIRST_DAY, 60, 2026), StatementFile(OCTOBER, (line,)), AcceptProposals(OCTOBER))
+
+    figures = read_figures(treasurer)
+    assert figures["report 2026, advances"] == 45
+    assert "season 2027, asked" not in figures
+
+
+def test_a_corrected_price_reaches_the_year_before_a_class_was_added(treasurer: Treasurer) -> None:
+    enter(treasurer, JOINING, pay(FIRST_DAY, 60, 2026))
+    treasurer.go_to(RENEWAL_DAY)
+    mistake = WrongSeasonPrices(OpenSeason(RENEWAL_DAY, 10), excess=-5)
+    mistake.make(treasurer)
+    enter(treasurer, pay(RENEWAL_DAY, 70, 2027), Enrol(OCTOBER, BEA, 2027, starts=("Jazz",)))
+
+    mistake.correct(treasurer)
+
+    figures = read_figures(treasurer)
+    assert figures["report 2026, dues of the next season"] == 70
+    assert figures["season 2027, asked"] == 380
+
+
+def test_a_newcomer_who_stops_a_class_before_her_season_has_an_advance_from_then(treasurer: Treasurer) -> None:
+    joining = Join(RENEWAL_DAY, BEA, 2027, "Adulte", ("Jazz",))
+    stop = Enrol(date(2027, 7, 10), BEA, 2027, stops=("Jazz",))
+
+    for fact in (joining, pay(RENEWAL_DAY, 360, 2027), stop):
+        enter_on(treasurer, READING_DAY, fact)
+
+    assert read_figures(treasurer)["report 2026, advances"] == 300
