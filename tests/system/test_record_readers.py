@@ -36,6 +36,7 @@ ALLOWED = {
         "dues/queries/enrolment_form.py",
         "dues/queries/enrolment_plan.py",
         "dues/queries/enrolments.py",
+        "dues/queries/joining_dates.py",
         "dues/queries/record_changes.py",
         "dues/queries/renewal_choices.py",
         "dues/queries/scales.py",

@@ -10,10 +10,10 @@ from sqlalchemy.orm import Session
 from secretariat.features.association.models import Association
 from secretariat.features.association.queries import has_automatic_dues, load_currency
 from secretariat.features.association.rules.enums import MembershipYearKind
-from secretariat.features.dues.models import Campaign, Due, Enrolment
+from secretariat.features.dues.models import Due, Enrolment
 from secretariat.features.dues.queries.enrolment_plan import plan_enrolments
 from secretariat.features.dues.queries.enrolments import load_enrollees
-from secretariat.features.dues.queries.rates import find_open_next_season, load_period, load_season
+from secretariat.features.dues.queries.rates import find_open_next_season, load_first_year, load_period, load_season
 from secretariat.features.dues.queries.renewal_choices import load_renewal_choices
 from secretariat.features.dues.queries.season_prices import SeasonPrices, load_season_terms
 from secretariat.features.dues.rows.enrolment_form import EnrolmentDraft, SeasonOffer
@@ -62,8 +62,9 @@ def can_choose_first_season(session: Session) -> bool:
 
 
 def _list_years(session: Session, today: date, shown_year: int) -> list[int]:
-    running_year = load_period(session, today).year
-    first_year = session.scalar(select(Campaign.year).order_by(Campaign.year).limit(1)) or running_year
+    running = load_period(session, today)
+    running_year = running.year
+    first_year = load_first_year(session, running)
     years = {shown_year, running_year, *range(max(first_year, running_year - _PAST_SEASON_COUNT), running_year)}
     if find_open_next_season(session, today) is not None:
         years.add(running_year + 1)

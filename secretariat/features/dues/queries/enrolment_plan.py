@@ -20,6 +20,7 @@ from secretariat.features.dues.queries.enrolments import (
     load_later_joiner_ids,
     load_members,
 )
+from secretariat.features.dues.queries.joining_dates import may_have_joined_earlier
 from secretariat.features.dues.queries.renewal_choices import load_renewal_choices
 from secretariat.features.dues.queries.season_prices import SeasonPrices, load_season_terms
 from secretariat.features.dues.rows.dues import UncallableMember
@@ -129,7 +130,7 @@ def _load_members_to_enrol(
     conditions = [
         is_member,
         Party.is_archived.is_(False),
-        Membership.joined_on.is_(None) | has_joined,
+        Membership.joined_on.is_(None) | has_joined | may_have_joined_earlier(session, terms),
         Membership.left_on.is_(None) | (Membership.left_on > terms.starts_on),
         is_not_enrolled(terms.year, with_cancelled=with_cancelled),
     ]
@@ -141,7 +142,14 @@ def _load_members_to_enrol(
         # With an OR of the two lists, SQLite would go through every member.
         named = select(Party.id).where(Party.id.in_(party_ids)).correlate(None)
         conditions.append(Membership.party_id.in_(named.union(housemates.correlate(None))))
-    return load_members(session, terms.priced_on, *conditions)
+    return [_join_in_season(member, terms) for member in load_members(session, terms.priced_on, *conditions)]
+
+
+def _join_in_season(member: Enrollee, terms: SeasonTerms) -> Enrollee:
+    """Give a member whose record is dated after a season the joining date that enrolling her would save."""
+    if member.joined_on is not None and member.joined_on > terms.ends_on:
+        return replace(member, joined_on=terms.starts_on)
+    return member
 
 
 def group_by_due(

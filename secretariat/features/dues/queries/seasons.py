@@ -15,6 +15,7 @@ from secretariat.features.dues.queries.rates import (
     get_late_joining,
     load_activities,
     load_period,
+    load_priced_season,
     load_rates,
 )
 from secretariat.features.dues.rows.dues import SeasonDraft
@@ -30,6 +31,7 @@ def load_season_draft(session: Session, today: date, year: int | None = None) ->
     """Load the season that starts in ``year``.
 
     By default that is the next one, or the current one during its first half if its rates were only carried over.
+    A past season without prices starts from the earliest ones.
     """
     period = load_period(session, date(year, 12, 31) if year else today)
     if year is None:
@@ -38,18 +40,22 @@ def load_season_draft(session: Session, today: date, year: int | None = None) ->
         is_carried_over = has_past and scale is not None and scale.effective_on < period.starts_on
         if not is_carried_over or today > period.starts_on + _LATE_START:
             period = load_period(session, period.ends_on + _DAY)
-    scale = find_year_scale(session, period)
+
+    is_over = period.ends_on < today
+    priced = load_priced_season(session, period) if is_over else period
+    scale = find_year_scale(session, priced)
     active_ids = select(Membership.party_id).where(Membership.state == State.ACTIVE)
     discount_years = session.scalars(select(MemberDiscount.year).where(MemberDiscount.party_id.in_(active_ids))).all()
     return SeasonDraft(
         period=period,
         previous=load_period(session, period.starts_on - _DAY),
         has_begun=period.starts_on <= today,
-        rates=load_rates(session, period.starts_on),
+        is_over=is_over,
+        rates=load_rates(session, priced.starts_on),
         member_count=count_active_members(session, today),
         currency=load_currency(session).code,
         late_joining=get_late_joining(scale),
-        activities=load_activities(session, period.year),
+        activities=load_activities(session, priced.year),
         lasting_discount_count=discount_years.count(None),
         ending_discount_count=discount_years.count(period.year - 1),
     )

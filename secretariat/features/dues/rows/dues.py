@@ -435,6 +435,7 @@ class SeasonDraft:
     period: MembershipPeriod
     previous: MembershipPeriod
     has_begun: bool
+    is_over: bool
     rates: tuple[Rate, ...]
     member_count: int
     currency: str

@@ -32,6 +32,11 @@ class SeasonTerms:
     renewed_on: date | None = None  # the date of an enrolment made before its season
 
     @property
+    def is_past_club_season(self) -> bool:
+        """Return whether the season is over, and has prices and automatic dues."""
+        return self.ends_on < self.today and self.origin is DuesOrigin.AUTOMATIC and self.scale_id is not None
+
+    @property
     def priced_on(self) -> date:
         """Return the date of the headcounts and ages that count."""
         return self.called_on if self.origin is DuesOrigin.CALL else min(self.today, self.ends_on)

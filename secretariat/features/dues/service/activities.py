@@ -1,10 +1,10 @@
 """Save the activities of a season with their prices, within a unit of work."""
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import replace
 from decimal import Decimal
 
-from sqlalchemy import func, select
+from sqlalchemy import ColumnElement, func, select
 from sqlalchemy.orm import Session
 
 from secretariat.core.errors import UserError, ValidationError
@@ -14,24 +14,31 @@ from secretariat.core.text_normalization import normalize
 from secretariat.db.statement_cache import load_records_by
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.queries import load_currency
+from secretariat.features.association.rules import MembershipPeriod
 from secretariat.features.dues.models import ActivityPrice, Enrolment, EnrolmentActivity, StoredShare
-from secretariat.features.dues.queries.rates import load_activity_prices
+from secretariat.features.dues.queries.rates import load_activity_prices, load_never_reduced
 from secretariat.features.dues.rules.rates import PricedActivity
 from secretariat.features.members.models import Activity, MemberActivity
 from secretariat.features.members.queries.dues_options import load_activity_names
 
 
-def write_activities(unit: WriteUnit, activities: Sequence[PricedActivity], year: int) -> None:
+def write_activities(
+    unit: WriteUnit, activities: Sequence[PricedActivity], year: int, kept: MembershipPeriod | None = None
+) -> None:
     """Make ``activities`` the whole list of the season that starts in ``year``; earlier seasons keep their prices.
 
     One without ``activity_id`` takes the activity of its name, or a new one. Raises ``ValidationError`` with keys such
     as ``activities.2`` (third activity), or ``UserError`` if members are enrolled for one that is left out.
+    From the later season ``kept`` on, nothing changes.
     """
     session = unit.session
     names = load_activity_names(session)
     ids_by_name = {normalize(name): activity_id for activity_id, name in names.items()}
     activities = [replace(activity, name=" ".join(activity.name.split())) for activity in activities]
     _check_activities(session, activities, ids_by_name)
+    if kept is not None:
+        _pin_prices(unit, names, kept.year)
+
     former_prices = load_activity_prices(session, year)
     position = session.scalar(select(func.max(Activity.position))) or 0
     listed_ids = {activity.activity_id for activity in activities}
@@ -44,10 +51,33 @@ def write_activities(unit: WriteUnit, activities: Sequence[PricedActivity], year
         if activity_id is None:
             position += 1
             activity_id = unit.add(Activity(name=activity.name, position=position)).id
+            if kept is not None:
+                _set_price(unit, activity_id, kept.year, None)
         listed_ids.add(activity_id)
         _set_price(unit, activity_id, year, activity.amount, is_never_reduced=activity.is_never_reduced)
     for activity_id in sorted(former_prices.keys() - listed_ids):
-        _end_activity(unit, unit.get(Activity, activity_id), year)
+        removed = unit.get(Activity, activity_id)
+        if kept is None:
+            _end_activity(unit, removed, year)
+        else:
+            _check_not_taken(session, removed, Enrolment.year == year)
+            _set_price(unit, removed.id, year, None)
+
+
+def _pin_prices(unit: WriteUnit, activity_ids: Iterable[int], year: int) -> None:
+    """Give a season its own copy of the prices that it takes from earlier ones."""
+    prices = load_activity_prices(unit.session, year)
+    whole_ids = load_never_reduced(unit.session, year).activity_ids
+    own_ids = {price.activity_id for price in load_records_by(unit.session, ActivityPrice.year, year)}
+    for activity_id in activity_ids:
+        if activity_id not in own_ids:
+            _set_price(unit, activity_id, year, prices.get(activity_id), is_never_reduced=activity_id in whole_ids)
+
+
+def _check_not_taken(session: Session, activity: Activity, of_seasons: ColumnElement[bool]) -> None:
+    taken = select(EnrolmentActivity.id).join(Enrolment).where(EnrolmentActivity.activity_id == activity.id)
+    if session.scalar(taken.where(of_seasons).limit(1)):
+        raise UserError(N_("Some members take “{name}”. Remove it from their enrolments first."), name=activity.name)
 
 
 def _check_activities(session: Session, activities: Sequence[PricedActivity], ids_by_name: Mapping[str, int]) -> None:
@@ -86,9 +116,7 @@ def _set_price(
 def _end_activity(unit: WriteUnit, activity: Activity, year: int) -> None:
     """Stop offering an activity from a season on, and delete it if no earlier season offered it."""
     session = unit.session
-    taken = select(EnrolmentActivity.id).join(Enrolment).where(EnrolmentActivity.activity_id == activity.id)
-    if session.scalar(taken.where(Enrolment.year >= year).limit(1)):
-        raise UserError(N_("Some members take “{name}”. Remove it from their enrolments first."), name=activity.name)
+    _check_not_taken(session, activity, Enrolment.year >= year)
     prices = load_records_by(session, ActivityPrice.activity_id, activity.id)
     for price in prices:
         if price.year >= year:

@@ -9,12 +9,14 @@ from sqlalchemy import select
 from sqlalchemy.orm import Session
 
 from secretariat.core.errors import UserError
-from secretariat.core.i18n import N_
+from secretariat.core.i18n import N_, _
+from secretariat.core.locale_formatting import format_short_date
 from secretariat.core.progress import Progress
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.dues.models import Due, Enrolment, EnrolmentActivity
 from secretariat.features.dues.queries.enrolment_plan import plan_enrolments
 from secretariat.features.dues.queries.enrolments import load_due_states
+from secretariat.features.dues.queries.joining_dates import may_have_joined_earlier
 from secretariat.features.dues.queries.rates import load_period
 from secretariat.features.dues.rows.enrolment_plans import EnrolmentPlan, SeasonTerms
 from secretariat.features.dues.rules.enrolment_edits import NO_EDIT, EnrolmentEdit
@@ -29,6 +31,7 @@ from secretariat.features.dues.service.due_changes import (
     use_credits,
 )
 from secretariat.features.dues.service.stored_shares import add_shares
+from secretariat.features.members.models import Membership
 from secretariat.features.members.rules.discounts import Discount
 
 
@@ -92,7 +95,28 @@ def enrol(
     ]
     unit.insert_rows(EnrolmentActivity, activities)
     use_credits(unit, {due_id: due.party_ids for due_id, due in by_id.items()})
+    if terms.is_past_club_season and members:
+        _move_joining_dates_back(unit, terms)
     return plan
+
+
+def _move_joining_dates_back(unit: WriteUnit, terms: SeasonTerms) -> None:
+    """Make members from a past season's first day those of its enrollees whose records are dated after it."""
+    enrolled_ids = select(Enrolment.party_id).where(Enrolment.year == terms.year)
+    query = select(Membership).where(
+        Membership.party_id.in_(enrolled_ids), may_have_joined_earlier(unit.session, terms)
+    )
+    memberships = unit.session.scalars(query).all()
+    for membership in memberships:
+        membership.joined_on = terms.starts_on
+
+    notice = _(
+        "Joining dates that were after {season} are moved back to {day}.",
+        season=terms.label,
+        day=format_short_date(terms.starts_on),
+    )
+    if memberships and notice not in unit.notices:
+        unit.notices.append(notice)
 
 
 def build_enrolment_values(member: Enrollee, due_id: int | None) -> dict[str, Any]:

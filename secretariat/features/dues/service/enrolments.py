@@ -31,7 +31,7 @@ from secretariat.features.dues.service.activities import write_activities
 from secretariat.features.dues.service.enrolling import check_can_enrol, enrol
 from secretariat.features.dues.service.enrolment_saving import enrol_new_member, label_enrolments, save_enrolment
 from secretariat.features.dues.service.price_following import following_prices
-from secretariat.features.dues.service.rates import load_season_to_price
+from secretariat.features.dues.service.rates import find_season_to_keep, load_season_to_price
 from secretariat.features.ledger.corrections import find_correction_date
 from secretariat.features.members.commands import AddMember
 from secretariat.features.members.models import Party
@@ -187,10 +187,10 @@ class EnrolmentActions(BaseService):
 
     def save_activities(self, activities: Sequence[PricedActivity], year: int | None = None) -> None:
         """Replace the activities of a season; dues follow. Raises like :func:`write_activities`."""
-        with self._store.write("") as unit, following_prices(unit):
+        with self._store.write("") as unit, following_prices(unit, year):
             season = load_season_to_price(unit, year)
             unit.label(N_("Activities of {year} saved"), year=season.label)
-            write_activities(unit, activities, season.year)
+            write_activities(unit, activities, season.year, find_season_to_keep(unit, season))
 
 
 def _choose_members(

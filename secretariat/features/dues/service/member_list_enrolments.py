@@ -168,7 +168,9 @@ class ListedEnrolments:
         """Give the enrolments that exist by now what the preview showed. The records must be written already."""
         by_date: dict[date | None, list[ListedDue]] = defaultdict(list)
         for due in self._accepted:
-            if due.listed_price is not None or due.needs_approval:
+            # The enrolments of a past season do not follow the records.
+            is_past_edit = self._season.terms.is_past_club_season and due.is_edited and bool(due.states)
+            if due.listed_price is not None or due.needs_approval or is_past_edit:
                 by_date[self._get_change_date(due)].append(due)
         for on, dues in by_date.items():
             self._save_dues(unit, new_ids, dues, on)

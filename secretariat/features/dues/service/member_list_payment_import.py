@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections import defaultdict
 from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
-from datetime import date
+from datetime import date, timedelta
 from decimal import Decimal
 from functools import cached_property
 from typing import Any, NamedTuple
@@ -35,10 +35,12 @@ from secretariat.features.dues.queries.rates import (
     find_open_next_season,
     find_year_scale,
     load_activities,
+    load_first_year,
     load_period,
     load_rates,
     load_season,
 )
+from secretariat.features.dues.queries.renewal_choices import load_later_record_choices
 from secretariat.features.dues.queries.scales import load_scale_reductions
 from secretariat.features.dues.queries.season_prices import load_season_terms
 from secretariat.features.dues.rows.enrolment_plans import SeasonTerms
@@ -52,7 +54,7 @@ from secretariat.features.dues.service.member_list_enrolments import ListedEnrol
 from secretariat.features.dues.service.payments import insert_payments
 from secretariat.features.dues.service.price_following import following_prices
 from secretariat.features.dues.service.rates import load_season_to_price, retire_default_category, write_rates
-from secretariat.features.dues.service.record_following import follow_record_changes
+from secretariat.features.dues.service.record_following import follow_record_changes, mark_followed
 from secretariat.features.dues.service.repricing import keep_protected
 from secretariat.features.dues.text.dues_phrases import format_payment_method
 from secretariat.features.ledger.corrections import find_correction_date
@@ -82,6 +84,10 @@ from secretariat.features.member_import.rows import (
     ListedPaymentsSummary,
     ListedSeasonSummary,
 )
+from secretariat.features.members.mutations.dues_options import set_activities, set_discount
+from secretariat.features.members.mutations.edit_member import load_latest_membership
+from secretariat.features.members.queries.membership_history_completeness import precedes_member_list
+from secretariat.features.members.season_rows import SeasonChoice
 from secretariat.importing.values import ValueQuestion, list_value_questions
 
 _RENEWAL_MONTHS = 3
@@ -210,7 +216,8 @@ class DuesPaymentImporter:
             self._years[period.year] = period
         if self._is_club:
             # Nobody is enrolled yet for a season that is entered after its end.
-            skipped = [year for year in range(min(self._years), self._running.year) if year not in self._years]
+            first_year = min(*self._years, load_first_year(session, self._running))
+            skipped = [year for year in range(first_year, self._running.year) if year not in self._years]
             self._years |= {year: load_season(session, year) for year in skipped}
         club_year = self._years[period.year] if self._is_club else None
         years = tuple(self._years.values())
@@ -219,6 +226,9 @@ class DuesPaymentImporter:
         self._amount_column = source.amount_column
         if self._amount_column is None:
             self._amount_column = find_amount_due_column(source.table, source.keys, self._columns, period.year)
+        self._later_choices: dict[int, SeasonChoice] = {}
+        if period.year < self._running.year:
+            self._later_choices = load_later_record_choices(session, period.year)
         self._new_prices = NewPrices()
         self._lines: dict[int, ListedMember] = {}
         self._seasons: dict[int, ListedSeason] = {}
@@ -731,6 +741,10 @@ class DuesPaymentImporter:
             amount_column=self._amount_column,
             left_out_count=len(self._left_out),
         )
+        if caught_up := self._list_caught_up_seasons():
+            summary = replace(
+                summary, choices={**caught_up, self._running.year: self._running.label, **summary.choices}
+            )
         if self._enrolments is None:
             return summary
         return replace(
@@ -738,6 +752,13 @@ class DuesPaymentImporter:
             lowered_count=self._enrolments.lowered_count,
             protected_changes=tuple(self._enrolments.protected_changes),
         )
+
+    def _list_caught_up_seasons(self) -> dict[int, str]:
+        """Return by starting year the labels of a club's past seasons, if its members were all entered since."""
+        past = {year: self._years[year].label for year in sorted(self._years) if year < self._running.year}
+        if self.orders or not (self._is_club and past):
+            return {}  # orders are dated
+        return past if precedes_member_list(self._session, self._running.starts_on - timedelta(days=1)) else {}
 
     def _list_season_choices(self) -> dict[int, str]:
         """Return by starting year the labels of this season and the next, if the next is open or near; else nothing."""
@@ -762,7 +783,7 @@ class DuesPaymentImporter:
         return any(rule.is_applied for rules in load_scale_reductions(self._session).values() for rule in rules)
 
     def add_prices(self, unit: WriteUnit) -> None:
-        """Add the list's new rates and activities to those of its season. Raises ``UserError`` if that is over."""
+        """Add the list's new rates and activities to those of its season. Raises like ``load_season_to_price``."""
         if not any(self._new_prices):
             return
 
@@ -875,7 +896,20 @@ class DuesPaymentImporter:
         enrolments.save_changes(unit, new_ids)
         enrolments.save_discounts(unit, new_ids)
         follow_record_changes(unit, year=year, approve=keep_protected)
+        self._restore_later_choices(unit)
         return reasons
+
+    def _restore_later_choices(self, unit: WriteUnit) -> None:
+        """Give back their records' choices to those who have renewed since the list's season."""
+        if not self._later_choices:
+            return
+        for party_id, listed in load_later_record_choices(unit.session, self._period.year).items():
+            choice = self._later_choices.get(party_id, listed)
+            if choice != listed:
+                load_latest_membership(unit, party_id).category_id = choice.category_id
+                set_activities(unit, party_id, choice.activity_ids)
+                set_discount(unit, party_id, choice.discount)
+        mark_followed(unit)
 
     def _list_party_ids(self, year: int, refs: set[int], new_ids: Mapping[int, int]) -> set[int]:
         """Return whom to enrol for some references: a whole household for a new due, else only those who are listed."""

@@ -64,7 +64,9 @@ class OrderedSeason(ListedSeason):
         lines: Mapping[int, ListedMember],
         new_prices: NewPrices,
         purchases: SeasonPurchases,
+        joining_dates: Mapping[int, date],
     ) -> None:
+        self._joining_dates = joining_dates  # those that the orders move back
         self._purchases = purchases
         super().__init__(session, terms, lines, new_prices)
 
@@ -72,6 +74,9 @@ class OrderedSeason(ListedSeason):
         purchases = self._purchases.new.get(line.ref)
         if not purchases:
             return super()._apply_line(member, line)
+
+        if line.ref in self._joining_dates and line.ref not in self.enrolled:
+            member = replace(member, joined_on=self._joining_dates[line.ref])
 
         activities = dict(member.activities) if line.ref in self.enrolled else {}
         member = super()._apply_line(member, line)

@@ -19,6 +19,7 @@ from secretariat.features.association.queries import load_currency, load_member_
 from secretariat.features.association.rules import MembershipPeriod
 from secretariat.features.dues.importing.payment_columns import DuesColumns, ParsedDuesEntry
 from secretariat.features.dues.models import Enrolment, OrderItem
+from secretariat.features.dues.queries.joining_dates import may_have_joined_earlier
 from secretariat.features.dues.queries.online_orders import (
     OnlineOrder,
     UnlinkedPayment,
@@ -26,6 +27,7 @@ from secretariat.features.dues.queries.online_orders import (
     load_unlinked_payments,
 )
 from secretariat.features.dues.queries.rates import load_season
+from secretariat.features.dues.queries.season_prices import load_season_terms
 from secretariat.features.dues.rows.enrolment_plans import SeasonTerms
 from secretariat.features.dues.rules.purchases import Purchase, PurchaseKind, names_part
 from secretariat.features.dues.service.member_list_dues import ListedSeason
@@ -188,13 +190,21 @@ class OrderListImporter(DuesPaymentImporter):
 
     @cached_property
     def _ordered_joining_dates(self) -> dict[int, date]:
-        """Load by party id the joining dates that are those of an order, for the members who have never left."""
+        """Load by party id the joining dates of an order or of mere entry, for the members who have never left."""
         unbroken = select(Membership.party_id).group_by(Membership.party_id).having(func.count() == 1).correlate(None)
         query = select(Membership.party_id, OrderItem.ordered_on).join(
             OrderItem, OrderItem.party_id == Membership.party_id
         )
         query = query.where(Membership.joined_on == OrderItem.ordered_on, Membership.state == State.ACTIVE)
-        return dict(self._session.execute(query.where(Membership.party_id.in_(unbroken))).all())
+        dates = dict(self._session.execute(query.where(Membership.party_id.in_(unbroken))).all())
+
+        if self._period.ends_on < self._today:
+            terms = load_season_terms(self._session, self._today, self._period.year)
+            entered = select(Membership.party_id, Membership.joined_on).where(
+                Membership.state == State.ACTIVE, may_have_joined_earlier(self._session, terms)
+            )
+            dates |= {party_id: day for party_id, day in self._session.execute(entered) if day}
+        return dates
 
     def _load_known_purchases(self, rates: RateMatcher) -> None:
         purchases = self._purchases
@@ -297,11 +307,13 @@ class OrderListImporter(DuesPaymentImporter):
             return super()._build_season(terms, lines)
 
         lines = dict(lines)
+        joining_dates = {}
         for ref, line in lines.items():
             if joined_on := self.find_earlier_joining(ref):
+                joining_dates[ref] = joined_on
                 lines[ref] = line._replace(values={**line.values, "state": State.ACTIVE, "joined_on": joined_on})
         self._purchases.reordering_refs = self._load_reordering_ids()
-        return OrderedSeason(self._session, terms, lines, self._new_prices, self._purchases)
+        return OrderedSeason(self._session, terms, lines, self._new_prices, self._purchases, joining_dates)
 
     def _load_reordering_ids(self) -> set[int]:
         """Load the members who ordered classes last season, and are enrolled at most by the payment of a new order."""

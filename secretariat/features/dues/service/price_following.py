@@ -1,4 +1,4 @@
-"""Let the dues of seasons that are not over follow a change of prices."""
+"""Let dues follow a change of prices."""
 
 from collections.abc import Iterator, Sequence
 from contextlib import contextmanager
@@ -13,6 +13,7 @@ from secretariat.core.questions import ActionQuestion, chooses_alternative
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.queries import load_today
 from secretariat.features.dues.models import Campaign
+from secretariat.features.dues.queries.rates import load_period
 from secretariat.features.dues.queries.season_prices import SeasonPrices, load_season_terms
 from secretariat.features.dues.service.price_backdating import backdate_price_change
 from secretariat.features.dues.service.record_following import list_open_years
@@ -20,20 +21,27 @@ from secretariat.features.dues.service.repricing import DuesChange, Repricing, f
 
 
 @contextmanager
-def following_prices(unit: WriteUnit) -> Iterator[None]:
-    """Reprice the dues whose prices the block changes. The user is asked about those that are protected."""
+def following_prices(unit: WriteUnit, named_year: int | None = None) -> Iterator[None]:
+    """Reprice the dues whose prices the block changes. The user is asked about those that are protected.
+
+    A season that is over follows only if it starts in ``named_year``.
+    """
     session = unit.session
     today = load_today(unit)
-    before = [
-        SeasonPrices(session, load_season_terms(session, today, year)) for year in list_open_years(session, today)
-    ]
+    years = list_open_years(session, today)
+    past_year = None
+    if named_year is not None and named_year < load_period(session, today).year:
+        past_year = named_year
+        years = sorted({past_year, *years})
+
+    before = [SeasonPrices(session, load_season_terms(session, today, year)) for year in years]
     yield
     session.flush()
     for former in before:
-        _follow_season(unit, former)
+        _follow_season(unit, former, is_past=former.terms.year == past_year)
 
 
-def _follow_season(unit: WriteUnit, former: SeasonPrices) -> None:
+def _follow_season(unit: WriteUnit, former: SeasonPrices, *, is_past: bool) -> None:
     terms = load_season_terms(unit.session, former.terms.today, former.terms.year)
     prices = SeasonPrices(unit.session, terms)
     campaign = unit.session.scalar(select(Campaign).where(Campaign.year == terms.year))
@@ -49,7 +57,7 @@ def _follow_season(unit: WriteUnit, former: SeasonPrices) -> None:
         return
     repricing = Repricing(unit, terms.year, is_mistake=True)
     for party_id, member in list(repricing.members.items()):
-        if member.has_left or prices.is_over_for(member):
+        if not is_past and (member.has_left or prices.is_over_for(member)):
             continue
         state = repricing.find_state(party_id)
         follows_rules = has_new_rules and state is not None and not state.is_protected

@@ -1,4 +1,4 @@
-"""Save the rates of this year or of the next season."""
+"""Save the rates of a season."""
 
 from __future__ import annotations
 
@@ -15,14 +15,17 @@ from secretariat.core.money import check_amount
 from secretariat.core.text_normalization import normalize
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.base_service import BaseService
-from secretariat.features.association.queries import load_currency, load_today
+from secretariat.features.association.models import Association
+from secretariat.features.association.queries import has_automatic_dues, load_currency, load_today
 from secretariat.features.association.rules import MembershipPeriod
 from secretariat.features.dues.commands import INVALID_PERCENT_MESSAGE, StartSeason
 from secretariat.features.dues.models import Campaign, Enrolment, Scale, ScaleLine, ScaleReduction
 from secretariat.features.dues.queries.rates import (
     find_open_next_season,
     find_year_scale,
+    load_first_year,
     load_period,
+    load_priced_season,
     load_rates,
     load_season,
 )
@@ -108,23 +111,34 @@ class RateActions(BaseService):
             periods = (load_period(unit.session, today), find_open_next_season(unit.session, today))
             return tuple(load_season_draft(unit.session, today, period.year) for period in periods if period)
 
+    def past_seasons(self) -> tuple[SeasonDraft, ...]:
+        """Load the prices of the file's seasons that are over, oldest first."""
+        with self._store.read() as unit:
+            today = self._today(unit)
+            running = load_period(unit.session, today)
+            years = range(load_first_year(unit.session, running), running.year)
+            return tuple(load_season_draft(unit.session, today, year) for year in years)
+
     def season_draft(self, year: int | None = None) -> SeasonDraft:
         """Load the season to prepare: the next one, or the one that began recently with the former rates."""
         with self._store.read() as unit:
             return load_season_draft(unit.session, self._today(unit), year)
 
     def start_season(self, command: StartSeason) -> None:
-        """Set the prices of a season, which opens it if it is the next one; its dues follow.
+        """Set the prices of a season, which opens it if it is the next one or precedes the file; its dues follow.
 
         Raises like :func:`write_rates` and ``write_activities``, or ``ValidationError`` for ``late_joining``.
         """
-        with self._store.write("") as unit, following_prices(unit):
+        with self._store.write("") as unit, following_prices(unit, command.year):
             period = load_season_to_price(unit, command.year)
             unit.label(N_("Rates of {year} saved"), year=period.label)
             _check_not_stale(unit, command)
-            write_rates(unit, command.rates, period)
+
+            kept = find_season_to_keep(unit, period)
+            _keep_dues_from(unit, period)
+            write_rates(unit, command.rates, period, kept)
             if command.activities is not None:
-                write_activities(unit, command.activities, period.year)
+                write_activities(unit, command.activities, period.year, kept)
             if command.late_joining is not None:
                 _write_late_joining(_open_year_scale(unit, period), command.late_joining)
 
@@ -135,12 +149,37 @@ class RateActions(BaseService):
 
 
 def load_season_to_price(unit: WriteUnit, year: int | None) -> MembershipPeriod:
-    """Load the season that starts in ``year``, by default the running one. Raises ``UserError`` if it is over."""
+    """Load the season that starts in ``year``, by default the running one.
+
+    Raises ``UserError`` if it is over, unless it is a club's and nothing was called or closed since its start.
+    """
     today = load_today(unit)
     period = load_period(unit.session, today) if year is None else load_season(unit.session, year)
-    if period.ends_on < today:
+    if period.ends_on >= today:
+        return period
+
+    is_settled = (Campaign.origin == DuesOrigin.CALL) | Campaign.closed_on.is_not(None)
+    settled = select(Campaign.id).where(Campaign.year >= period.year, is_settled)
+    if not has_automatic_dues(unit.session) or unit.session.scalar(settled.limit(1)):
         raise UserError(N_("The {year} season is over. Its rates can no longer be changed."), year=period.label)
     return period
+
+
+def find_season_to_keep(unit: WriteUnit, period: MembershipPeriod) -> MembershipPeriod | None:
+    """Return the first season whose prices must not follow those of a past one; None if there is nothing to keep."""
+    if period.ends_on >= load_today(unit):
+        return None
+    following = load_priced_season(unit.session, load_season(unit.session, period.year + 1))
+    return following if find_year_scale(unit.session, following) else None
+
+
+def _keep_dues_from(unit: WriteUnit, period: MembershipPeriod) -> None:
+    """Let a club's dues begin with a past season, if they began later."""
+    if period.ends_on >= load_today(unit):
+        return
+    association = unit.session.scalars(select(Association)).one()
+    if association.automatic_dues_from is not None:
+        association.automatic_dues_from = min(association.automatic_dues_from, period.starts_on)
 
 
 def _check_not_stale(unit: WriteUnit, command: StartSeason) -> None:
@@ -167,11 +206,14 @@ def _write_late_joining(scale: Scale, rule: LateJoining) -> None:
     scale.late_from = rule.first_on
 
 
-def write_rates(unit: WriteUnit, rates: Sequence[Rate], period: MembershipPeriod) -> None:
+def write_rates(
+    unit: WriteUnit, rates: Sequence[Rate], period: MembershipPeriod, kept: MembershipPeriod | None = None
+) -> None:
     """Make ``rates`` the whole list of a year's rates; earlier years keep their amounts.
 
     A rate without ``category_id`` takes the category of its name, or a new one. Raises ``ValidationError`` with keys
     such as ``rates.2`` (third rate), or ``UserError`` if a rate that is left out is in use that year.
+    From the later season ``kept`` on, nothing changes but names.
     """
     session = unit.session
     categories = {category.id: category for category in session.scalars(select(Category))}
@@ -184,11 +226,20 @@ def write_rates(unit: WriteUnit, rates: Sequence[Rate], period: MembershipPeriod
     removed_ids = {rate.category_id for rate in load_rates(session, period.starts_on) if rate.category_id}
     removed_ids -= {rate.category_id for rate in rates}
     is_future = period.starts_on > load_today(unit)
-    for category_id in sorted(removed_ids):
-        _check_removal(unit, categories[category_id], period, is_future=is_future)
-    _check_rates(unit, rates, categories, used_ids if is_future else set())
+
+    if kept is None:
+        for category_id in sorted(removed_ids):
+            _check_removal(unit, categories[category_id], period, is_future=is_future)
+        _check_rates(unit, rates, categories, used_ids if is_future else set())
+        later_ids = session.scalars(select(Scale.id).where(Scale.effective_on > period.ends_on)).all()
+    else:
+        _open_year_scale(unit, kept)  # it may have shared this season's scale
+        _check_past_removals(unit, removed_ids, period)
+        priced_later = select(ScaleLine.category_id).join(Scale).where(Scale.effective_on > period.ends_on)
+        _check_rates(unit, rates, categories, set(session.scalars(priced_later)))
+        later_ids = []
+
     scale = _open_year_scale(unit, period)
-    later_ids = session.scalars(select(Scale.id).where(Scale.effective_on > period.ends_on)).all()
     editable = select(ScaleLine).where(ScaleLine.scale_id.in_([scale.id, *later_ids]))
     lines = {(line.scale_id, line.category_id): line for line in session.scalars(editable)}
     for line in [line for line in lines.values() if line.category_id in removed_ids]:
@@ -210,7 +261,7 @@ def write_rates(unit: WriteUnit, rates: Sequence[Rate], period: MembershipPeriod
         else:
             category = categories[rate.category_id]
         category.is_per_household = rate.is_per_household
-        category.is_honorary = category.is_honorary and (is_future or not rate.amount)
+        category.is_honorary = category.is_honorary and (is_future or kept is not None or not rate.amount)
         if (existing := lines.get((scale.id, category.id))) is not None:
             existing.amount = rate.amount
             existing.is_never_reduced = rate.is_never_reduced
@@ -260,6 +311,14 @@ def _check_removal(unit: WriteUnit, rate: Category, period: MembershipPeriod, *,
             name=rate.name,
         )
         unit.notices.append(notice)
+
+
+def _check_past_removals(unit: WriteUnit, rate_ids: set[int], period: MembershipPeriod) -> None:
+    enrolled = select(Category.name).join(Enrolment).where(Enrolment.year == period.year, Category.id.in_(rate_ids))
+    if name := unit.session.scalar(enrolled.limit(1)):
+        raise UserError(
+            N_("Some members have the rate “{name}”. Give them another rate before removing it."), name=name
+        )
 
 
 def _check_rates(

@@ -1,4 +1,4 @@
-"""Edit the prices of the running season or of the next one, or add a rate or activities beside a scale."""
+"""Edit the prices of a season, or add a rate or activities beside a scale."""
 
 from __future__ import annotations
 
@@ -49,7 +49,7 @@ def _confirm_discard(parent: QWidget, context: UiContext) -> bool:
 
 
 class RatesView(QWidget):
-    """Edit the prices of the running season, or of the next one once it is open. Reloading keeps unsaved input."""
+    """Edit the prices of the running season, a past one, or the next once it is open. Reloading keeps unsaved input."""
 
     def __init__(self, context: UiContext, parent: QWidget | None = None) -> None:
         super().__init__(parent)
@@ -64,6 +64,7 @@ class RatesView(QWidget):
         self.new_season = button(
             _("New season…"), icon="plus", on=lambda: open_new_season_dialog(self, context), needs=Permission.MONEY
         )
+        self.past_season = button(_("Add a past season…"), on=self._add_past_season, needs=Permission.MONEY)
         self.prices = SeasonPricesForm(context)
         self.editor = self.prices.rates
         self.save_button = button(_("Save"), "primary", icon="check", on=self.save, needs=Permission.MONEY)
@@ -77,6 +78,7 @@ class RatesView(QWidget):
         body = Panel("window", margins=(16, 12, 16, 12))
         body.add(row((card, 100), None), None)
         self.header.add_filters(self.season_choice)
+        self.header.add_actions(self.past_season)
         self.header.add_main_action(self.new_season)
         self.setLayout(column(self.header, (ScrollColumn(body), 1), spacing=0))
         self.setFocusProxy(self.prices)
@@ -84,16 +86,22 @@ class RatesView(QWidget):
         self.prices.changed.connect(self._show_unsaved)
         self.prices.finished.connect(self.save)
         self.season_choice.activated.connect(self._on_season_chosen)
-        self.live = LiveQuery(self, context, lambda app: app.dues.open_seasons(), self._show_seasons)
+        self.live = LiveQuery(
+            self, context, lambda app: app.dues.past_seasons() + app.dues.open_seasons(), self._show_seasons
+        )
+
+    def _add_past_season(self) -> None:
+        if self._seasons:
+            open_new_season_dialog(self, self._context, min(self._seasons) - 1)
 
     def _show_seasons(self, seasons: tuple[SeasonDraft, ...]) -> None:
         keeps_input = self.prices.is_dirty and not self._is_just_saved
-        is_just_opened = len(seasons) > len(self._seasons) > 0
+        is_just_opened = bool(self._seasons) and seasons[-1].period.year not in self._seasons
         self._is_just_saved = False
         self._seasons = {season.period.year: season for season in seasons}
         self.season_choice.set_options([(year, _name_season(season)) for year, season in self._seasons.items()])
         set_shown(self.season_choice, len(seasons) > 1)
-        set_shown(self.new_season, len(seasons) == 1)
+        set_shown(self.new_season, seasons[-1].has_begun)
         if not keeps_input:
             if is_just_opened:
                 self._year = max(self._seasons)
@@ -101,12 +109,13 @@ class RatesView(QWidget):
 
     def _show_saved_prices(self) -> None:
         if self._year not in self._seasons:
-            self._year = min(self._seasons)
+            self._year = min(year for year, season in self._seasons.items() if not season.is_over)
         season = self._seasons[self._year]
         self.title.setText(_("Rates {year}", year=season.period.label))
         self.season_choice.set_value(self._year)
         self.prices.set_season(season)
-        stops = (self.season_choice, self.new_season, *self.prices.list_tab_stops(), self.revert, self.save_button)
+        header = (self.season_choice, self.past_season, self.new_season)
+        stops = (*header, *self.prices.list_tab_stops(), self.revert, self.save_button)
         for before, after in pairwise(stops):
             QWidget.setTabOrder(before, after)
 
@@ -160,25 +169,27 @@ class RatesView(QWidget):
 
 
 def _name_season(season: SeasonDraft) -> str:
+    if season.is_over:
+        return _("Past season ({season})", season=season.period.label)
     if season.has_begun:
         return _("This season ({season})", season=season.period.label)
     return _("Next season ({season})", season=season.period.label)
 
 
 @needs(Permission.MONEY)
-def open_new_season_dialog(parent: QWidget, context: UiContext) -> None:
-    """Load the season to prepare, then open its dialog."""
+def open_new_season_dialog(parent: QWidget, context: UiContext, year: int | None = None) -> None:
+    """Load the season to prepare, or the one that starts in ``year``, then open its dialog."""
     dues = context.opened.dues
     act(
         context,
-        lambda _progress: dues.season_draft(),
+        lambda _progress: dues.season_draft(year),
         on_done=lambda season: NewSeasonDialog(parent, context, season).open(),
         owner=parent,
     )
 
 
 class NewSeasonDialog(ModalDialog):
-    """Keep or change the prices for a new season."""
+    """Keep or change the prices for a new season, or for one that precedes the file."""
 
     help_page = "nouvelle-saison"
 
@@ -189,19 +200,17 @@ class NewSeasonDialog(ModalDialog):
             starts_on=format_date(period.starts_on),
             ends_on=format_date(period.ends_on),
         )
-        super().__init__(parent, _("New season {year}", year=period.label), dates, size=QSize(680, 620))
+        title = _name_season(season) if season.is_over else _("New season {year}", year=period.label)
+        super().__init__(parent, title, dates, size=QSize(680, 620))
         self._context = context
         self.accepted.connect(lambda: context.go_to(CampaignYearRoute(period.year)))
         self.prices = SeasonPricesForm(context)
         self.editor = self.prices.rates
         self.prices.set_season(season)
         self.prices.finished.connect(self.submit)
-        staying = ngettext(
-            "Your {count} member stays on the list.", "Your {count} members stay on the list.", season.member_count
-        )
         rates = Panel("surface", margins=(0, 0, 8, 0))
         rates.add(label(_("Keep or change the rates"), "strong"), self.prices, None)
-        note = ResultStrip("info", staying, _describe_renewal(season))
+        note = ResultStrip("info", *_describe_opening(season))
         fill_layout(self.body, (ScrollColumn(rates), 1), self.prices.strip, note)
         self.save_button = self.add_form_buttons(_("Save"), on=self.submit, is_default=True)
 
@@ -222,6 +231,16 @@ class NewSeasonDialog(ModalDialog):
         """Close the dialog, after a confirmation if the prices were changed."""
         if not self.prices.is_dirty or _confirm_discard(self, self._context):
             super().reject()
+
+
+def _describe_opening(season: SeasonDraft) -> tuple[str, str]:
+    """Return the title and the text of the note that says what adding a season does to members."""
+    if season.is_over:
+        return _("The rates of later seasons do not change."), _("Nobody is enrolled automatically.")
+    staying = ngettext(
+        "Your {count} member stays on the list.", "Your {count} members stay on the list.", season.member_count
+    )
+    return staying, _describe_renewal(season)
 
 
 def _describe_renewal(season: SeasonDraft) -> str:

@@ -480,6 +480,10 @@ class SeasonView(QWidget):
             open_new_season_dialog(self, self._context)
 
     @needs(Permission.MONEY)
+    def _add_past_season(self) -> None:
+        open_new_season_dialog(self, self._context, min(self.season.labels) - 1)
+
+    @needs(Permission.MONEY)
     def enter_payment(self, party_id: int) -> None:
         """Open the payment form for a member and the season on screen."""
         open_payment_form(
@@ -637,7 +641,7 @@ class SeasonView(QWidget):
 
     def _list_season_actions(self) -> list[DueMenuAction]:
         if not self._has_calls:
-            return [(_("New season…"), self.start_new_season)]
+            return [(_("New season…"), self.start_new_season), (_("Add a past season…"), self._add_past_season)]
         actions: list[DueMenuAction] = []
         call = self.season.call
         if call is None:

@@ -168,3 +168,22 @@ def test_the_scale_editor_keeps_and_changes_never_reduced(qtbot: QtBot, app: App
     card.add_row()
     card.rows[1].never_reduced.click()
     assert [line.is_never_reduced for line in card.lines()] == [False, False]
+
+
+def test_a_past_season_is_added_then_corrected_apart(qtbot: QtBot, app: Application, view: RatesView) -> None:
+    running = app.dues.current_season()
+    view.past_season.click()
+    qtbot.waitUntil(lambda: view.findChild(NewSeasonDialog) is not None)
+    dialog = view.findChild(NewSeasonDialog)
+    assert dialog.editor.rates() == running.rates
+    dialog.save_button.click()
+    qtbot.waitUntil(view.season_choice.isVisible)
+    assert "2026-2027" in view.title.text()
+    assert view.new_season.isVisible()
+
+    view.season_choice.set_value(2025)
+    view.season_choice.activated.emit(0)
+    view.editor.lines[0].amount.set_value(Decimal(35))
+    save(qtbot, view)
+    assert app.dues.season_draft(2025).rates[0].amount == 35
+    assert app.dues.current_season() == running

@@ -1,0 +1,197 @@
+"""Test a file that is created in October 2027 and catches up the season that ended in August."""
+
+from dataclasses import replace
+from datetime import UTC, date, datetime
+from decimal import Decimal
+from typing import Any
+
+import pytest
+
+from secretariat.application import Application
+from secretariat.core.clock import FixedClock
+from secretariat.core.errors import UserError
+from secretariat.core.questions import answering
+from secretariat.features.bank.service import BankService
+from secretariat.features.dues.commands import RecordPayment, StartSeason
+from secretariat.features.dues.rules.rates import PricedActivity, Rate
+from tests.helpers.club import create_club
+from tests.helpers.families import add_person
+from tests.helpers.services.bank_sample import accept_first_proposals, import_bank_lines
+from tests.helpers.services.online_orders import (
+    OrderedMember,
+    SampleOrder,
+    build_members_list,
+    build_payments_list,
+    import_members_list,
+)
+from tests.helpers.tables import assert_undoable
+
+pytestmark = pytest.mark.both_databases
+
+SEPTEMBER = date(2026, 9, 14)
+YEAR_END = date(2027, 8, 31)
+OCTOBER = date(2027, 10, 10)
+NAMES = ("Anne Petit", "Bea Noel", "Cyril Ozan", "Dora Roux", "Eva Simon", "Fred Tardy")
+LIST = (
+    "Nom;Prénom;Tarif;Activités;Montant payé;Date de paiement\n"
+    "Roux;Dora;Enfant;Jazz;280;14/09/2026\nSimon;Eva;Adulte;;;\n"
+).encode()
+
+
+def go_to(app: Application, day: date) -> None:
+    app.store.clock = FixedClock(datetime(day.year, day.month, day.day, 10, tzinfo=UTC))
+
+
+def create_file(app: Application, day: date = OCTOBER, adult: int = 130, jazz: int = 210) -> dict[str, int]:
+    go_to(app, day)
+    rates = (
+        Rate(name="Adulte", amount=Decimal(adult)),
+        Rate(name="Enfant", amount=Decimal(80)),
+        Rate(name="Foyer", amount=Decimal(150), is_per_household=True),
+    )
+    rate_ids = create_club(app, rates)
+    app.dues.save_activities([PricedActivity(name="Jazz", amount=Decimal(jazz))])
+    return rate_ids
+
+
+def price_past_season(app: Application, adult: int = 120, jazz: int = 200) -> None:
+    draft = app.dues.season_draft(2026)
+    rates = (replace(draft.rates[0], amount=Decimal(adult)), *draft.rates[1:])
+    activities = (replace(draft.activities[0], amount=Decimal(jazz)),)
+    app.dues.start_season(StartSeason(year=2026, rates=rates, activities=activities, shown=draft))
+
+
+def pay(app: Application, party_id: int, amount: int, day: date = SEPTEMBER) -> None:
+    app.dues.record_payment(RecordPayment(party_id=party_id, amount=Decimal(amount), paid_on=day))
+
+
+def read_season(app: Application, year: int) -> dict[str, Any]:
+    rows = app.dues.season_list(year).rows
+    return {row.name: (row.rate, row.asked, row.paid) for row in rows if row.is_enrolled}
+
+
+@pytest.mark.parametrize("way", ["on time", "past season first", "members first"])
+def test_a_season_that_is_caught_up_has_the_figures_of_one_entered_on_time(app: Application, way: str) -> None:
+    if way == "on time":
+        create_file(app, SEPTEMBER, 120, 200)
+    else:
+        create_file(app)
+        price_past_season(app)
+    if way == "members first":
+        ids = [add_person(app, name, joined_on=OCTOBER) for name in (*NAMES, "Gil Nouveau")]
+        assert read_season(app, 2026) == {}
+        app.dues.enrol([ids[5]], 2026, on=SEPTEMBER)
+    else:
+        assert 2026 in app.dues.enrolment_draft().seasons
+        ids = [add_person(app, NAMES[index], joined_on=SEPTEMBER, season_year=2026) for index in (0, 1, 5)]
+    following = read_season(app, 2027)
+
+    pay(app, ids[0], 100)
+    accept_first_proposals(app, *import_bank_lines(app, "14/09/2026;VIR SEPA BEA NOEL COTISATION;;120,00"))
+    order = SampleOrder(1, SEPTEMBER, "Cyril Ozan", [OrderedMember("Cyril Ozan", "Enfant", 80)])
+    import_members_list(app, build_members_list(order))
+    app.service(BankService).import_file(build_payments_list(order))
+    import_members_list(app, LIST, year=2026)
+
+    go_to(app, OCTOBER)
+    assert read_season(app, 2026) == {
+        "Anne Petit": ("Adulte", 120, 100),
+        "Bea Noel": ("Adulte", 120, 120),
+        "Cyril Ozan": ("Enfant", 80, 80),
+        "Dora Roux": ("Enfant + Jazz", 280, 280),
+        "Eva Simon": ("Adulte", 120, 0),
+        "Fred Tardy": ("Adulte", 120, 0),
+    }
+    report = app.ledger.report(2026)
+    assert {row.name: row.amount for row in report.categories if row.amount} == {"Cotisations": 580}
+    assert (report.owed, report.credits, sum(row.closing for row in report.accounts)) == (260, 0, 580)
+    assert read_season(app, 2027) == following
+
+
+def test_adding_a_past_season_changes_nothing_else_and_is_undone(app: Application) -> None:
+    create_file(app)
+    add_person(app, "Anne Petit", joined_on=date(2020, 1, 1))
+    running = app.dues.current_season()
+
+    assert_undoable(app, lambda: price_past_season(app))
+
+    assert list(app.dues.season_list().labels) == [2027, 2026]
+    assert (app.dues.current_season(), read_season(app, 2026)) == (running, {})
+
+
+def test_a_past_list_is_asked_its_season_and_leaves_the_choices_for_the_next(app: Application) -> None:
+    create_file(app)
+    dora = add_person(app, "Dora Roux", joined_on=OCTOBER)
+    price_past_season(app)
+    source = app.imports.read_source(LIST)
+    assert list(app.imports.preview(source).season.choices) == [2026, 2027]
+
+    import_members_list(app, LIST, year=2026)
+
+    assert app.dues.preview_enrolment([dora], 2028).by_party[dora].owed == 130
+    assert app.members.member(dora).memberships[0].joined_on == date(2026, 9, 1)
+
+
+def test_a_summer_payment_of_a_newcomer_is_for_the_running_season(app: Application) -> None:
+    create_file(app)
+    anne = add_person(app, "Anne Petit", joined_on=OCTOBER)
+    price_past_season(app)
+
+    pay(app, anne, 130, date(2027, 7, 5))
+
+    assert (read_season(app, 2026), read_season(app, 2027)) == ({}, {"Anne Petit": ("Adulte", 130, 130)})
+
+
+def test_a_households_past_payment_leaves_out_its_dated_newcomer(app: Application) -> None:
+    rate_id = create_file(app)["Foyer"]
+    anne = add_person(app, "Anne Petit", joined_on=SEPTEMBER, category_id=rate_id)
+    add_person(app, "Paul Petit", joined_on=OCTOBER, category_id=rate_id, housemate_id=anne)
+    add_person(app, "Mia Petit", joined_on=date(2027, 9, 5), category_id=rate_id, housemate_id=anne)
+    price_past_season(app)
+
+    pay(app, anne, 150)
+
+    assert set(read_season(app, 2026)) == {"Anne Petit", "Paul Petit"}
+
+
+@pytest.mark.parametrize(
+    ("is_locked", "applies", "asked", "owed"),
+    [(False, False, 245, 125), (False, True, 250, 130), (True, True, 250, 120)],
+)
+def test_dues_follow_a_past_price_and_the_season_that_inherited_it_does_not(
+    app: Application, is_locked: bool, applies: bool, asked: int, owed: int
+) -> None:
+    create_file(app, SEPTEMBER, 120, 200)
+    pay(app, add_person(app, "Anne Petit"), 120)
+    add_person(app, "Bea Noel")
+    go_to(app, OCTOBER)
+    app.dues.enrol()
+    if is_locked:
+        app.closing.lock(YEAR_END)
+    running = app.dues.current_season()
+
+    with answering(lambda _question: applies):
+        price_past_season(app, 125, 205)
+
+    assert (app.dues.season_totals(2026).asked, app.ledger.report(2026).owed) == (asked, owed)
+    assert (app.dues.current_season(), app.dues.season_totals(2027).asked) == (running, 240)
+
+
+def test_rates_and_activities_are_added_and_removed_for_a_past_season_alone(app: Application) -> None:
+    create_file(app)
+    add_person(app, "Anne Petit", joined_on=OCTOBER)
+    price_past_season(app)
+    running = app.dues.current_season()
+
+    rates = (Rate(name="Unique", amount=Decimal(90)),)
+    app.dues.start_season(
+        StartSeason(year=2026, rates=rates, activities=(PricedActivity(name="Tango", amount=Decimal(50)),))
+    )
+
+    (past,) = app.dues.past_seasons()
+    assert [price.name for price in (*past.rates, *past.activities)] == ["Unique", "Tango"]
+    assert app.dues.current_season() == running
+
+    add_person(app, "Bea Noel", joined_on=SEPTEMBER, season_year=2026, category_id=past.rates[0].category_id)
+    with pytest.raises(UserError, match="Unique"):
+        app.dues.start_season(StartSeason(year=2026, rates=running.rates))
