@@ -38,9 +38,9 @@ class MembersFile(Fact):
         imports.run(ImportMembers(source=source, mapping=source.mapping, choices=choices, answers=answers))
 
         names = {member.name for order in self.orders for member in order.members}
-        for row in treasurer.app.dues.season_list(self.year).rows:
-            if row.name in names:
-                treasurer.member_ids.setdefault(row.name, row.id)
+        if newcomers := names.difference(treasurer.member_ids):
+            rows = treasurer.app.dues.season_list(self.year).rows
+            treasurer.member_ids |= {row.name: row.id for row in rows if row.name in newcomers}
 
 
 @dataclass(frozen=True)
@@ -126,7 +126,8 @@ class Reconcile(Fact):
     lines: tuple[StatementLine, ...]
 
     def enter(self, treasurer: Treasurer) -> None:
-        self._match(treasurer, [line for line in self.lines if line.confirms])
+        if typed := [line for line in self.lines if line.confirms]:
+            self._match(treasurer, typed)
 
         # Each of these changes what is proposed for the next.
         for line in self.lines:
