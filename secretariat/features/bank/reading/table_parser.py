@@ -164,20 +164,19 @@ def _build_transaction(
 
 def _read_details(cells: Sequence[str], columns: StatementColumns) -> OnlinePaymentDetails:
     texts = {key: get_cell(cells, position) for key, position in columns.details.items()}
-    if texts["company"]:
-        # With the company's address, the employee who paid would get a tax receipt in her own name.
-        texts |= dict.fromkeys(("street", "postal_code", "city", "country"), "")
-
     promo_amount = abs(parse_amount_cell(texts["promo_amount"], columns.moves[0].mark) or 0)
-    return OnlinePaymentDetails(
+    details = OnlinePaymentDetails(
         receipt_number=texts["receipt_number"],
-        street=texts["street"],
-        postal_code=texts["postal_code"],
-        city=texts["city"],
-        country=texts["country"],
         promo_code=texts["promo_code"],
         promo_amount=promo_amount or None,
         paid_out_on=parse_date_cell(texts["paid_out_on"], columns.order),
+    )
+    if texts["company"]:
+        # With the company's address, the employee who paid would get a tax receipt in her own name.
+        return details
+
+    return details._replace(
+        street=texts["street"], postal_code=texts["postal_code"], city=texts["city"], country=texts["country"]
     )
 
 

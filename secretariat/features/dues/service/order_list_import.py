@@ -18,7 +18,7 @@ from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.queries import load_currency, load_member_kind
 from secretariat.features.association.rules import MembershipPeriod
 from secretariat.features.dues.importing.payment_columns import DuesColumns, ParsedDuesEntry
-from secretariat.features.dues.models import Enrolment, OrderItem
+from secretariat.features.dues.models import Enrolment, EnrolmentActivity, OrderItem
 from secretariat.features.dues.queries.joining_dates import may_have_joined_earlier
 from secretariat.features.dues.queries.online_orders import (
     OnlineOrder,
@@ -46,8 +46,7 @@ from secretariat.features.member_import.order_columns import OrderColumns
 from secretariat.features.member_import.rate_matching import RateMatcher
 from secretariat.features.member_import.rows import ListedPaymentsSummary, ListedSeasonSummary
 from secretariat.features.members.fields.cell_parsers import parse_cancelled_status
-from secretariat.features.members.models import Category, Erasure, Membership, Party
-from secretariat.features.members.queries.dues_options import load_taken_activities
+from secretariat.features.members.models import Activity, Category, Erasure, Membership, Party
 from secretariat.features.members.rules.members import State
 from secretariat.formats.statements import bank_keywords
 
@@ -170,10 +169,9 @@ class OrderListImporter(DuesPaymentImporter):
 
         may_create = self._source.may_set_amounts
         matcher = PurchaseMatcher(rates, activities, self.rate_amounts, new.values(), may_create=may_create)
-        taken = load_taken_activities(self._session)
+        enrolled = self._load_enrolled_activities()
         for ref, own in purchases.new.items():
-            current = taken.get(ref, {}) if ref in self._enrolled_rates else {}
-            matcher.match(own, purchases.known[ref], current.values())
+            matcher.match(own, purchases.known[ref], enrolled.get(ref, []))
 
         choices = {}
         for line in lines:
@@ -232,6 +230,16 @@ class OrderListImporter(DuesPaymentImporter):
         """Load by party id the rate of those who are enrolled for the season."""
         query = select(Enrolment.party_id, Category.name).join(Category, Category.id == Enrolment.category_id)
         return dict(self._session.execute(query.where(Enrolment.year == self._period.year)).all())
+
+    def _load_enrolled_activities(self) -> dict[int, list[str]]:
+        """Load by party id the names of the activities that are taken in the season."""
+        query = select(Enrolment.party_id, Activity.name).join_from(Enrolment, EnrolmentActivity).join(Activity)
+        query = query.where(Enrolment.year == self._period.year).order_by(Activity.position, Activity.id)
+
+        names: dict[int, list[str]] = {}
+        for party_id, name in self._session.execute(query):
+            names.setdefault(party_id, []).append(name)
+        return names
 
     def _read_purchase(self, line: ListedMember, rates: RateMatcher, activities: RateMatcher | None) -> Purchase:
         """Read a new line and, if it sets a due of the list's season, file it under its member."""
