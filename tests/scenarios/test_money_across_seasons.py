@@ -4,12 +4,14 @@ from datetime import date
 from decimal import Decimal
 
 import pytest
+from sqlalchemy import select
 
 from secretariat.application import Application
 from secretariat.features.ledger.rules.kinds import AccountingBasis, PaymentMethod
+from secretariat.features.members.models import Membership
 from tests.helpers.histories.facts import Enrol, Fact, Join, OpenSeason, Pay
 from tests.helpers.histories.figures import read_figures
-from tests.helpers.histories.files import AcceptProposals, MembersFile, StatementFile, StatementLine
+from tests.helpers.histories.files import AcceptProposals, MembersFile, PaymentsFile, StatementFile, StatementLine
 from tests.helpers.histories.mistakes import WrongPayment, WrongSeasonPrices
 from tests.helpers.histories.treasurer import FIRST_DAY, READING_DAY, RENEWAL_DAY, Bookkeeping, Treasurer
 from tests.helpers.histories.ways import enter_on
@@ -18,8 +20,11 @@ from tests.helpers.services.online_orders import OrderedMember, SampleOrder
 pytestmark = pytest.mark.gate
 
 BEA = "Bea Noel"
+LOU = "Lou Marin"
 OCTOBER = date(2027, 10, 5)
 JOINING = Join(FIRST_DAY, BEA, 2026, "Adulte")
+
+on_time_and_late = pytest.mark.parametrize("today", [date(2027, 7, 1), READING_DAY], ids=["on time", "late"])
 
 
 @pytest.fixture
@@ -100,3 +105,72 @@ def test_a_newcomer_who_stops_a_class_before_her_season_has_an_advance_from_then
         enter_on(treasurer, READING_DAY, fact)
 
     assert read_figures(treasurer)["report 2026, advances"] == 300
+
+
+@on_time_and_late
+def test_a_newcomer_of_july_for_next_season_is_a_member_from_september(treasurer: Treasurer, today: date) -> None:
+    enter(treasurer, JOINING)
+
+    enter_on(treasurer, today, Join(date(2027, 7, 1), LOU, 2027, "Adulte"))
+
+    with treasurer.app.store.read() as unit:
+        joined_on = unit.session.scalar(select(Membership.joined_on).filter_by(party_id=treasurer.member_ids[LOU]))
+    assert joined_on == date(2027, 9, 1)
+
+
+def accept_transfer(treasurer: Treasurer, today: date, day: date, amount: int) -> None:
+    line = StatementLine(day, "VIR BEA NOEL COTISATION", Decimal(amount))
+    enter(treasurer, StatementFile(today, (line,)), AcceptProposals(today))
+
+
+@on_time_and_late
+def test_dues_paid_again_in_april_before_any_renewal_are_an_advance(treasurer: Treasurer, today: date) -> None:
+    enter(treasurer, JOINING, pay(FIRST_DAY, 60, 2026))
+
+    accept_transfer(treasurer, today, date(2027, 4, 13), 60)
+
+    assert read_figures(treasurer)["report 2026, advances"] == 60
+
+
+@on_time_and_late
+def test_dues_paid_again_in_april_after_others_have_renewed_are_a_renewal(treasurer: Treasurer, today: date) -> None:
+    enter(treasurer, JOINING, pay(FIRST_DAY, 60, 2026), Join(FIRST_DAY, LOU, 2026, "Adulte"))
+    enter_on(treasurer, today, Enrol(date(2027, 4, 2), LOU, 2027))
+
+    accept_transfer(treasurer, today, date(2027, 4, 13), 60)
+
+    assert read_figures(treasurer)["season 2027, received"] == 60
+
+
+@on_time_and_late
+def test_a_transfer_of_january_does_not_pay_a_renewal_of_june_first(treasurer: Treasurer, today: date) -> None:
+    enter(treasurer, JOINING, Enrol(RENEWAL_DAY, BEA, 2027, starts=("Licence",)))
+
+    accept_transfer(treasurer, today, date(2027, 1, 13), 110)
+
+    assert read_figures(treasurer)["season 2026, received"] == 60
+
+
+def build_family_order(*instalments: tuple[date, int]) -> SampleOrder:
+    members = [OrderedMember(BEA, "Adulte", 60, {"Éveil": 200}), OrderedMember("Max Noel", "Adulte", 60)]
+    return SampleOrder(2, OCTOBER, BEA, members, instalments=instalments)
+
+
+def test_an_instalment_is_shared_anew_when_another_order_leaves_its_due(treasurer: Treasurer) -> None:
+    yoga = SampleOrder(1, FIRST_DAY, BEA, [OrderedMember(BEA, "Yoga", 180)])
+    family = build_family_order((OCTOBER, 160))
+    enter(treasurer, JOINING, pay(FIRST_DAY, 60, 2026), PaymentsFile(FIRST_DAY, (yoga,)), AcceptProposals(FIRST_DAY))
+    enter(treasurer, PaymentsFile(OCTOBER, (family,)), MembersFile(OCTOBER, 2027, (family,)))
+
+    enter(treasurer, MembersFile(OCTOBER, 2026, (yoga,)))
+
+    assert read_figures(treasurer)["season 2027, Bea Noel, paid"] == 160
+
+
+def test_instalments_give_no_member_more_than_was_ordered_for_her(treasurer: Treasurer) -> None:
+    family = build_family_order((OCTOBER, 160), (date(2027, 12, 5), 160))
+    enter(treasurer, Join(OCTOBER, BEA, 2027, "Adulte", ("Yoga",)))
+
+    enter(treasurer, PaymentsFile(READING_DAY, (family,)), MembersFile(READING_DAY, 2027, (family,)))
+
+    assert read_figures(treasurer)["season 2027, Bea Noel, paid"] == 260

@@ -37,7 +37,6 @@ KNOWN_FAULTS = {
     "test_corrected_equals_right_the_first_time[6]": "an agreed amount moves with a corrected price",
     "test_corrected_equals_right_the_first_time[17]": "what a held cheque covers does not follow a corrected price",
     "test_any_order_of_files_gives_the_same_accounts[5]": "a ticket's price depends on the members known at its import",
-    "test_any_order_of_files_gives_the_same_accounts[9]": "an instalment accepted first is shared differently",
 }
 """The histories that the program still gets wrong. One that passes fails the run, until it is taken off this list."""
 

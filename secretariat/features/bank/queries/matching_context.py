@@ -44,7 +44,7 @@ from secretariat.features.dues.queries.expected_dues import (
 from secretariat.features.dues.queries.household_dues import select_covered
 from secretariat.features.dues.queries.season_prices import load_season_terms
 from secretariat.features.dues.rows.enrolment_plans import ExpectedDue
-from secretariat.features.dues.rules.payment_season import PaymentSeason
+from secretariat.features.dues.rules.payment_season import EARLIEST_RENEWAL, PaymentSeason
 from secretariat.features.dues.rules.scale_brackets import format_bracket
 from secretariat.features.dues.rules.settlement import DuesOrigin
 from secretariat.features.events.models import Event, Registration
@@ -342,11 +342,14 @@ def _iter_dues(
         ledger.paid,
         Due.origin,
         Due.starts_on,
+        Due.renewed_on,
     )
-    for id_, party_id, reference, year, label, called_on, amount, paid, origin, starts_on in session.execute(
-        query.where(is_due_active()).order_by(Due.due_on, Due.id)
-    ):
-        if origin is DuesOrigin.AUTOMATIC and called_on > today:
+    rows = session.execute(query.where(is_due_active()).order_by(Due.due_on, Due.id))
+    for id_, party_id, reference, year, label, called_on, amount, paid, origin, starts_on, renewed_on in rows:
+        is_early_renewal = origin is DuesOrigin.AUTOMATIC and renewed_on is not None
+        if is_early_renewal:
+            called_on = min(renewed_on or called_on, starts_on - EARLIEST_RENEWAL)
+        elif origin is DuesOrigin.AUTOMATIC and called_on > today:
             called_on = date.min  # a club's next season is not owed yet, but can be paid
         elif origin is not DuesOrigin.CALL:
             called_on = min(called_on, starts_on)  # a member often pays before her enrolment is entered
@@ -362,6 +365,8 @@ def _iter_dues(
             parts,
             label,
             tuple(covers.get(id_, ())),
+            renewed_on=renewed_on,
+            starts_on=starts_on if is_early_renewal else None,
         )
 
 

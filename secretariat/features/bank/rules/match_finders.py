@@ -54,6 +54,7 @@ _HINT_PENALTY = 4
 _EXCESS_PENALTY = 14
 _PARTIAL_PENALTY = 18
 _NO_DUE_PENALTY = 22
+_UNOPENED_SEASON_PENALTY = _NO_DUE_PENALTY + 1
 
 
 class DuesMatcher:
@@ -63,6 +64,7 @@ class DuesMatcher:
         self._members = payers.members
         self._open_on = context.open_on
         self._today = context.today
+        self._first_renewals = _find_first_renewals(context.dues)
         self._categories = context.categories
         self._open: defaultdict[int, dict[int, MatchableDue]] = defaultdict(dict)
         self._by_amount: defaultdict[Decimal, list[MatchableDue]] = defaultdict(list)
@@ -188,10 +190,12 @@ class DuesMatcher:
     def _list_debts(self, parsed: ParsedBankLine, candidate: MemberCandidate) -> list[MatchableDue]:
         """List a member's open dues, without those that came long after the line if it has anything else to pay."""
         debts = list(self._open[candidate.party_id].values())
+        day = parsed.line.booked_on
         timely = [
             due
             for due in debts
-            if not was_too_far_ahead(due.called_on, parsed.line.booked_on, self._today)
+            if due.called_on <= day
+            or not was_too_far_ahead(due.starts_on or due.called_on, day, self._today)
             or due in candidate.quoted
             or parsed.names_season(due.year, due.label)
         ]
@@ -216,7 +220,8 @@ class DuesMatcher:
                 is_near = renewal.starts_on - line.booked_on <= EARLY_PAYMENT
                 is_likely = is_near or parsed.names_season(renewal.year, renewal.label)
                 if is_exact and not is_typed:
-                    yield proposal._replace(score=proposal.score - 1, proof=None)
+                    penalty = 1 if is_likely or self._was_open(renewal, line.booked_on) else _UNOPENED_SEASON_PENALTY
+                    yield proposal._replace(score=proposal.score - penalty, proof=None)
                 elif candidate.is_payer and not debts and is_likely:
                     yield proposal._replace(score=candidate.score - _NO_DUE_PENALTY, proof=None)
             elif not debts or (renewal.amount is not None and not is_for_debt):
@@ -231,6 +236,11 @@ class DuesMatcher:
                 yield from self._propose_for_other_year(parsed, candidate, renewals)
             else:
                 yield from self._propose_single_member(parsed, candidate)
+
+    def _was_open(self, renewal: UncalledDue, day: date) -> bool:
+        """Return whether anything shows that a season took renewals on a day, months before its start."""
+        is_offered_early = renewal.starts_on - self._today > EARLY_PAYMENT
+        return is_offered_early or self._first_renewals.get(renewal.year, date.max) <= day
 
     def _propose_for_other_year(
         self, parsed: ParsedBankLine, candidate: MemberCandidate, renewals: Sequence[UncalledDue]
@@ -412,6 +422,15 @@ class DuesMatcher:
 
     def _build_due_share(self, due: MatchableDue, amount: Decimal) -> BankLineShare:
         return build_receivable_share(due, amount, self._members[due.party_id].name)
+
+
+def _find_first_renewals(dues: Sequence[MatchableDue]) -> dict[int, date]:
+    """Return by season the day of the first enrolment that was made before its start."""
+    first_days: dict[int, date] = {}
+    for due in dues:
+        if due.renewed_on is not None:
+            first_days[due.year] = min(due.renewed_on, first_days.get(due.year, date.max))
+    return first_days
 
 
 def _is_called_in_time(due: MatchableDue, line: BankMovement) -> bool:

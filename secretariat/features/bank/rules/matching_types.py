@@ -104,6 +104,8 @@ class MatchableDue(NamedTuple):
     covered_ids: tuple[int, ...] = ()  # who else may pay it: the rest of a household, a participant's organisation
     category: CategoryKey | None = CategoryKey.DUES
     participant: str = ""  # who has a place, which their organisation may owe
+    renewed_on: date | None = None  # of an enrolment made before its season
+    starts_on: date | None = None  # of that season, in a club
 
     @property
     def is_in_directory(self) -> bool:

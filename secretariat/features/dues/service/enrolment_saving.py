@@ -140,6 +140,10 @@ def enrol_new_member(unit: WriteUnit, party_id: int, year: int, amount: Decimal 
             raise ValidationError({"joined_on": UserError(message, year=terms.label)})
         if terms.today < terms.starts_on:
             membership.joined_on = max(joined_on, terms.starts_on)
+        elif _came_for_next_season(unit, terms, joined_on):
+            membership.joined_on = terms.starts_on
+            notice = _("The membership starts with its season, on {date}.", date=format_short_date(terms.starts_on))
+            unit.notices.append(notice)
         follow_record_changes(unit, year=year)
         _date_early_enrolment(unit, party_id, terms, min(joined_on, terms.today))
     else:
@@ -150,6 +154,13 @@ def enrol_new_member(unit: WriteUnit, party_id: int, year: int, amount: Decimal 
     if amount is not None:
         _set_amount(unit, party_id, year, check_field_amount(unit, "amount", amount), membership.joined_on)
     return snapshot.load_quote()
+
+
+def _came_for_next_season(unit: WriteUnit, terms: SeasonTerms, joined_on: date) -> bool:
+    """Return whether a newcomer came at the end of the previous season, for which she could have been enrolled."""
+    if not terms.starts_on - EARLY_PAYMENT <= joined_on < terms.starts_on:
+        return False
+    return unit.session.scalar(select(Enrolment.id).filter_by(year=terms.year - 1).limit(1)) is not None
 
 
 def _date_early_enrolment(unit: WriteUnit, party_id: int, terms: SeasonTerms, on: date) -> None:

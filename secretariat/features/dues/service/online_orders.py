@@ -92,7 +92,9 @@ class OrderRecorder:
             order.items += map(self._add_item, new.items)
 
         # A payment that was matched by its payer's name may be on the due that another order pays.
+        displaced = self._list_displaced(orders)
         released = [self._release_payments(order) for order in orders]
+        self._share_anew(displaced)
         for order, new, payments in zip(orders, listed, released, strict=True):
             if payments:
                 self._cancel_former_duplicates(new, recorded_ids)
@@ -109,7 +111,9 @@ class OrderRecorder:
         """Pay some saved tickets with the money of their orders, and refund others."""
         orders = [part for order in self._orders.values() for part in order.split_by_ticket()]
         orders = [order for order in orders if any(item.id in new_item_ids for item in order.items)]
+        displaced = self._list_displaced(orders)
         released = [self._release_payments(order) for order in orders]
+        self._share_anew(displaced)
 
         for order, payments in zip(orders, released, strict=True):
             for payment in payments:
@@ -127,7 +131,9 @@ class OrderRecorder:
         for order in orders:
             for item in order.items:
                 self._add_item(item)
+        self._share_anew(orders)
 
+    def _share_anew(self, orders: Sequence[OnlineOrder]) -> None:
         payments = [(order, paid) for order in orders for paid in order.payments if paid.cancelled_on is None]
         for _order, payment in payments:
             self._release(payment)
@@ -260,6 +266,27 @@ class OrderRecorder:
         for item in items:
             if item.is_gift and not any(map(self._sum_gifts, order.payments)):
                 item.payment_id = self._receive_gift(order, order.ordered_on, item.amount).id
+
+    def _list_displaced(self, listed: Sequence[OnlineOrder]) -> list[OnlineOrder]:
+        """List the known orders of several members that found a due paid by the money of those now listed."""
+        payment_ids = [payment.id for order in listed if order.matches for payment in order.payments]
+        if not payment_ids:
+            return []
+
+        paid_ids = {paid.receivable_id for paid in load_allocations(self._session, is_of_payments(payment_ids))}
+        enrolled = select(Enrolment.party_id, Enrolment.year).where(Enrolment.due_id.in_(paid_ids))
+        paid_for = {(party_id, year) for party_id, year in self._session.execute(enrolled)}
+        references = {order.reference for order in listed}
+
+        displaced = []
+        for order in self._orders.values():
+            members = {(item.party_id, item.year) for item in order.items if not item.is_gift}
+            if order.reference in references or len(members) < 2 or members.isdisjoint(paid_for):
+                continue
+            is_imported = all(payment.reference == order.reference for payment in order.payments)
+            if is_imported and not self._load_repayments(order.payments):
+                displaced.append(order)
+        return displaced
 
     def _release_payments(self, order: OnlineOrder) -> list[Payment]:
         """Turn into credit, gifts apart, the payments that an order's lines made before its items were known."""
@@ -565,6 +592,13 @@ class OrderRecorder:
                 ordered[due_id] = ordered.get(due_id, ZERO) + item.amount
         if order.place_ids:
             return self._split_among_places(order, amount, ordered)
+
+        # An instalment goes on to the next member, even if the first has other debts.
+        if len(ordered) > 1 and len(items) == len(order.items):
+            for payment in order.payments:
+                for given in self._load_allocations(payment):
+                    if given.receivable_id in ordered:
+                        ordered[given.receivable_id] -= given.amount
 
         splits = []
         for due_id, limit in ordered.items():
