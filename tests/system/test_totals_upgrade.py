@@ -45,6 +45,24 @@ def test_upgrade_keeps_the_dates_and_totals_of_every_year(tmp_path: Path, clock:
     assert figures == json.loads((FOLDER / "figures.json").read_text("utf-8"))
 
 
+def test_upgrade_keeps_a_late_reduction_as_an_expense(tmp_path: Path, clock: FixedClock) -> None:
+    file = tmp_path / "club.secretariat"
+    file.write_bytes(lzma.decompress((FOLDER / "club.secretariat.xz").read_bytes()))
+    with raw_connection(file, mode="rw") as connection:
+        connection.execute(
+            "INSERT INTO due_line (version, receivable_id, kind, amount, reason, noted_on, is_automatic)"
+            " SELECT 1, id, 'reduction', -amount, '', cancelled_on, is_withdrawn FROM due WHERE cancelled_on NOT NULL"
+        )
+        connection.execute("UPDATE due SET cancelled_on = NULL")
+        connection.commit()
+
+    app = Application(Store.open(file, clock=clock))
+    figures = read_figures(app)
+    app.close_without_backup()
+
+    assert "bad_debts 40.00 None" in figures["2026 accrual"]
+
+
 def test_upgrade_stores_the_guardian_as_the_payer_of_a_child(tmp_path: Path, clock: FixedClock) -> None:
     file = tmp_path / "club.secretariat"
     file.write_bytes(lzma.decompress((FOLDER / "club.secretariat.xz").read_bytes()))

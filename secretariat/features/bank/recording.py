@@ -31,6 +31,7 @@ from secretariat.features.dues.service.promotion_codes import apply_promotion_co
 from secretariat.features.ledger.bank_matches import (
     bring_forward,
     iter_id_filters,
+    load_later_cheque_dates,
     load_transfer_splits,
     move_to_account,
     redate_transaction,
@@ -69,6 +70,7 @@ class _Link(NamedTuple):
     transaction_id: int | None
     is_recorded: bool = True
     typed_on: date | None = None
+    cheque_dates: dict[str, dict[str, str]] | None = None
 
 
 class BankMatchRecorder:
@@ -328,10 +330,11 @@ class BankMatchRecorder:
         if not is_here and (transfer := move_to_account(unit, transaction, line.account_id, day)):
             yield _Link(transfer.id)
 
+        cheque_dates = load_later_cheque_dates(unit, transaction, day)
         typed_on = bring_forward(unit, transaction, day)
         if typed_on is None and not account_ids and self._takes_bank_date(line, transaction, day):
             typed_on = redate_transaction(unit, transaction, day)
-        yield _Link(transaction.id, False, typed_on)
+        yield _Link(transaction.id, False, typed_on, cheque_dates or None)
 
     def _takes_bank_date(self, line: BankMovement, transaction: Transaction, day: date) -> bool:
         typed_on = transaction.booked_on or day

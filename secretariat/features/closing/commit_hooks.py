@@ -84,7 +84,7 @@ class _FactExtractor:
         subject = (row.id, row.booked_to or row.party_id, row.finance_category_id, row.event_id, row.is_accrued)
         yield _Fact(row.called_on, (subject, row.reference, row.amount), "called_on")
         yield _Fact(max(row.called_on, row.earned_on or row.starts_on), row.id)
-        yield _Fact(row.cancelled_on, (row.id, row.is_withdrawn))
+        yield _Fact(row.cancelled_on, (row.id, row.is_withdrawn, row.is_corrected))
         if row.kind == ReceivableKind.DUE:  # being late on a past date decided who could vote
             yield _Fact(row.called_on, (row.id, row.due_on))
         if row.called_on > self._until:
@@ -93,7 +93,7 @@ class _FactExtractor:
                 yield _Fact(row.earned_on or row.starts_on, row.id)
 
     def iter_adjustment_facts(self, row: Any) -> Iterator[_Fact]:
-        yield _Fact(row.noted_on, (row.receivable_id, row.kind, row.amount, row.is_automatic))
+        yield _Fact(row.noted_on, (row.receivable_id, row.kind, row.amount, row.is_automatic, row.is_waiver))
 
     def iter_instalment_facts(self, row: Any) -> Iterator[_Fact]:
         yield _Fact(row.agreed_on, (row.due_id, row.due_on, row.amount))

@@ -185,7 +185,6 @@ def give_up(unit: WriteUnit, row: GrantRow, amount: Decimal, on: date) -> None:
 
 def _adjust(unit: WriteUnit, receivable: GrantReceivable, by: Decimal, on: date, *, is_automatic: bool = False) -> None:
     if by:
-        # A reduction that a user enters is a debt given up; a corrected award only lowers the income.
         kind = AdjustmentKind.REDUCTION if is_automatic and by < 0 else AdjustmentKind.COMPLEMENT
         unit.add(
             ReceivableAdjustment(

@@ -379,7 +379,9 @@ def _end_debt(unit: WriteUnit, receivable: Receivable, reason: str, today: date)
     if isinstance(receivable, Due):
         for allocation in load_allocations(unit.session, Split.receivable_id == receivable.id):
             reallocate(unit, allocation, {}, today)
-    receivable.cancelled_on = receivable.cancelled_on or today
+    if receivable.cancelled_on is None:
+        receivable.cancelled_on = today
+        receivable.is_corrected = True
     receivable.reason = reason
 
 

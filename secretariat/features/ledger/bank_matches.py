@@ -142,6 +142,28 @@ def bring_forward(unit: WriteUnit, transaction: Transaction, day: date) -> date 
     return before
 
 
+def load_later_cheque_dates(unit: WriteUnit, slip: Transaction, day: date) -> dict[str, dict[str, str]]:
+    """Load the dates of the cheques that would move back to a day with their slip, for ``BankMatch.cheque_dates``."""
+    if slip.booked_on is None or slip.booked_on <= day:
+        return {}
+
+    dates = {}
+    query = select(Transaction).where(Transaction.slip_id == slip.id, Transaction.booked_on > day)
+    for cheque in unit.session.scalars(query):
+        days = {"booked_on": cheque.booked_on, "paid_on": cheque.paid_on, "deposit_from": cheque.deposit_from}
+        dates[str(cheque.id)] = {name: on.isoformat() for name, on in days.items() if on}
+    return dates
+
+
+def _restore_cheque_dates(unit: WriteUnit, slip: Transaction, moved_to: date, dates: Mapping[str, Any]) -> None:
+    """Give a slip's cheques their former dates, unless they were given others since."""
+    for cheque in unit.session.scalars(select(Transaction).filter_by(slip_id=slip.id, booked_on=moved_to)).all():
+        days = {name: date.fromisoformat(text) for name, text in dates.get(str(cheque.id), {}).items()}
+        if days and redate_transaction(unit, cheque, days["booked_on"]):
+            cheque.paid_on = days["paid_on"]
+            cheque.deposit_from = days.get("deposit_from")
+
+
 def revert_matches(unit: WriteUnit, matches: Sequence[BankMatch]) -> None:
     """Delete bank matches, withdraw the transactions that they recorded, and untick those that they confirmed.
 
@@ -152,6 +174,7 @@ def revert_matches(unit: WriteUnit, matches: Sequence[BankMatch]) -> None:
         transaction_id = match.transaction_id
         is_recorded = match.is_recorded
         typed_on = match.typed_on
+        cheque_dates = match.cheque_dates
         unit.delete(match)
         if transaction_id is None:
             continue
@@ -164,7 +187,9 @@ def revert_matches(unit: WriteUnit, matches: Sequence[BankMatch]) -> None:
         else:
             _return_cheque_to_hand(unit, transaction)
             if typed_on is not None:
-                redate_transaction(unit, transaction, typed_on)
+                moved_to = redate_transaction(unit, transaction, typed_on)
+                if moved_to and cheque_dates:
+                    _restore_cheque_dates(unit, transaction, moved_to, cheque_dates)
 
 
 def _return_cheque_to_hand(unit: WriteUnit, payment: Transaction) -> None:

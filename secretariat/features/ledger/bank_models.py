@@ -111,6 +111,7 @@ class BankMatch(Record):
 
     A line's transactions move its account by its amount. ``is_remembered`` lets the match inform later proposals.
     ``typed_on`` is the date originally entered, if the match replaced it with the bank's date.
+    ``cheque_dates`` holds the former dates of the cheques that moved with their slip, by id and then by column.
     """
 
     __tablename__ = "bank_match"
@@ -124,13 +125,14 @@ class BankMatch(Record):
     matched_by: Mapped[str] = mapped_column(default="")
     matched_on: Mapped[date]
     typed_on: Mapped[date | None] = mapped_column(default=None)
+    cheque_dates: Mapped[dict[str, Any] | None] = mapped_column(Json, default=None)
 
 
 PERSONAL_DATA_SPECS = (
     PersonalDataSpec(
         BankMatch,
         "",
-        (kept_column(BankMatch.matched_by),),
+        (kept_column(BankMatch.matched_by), kept_column(BankMatch.cheque_dates)),
         whose=(BankMatch.transaction_id,),
     ),
     PersonalDataSpec(

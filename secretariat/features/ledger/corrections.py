@@ -48,6 +48,13 @@ def is_new_fact(unit: WriteUnit, fact_on: date) -> bool:
     return chooses_alternative(question)
 
 
+def ask_new_fact_date(unit: WriteUnit, fact_on: date, changed_on: date | None) -> date | None:
+    """Return the date typed for a change, else today if the user calls it a new fact; None for a mistake."""
+    if changed_on is None and is_new_fact(unit, fact_on):
+        return load_today(unit)
+    return changed_on
+
+
 def choose_change_date(unit: WriteUnit, fact_on: date, changed_on: date | None = None) -> date:
     """Return the date of a change to what dates from ``fact_on``: the one typed, else as :func:`is_new_fact` decides.
 

@@ -143,6 +143,7 @@ class Receivable(Record):
     booked_to: Mapped[int | None] = mapped_column(Identifier, default=None)
     is_accrued: Mapped[bool] = mapped_column(default=True)
     is_withdrawn: Mapped[bool] = mapped_column(default=False)  # it was cancelled by the program, not given up by a user
+    is_corrected: Mapped[bool] = mapped_column(default=False)  # it was cancelled as a mistake, or by a credit note
     # An upgrade sets these two so that locked totals stay: the date that replaces ``starts_on`` in the entries, and the
     # last locked date, up to which a debt given up reduces its own category.
     earned_on: Mapped[date | None] = mapped_column(default=None)
@@ -201,6 +202,7 @@ class ReceivableAdjustment(Record):
     noted_on: Mapped[date]
     former_headcount: Mapped[int | None] = mapped_column(default=None)
     is_automatic: Mapped[bool] = mapped_column(default=False)  # it follows from a scale or a price; no user entered it
+    is_waiver: Mapped[bool] = mapped_column(default=False)  # the amount was really owed, and is given up
     # For a promotion code: the online payment that brought it, and without which it ends.
     payment_id: Mapped[int | None] = mapped_column(ForeignKey("payment.id"), index=True, default=None)
 

@@ -48,6 +48,7 @@ from secretariat.features.ledger.commands import (
 )
 from secretariat.features.ledger.conversion_notes import load_conversion_notes
 from secretariat.features.ledger.corrections import (
+    ask_new_fact_date,
     choose_change_date,
     load_amount_date,
 )
@@ -317,15 +318,26 @@ class LedgerService(BaseService):
         """
         with self._store.write("") as unit:
             receivable = _load_own_receivable(unit, receivable_id)
-            on = choose_change_date(unit, load_amount_date(unit, receivable), changed_on)
+            fact_on = load_amount_date(unit, receivable)
+            given_up_on = ask_new_fact_date(unit, fact_on, changed_on)
+            on = choose_change_date(unit, fact_on, given_up_on or fact_on)
+
             unit.label(N_("No longer owed: {name}"), name=receivable.description)
             amount, paid = load_amount_and_paid(unit.session, receivable_id)
             if not paid:
-                receivable.cancelled_on = receivable.cancelled_on or on
+                if receivable.cancelled_on is None:
+                    receivable.cancelled_on = on
+                    receivable.is_corrected = given_up_on is None
             elif paid != amount:
                 kind = AdjustmentKind.REDUCTION
                 unit.add(
-                    ReceivableAdjustment(receivable_id=receivable_id, kind=kind, amount=paid - amount, noted_on=on)
+                    ReceivableAdjustment(
+                        receivable_id=receivable_id,
+                        kind=kind,
+                        amount=paid - amount,
+                        noted_on=on,
+                        is_waiver=given_up_on is not None,
+                    )
                 )
                 unit.touch(receivable)
 

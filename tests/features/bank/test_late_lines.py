@@ -103,6 +103,17 @@ def test_a_slip_typed_after_its_line_moves_back_with_its_cheques(app: Applicatio
     assert ([account.closing for account in report.accounts], report.owed) == ([40, 255], 0)
 
 
+def test_unmatching_a_slip_gives_its_cheques_their_dates_back(app: Application, club: RenewingClub) -> None:
+    club.go_to(date(2027, 9, 5))
+    app.dues.create_deposit_slip([pay(app, club.paul, date(2027, 9, 2), PaymentMethod.CHEQUE, year=2026)])
+    (row,) = import_bank_lines(app, "28/08/2027;REMISE CHEQUES;;40,00")
+    before = (app.ledger.report(2026).income, [payment.paid_on for payment in app.dues.payments()])
+
+    accept_first_proposals(app, row)
+    app.service(BankService).unmatch(row.line.id)
+    assert (app.ledger.report(2026).income, [payment.paid_on for payment in app.dues.payments()]) == before
+
+
 def test_a_refund_takes_the_date_of_its_line_even_if_its_credit_came_later(
     app: Application, club: RenewingClub
 ) -> None:

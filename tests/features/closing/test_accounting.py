@@ -22,7 +22,7 @@ from secretariat.features.closing.rows import AccountingDocumentKind, ClosingIss
 from secretariat.features.closing.rules.chart_of_accounts import JournalCode, LedgerAccount
 from secretariat.features.closing.service import EmptyPeriodError
 from secretariat.features.closing.text import format_gift_declaration_reminder
-from secretariat.features.dues.commands import AddDueLines, CancelDue, CancelPayment
+from secretariat.features.dues.commands import AddDueLines, AdjustDue, CancelDue, CancelPayment
 from secretariat.features.invoices.commands import CreditInvoice, IssueInvoices
 from secretariat.features.invoices.service import InvoicesService
 from secretariat.features.ledger.commands import (
@@ -170,7 +170,7 @@ def test_tax_is_collected_when_it_is_added_or_invoiced_and_goes_with_its_due(
     app.dues.cancel_due(
         CancelDue(id=caillou.id, version=app.dues.member_dues(members["Caillou"])[0].version, reason="Fin")
     )
-    assert moves(app, NEXT_YEAR, JournalCode.DUES) == [{"4457": 50, "6540": 250, "4110": -300}]
+    assert moves(app, NEXT_YEAR, JournalCode.DUES) == [{"4457": 50, "7560": 250, "4110": -300}]
     vouchers = [entry.piece for span in (YEAR, NEXT_YEAR) for entry in app.closing.accounts(span).entries]
     assert {"FAC-2027-0001", "FAC-2027-0002", "AV-2028-0001"} <= set(vouchers)
     assert [len(app.closing.accounts(span).invoices) for span in (YEAR, NEXT_YEAR)] == [2, 1]
@@ -492,3 +492,30 @@ def test_the_guardian_is_the_payer_until_the_child_comes_of_age(app: Application
         ("Léa Belloir", payer, False),
         ("Léa Belloir", payer, True),
     }
+
+
+def test_a_credit_note_of_a_later_year_lowers_the_income(app: Application, clock: FixedClock) -> None:
+    (due,) = app.dues.member_dues(prepare_with_dues(app)["Caillou"])
+    add_invoicing_details(app)
+    invoices = app.service(InvoicesService)
+    (invoice_id,) = invoices.issue_invoices(IssueInvoices(due_ids=(due.id,), taxation=Taxation.VAT))
+
+    set_clock_date(clock, JANUARY)
+    invoices.credit_invoice(CreditInvoice(id=invoice_id, reason="Erreur", is_still_owed=False))
+    assert moves(app, NEXT_YEAR, JournalCode.DUES) == [{"4457": 50, "7560": 250, "4110": -300}]
+
+
+@pytest.mark.parametrize(("changed_on", "account"), [(None, "7560"), (JANUARY, "6540")])
+def test_a_locked_due_is_an_expense_only_if_given_up(
+    app: Application, clock: FixedClock, changed_on: date | None, account: str
+) -> None:
+    members = prepare_with_dues(app)
+    (brume,) = app.dues.member_dues(members["Brume"])
+    (caillou,) = app.dues.member_dues(members["Caillou"])
+    set_clock_date(clock, JANUARY)
+    app.closing.lock(date(2027, 12, 31))
+
+    change = {"reason": "Décision du bureau", "changed_on": changed_on}
+    app.dues.adjust_due(AdjustDue(id=brume.id, version=brume.version, amount=Decimal(300), **change))
+    app.dues.cancel_due(CancelDue(id=caillou.id, version=caillou.version, **change))
+    assert moves(app, NEXT_YEAR, JournalCode.DUES) == [{account: 300, "4110": -300}] * 2

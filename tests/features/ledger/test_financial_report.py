@@ -153,6 +153,15 @@ def test_a_debt_given_up_in_a_later_year_is_an_expense(cluster: Application) -> 
     assert_figures_equal_their_lists(cluster, report)
 
 
+def test_a_mistaken_sale_of_a_locked_year_lowers_the_income(cluster: Application) -> None:
+    sales = [add_debt(cluster, "100", CategoryKey.SERVICES, date(2026, 11, 2)) for _sale in range(2)]
+    settle_debt(cluster, sales[0], "70", date(2026, 12, 1))
+    cluster.closing.lock(date(2026, 12, 31))
+    for sale in sales:
+        cluster.ledger.cancel_receivable(sale)
+    assert read_amounts(cluster.ledger.report(2027)) == {CategoryKey.SERVICES: -130}
+
+
 def test_a_debt_given_up_in_a_period_locked_before_the_upgrade_still_reduces_its_category(cluster: Application) -> None:
     sale = add_debt(cluster, "100", CategoryKey.SERVICES, date(2026, 11, 2))
     with on_day(cluster, date(2027, 2, 1)):

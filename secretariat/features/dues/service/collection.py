@@ -38,6 +38,7 @@ from secretariat.features.dues.rows.dues import DueRow, PaymentRow
 from secretariat.features.dues.rules.settlement import DuesStatusResult, compute_vat
 from secretariat.features.dues.service.allocations import keep_as_credit
 from secretariat.features.ledger.corrections import (
+    ask_new_fact_date,
     choose_change_date,
     find_correction_date,
     is_new_fact,
@@ -141,7 +142,8 @@ class DueActions(BaseService):
 
             if not (command.keep_credit or command.is_to_refund):
                 _check_not_below_paid(due, amount, paid, currency)
-            on = _choose_line_date(unit, due, command.changed_on, called - amount)
+            changed_on = _ask_line_date(unit, due, command.changed_on)
+            on = _choose_line_date(unit, due, changed_on, called - amount)
             keep_as_credit(unit, due, paid - amount, on, is_to_refund=command.is_to_refund)
 
             unit.label(
@@ -150,7 +152,7 @@ class DueActions(BaseService):
                 amount=format_money(amount, currency),
             )
             kind = AdjustmentKind.COMPLEMENT if amount > called else AdjustmentKind.REDUCTION
-            _add_line(unit, due, kind, amount - called, command.reason, on)
+            _add_line(unit, due, kind, amount - called, command.reason, on, is_new=on == changed_on)
 
     def add_due_lines(self, command: AddDueLines) -> None:
         """Add an entry fee, supplement, reduction or tax to a due.
@@ -161,10 +163,12 @@ class DueActions(BaseService):
         with self._store.write(N_("Due adjusted")) as unit:
             due = unit.load(Due, command.id, command.version)
             currency = load_currency(unit.session)
-            on = _choose_line_date(unit, due, command.changed_on, command.amounts.get(AdjustmentKind.REDUCTION, ZERO))
+            changed_on = _ask_line_date(unit, due, command.changed_on)
+            on = _choose_line_date(unit, due, changed_on, command.amounts.get(AdjustmentKind.REDUCTION, ZERO))
             amounts = {kind: check_field_amount(unit, "amounts", amount) for kind, amount in command.amounts.items()}
             for kind, amount in amounts.items():
-                _add_line(unit, due, kind, -amount if kind is AdjustmentKind.REDUCTION else amount, command.reason, on)
+                change = -amount if kind is AdjustmentKind.REDUCTION else amount
+                _add_line(unit, due, kind, change, command.reason, on, is_new=on == changed_on)
             called, paid = load_amount_and_paid(unit, due)
             if command.vat_rate is not None:
                 tax = compute_vat(called, command.vat_rate, currency)
@@ -226,6 +230,7 @@ class DueActions(BaseService):
             for command, due, first_on in zip(commands, dues, first_days, strict=True):
                 on = command.changed_on or (self._today(unit) if is_from_today else first_on)
                 _cancel(unit, due, choose_change_date(unit, first_on, on), command.reason)
+                due.is_corrected = command.changed_on is None and not is_from_today
 
     def set_due_follow_up(self, command: SetDueFollowUp) -> None:
         """Record a dispute, a promised payment date or a planned direct debit on a due, a place or a sale."""
@@ -262,16 +267,22 @@ class DueActions(BaseService):
                     unit.load(Receivable, due.id).promised_on = promised_on
 
 
+def _ask_line_date(unit: WriteUnit, due: Due, changed_on: date | None) -> date | None:
+    """Return the date of a change of amount that is a new fact; None for a mistake."""
+    check_not_invoiced(unit, due)
+    return ask_new_fact_date(unit, load_amount_date(unit, due), changed_on)
+
+
 def _choose_line_date(unit: WriteUnit, due: Due, changed_on: date | None, decrease: Decimal) -> date:
     """Date a change of amount. A typed date may precede the due's other changes, unless it would then go below zero."""
-    check_not_invoiced(unit, due)
     if changed_on is not None:
         lines = select(ReceivableAdjustment.amount).filter_by(receivable_id=due.id)
         changes = unit.session.scalars(lines.order_by(ReceivableAdjustment.noted_on, ReceivableAdjustment.id))
         if decrease <= min(accumulate(changes, initial=due.amount)):
             return choose_change_date(unit, load_first_changeable_date(unit, due), changed_on)
 
-    return choose_change_date(unit, load_amount_date(unit, due), changed_on)
+    fact_on = load_amount_date(unit, due)
+    return choose_change_date(unit, fact_on, changed_on or fact_on)
 
 
 def waive_due(unit: WriteUnit, due: Due, reason: str) -> None:
@@ -306,12 +317,20 @@ def _check_not_below_paid(due: Due, amount: Decimal, paid: Decimal, currency: Cu
         )
 
 
-def _add_line(unit: WriteUnit, due: Due, kind: AdjustmentKind, amount: Decimal, reason: str, on: date) -> None:
-    """Increase or decrease a due from a date on, leaving earlier balances unchanged."""
+def _add_line(
+    unit: WriteUnit, due: Due, kind: AdjustmentKind, amount: Decimal, reason: str, on: date, *, is_new: bool = False
+) -> None:
+    """Increase or decrease a due from a date on, leaving earlier balances unchanged.
+
+    A reduction that ``is_new`` gives up a debt; any other corrects a mistake.
+    """
     if due.cancelled_on is not None:
         raise UserError(N_("The due {reference} is cancelled. Ask for it again first."), reference=due.reference)
     check_not_invoiced(unit, due)
-    unit.add(ReceivableAdjustment(receivable_id=due.id, kind=kind, amount=amount, reason=reason, noted_on=on))
+
+    line = ReceivableAdjustment(receivable_id=due.id, kind=kind, amount=amount, reason=reason, noted_on=on)
+    line.is_waiver = is_new and kind is AdjustmentKind.REDUCTION
+    unit.add(line)
     unit.touch(due)
 
 

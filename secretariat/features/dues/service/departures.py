@@ -186,7 +186,9 @@ def _change_amount(unit: WriteUnit, debt: _Debt, sign: int, reason: str) -> None
     """Take a debt off its due (``sign`` is -1) or put it back (1), starting with its largest line."""
     state = debt.state
     due_id = state.due.id
-    set_amount_by_hand(unit, state.due, state.total + sign * debt.amount, _choose_date(unit, debt), reason=reason)
+    set_amount_by_hand(
+        unit, state.due, state.total + sign * debt.amount, _choose_date(unit, debt), reason=reason, is_waiver=sign < 0
+    )
 
     new_tax = load_due_states(unit.session, LATEST, Due.id == due_id)[due_id].tax
     rest = debt.amount - abs(new_tax - state.tax)

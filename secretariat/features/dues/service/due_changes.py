@@ -219,7 +219,14 @@ def _add_line(unit: WriteUnit, due: Due, amount: Decimal, on: date, *, is_automa
 
 
 def set_amount_by_hand(
-    unit: WriteUnit, due: Due, total: Decimal, on: date, changed_line: ShareKey | None = None, *, reason: str = ""
+    unit: WriteUnit,
+    due: Due,
+    total: Decimal,
+    on: date,
+    changed_line: ShareKey | None = None,
+    *,
+    reason: str = "",
+    is_waiver: bool = False,
 ) -> None:
     """Give an uncancelled due another total, tax included, from a date on.
 
@@ -242,7 +249,9 @@ def set_amount_by_hand(
     for line_kind, amount in ((kind, change), (AdjustmentKind.VAT, tax_change)):
         if amount:
             unit.add(
-                ReceivableAdjustment(receivable_id=due.id, kind=line_kind, amount=amount, reason=reason, noted_on=on)
+                ReceivableAdjustment(
+                    receivable_id=due.id, kind=line_kind, amount=amount, reason=reason, noted_on=on, is_waiver=is_waiver
+                )
             )
     if changed_line is not None:
         add_share_by_hand(unit, due.id, changed_line, change)

@@ -158,7 +158,7 @@ def _load_receivables(session: Session, *conditions: ColumnElement[bool]) -> dic
             own.called_on,
             func.coalesce(own.earned_on, own.starts_on),
             own.cancelled_on,
-            own.is_withdrawn,
+            own.is_withdrawn | own.is_corrected,
             own.is_accrued,
             own.former_rules_until,
             own.allows_advance,
@@ -172,8 +172,7 @@ def _load_receivables(session: Session, *conditions: ColumnElement[bool]) -> dic
     line = ReceivableAdjustment.__table__.c
     changes = select(*line).join(Receivable, Receivable.id == line.receivable_id).where(*conditions)
     for row in session.execute(changes.order_by(line.noted_on, line.id)):
-        is_waiver = row.kind is AdjustmentKind.REDUCTION and not row.is_automatic and row.former_headcount is None
-        change = AmountChange(row.noted_on, row.amount, row.kind is AdjustmentKind.VAT, is_waiver)
+        change = AmountChange(row.noted_on, row.amount, row.kind is AdjustmentKind.VAT, row.is_waiver)
         receivables[row.receivable_id].changes.append(change)
     invoices = select(
         InvoiceItem.receivable_id,

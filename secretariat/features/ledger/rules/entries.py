@@ -161,7 +161,7 @@ class ReceivableHistory:
     called_on: date
     earned_on: date
     cancelled_on: date | None
-    is_withdrawn: bool
+    is_withdrawn: bool  # cancelled without being given up
     is_accrued: bool
     former_rules_until: date | None
     allows_advance: bool
