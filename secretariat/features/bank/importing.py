@@ -23,7 +23,8 @@ from secretariat.db.attachments import MAX_ATTACHMENT_SIZE, store_attachment
 from secretariat.db.bulk_insert import iter_id_ranges
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.models import Association
-from secretariat.features.association.queries import load_currency, load_first_unlocked_date, load_today
+from secretariat.features.association.queries import load_currency, load_first_unlocked_date
+from secretariat.features.bank.erased_payers import ErasedPayers
 from secretariat.features.bank.online_details import build_detail_columns, store_refusals, update_details
 from secretariat.features.bank.rows import StatementImportResult
 from secretariat.features.bank.rules.line_text_parsing import are_line_texts_compatible
@@ -260,10 +261,12 @@ class DuplicateLineDetector:
                 new.append(line)
         return new
 
-    def iter_refund_lines(self, section: StatementSection, today: date) -> Iterator[StatementLine]:
-        """Yield a debit, on the day of the import, for each stored order that the file marks as refunded."""
+    def iter_refund_lines(self, section: StatementSection) -> Iterator[StatementLine]:
+        """Yield a debit, on the day of its payment, for each stored order that the file marks as refunded."""
         for day, amount, email, reference, order_text, payment_reference in section.refunded:
-            same = select(BankLine).filter_by(email=email, reference=reference, booked_on=date.fromisoformat(day))
+            same = select(BankLine).filter_by(reference=reference, booked_on=date.fromisoformat(day))
+            # The line of an erased payer has only its order's reference.
+            same = same.where(BankLine.email.in_((email, "") if reference else (email,)))
             same = same.where(BankLine.statement_id.in_(self._is_same_layout))
             if payment_reference:
                 same = same.where(BankLine.payment_reference.in_(("", payment_reference)))
@@ -273,10 +276,10 @@ class DuplicateLineDetector:
             candidates = self._session.scalars(same.where(condition).order_by(BankLine.text != order_text, BankLine.id))
             if (paid := next((line for line in candidates.all() if line.id not in self._paired_ids), None)) is not None:
                 self._paired_ids.add(paid.id)
-                on = max(today, paid.booked_on)
+                cents = _to_cents(-paid.amount)
                 text = _("Refunded: {text}", text=paid.text)
                 yield StatementLine(
-                    -paid.id, on, -int(paid.amount * 100), text, paid.payer, "", email, reference, "", None
+                    -paid.id, paid.booked_on, cents, text, paid.payer, "", paid.email, reference, "", None
                 )
 
     def build_shared_lines(self) -> dict[str, object] | None:
@@ -401,7 +404,6 @@ class StatementImporter:
         self._statements: dict[int, BankStatement] = {}
         self._added = [0] * len(file.sections)
         self._signs: set[bool] = set()
-        self._today = load_today(unit)
         self._has_new_refunds = False
 
     def import_lines(self, progress: Progress, duplicates_answer: str = "") -> tuple[StatementImportResult, ...]:
@@ -419,8 +421,11 @@ class StatementImporter:
         ]
         totals_after_closing = [0] * len(sections)
         instalments = [_KnownInstalments(self._unit.session, account) for account in self._accounts]
+        erased_payers = ErasedPayers(self._unit.session)
         for index, read_lines in chain(self._first_blocks, self._file.blocks):
             lines = list(map(instalments[index].identify, read_lines))
+            if self._file.is_online:
+                lines = list(map(erased_payers.hide, lines))
             if self._accounts[index].currency == XPF.code and any(line.amount % 100 for line in lines):
                 message = N_("“{file}” has amounts with cents, but “{name}” is in francs. Check the file.")
                 raise ImplausibleStatementError(message, file=self._file_name, name=self._accounts[index].display_name)
@@ -444,7 +449,7 @@ class StatementImporter:
         for index, section in enumerate(sections):
             rest = detectors[index].resolve_deferred(are_same=duplicates_answer == "same")
             instalments[index].identify_refunds(section)
-            for refund in detectors[index].iter_refund_lines(section, self._today):
+            for refund in detectors[index].iter_refund_lines(section):
                 rest.append(refund)
                 section.count = section.count + 1
                 section.total = section.total + refund.amount

@@ -30,6 +30,7 @@ from tests.helpers.services.online_orders import (
     import_members_list,
     import_payout,
 )
+from tests.helpers.services.privacy_sample import find_values_in_tables
 from tests.helpers.tables import assert_undoable
 
 DAY = date(2026, 9, 14)
@@ -387,3 +388,32 @@ def test_payment_matched_before_its_members_list_is_not_announced_again(club: Cl
     accept_first_proposals(club.app, *club.bank.unmatched_lines())
     report = club.import_members(order, FAMILY._replace(status="Remboursé"))
     assert (report.payments.count, report.lines[1].done) == (0, "Remboursé")
+
+
+@pytest.mark.parametrize("is_locked", [False, True])
+@pytest.mark.parametrize("by_members", [False, True])
+def test_refund_imported_a_year_later_counts_with_its_payment(club: Club, by_members: bool, is_locked: bool) -> None:
+    club.import_members(SPREAD)
+    club.import_payments(SPREAD)
+    if is_locked:
+        club.app.closing.lock(OCTOBER)
+    club.go_to(2027, 10, 1)
+
+    refunded = SPREAD._replace(status="Remboursé")
+    if by_members:
+        club.import_members(refunded)
+    club.import_payments(refunded)
+    assert (club.figures(2026), club.figures(2027), club.bank.unmatched_lines()) == ({}, {}, ())
+
+
+def test_first_payments_list_does_not_name_an_erased_member(club: Club) -> None:
+    order = order_adult(1, "Eva Cazenave")
+    club.import_members(order)
+    party_id = club.find("Eva")
+    club.app.members.change_state(ChangeState(party_id=party_id, state=State.RESIGNED, since=NOVEMBER))
+    club.app.anonymise([party_id])
+
+    club.import_payments(order)
+    club.import_payments(order)
+    assert not find_values_in_tables(club.app, ("Cazenave", "@example.org"))
+    assert (club.figures()["HelloAsso"], club.bank.unmatched_lines()) == (120, ())

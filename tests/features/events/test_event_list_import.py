@@ -95,7 +95,7 @@ def test_a_file_of_helloasso_tells_what_each_ticket_will_do(app: Application) ->
         ("Lucas Perrin", "Nouveau contact", "Inscrire"),  # his firm was not late yet on the day of the order
         ("Julien Marchand", "2 homonymes", "À choisir"),
         ("Sophie Évrard", "E-mail", "Inscrire, 45,00 € à rembourser"),
-        ("Pauline Quéré", "E-mail", "Inscrire, 45,00 € à payer"),
+        ("Pauline Quéré", "E-mail", "Inscrire, tarif adhérent à vérifier"),
         ("Olivier Perrot", "Invité", "Inscrire"),
         ("Nadia Nasri", "E-mail", "Inscrire"),
         ("Céline Weber", "Nom", "Inscrire"),
@@ -117,7 +117,7 @@ def test_tickets_become_the_right_people_at_the_right_price_once(app: Applicatio
     assert {name: (row.organisation_name, row.price, row.paid) for name, row in rows.items()} == {
         "Julien Marchand": ("Corail Interactive", 45, 45),
         "Sophie Évrard": ("Caillou & Fils", 45, 90),
-        "Pauline Quéré": ("Atelier Brume", 90, 45),
+        "Pauline Quéré": ("Atelier Brume", 45, 45),
         "Lucas Perrin": ("Nacelle", 45, 45),
         "Olivier Perrot": ("Mairie de Clairvent", 90, 90),
         "Nadia Nasri": ("Cobalt Sécurité", 63, 63),
@@ -351,11 +351,11 @@ def test_a_ticket_that_was_not_scanned_did_not_come(app: Application, clock: Fix
 
 
 @pytest.mark.parametrize("target", ["sqlite"], indirect=True)
-def test_a_ticket_for_guests_that_was_sold_below_their_price_leaves_the_rest_to_pay(app: Application) -> None:
+def test_a_ticket_for_guests_that_was_sold_below_their_price_leaves_nothing_to_pay(app: Application) -> None:
     command = build_list_import(
         prepare_workshop(app), HELLOASSO, ticket(1, "Luc Roy", "", "40,00", tariff="Tarif non-adhérent")
     )
-    assert describe_steps(plan_list_import(app, command)) == [("Luc Roy", "Invité", "Inscrire, 50,00 € à payer")]
+    assert describe_steps(plan_list_import(app, command)) == [("Luc Roy", "Invité", "Inscrire")]
 
 
 def test_an_amount_that_is_none_and_a_cancelled_event_are_refused(app: Application) -> None:

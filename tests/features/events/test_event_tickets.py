@@ -32,6 +32,7 @@ from tests.helpers.services.event_tickets import again, listed, pay, refund
 from tests.helpers.services.tickets_sample import (
     HELLOASSO,
     TWELVE_TICKETS,
+    ask_guest_price,
     build_list_import,
     encode_lines,
     prepare_workshop,
@@ -173,6 +174,7 @@ def test_a_confirmation_goes_to_those_who_are_named_and_asks_only_what_is_left(a
     event_id = prepare_workshop(app)
     app.tickets.import_participants(ImportParticipants(event_id=event_id, text="Céline Weber"))
     added = app.tickets.import_participants(build_list_import(event_id, HELLOASSO, *TWELVE_TICKETS[1:3])).added_ids
+    ask_guest_price(app, event_id, "Pauline Quéré")
     letters = app.event_letters.prepare_mailing(event_id, REGISTRATION.name, added)
     asked = {
         letters.people[addressee.party_id].name: letters.build_extra_values(addressee)["price_due"]
@@ -184,6 +186,7 @@ def test_a_confirmation_goes_to_those_who_are_named_and_asks_only_what_is_left(a
 def test_a_letter_names_whose_place_it_is_and_tells_the_whole_price(app: Application) -> None:
     event_id = prepare_workshop(app, capacity=1)
     app.tickets.import_participants(build_list_import(event_id, HELLOASSO, TWELVE_TICKETS[2]))
+    ask_guest_price(app, event_id, "Pauline Quéré")
     app.events.register(RegisterParticipant(event_id=event_id, name="Oscar Neuville", email="pauline@brume.example"))
 
     def written(kind: str) -> list[str]:

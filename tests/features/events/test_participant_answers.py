@@ -295,7 +295,8 @@ def test_discounted_ticket_leaves_nothing_owed(app: Application) -> None:
     )
     command = build_list_import(prepare_workshop(app), "Order #,Name,Ticket Type,Total Paid", *rows)
     steps = plan_list_import(app, command).steps
-    assert [(step.registration.price, step.left) for step in steps] == [(36, 0), (45, 0), (0, 0), (90, 45)]
+    assert [(step.registration.price, step.left) for step in steps] == [(36, 0), (45, 0), (0, 0), (45, 0)]
+    assert [step.name for step in steps if step.is_guest_at_member_price] == ["Luc Roy"]
 
 
 @pytest.mark.parametrize("number", [1, ""])

@@ -13,7 +13,7 @@ from tests.helpers.services.event_tickets import refund
 from tests.helpers.services.online_club import Club
 from tests.helpers.services.online_orders import OrderedMember, SampleOrder, build_payments_list
 from tests.helpers.services.privacy_sample import find_person, find_values_in_tables
-from tests.helpers.services.tickets_sample import HELLOASSO, build_list_import, ticket
+from tests.helpers.services.tickets_sample import HELLOASSO, build_list_import, build_tickets
 from tests.helpers.tables import assert_undoable
 
 DAY = date(2026, 10, 2)
@@ -50,14 +50,6 @@ class Dinner(Club):
 
     def list_paid(self) -> list[Decimal]:
         return [row.paid for row in self.app.events.registrations(self.event_id)]
-
-
-def build_tickets(order: SampleOrder) -> list[str]:
-    common = {"payer": order.payer, "status": order.status or "Validé", "day": f"{order.day:%d/%m/%Y}"}
-    return [
-        ticket(order.reference, guest.name, f"payeur{order.reference}@example.org", "25,00", number=number, **common)
-        for number, guest in enumerate(order.members, order.reference)
-    ]
 
 
 @pytest.fixture
@@ -121,3 +113,21 @@ def test_ticket_imported_late_is_owed_from_its_order(dinner: Dinner) -> None:
     dinner.import_files("t", DONOR)
     (debt,) = dinner.app.ledger.receivables(ReceivableFilter(kinds=(ReceivableKind.TICKET,), is_open=False))
     assert debt.called_on == DAY
+
+
+def test_first_payments_list_does_not_name_an_erased_guest(dinner: Dinner) -> None:
+    dinner.import_files("t", DONOR)
+    dinner.go_to(2026, 12, 15)
+    dinner.app.anonymise([find_person(dinner.app, "Rémi Salle").id])
+
+    dinner.import_files("pp", DONOR)
+    assert dinner.figures() == {"HelloAsso": 40, "Événements": 25, "Dons": 15}
+    assert not find_values_in_tables(dinner.app, ("Salle", "@example.org"))
+
+
+@pytest.mark.parametrize("files", ["T", "P"])
+def test_refund_imported_a_year_later_counts_with_its_tickets(dinner: Dinner, files: str) -> None:
+    dinner.import_files("tp", COUPLE)
+    dinner.go_to(2027, 10, 1)
+    dinner.import_files(files, COUPLE)
+    assert (dinner.figures(2026), dinner.figures(2027)) == ({}, {})

@@ -9,7 +9,7 @@ from typing import Any
 
 from secretariat.application import Application
 from secretariat.features.dues.commands import RecordPayment
-from secretariat.features.events.commands.tickets import ImportParticipants, ParticipantFile
+from secretariat.features.events.commands.tickets import EditRegistration, ImportParticipants, ParticipantFile
 from secretariat.features.events.rows.events import RegistrationRow
 from secretariat.features.events.rules.participant_import import planned_action_labels
 from secretariat.features.events.rules.participant_import.columns import detect_participant_columns
@@ -20,6 +20,7 @@ from secretariat.features.members.rules.members import PartyKind
 from secretariat.formats.table_reader import read_table
 from tests.helpers.services.dues_sample import add_member, prepare_with_dues
 from tests.helpers.services.events import draft
+from tests.helpers.services.online_orders import SampleOrder
 from tests.helpers.setup_cache import cached_setup
 
 HELLOASSO = (
@@ -88,6 +89,14 @@ def ticket(order: int, name: str, email: str, amount: str = "45,00", **overrides
             ),
         )
     )
+
+
+def build_tickets(order: SampleOrder) -> list[str]:
+    common = {"payer": order.payer, "status": order.status or "Validé", "day": f"{order.day:%d/%m/%Y}"}
+    return [
+        ticket(order.reference, guest.name, f"payeur{order.reference}@example.org", "25,00", number=number, **common)
+        for number, guest in enumerate(order.members, order.reference)
+    ]
 
 
 TWELVE_TICKETS = (
@@ -173,3 +182,11 @@ def describe_steps(import_plan: ParticipantImportPlan) -> list[tuple[str, str, s
 
 def registrations_by_name(app: Application, event_id: int) -> dict[str, RegistrationRow]:
     return {row.name: row for row in app.events.registrations(event_id)}
+
+
+def ask_guest_price(app: Application, event_id: int, name: str) -> None:
+    """Raise by hand to 90 € a place that was bought at the members' price."""
+    row = registrations_by_name(app, event_id)[name]
+    shown: dict[str, Any] = {"name": name, "organisation_name": row.organisation_name, "email": row.email}
+    command = EditRegistration(registration_id=row.id, version=row.version, price=Decimal(90), **shown)
+    app.tickets.edit_registration(command)

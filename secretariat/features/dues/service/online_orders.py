@@ -152,6 +152,8 @@ class OrderRecorder:
                 order.refunds.append(self._unit.add(OrderRefund(reference=reference, paid_on=paid_on, amount=amount)))
         self._recognise_former_imports()
         for order in self._orders.values():
+            if order.place_ids:
+                self._remove_former_ticket_duplicates(order)
             if order.items and (order.waiting_lines or order.refunds):
                 for part in order.split_by_ticket():
                     self._follow_payments_list(part)
@@ -161,7 +163,7 @@ class OrderRecorder:
 
     def note_refund_date(self) -> None:
         """Say once how refunds are dated."""
-        note = _("The list does not date refunds: they get the day of the import.")
+        note = _("The list does not date refunds: they get the day of their payment.")
         if note not in self.advice:
             self.advice.append(note)
 
@@ -317,26 +319,69 @@ class OrderRecorder:
         income = self._unit.get(Transaction, match.transaction_id)
         if income.kind is not TransactionKind.OTHER or income.amount <= 0 or income.account_id is None:
             return
-        splits = load_records_by(self._session, Split.transaction_id, income.id)
-        is_refunded = find_record_by(self._session, Transaction.payment_id, income.id) is not None
-        if is_refunded or not all(split.category_id for split in splits):
+        if not (drafts := self._load_plain_splits(income)):
             return
 
-        drafts = [SplitDraft(split.amount, category_id=split.category_id, event_id=split.event_id) for split in splits]
         payment = self._receive(order, income.paid_on, self._find_debtor_id(order), drafts)
         payment.account_id = income.account_id
         payment.is_cleared = True
         match.transaction_id = payment.id
         self._session.flush()
 
-        if income.paid_on >= self._open_on:
-            delete_transaction(self._unit, income)
-        else:
-            # A locked income stays, and is taken back on the day of the payment that replaces it.
-            offset = Transaction(account_id=income.account_id, paid_on=payment.paid_on, amount=-income.amount)
-            offset.description = _("Replaced by payment {number}", number=payment.number)
-            offset.is_cleared = True
-            add_transaction(self._unit, offset, _negate(drafts))
+        self._take_back(income, drafts, _("Replaced by payment {number}", number=payment.number))
+
+    def _remove_former_ticket_duplicates(self, order: OnlineOrder) -> None:
+        """Match with the tickets' own money the lines that version 1.1.0 recorded again as income or expense."""
+        for match in [match for match in order.matches if match.is_recorded]:
+            duplicate = self._unit.get(Transaction, match.transaction_id)
+            if duplicate.kind is not TransactionKind.OTHER or not (drafts := self._load_plain_splits(duplicate)):
+                continue
+
+            originals: list[Transaction]
+            if duplicate.amount > 0:
+                originals = [paid for paid in order.payments if paid.ticket and paid.booked_on and not paid.is_cleared]
+            else:
+                refunds = self._load_place_refunds(order)
+                originals = [self._unit.get(Transaction, split.transaction_id) for split in refunds]
+            originals = [money for money in originals if money.account_id == duplicate.account_id]
+            if _sum_amounts(originals) != duplicate.amount:
+                continue
+
+            note = _("Order {order} was counted twice. A transaction of {amount} was removed.")
+            self.notes.append(note.format(order=order.reference, amount=format_money(duplicate.amount, self._currency)))
+            self._replace_match(order, match, originals)
+            self._take_back(duplicate, drafts, _("Counted twice"))
+
+    def _replace_match(self, order: OnlineOrder, match: BankMatch, transactions: Sequence[Transaction]) -> None:
+        last_rank = max(other.rank for other in order.matches)
+        for rank, transaction in enumerate(transactions, last_rank + 1):
+            transaction.is_cleared = True
+            link = BankMatch(line_id=match.line_id, transaction_id=transaction.id, rank=rank, matched_on=self._today)
+            link.matched_by = self._unit.actor
+            order.matches.append(self._unit.add(link))
+
+        order.matches.remove(match)
+        self._unit.delete(match)
+        self._session.flush()
+
+    def _load_plain_splits(self, transaction: Transaction) -> list[SplitDraft]:
+        """Load a transaction's splits if they all go to categories and nothing was refunded; else none."""
+        splits = load_records_by(self._session, Split.transaction_id, transaction.id)
+        is_refunded = find_record_by(self._session, Transaction.payment_id, transaction.id) is not None
+        if is_refunded or not all(split.category_id for split in splits):
+            return []
+        return [SplitDraft(split.amount, category_id=split.category_id, event_id=split.event_id) for split in splits]
+
+    def _take_back(self, transaction: Transaction, splits: Sequence[SplitDraft], description: str) -> None:
+        """Delete a transaction or, if it is locked, offset it on the first open day."""
+        if transaction.paid_on >= self._open_on:
+            delete_transaction(self._unit, transaction)
+            return
+
+        offset = Transaction(account_id=transaction.account_id, paid_on=self._open_on, amount=-transaction.amount)
+        offset.description = description
+        offset.is_cleared = True
+        add_transaction(self._unit, offset, _negate(splits))
 
     def _give_to_items(self, order: OnlineOrder, payment: Payment) -> None:
         gift = self._sum_gifts(payment)
@@ -346,9 +391,12 @@ class OrderRecorder:
     def _refund_items(self, order: OnlineOrder, items: Sequence[OrderItem]) -> None:
         for item in items:
             item.is_refunded = True
+
+        # No list dates a refund. The ledger moves this day up to that of each payment.
+        day = self._get_date(order.ordered_on)
         payments = [payment for payment in order.payments if payment.cancelled_on is None]
         if all(item.is_refunded for item in order.items) and all(is_imported_payment(order, paid) for paid in payments):
-            self._reverse(order, payments, self._today)
+            self._reverse(order, payments, day)
             return
         for item in items:
             target = (None, self._gifts_id) if item.is_gift else (self._find_due_id(item), None)
@@ -357,8 +405,8 @@ class OrderRecorder:
                 allocations = self._load_allocations(payment)
                 parts = _take([paid for paid in allocations if (paid.receivable_id, paid.category_id) == target], rest)
                 if parts:
-                    rest += self._refund(payment, parts, self._today).amount
-            self._note_refund(order, item.amount - rest, self._today)
+                    rest += self._refund(payment, parts, day).amount
+            self._note_refund(order, item.amount - rest, day)
 
     # The list of payments
 
@@ -378,7 +426,8 @@ class OrderRecorder:
         # A payment that was refunded before it was ever imported has no line.
         for refund in order.refunds:
             if not refund.is_recorded and all(line.booked_on != refund.paid_on for line in order.lines):
-                self._reverse(order, self._record_instalment(order, refund.paid_on, refund.amount, ZERO), self._today)
+                payments = self._record_instalment(order, refund.paid_on, refund.amount, ZERO)
+                self._reverse(order, payments, refund.paid_on)
             refund.is_recorded = True
         for line in order.waiting_lines:
             if line.amount < 0:

@@ -1,6 +1,7 @@
 """Record the money of an imported participant list. Tickets paid online are items of their order (decision 080)."""
 
 from collections.abc import Mapping, Sequence
+from datetime import date
 from typing import Any
 
 from sqlalchemy import select
@@ -71,11 +72,14 @@ class TicketListRecorder:
     def _build_money(self, step: ParticipantImportStep) -> TicketMoney:
         assert step.registration is not None
         line = step.line
-        is_dated = step.money > 0 or step.registration.get_refund_day(line)
+        day = self._context.get_order_date(line)
+        if step.money < 0 and not step.registration.get_refund_day(line):
+            day = max(line.ordered_on or date.min, step.registration.first_paid_on or day)
+
         return TicketMoney(
             registration_id=self._get_registration_id(step),
             amount=step.money,
-            paid_on=self._context.get_order_date(line) if is_dated else self._context.today,
+            paid_on=min(day, self._context.today),
             method=line.method,
             is_online=line.is_online,
             ticket=line.ticket,

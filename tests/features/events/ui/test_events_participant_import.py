@@ -35,6 +35,7 @@ from tests.helpers.services.events import draft
 from tests.helpers.services.tickets_sample import (
     HELLOASSO,
     TWELVE_TICKETS,
+    ask_guest_price,
     build_list_import,
     plan_list_import,
     prepare_workshop,
@@ -284,6 +285,7 @@ def test_the_door_says_what_is_left_to_pay_and_notes_it(
     screen: Screen, hands: SimulatedUser, app: Application, clock: FixedClock
 ) -> None:
     app.tickets.import_participants(build_list_import(1, HELLOASSO, TWELVE_TICKETS[2]))
+    ask_guest_price(app, 1, "Pauline Quéré")
     clock.instant = clock.instant.replace(day=15)
     screen.page.show_record(1)
     hands.wait()

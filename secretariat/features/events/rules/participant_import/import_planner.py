@@ -320,6 +320,7 @@ class _ParticipantImportPlanner:
             step,
             participant=candidate,
             action=ParticipantImportAction.PRESENT if is_present else ParticipantImportAction.REGISTER,
+            is_guest_at_member_price=self.context.is_guest_at_member_price(line, footing),
             before=before,
         )
         step = replace(step, is_late=footing is ParticipantPriceCategory.LATE)
@@ -344,9 +345,9 @@ class _ParticipantImportPlanner:
             after = replace(after, ticket=line.ticket)
             # a price entered by hand is kept
             if registration.ticket or registration.price in (prices.member, prices.guest):
-                price, tariff = self.context.compute_price(
-                    replace(line, options=options), self.context.get_pricing_status(registration.who, line)
-                )
+                footing = self.context.get_pricing_status(registration.who, line)
+                price, tariff = self.context.compute_price(replace(line, options=options), footing)
+                step = replace(step, is_guest_at_member_price=self.context.is_guest_at_member_price(line, footing))
                 after = replace(after, price=price, tariff=tariff)
                 if line.amount is not None:
                     after = replace(after, price_source=PriceSource.ORDER)

@@ -146,7 +146,7 @@ class ParticipantImportContext:
         """Return (price after discount, tariff name) for a line; the name is empty for standard prices.
 
         A ticket sold at neither the member nor the guest price is taken as a tariff created on the ticket site, unless
-        its name only refers to members or guests. A discounted ticket leaves nothing owed.
+        its name only refers to members or guests. A ticket that an order paid leaves nothing owed.
         """
         prices = self.prices
         tariff = ""
@@ -158,7 +158,7 @@ class ParticipantImportContext:
         elif is_of_site and line.amount is not None and line.amount not in (prices.member, prices.guest):
             base_price = line.amount
             tariff = line.tariff
-        if line.is_final_price and line.is_paid and line.amount is not None and not self._is_full_price(line):
+        if line.amount is not None and _is_priced_by_order(line):
             base_price = min(base_price, line.amount)
         sold = set(map(name_key, line.extras))
         unpriced_options = {
@@ -172,10 +172,16 @@ class ParticipantImportContext:
             - line.discount,
         ), tariff
 
-    def _is_full_price(self, line: ParticipantLine) -> bool:
-        """Return whether a ticket was sold at the members' price, which leaves a guest the difference to pay."""
+    def is_guest_at_member_price(self, line: ParticipantLine, pricing_status: ParticipantPriceCategory) -> bool:
+        """Return whether an order gave the members' price to somebody who would have paid more here."""
+        if not _is_priced_by_order(line) or self.prices.get_base_price(pricing_status) <= self.prices.member:
+            return False
         is_guest_ticket = not _GUEST_TARIFF_WORDS.isdisjoint(split_words(line.tariff))
         return line.amount == self.prices.member and not is_guest_ticket and not self.prices.find_tariff(line.tariff)
+
+
+def _is_priced_by_order(line: ParticipantLine) -> bool:
+    return line.is_paid and (line.is_final_price or bool(line.ticket and line.reference))
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -210,6 +216,7 @@ class ParticipantImportStep:
     sold_for: Decimal = ZERO  # the amount of a new ticket, even if a statement has brought its money
     replaced_payment: TicketPaymentEntry | None = None
     is_late: bool = False
+    is_guest_at_member_price: bool = False
     is_twice: bool = False
     can_tick: bool = False
     is_ticked: bool = False

@@ -177,6 +177,8 @@ def _get_pill_style(step: ParticipantImportStep) -> tuple[Tone, str]:
         return "neutral", "none"
     if planned_action_labels.has_balance(step) or step.action is ParticipantImportAction.WITHDRAW:
         return "warn", "part"
+    if step.is_guest_at_member_price:
+        return "warn", "part"
     return "info", "wait"
 
 
@@ -399,6 +401,8 @@ def _iter_hints(
     if line.paid and line.paid != price:
         underpaid_text = _("{kind}: {price}, {left} left", **values)
         yield _WARNING, underpaid_text if price > line.paid else _("{kind}: {price}, {left} to refund", **values)
+    elif context.is_guest_at_member_price(line, pricing_status):
+        yield _WARNING, _("Paid the member price instead of the guest price")
     elif price:
         if line.paid:
             yield _POSITIVE, _("{kind}: {price}, paid", **values)
