@@ -325,7 +325,9 @@ class MergeDialog(ModalDialog):
 
     def _build_footer(self) -> None:
         clear_layout(self.footer)
-        undo_hint = build_wrapped_label(_("Nothing is erased. You can separate the records later."), "small")
+        undo_hint = build_wrapped_label(
+            _("You can separate the records later, but any credit notes will stay."), "small"
+        )
         fill_layout(self.footer, ThemedIcon("undo"), (undo_hint, 1))
         button_text = (
             _("They are different people") if self.comparison.is_person else _("They are different organisations")

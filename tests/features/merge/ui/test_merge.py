@@ -7,7 +7,7 @@ from __future__ import annotations
 from typing import Any
 
 import pytest
-from PySide6.QtWidgets import QApplication, QDialog, QPushButton
+from PySide6.QtWidgets import QApplication, QDialog, QLabel, QPushButton
 
 from secretariat.core.locale_formatting import format_money
 from secretariat.features.members.commands import AddMember
@@ -198,3 +198,11 @@ def test_enter_in_the_search_compares_with_the_record_that_looks_chosen(
     hands.press("Return")
     assert isinstance(front(hands), MergeDialog)
     front(hands).reject()
+
+
+def test_the_dialog_says_that_credit_notes_stay(page: MembersPage) -> None:
+    one, other = (row.id for row in firms(page)[:2])
+    dialog = MergeDialog(page, page.app.merge.compare(one, other, kept_id=one))
+    dialog.open()
+    assert any("avoirs émis resteront" in label.text() for label in dialog.findChildren(QLabel))
+    dialog.reject()
