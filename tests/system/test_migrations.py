@@ -95,6 +95,7 @@ FROZEN = {
     "0054_advances.py": "5c1781a8eb4180cd",
     "0055_payer_name.py": "a7ffebe398c732f8",
     "0056_ordered_items.py": "7654850e178fbfb2",
+    "0057_renewal_dates.py": "d6ab00ef8c27a2d3",
 }
 
 

@@ -160,7 +160,7 @@ def test_tax_is_collected_when_it_is_added_or_invoiced_and_goes_with_its_due(
     add_invoicing_details(app)
     (brume,) = app.dues.member_dues(members["Brume"])
     (caillou,) = app.dues.member_dues(members["Caillou"])
-    app.dues.add_due_lines(AddDueLines(id=brume.id, version=brume.version, vat_rate=Decimal(20)))
+    app.dues.add_due_lines(AddDueLines(id=brume.id, version=brume.version, vat_rate=Decimal(20), changed_on=app.today))
     _same, invoice = app.service(InvoicesService).issue_invoices(
         IssueInvoices(due_ids=(brume.id, caillou.id), taxation=Taxation.VAT)
     )
