@@ -5,7 +5,7 @@ from datetime import date, timedelta
 from random import Random
 
 from secretariat.core.errors import UserError
-from tests.helpers.histories.facts import Fact, OpenSeason
+from tests.helpers.histories.facts import Fact
 from tests.helpers.histories.files import AcceptProposals, Reconcile
 from tests.helpers.histories.mistakes import Mistake, draw_mistake
 from tests.helpers.histories.treasurer import READING_DAY, Treasurer, UnexpectedScreenError, find_season
@@ -23,16 +23,13 @@ def enter_late(random: Random, treasurer: Treasurer, facts: Sequence[Fact]) -> N
     """Enter the first facts on time, and the others in order: a year later, after each season, or all at the end."""
     on_time_count = random.choice((0, random.randrange(len(facts) // 2)))
     habit = random.choice(("a year later", "after each season", "at the end"))
-    rise_days = [fact.day for fact in facts if isinstance(fact, OpenSeason) and fact.rise]
 
     for rank, fact in enumerate(facts):
-        # New prices must be entered before their season is over.
-        precedes_rise = any(fact.day <= day for day in rise_days)
         if rank < on_time_count:
             typed_on = fact.day
         elif habit == "a year later":
             typed_on = min(fact.day + timedelta(days=365), READING_DAY)
-        elif habit == "after each season" or precedes_rise:
+        elif habit == "after each season":
             typed_on = READING_DAY.replace(year=find_season(fact.day) + 1)
         else:
             typed_on = READING_DAY
