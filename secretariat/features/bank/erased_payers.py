@@ -10,7 +10,7 @@ from secretariat.core.text_normalization import name_key
 from secretariat.features.dues.queries.online_orders import OnlineOrder, load_orders
 from secretariat.features.ledger.models import Receivable
 from secretariat.features.members.models import Erasure, Party
-from secretariat.features.privacy.rules.data_rights import format_pseudonym
+from secretariat.features.members.rules.members import format_pseudonym
 from secretariat.formats.statements.statement_types import OnlinePaymentDetails, StatementLine
 
 

@@ -48,8 +48,7 @@ from secretariat.features.ledger.rules.kinds import ZERO, CategoryKey, PaymentMe
 from secretariat.features.ledger.rules.periods import compute_tax_receipt_deadline
 from secretariat.features.members.models import Erasure, Party
 from secretariat.features.members.rules.age import is_minor
-from secretariat.features.members.rules.members import PartyKind
-from secretariat.features.privacy.rules.data_rights import format_pseudonym
+from secretariat.features.members.rules.members import PartyKind, format_pseudonym
 from secretariat.hookspecs.people import ExternalPerson
 
 GiftsByKey = Mapping[tuple[int, date], Gift]

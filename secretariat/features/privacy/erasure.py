@@ -35,7 +35,7 @@ from secretariat.features.ledger.models import Invoice, Transaction
 from secretariat.features.mail.models import Message, MessageFile
 from secretariat.features.meetings.voting.models import OnlineVote
 from secretariat.features.members.models import Contact, Erasure, Household, HouseholdMember, Membership, Party
-from secretariat.features.members.rules.members import State
+from secretariat.features.members.rules.members import State, format_pseudonym
 from secretariat.features.privacy.models import DataRequest
 from secretariat.features.privacy.queries.data_subjects import load_selected_subjects
 from secretariat.features.privacy.queries.erasure_plan import (
@@ -59,7 +59,6 @@ from secretariat.features.privacy.queries.rows_mentioning_people import (
     load_rows_by_column,
 )
 from secretariat.features.privacy.rows import STILL_A_CONTACT, DataSubjectRow, ErasurePlan
-from secretariat.features.privacy.rules.data_rights import format_pseudonym
 from secretariat.features.privacy.rules.personal_traces import TraceMatcher, collect_strings
 from secretariat.formats.table_types import UnreadableFileError
 from secretariat.formats.text_extraction import FileText, extract_all_text, extract_text_and_stamps

@@ -365,13 +365,13 @@ def test_an_export_for_next_season_does_not_renew_this_seasons_orders(club: Club
     assert club.app.dues.season_list(2026).totals.received == 160
 
 
-def test_refund_after_the_payout_is_dated_today_and_leaves_the_account_below_zero(club: Club) -> None:
+def test_refund_after_the_payout_is_dated_like_its_payment_and_leaves_the_account_below_zero(club: Club) -> None:
     other = order_adult(2, "Hugo Blanc")
     club.import_members(FAMILY, other)
     club.import_payments(FAMILY, other)
     import_payout(club.app, OCTOBER, 290)
     refunded = other._replace(status="Remboursé")
-    assert "25/11/2026" in club.import_payments(FAMILY, refunded)
+    assert "14/09/2026" in club.import_payments(FAMILY, refunded)
     club.go_to(2026, 11, 28)
     assert club.import_payments(FAMILY, refunded) == ""
     online = club.bank.detail().accounts[1]

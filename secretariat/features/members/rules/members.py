@@ -234,3 +234,8 @@ def find_departement_or_province(postcode: str, city: str, country: str) -> str:
 def was_member_before(day: date, state: State, state_since: date | None) -> bool:
     """Return whether a membership was already running before a date, which then cannot be its joining date."""
     return state in (State.ACTIVE, State.SUSPENDED) and state_since is not None and state_since < day
+
+
+def format_pseudonym(number: int) -> str:
+    """Return the name given to an anonymised person (GDPR-5)."""
+    return _("Anonymous person no. {number}", number=number)

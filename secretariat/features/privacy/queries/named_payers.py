@@ -7,8 +7,7 @@ from sqlalchemy.orm import Session
 
 from secretariat.features.ledger.models import Transaction
 from secretariat.features.members.models import Erasure, Party
-from secretariat.features.members.rules.members import PartyKind
-from secretariat.features.privacy.rules.data_rights import format_pseudonym
+from secretariat.features.members.rules.members import PartyKind, format_pseudonym
 from secretariat.hookspecs.people import ExternalPerson
 
 

@@ -5,7 +5,7 @@ from __future__ import annotations
 from datetime import date
 
 from secretariat.core.date_parsing import add_months
-from secretariat.core.i18n import N_, TextChoices, _
+from secretariat.core.i18n import N_, TextChoices
 
 
 class DataSubjectRight(TextChoices):
@@ -53,8 +53,3 @@ def compute_answer_deadline(received_on: date, *, is_extended: bool = False) -> 
 def years_after(day: date, years: int) -> date:
     """Add years (possibly negative) to a date; 29 February becomes the 28th if needed."""
     return add_months(day, 12 * years)
-
-
-def format_pseudonym(number: int) -> str:
-    """Return the name given to an anonymised person (GDPR-5)."""
-    return _("Anonymous person no. {number}", number=number)
