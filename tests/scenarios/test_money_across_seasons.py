@@ -9,9 +9,16 @@ from sqlalchemy import select
 from secretariat.application import Application
 from secretariat.features.ledger.rules.kinds import AccountingBasis, PaymentMethod
 from secretariat.features.members.models import Membership
-from tests.helpers.histories.facts import Enrol, Fact, Join, OpenSeason, Pay
+from tests.helpers.histories.facts import Enrol, Fact, HoldDinner, Join, OpenSeason, Pay
 from tests.helpers.histories.figures import read_figures
-from tests.helpers.histories.files import AcceptProposals, MembersFile, PaymentsFile, StatementFile, StatementLine
+from tests.helpers.histories.files import (
+    AcceptProposals,
+    MembersFile,
+    PaymentsFile,
+    StatementFile,
+    StatementLine,
+    TicketsFile,
+)
 from tests.helpers.histories.mistakes import WrongPayment, WrongSeasonPrices
 from tests.helpers.histories.treasurer import FIRST_DAY, READING_DAY, RENEWAL_DAY, Bookkeeping, Treasurer
 from tests.helpers.histories.ways import enter_on
@@ -149,6 +156,18 @@ def test_a_transfer_of_january_does_not_pay_a_renewal_of_june_first(treasurer: T
     accept_transfer(treasurer, today, date(2027, 1, 13), 110)
 
     assert read_figures(treasurer)["season 2026, received"] == 60
+
+
+@pytest.mark.parametrize("is_member", [False, True])
+def test_a_ticket_bought_at_the_guest_price_leaves_nothing_to_refund(treasurer: Treasurer, is_member: bool) -> None:
+    if is_member:
+        enter(treasurer, JOINING, pay(FIRST_DAY, 60, 2026))
+    order = SampleOrder(1, FIRST_DAY, BEA, [OrderedMember(BEA, "Repas", 30)])
+
+    enter(treasurer, HoldDinner(FIRST_DAY, "Gala", RENEWAL_DAY, Decimal(25)), TicketsFile(FIRST_DAY, "Gala", (order,)))
+
+    place = treasurer.find_place("Gala", BEA)
+    assert (place.price, place.left) == (30, 0)
 
 
 def build_family_order(*instalments: tuple[date, int]) -> SampleOrder:

@@ -36,7 +36,6 @@ KNOWN_FAULTS = {
     "test_corrected_equals_right_the_first_time[5]": "a payment keeps the season that a wrong price made it choose",
     "test_corrected_equals_right_the_first_time[6]": "an agreed amount moves with a corrected price",
     "test_corrected_equals_right_the_first_time[17]": "what a held cheque covers does not follow a corrected price",
-    "test_any_order_of_files_gives_the_same_accounts[5]": "a ticket's price depends on the members known at its import",
 }
 """The histories that the program still gets wrong. One that passes fails the run, until it is taken off this list."""
 
@@ -78,7 +77,7 @@ def check_same_figures(careful: Treasurer, careless: Treasurer) -> None:
 
 def test_late_equals_on_time(careful: Treasurer, careless: Treasurer, seed: int) -> None:
     random = Random(f"late {seed}")
-    facts = ClubLife(random, careful).live()
+    facts = ClubLife(random, careful, refunds_orders=True).live()
 
     enter_late(random, careless, facts)
 

@@ -94,7 +94,7 @@ def test_a_file_of_helloasso_tells_what_each_ticket_will_do(app: Application) ->
     assert describe_steps(import_plan) == [
         ("Lucas Perrin", "Nouveau contact", "Inscrire"),  # his firm was not late yet on the day of the order
         ("Julien Marchand", "2 homonymes", "À choisir"),
-        ("Sophie Évrard", "E-mail", "Inscrire, 45,00 € à rembourser"),
+        ("Sophie Évrard", "E-mail", "Inscrire, tarif invité à vérifier"),
         ("Pauline Quéré", "E-mail", "Inscrire, tarif adhérent à vérifier"),
         ("Olivier Perrot", "Invité", "Inscrire"),
         ("Nadia Nasri", "E-mail", "Inscrire"),
@@ -116,7 +116,7 @@ def test_tickets_become_the_right_people_at_the_right_price_once(app: Applicatio
     rows = registrations_by_name(app, event_id)
     assert {name: (row.organisation_name, row.price, row.paid) for name, row in rows.items()} == {
         "Julien Marchand": ("Corail Interactive", 45, 45),
-        "Sophie Évrard": ("Caillou & Fils", 45, 90),
+        "Sophie Évrard": ("Caillou & Fils", 90, 90),
         "Pauline Quéré": ("Atelier Brume", 45, 45),
         "Lucas Perrin": ("Nacelle", 45, 45),
         "Olivier Perrot": ("Mairie de Clairvent", 90, 90),
@@ -129,9 +129,7 @@ def test_tickets_become_the_right_people_at_the_right_price_once(app: Applicatio
     assert rows["Céline Weber"].email == "celine@cobalt.example", "and not that of who ordered"
     new = rows_of(app, Contact)[-1]
     assert (new.person_id, new.email) == (rows["Lucas Perrin"].person_id, "lucas@ailleurs.example")
-    assert [(registration.name, registration.left) for registration in app.events.refunds_due()] == [
-        ("Sophie Évrard", -45)
-    ]
+    assert not app.events.refunds_due()
     assert app.dues.debts() == debts
     assert plan_list_import(app, ImportParticipants(event_id=event_id, file=file)).unchanged_since == date(2027, 6, 1)
 

@@ -33,7 +33,7 @@ from tests.helpers.histories.files import (
     StatementLine,
     TicketsFile,
 )
-from tests.helpers.histories.orders import NAMES, OrderDrawer, sum_payments
+from tests.helpers.histories.orders import NAMES, REFUNDED, OrderDrawer, sum_payments
 from tests.helpers.histories.treasurer import (
     ACTIVITY_PRICES,
     FIRST_DAY,
@@ -54,7 +54,8 @@ _TURNING_DAYS = (date(2026, 12, 31), date(2027, 1, 1), date(2027, 8, 31), date(2
 class ClubLife:
     """Draw a history. To add a kind of fact, write a method and give it a weight in ``_choose_action``."""
 
-    def __init__(self, random: Random, treasurer: Treasurer) -> None:
+    def __init__(self, random: Random, treasurer: Treasurer, *, refunds_orders: bool = False) -> None:
+        self._refunds_orders = refunds_orders
         self._random = random
         self._treasurer = treasurer
         self._dues = treasurer.app.dues
@@ -70,6 +71,7 @@ class ClubLife:
         self._deposited_cheques: list[Pay] = []
         self._unpaid_places: list[tuple[str, str]] = []
         self._paid_places: list[PayPlace] = []
+        self._order_files: list[MembersFile | TicketsFile] = []
         self._bank_lines: list[StatementLine] = []
 
     def live(self) -> list[Fact]:
@@ -104,6 +106,7 @@ class ClubLife:
             self._pay_place: 2 if self._unpaid_places else 0,
             self._refund_place: 0.5 if self._paid_places else 0,
             self._order_membership: 1,
+            self._refund_order: 1.5 if self._refunds_orders and self._order_files else 0,
             self._reconcile: len(self._bank_lines),
         }
         return self._random.choices(list(weights), list(weights.values()))[0]
@@ -267,10 +270,19 @@ class ClubLife:
         order = self._orders.draw_membership(self._day, (name,), self._rise if year == SEASONS[1] else 0)
         self._import_order(MembersFile(self._day, year, (order,)), order)
 
-    def _import_order(self, file: Fact, order: SampleOrder) -> None:
+    def _import_order(self, file: MembersFile | TicketsFile, order: SampleOrder) -> None:
         self._enter(file)
         self._enter(PaymentsFile(self._day, (order,)))
         self._add_bank_line("VIR SEPA HELLOASSO VERSEMENT", sum_payments([order]))
+        self._order_files.append(file)
+
+    def _refund_order(self) -> None:
+        """Learn from either list, or from both, that the latest order was refunded."""
+        file = self._order_files.pop()
+        orders = tuple(order._replace(status=REFUNDED) for order in file.orders)
+        lists = [replace(file, day=self._day, orders=orders), PaymentsFile(self._day, orders)]
+        for fact in self._random.sample(lists, self._random.randint(1, 2)):
+            self._enter(fact)
 
     def _reconcile(self) -> None:
         self._enter(StatementFile(self._day, tuple(self._bank_lines)))

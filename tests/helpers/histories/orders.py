@@ -26,7 +26,9 @@ NAMES = (
     "Paul Aubry", "Sonia Vidal", "Theo Quentin",
 )  # fmt: skip
 
-_REFUNDED = "Remboursé"
+REFUNDED = "Remboursé"
+
+_TICKET_PRICES = (DINNER_PRICE + GUEST_SURCHARGE, DINNER_PRICE, DINNER_PRICE - 7)
 
 
 class OrderDrawer:
@@ -49,13 +51,9 @@ class OrderDrawer:
         return self._build(day, [OrderedMember(name, "Yoga", ACTIVITY_PRICES["Yoga"])])
 
     def draw_tickets(self, day: date, names: Sequence[str]) -> SampleOrder:
-        return self._build(
-            day,
-            [
-                OrderedMember(name, TICKET_RATE, DINNER_PRICE + GUEST_SURCHARGE, promo=self._draw_promotion())
-                for name in names
-            ],
-        )
+        price = _TICKET_PRICES[day.day % len(_TICKET_PRICES)]
+        guests = [OrderedMember(name, TICKET_RATE, price, promo=self._draw_promotion()) for name in names]
+        return self._build(day, guests)
 
     def _draw_promotion(self) -> int:
         return self._random.choice((0, 0, 0, 10))
@@ -68,7 +66,7 @@ def sum_payments(orders: Iterable[SampleOrder]) -> Decimal:
     """Return what HelloAsso pays out for some orders."""
     total = ZERO
     for order in orders:
-        if order.status != _REFUNDED:
+        if order.status != REFUNDED:
             instalments = [Decimal(amount) for _day, amount in order.instalments]
             total += sum(instalments or [member.total for member in order.members], Decimal(order.gift))
     return total
@@ -118,7 +116,7 @@ def _vary_payment(random: Random, order: SampleOrder) -> SampleOrder:
     """Sometimes have an order refunded, paid by a relative, or paid in instalments of which the last may be missing."""
     way = random.choice(("at once", "at once", "refunded", "by a relative", "in instalments", "in instalments"))
     if way == "refunded":
-        return order._replace(status=_REFUNDED)
+        return order._replace(status=REFUNDED)
     if way == "by a relative":
         return order._replace(payer=f"Yves {order.payer.split()[1]}")
     if way == "in instalments" and order.members[0].rate != TICKET_RATE:

@@ -321,6 +321,7 @@ class _ParticipantImportPlanner:
             participant=candidate,
             action=ParticipantImportAction.PRESENT if is_present else ParticipantImportAction.REGISTER,
             is_guest_at_member_price=self.context.is_guest_at_member_price(line, footing),
+            is_member_at_guest_price=not tariff and self.context.is_member_at_guest_price(line, footing),
             before=before,
         )
         step = replace(step, is_late=footing is ParticipantPriceCategory.LATE)
@@ -347,7 +348,11 @@ class _ParticipantImportPlanner:
             if registration.ticket or registration.price in (prices.member, prices.guest):
                 footing = self.context.get_pricing_status(registration.who, line)
                 price, tariff = self.context.compute_price(replace(line, options=options), footing)
-                step = replace(step, is_guest_at_member_price=self.context.is_guest_at_member_price(line, footing))
+                step = replace(
+                    step,
+                    is_guest_at_member_price=self.context.is_guest_at_member_price(line, footing),
+                    is_member_at_guest_price=not tariff and self.context.is_member_at_guest_price(line, footing),
+                )
                 after = replace(after, price=price, tariff=tariff)
                 if line.amount is not None:
                     after = replace(after, price_source=PriceSource.ORDER)

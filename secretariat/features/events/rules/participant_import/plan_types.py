@@ -159,7 +159,9 @@ class ParticipantImportContext:
             base_price = line.amount
             tariff = line.tariff
         if line.amount is not None and _is_priced_by_order(line):
-            base_price = min(base_price, line.amount)
+            # The list of members may come later, so who is a member must not change the price.
+            is_raised = self.is_member_at_guest_price(line, pricing_status)
+            base_price = line.amount if is_raised else min(base_price, line.amount)
         sold = set(map(name_key, line.extras))
         unpriced_options = {
             question: answer for question, answer in line.options.items() if name_key(question) not in sold
@@ -171,6 +173,14 @@ class ParticipantImportContext:
             + sum(line.extras.values(), ZERO)
             - line.discount,
         ), tariff
+
+    def is_member_at_guest_price(self, line: ParticipantLine, pricing_status: ParticipantPriceCategory) -> bool:
+        """Return whether an order charged a member more than her price, and no more than a guest's."""
+        includes_options = line.is_final_price and self.prices.compute_options_price(line.options)
+        if line.amount is None or includes_options or not _is_priced_by_order(line):
+            return False
+        guest_price = self.prices.get_base_price(ParticipantPriceCategory.GUEST, line.tariff)
+        return self.prices.get_base_price(pricing_status, line.tariff) < line.amount <= guest_price
 
     def is_guest_at_member_price(self, line: ParticipantLine, pricing_status: ParticipantPriceCategory) -> bool:
         """Return whether an order gave the members' price to somebody who would have paid more here."""
@@ -217,6 +227,7 @@ class ParticipantImportStep:
     replaced_payment: TicketPaymentEntry | None = None
     is_late: bool = False
     is_guest_at_member_price: bool = False
+    is_member_at_guest_price: bool = False
     is_twice: bool = False
     can_tick: bool = False
     is_ticked: bool = False

@@ -50,6 +50,8 @@ def format_step_action(step: ParticipantImportStep, currency: str) -> str:
     else:
         verb = pgettext("list", "Register")
     if not has_balance(step):
+        if step.is_member_at_guest_price:
+            return _("{verb}, check guest price", verb=verb)
         return _("{verb}, check member price", verb=verb) if step.is_guest_at_member_price else verb
     template = _("{verb}, {amount} left") if step.left > 0 else _("{verb}, {amount} to refund")
     return template.format(verb=verb, amount=format_money(abs(step.left), currency))

@@ -177,7 +177,7 @@ def _get_pill_style(step: ParticipantImportStep) -> tuple[Tone, str]:
         return "neutral", "none"
     if planned_action_labels.has_balance(step) or step.action is ParticipantImportAction.WITHDRAW:
         return "warn", "part"
-    if step.is_guest_at_member_price:
+    if step.is_guest_at_member_price or step.is_member_at_guest_price:
         return "warn", "part"
     return "info", "wait"
 
