@@ -1,5 +1,6 @@
 """Test by hand-worked figures the cases in which generated histories once gave two different accounts."""
 
+from dataclasses import replace
 from datetime import date
 from decimal import Decimal
 
@@ -7,10 +8,11 @@ import pytest
 from sqlalchemy import select
 
 from secretariat.application import Application
+from secretariat.core.questions import answering
 from secretariat.features.ledger.rules.kinds import AccountingBasis, PaymentMethod
 from secretariat.features.members.models import Membership
-from tests.helpers.histories.facts import Enrol, Fact, HoldDinner, Join, OpenSeason, Pay
-from tests.helpers.histories.figures import read_figures
+from tests.helpers.histories.facts import Enrol, Fact, HoldDinner, Join, OpenSeason, Pay, PayPlace, RefundPlace
+from tests.helpers.histories.figures import Figures, read_figures
 from tests.helpers.histories.files import (
     AcceptProposals,
     MembersFile,
@@ -19,7 +21,14 @@ from tests.helpers.histories.files import (
     StatementLine,
     TicketsFile,
 )
-from tests.helpers.histories.mistakes import WrongPayment, WrongSeasonPrices
+from tests.helpers.histories.mistakes import (
+    Mistake,
+    PaymentTwice,
+    WrongAgreedAmount,
+    WrongDinnerPrice,
+    WrongPayment,
+    WrongSeasonPrices,
+)
 from tests.helpers.histories.treasurer import FIRST_DAY, READING_DAY, RENEWAL_DAY, Bookkeeping, Treasurer
 from tests.helpers.histories.ways import enter_on
 from tests.helpers.services.online_orders import OrderedMember, SampleOrder
@@ -28,6 +37,7 @@ pytestmark = pytest.mark.gate
 
 BEA = "Bea Noel"
 LOU = "Lou Marin"
+NOVEMBER = date(2027, 11, 5)
 OCTOBER = date(2027, 10, 5)
 JOINING = Join(FIRST_DAY, BEA, 2026, "Adulte")
 
@@ -44,8 +54,19 @@ def enter(treasurer: Treasurer, *facts: Fact) -> None:
         enter_on(treasurer, fact.day, fact)
 
 
-def pay(day: date, amount: int, year: int) -> Pay:
-    return Pay(day, 1, BEA, Decimal(amount), PaymentMethod.CASH, year)
+def pay(day: date, amount: int, year: int | None) -> Pay:
+    return Pay(day, day.toordinal(), BEA, Decimal(amount), PaymentMethod.CASH, year)
+
+
+def correct_after(treasurer: Treasurer, mistake: Mistake, *facts: Fact) -> Figures:
+    """Make a mistake, enter later facts, correct it the next spring, and read the figures."""
+    treasurer.go_to(mistake.fact.day)
+    mistake.make(treasurer)
+    enter(treasurer, *facts)
+
+    treasurer.go_to(date(2028, 4, 1))
+    mistake.correct(treasurer)
+    return read_figures(treasurer)
 
 
 def pay_for_the_wrong_season(treasurer: Treasurer, amount: int) -> None:
@@ -69,6 +90,107 @@ def test_a_payment_that_is_moved_to_a_paid_season_still_pays_an_older_debt(treas
     pay_for_the_wrong_season(treasurer, 45)
 
     assert read_figures(treasurer)["season 2026, received"] == 45
+
+
+@pytest.mark.parametrize(
+    "mistake", [WrongPayment(pay(OCTOBER, 25, 2027), "amount", Decimal(50)), PaymentTwice(pay(OCTOBER, 25, 2027))]
+)
+@pytest.mark.parametrize("is_ticked", [False, True])
+def test_a_later_payment_returns_to_its_season_when_an_earlier_one_is_corrected(
+    treasurer: Treasurer, mistake: Mistake, is_ticked: bool
+) -> None:
+    enter(treasurer, JOINING)
+
+    figures = correct_after(treasurer, mistake, replace(pay(NOVEMBER, 40, 2027), is_ticked=is_ticked))
+
+    assert (figures["season 2026, received"], figures["season 2027, received"]) == (5, 60)
+
+
+def test_a_payment_moved_to_another_member_leaves_the_place_that_it_paid_by_itself(treasurer: Treasurer) -> None:
+    dinner = HoldDinner(FIRST_DAY, "Repas", FIRST_DAY, Decimal(25), (LOU,))
+    enter(treasurer, JOINING, replace(JOINING, name=LOU, rate="Foyer"), dinner)
+
+    figures = correct_after(treasurer, WrongPayment(pay(FIRST_DAY, 60, None), "name", LOU))
+
+    assert (figures["season 2026, Bea Noel, paid"], figures["Repas, Lou Marin, left"]) == (60, 25)
+
+
+def test_a_season_that_the_date_chose_follows_the_corrected_date(treasurer: Treasurer) -> None:
+    enter(treasurer, JOINING)
+
+    figures = correct_after(treasurer, WrongPayment(pay(OCTOBER, 40, None), "day", date(2026, 10, 5)))
+
+    assert figures["season 2027, received"] == 40
+
+
+def test_a_payment_that_is_exactly_the_corrected_price_renews(treasurer: Treasurer) -> None:
+    enter(treasurer, JOINING)
+
+    figures = correct_after(
+        treasurer,
+        WrongSeasonPrices(OpenSeason(RENEWAL_DAY, 0), 5),
+        Join(OCTOBER, LOU, 2027, "Adulte"),
+        pay(OCTOBER, 60, None),
+    )
+
+    assert figures["season 2027, received"] == 60
+
+
+def test_a_held_cheque_covers_a_corrected_price(treasurer: Treasurer) -> None:
+    enter(treasurer, JOINING)
+    cheque = replace(pay(OCTOBER, 70, 2027), method=PaymentMethod.CHEQUE, held_until=NOVEMBER)
+
+    correct_after(treasurer, WrongSeasonPrices(OpenSeason(RENEWAL_DAY, 10), -5), cheque)
+
+    dues = treasurer.app.dues.member_dues(treasurer.member_ids[BEA])
+    assert {due.year: due.held for due in dues} == {2026: 0, 2027: 70}
+
+
+def test_a_renewal_dates_from_the_payment_that_is_moved_to_it(treasurer: Treasurer) -> None:
+    enter(treasurer, JOINING)
+
+    correct_after(treasurer, WrongPayment(pay(OCTOBER, 25, 2027), "year", 2026), pay(NOVEMBER, 10, 2027))
+
+    assert [debt.balance for debt in treasurer.app.dues.debts(OCTOBER) if debt.year == 2027] == [35]
+
+
+def test_a_renewal_ends_with_its_mistaken_payment_even_after_new_prices(treasurer: Treasurer) -> None:
+    enter(treasurer, JOINING, OpenSeason(RENEWAL_DAY, 0))
+
+    with answering(lambda question: question.alternative.startswith("Appliquer")):
+        figures = correct_after(treasurer, WrongPayment(pay(OCTOBER, 25, 2026), "year", 2027), OpenSeason(NOVEMBER, 10))
+
+    assert "season 2027, asked" not in figures
+
+
+def test_an_agreed_amount_above_the_price_is_corrected_before_a_later_class(treasurer: Treasurer) -> None:
+    mistake = WrongAgreedAmount(replace(JOINING, amount=Decimal(170)), excess=100)
+
+    figures = correct_after(treasurer, mistake, Enrol(RENEWAL_DAY, BEA, 2026, starts=("Jazz",)))
+
+    assert figures["report 2026, owed"] == 470
+
+
+def test_a_corrected_price_reaches_the_year_before_a_place_was_cancelled(treasurer: Treasurer) -> None:
+    enter(treasurer, JOINING, pay(FIRST_DAY, 60, 2026))
+    price = Decimal(25)
+    mistake = WrongDinnerPrice(HoldDinner(FIRST_DAY, "Repas", FIRST_DAY, price, (BEA,)), 52)
+
+    figures = correct_after(
+        treasurer, mistake, PayPlace(OCTOBER, "Repas", BEA, price), RefundPlace(NOVEMBER, "Repas", BEA, price)
+    )
+
+    assert figures["report 2026, owed"] == 25
+
+
+@pytest.mark.parametrize("price", [0, 20, 52])
+def test_a_payment_that_paid_a_place_by_itself_follows_its_corrected_price(treasurer: Treasurer, price: int) -> None:
+    enter(treasurer, JOINING)
+    mistake = WrongDinnerPrice(HoldDinner(FIRST_DAY, "Repas", FIRST_DAY, Decimal(25), (BEA,)), price)
+
+    figures = correct_after(treasurer, mistake, pay(RENEWAL_DAY, 100, 2026))
+
+    assert (figures["Repas, Bea Noel, paid"], figures["report 2026, advances"]) == (25, 15)
 
 
 def test_a_class_ordered_last_season_is_not_owed_with_the_next_order(treasurer: Treasurer) -> None:

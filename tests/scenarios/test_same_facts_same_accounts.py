@@ -30,22 +30,6 @@ RELEASE_SEEDS = [pytest.param(seed, marks=pytest.mark.release) for seed in range
 pytestmark = [pytest.mark.gate, pytest.mark.parametrize("seed", [*GATE_SEEDS, *RELEASE_SEEDS])]
 
 
-KNOWN_FAULTS = {
-    "test_corrected_equals_right_the_first_time[1]": "later payments keep the dues that a wrong season left",
-    "test_corrected_equals_right_the_first_time[4]": "a moved payment still pays the wrong member's place",
-    "test_corrected_equals_right_the_first_time[5]": "a payment keeps the season that a wrong price made it choose",
-    "test_corrected_equals_right_the_first_time[6]": "an agreed amount moves with a corrected price",
-    "test_corrected_equals_right_the_first_time[17]": "what a held cheque covers does not follow a corrected price",
-}
-"""The histories that the program still gets wrong. One that passes fails the run, until it is taken off this list."""
-
-
-@pytest.fixture(autouse=True)
-def _expect_known_faults(request: pytest.FixtureRequest) -> None:
-    if reason := KNOWN_FAULTS.get(request.node.name):
-        request.applymarker(pytest.mark.xfail(reason=reason, strict=True))
-
-
 @pytest.fixture
 def careful(app: Application, seed: int) -> Treasurer:
     return Treasurer(app, BOOKKEEPINGS[seed % len(BOOKKEEPINGS)])

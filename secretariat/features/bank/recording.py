@@ -192,7 +192,7 @@ class BankMatchRecorder:
         is_grant = bool(settled) and all(owed.kind is ReceivableKind.GRANT for owed in settled)
         transaction = Transaction()
         if amount > 0 and is_personal and not is_grant:
-            transaction = Payment()
+            transaction = Payment(season_year=self._find_paid_season(settled))
             self.has_taken_numbers = True
         transaction.account_id = line.account_id
         transaction.paid_on = self._get_booking_date(line)
@@ -215,6 +215,12 @@ class BankMatchRecorder:
         if amount > 0:
             return receive_money(self._unit, transaction, splits, source=MoneySource.STATEMENT)
         return add_transaction(self._unit, transaction, splits)
+
+    def _find_paid_season(self, debts: Sequence[Receivable]) -> int | None:
+        """Return the season that a line pays first, if it settles it: a correction may then call for more of it."""
+        if debts and debts[0].kind is ReceivableKind.DUE and not self._balances[debts[0].id]:
+            return debts[0].starts_on.year
+        return None
 
     def _build_splits(self, line: BankMovement, share: BankLineShare, *, may_keep_credit: bool) -> list[SplitDraft]:
         if share.counterpart is not None and share.counterpart.account_kind is not None:

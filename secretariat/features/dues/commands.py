@@ -257,6 +257,7 @@ class RecordPayment:
     year: int | None = None
     renewals: Mapping[int, tuple[int, ...]] | None = None  # by year, exactly whom to enrol first
     allocation: Mapping[int, Decimal] | None = None
+    is_allocation_proposed: bool = False  # the form worked it out from the amount, with nothing to tick
     keep_credit: bool = False
     rest_category: CategoryKey | int | None = None
     event_id: int | None = None  # of what goes to ``rest_category``

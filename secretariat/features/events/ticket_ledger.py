@@ -147,6 +147,36 @@ class TicketLedger:
                 receivable.amount = owed
         self._session.flush()
 
+    def was_owed_at_closing(self, place: Registration) -> bool:
+        """Return whether a place, open and never invoiced, kept its price until a later financial year cancelled it."""
+        lines = self._load_lines(place)
+        if len(lines) != 1 or lines[0].amount != -place.price:
+            return False
+
+        receivable = self._unit.get(TicketReceivable, lines[0].receivable_id)
+        spans_years = receivable.called_on < self._financial_years.find(lines[0].noted_on).starts_on
+        invoiced = select(InvoiceItem.id).filter_by(receivable_id=receivable.id).limit(1)
+        return spans_years and self._is_unlocked(receivable) and self._session.scalar(invoiced) is None
+
+    def has_had_money(self, place: Registration) -> bool:
+        return self._session.scalar(select(Split.id).filter_by(receivable_id=place.receivable_id).limit(1)) is not None
+
+    def correct_cancelled_price(self, place: Registration, price: Decimal) -> None:
+        """Correct the debt of a place for which :meth:`was_owed_at_closing` holds, unless the price is a new fact."""
+        (cancellation,) = self._load_lines(place)
+        receivable = self._unit.get(TicketReceivable, cancellation.receivable_id)
+        if self._choose_date(receivable.called_on) != receivable.called_on:
+            return
+
+        receivable.amount = price
+        if price:
+            cancellation.amount = -price
+        else:
+            self._unit.delete(cancellation)
+
+    def _load_lines(self, place: Registration) -> Sequence[ReceivableAdjustment]:
+        return self._session.scalars(select(ReceivableAdjustment).filter_by(receivable_id=place.receivable_id)).all()
+
     def date_debts(self, receivable_ids: Collection[int]) -> None:
         """Date the debts of places from their registration or, if it is earlier, from their first payment."""
         first_paid = select_splits(func.min(Transaction.paid_on)).where(

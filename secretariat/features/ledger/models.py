@@ -300,6 +300,9 @@ class Transaction(Record):
     # From this date, a payment's credit is kept for the season ``reserved_year`` or, without one, is to be refunded.
     reserved_on: Mapped[date | None] = mapped_column(default=None)
     reserved_year: Mapped[int | None] = mapped_column(default=None)
+    # The season that a payment was typed for, and whether the program chose its debts. Either lets it be split again.
+    season_year: Mapped[int | None] = mapped_column(default=None)
+    is_split_automatic: Mapped[bool] = mapped_column(default=False)
 
 
 class Payment(Transaction):

@@ -16,6 +16,7 @@ from secretariat.features.merge.commands import MergeRecords
 from secretariat.features.merge.service import MergeService
 from tests.helpers.histories.facts import (
     GUEST_SURCHARGE,
+    Bounce,
     Enrol,
     Fact,
     HoldDinner,
@@ -24,8 +25,9 @@ from tests.helpers.histories.facts import (
     OpenSeason,
     Pay,
     PayRent,
+    RefundAdvance,
 )
-from tests.helpers.histories.files import MembersFile
+from tests.helpers.histories.files import MembersFile, Reconcile
 from tests.helpers.histories.treasurer import FIRST_DAY, LAST_DAY, READING_DAY, RENEWAL_DAY, SEASONS, Treasurer
 from tests.helpers.services.events import edited
 
@@ -60,8 +62,20 @@ class WrongPayment(Mistake):
     fact: Pay
     field: str
     value: Any
+    unrenewed: tuple[str, ...] = ()  # those whose renewal the mistake may make, or fail to make
+
+    def is_revealed_by(self, fact: Fact) -> bool:
+        # A cheque that has bounced can no longer be edited.
+        if isinstance(fact, Bounce):
+            return fact.cheque == self.fact.number
+        return any(_depends_on_renewal(fact, name) for name in self.unrenewed)
 
     def make(self, treasurer: Treasurer) -> None:
+        if self.fact.day >= RENEWAL_DAY and self.field in ("name", "year"):
+            names = (self.fact.name, self.value) if self.field == "name" else (self.fact.name,)
+            dues = treasurer.app.dues
+            self.unrenewed = tuple(name for name in names if not dues.enrolment(treasurer.member_ids[name], SEASONS[1]))
+
         replace(self.fact, **{self.field: self.value}).enter(treasurer)
 
     def correct(self, treasurer: Treasurer) -> None:
@@ -72,14 +86,26 @@ class WrongPayment(Mistake):
             paid_on=fact.day,
             method=fact.method,
             party_id=treasurer.member_ids[fact.name],
-            year=fact.year if self.field in ("name", "year") else None,
         )
+
+        # The form sends the season only if she changes it.
+        if self.field in ("name", "year") and treasurer.app.dues.payment_edit_draft(command.id).year != fact.year:
+            command = replace(command, year=fact.year)
         treasurer.app.dues.edit_payment(command)
 
 
 @dataclass
 class PaymentTwice(Mistake):
     fact: Pay
+
+    def is_revealed_by(self, fact: Fact) -> bool:
+        # She would have to choose between the two, and a payment with a refund cannot be cancelled.
+        if isinstance(fact, RefundAdvance):
+            return fact.paid_on == self.fact.day
+        # If the second payment has renewed the member, there is no renewal left to type.
+        if fact == Enrol(fact.day, self.fact.name, SEASONS[1]):
+            return True
+        return _accepts_a_season(fact, self.fact.name)
 
     def make(self, treasurer: Treasurer) -> None:
         self.fact.enter(treasurer)
@@ -94,6 +120,10 @@ class PaymentTwice(Mistake):
 class MemberTwice(Mistake):
     fact: Join
     duplicate_id: int = 0
+
+    def is_revealed_by(self, fact: Fact) -> bool:
+        # A merge keeps the activities of both records, as the guide says, even one that was stopped on the other.
+        return isinstance(fact, Enrol) and fact.name == self.fact.name and bool({*fact.stops} & {*self.fact.activities})
 
     def make(self, treasurer: Treasurer) -> None:
         self.fact.enter(treasurer)
@@ -159,8 +189,12 @@ class WrongSeasonPrices(Mistake):
         return LAST_DAY  # the prices of a season that is over cannot change
 
     def is_revealed_by(self, fact: Fact) -> bool:
+        # An amount set by hand moves by the difference in price (decision 067): it may have been a discount.
+        if isinstance(fact, Join) and fact.amount is not None:
+            return fact.year == SEASONS[1]
+
         # New prices reach neither those who have left nor what was ordered online.
-        return isinstance(fact, Leave | MembersFile)
+        return isinstance(fact, Leave | MembersFile) or _accepts_a_season(fact)
 
     def make(self, treasurer: Treasurer) -> None:
         replace(self.fact, rise=self.fact.rise + self.excess).enter(treasurer)
@@ -236,6 +270,23 @@ def _list_wrong_payments(random: Random, fact: Pay, wrong_day: date, names: Sequ
     if fact.year is not None and fact.day >= RENEWAL_DAY:
         values["year"] = next(year for year in SEASONS if year != fact.year)
     return [WrongPayment(fact, field, value) for field, value in values.items() if value != getattr(fact, field)]
+
+
+def _depends_on_renewal(fact: Fact, name: str) -> bool:
+    """Return whether a fact changes by hand the enrolments of a member's household.
+
+    That confirms a renewal, or makes it with its own date and holder, or changes what it will copy (decision 067).
+    """
+    return isinstance(fact, Enrol | Join | Leave) and fact.name.split()[1] == name.split()[1]
+
+
+def _accepts_a_season(fact: Fact, name: str = "") -> bool:
+    """Return whether she accepts what the debts on screen suggest for a transfer that could be for either season.
+
+    That is her choice, and it stays. ``name`` keeps to the transfers of one member.
+    """
+    lines = fact.lines if isinstance(fact, Reconcile) else ()
+    return any(f"{name.upper()} COTISATION REF" in line.text and line.day >= RENEWAL_DAY for line in lines)
 
 
 def _applies_new_prices(question: ActionQuestion) -> bool:

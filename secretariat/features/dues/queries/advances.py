@@ -10,10 +10,18 @@ from typing import Any
 from sqlalchemy import ColumnElement, CompoundSelect, select, union
 from sqlalchemy.orm import InstrumentedAttribute, Session
 
+from secretariat.features.association.queries import load_first_unlocked_date
 from secretariat.features.dues.models import Campaign, Due, Enrolment
 from secretariat.features.dues.queries.household_dues import is_due_of
 from secretariat.features.dues.rules.advances import AdvanceSource, DueTimeline, HeldCover, MoneyMove, sum_daily_moves
-from secretariat.features.ledger.models import Receivable, ReceivableAdjustment, Split, Transaction
+from secretariat.features.ledger.models import (
+    Payment,
+    Reallocation,
+    Receivable,
+    ReceivableAdjustment,
+    Split,
+    Transaction,
+)
 from secretariat.features.ledger.queries.allocations import (
     is_booked,
     is_held,
@@ -56,6 +64,32 @@ def load_advance_holder_ids(
         Transaction.party_id.in_(concerned_ids), Transaction.id.in_(followed_ids)
     )
     return set(filter(None, session.scalars(query)))
+
+
+def load_debtor_ids(session: Session, receivable_ids: Collection[int]) -> set[int]:
+    """Load the parties who are asked to pay some debts."""
+    return set(
+        filter(None, session.scalars(select(Receivable.party_id).where(_is_among(Receivable.id, receivable_ids))))
+    )
+
+
+def load_payments_to_resplit(session: Session, party_ids: Collection[int], since: date) -> list[Payment]:
+    """Load in date order the open payments, from a date on, of some members and of those who share their dues.
+
+    Payments that do not say what they were for are left out, like those whose money a user has moved or reserved.
+    """
+    due_ids = select(Enrolment.due_id).where(_is_among(Enrolment.party_id, party_ids)).correlate(None)
+    sharer_ids = select(Enrolment.party_id).where(Enrolment.due_id.in_(due_ids))
+    moved_ids = select(Reallocation.payment_id).where(Reallocation.payment_id > 0, ~Reallocation.is_automatic)
+    query = select(Payment).where(
+        _is_among(Payment.party_id, party_ids) | Payment.party_id.in_(sharer_ids),
+        Payment.paid_on >= max(since, load_first_unlocked_date(session)),
+        is_booked() | is_held(),
+        Payment.is_split_automatic | Payment.season_year.is_not(None),
+        Payment.reserved_on.is_(None) | (Payment.reserved_on > Payment.paid_on),
+        Payment.id.not_in(moved_ids.correlate(None)),
+    )
+    return list(session.scalars(query.order_by(Payment.paid_on, Payment.id)))
 
 
 def _is_among(column: InstrumentedAttribute[Any], ids: Collection[int]) -> ColumnElement[bool]:
@@ -137,7 +171,7 @@ def _add_moves(session: Session, history: AdvanceHistory, open_on: date) -> None
         if due is not None:
             due.exists_on = min(due.exists_on, transaction.paid_on)  # a renewal is paid before its season
             if booked_on != transaction.paid_on:
-                due.covers.append(HeldCover(transaction.paid_on, booked_on or date.max, amount))
+                due.covers.append(HeldCover(payment.id, transaction.paid_on, booked_on or date.max, amount))
 
         if booked_on is not None:
             moves = history.automatic if transaction.is_automatic and booked_on >= open_on else history.fixed

@@ -2,7 +2,7 @@
 
 from collections import defaultdict
 from collections.abc import Iterable, Mapping, Sequence
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from datetime import date
 from decimal import Decimal
 from typing import NamedTuple
@@ -25,6 +25,7 @@ class MoneyMove(NamedTuple):
 class HeldCover(NamedTuple):
     """Hold what a cheque covers from the day it is handed in to that of its deposit."""
 
+    payment_id: int
     handed_on: date
     deposited_on: date
     amount: Decimal
@@ -53,6 +54,10 @@ class DueTimeline:
     def compute_held(self, on: date) -> Decimal:
         return sum((cover.amount for cover in self.covers if cover.handed_on <= on < cover.deposited_on), ZERO)
 
+    def compute_lowest_amount(self, first_on: date, last_on: date) -> Decimal:
+        days = [day for day in self.list_days() if first_on < day < last_on]
+        return min(map(self.compute_amount, (first_on, *days)))
+
     def list_days(self) -> list[date]:
         """List the days on which what it asks changes."""
         return [self.exists_on, self.cancelled_on or self.exists_on, *(day for day, _change in self.changes)]
@@ -71,6 +76,10 @@ class AdvanceSource:
         default_factory=dict
     )  # for the dues of others, the most that it was given to pay
 
+    @property
+    def rank(self) -> tuple[date, int]:
+        return self.paid_on, self.id
+
     def is_reserved(self, on: date) -> bool:
         return self.reserved_on is not None and self.reserved_on <= on
 
@@ -80,6 +89,14 @@ class AdvanceSource:
         return not self.is_reserved(on) or (self.reserved_year is not None and self.reserved_year <= due.year)
 
 
+class Position(NamedTuple):
+    """Hold what was received and is held for each due, by id, and the advance that a member's household has left."""
+
+    paid: dict[int, Decimal]
+    held: dict[int, Decimal]
+    advance: Decimal
+
+
 def plan_automatic_moves(
     dues: Mapping[int, DueTimeline], payments: Mapping[int, AdvanceSource], fixed: Iterable[MoneyMove], open_on: date
 ) -> DailyMoves:
@@ -87,6 +104,37 @@ def plan_automatic_moves(
 
     ``fixed`` holds all other moves: payments, refunds, reversals and what users chose.
     """
+    return sum_daily_moves(_play(dues, payments, fixed, open_on, date.max).moves)
+
+
+def compute_position_before(
+    payment: AdvanceSource,
+    dues: Mapping[int, DueTimeline],
+    payments: Mapping[int, AdvanceSource],
+    fixed: Iterable[MoneyMove],
+    open_on: date,
+) -> Position:
+    """Work out what a payment's form should have shown: where the money was that had been paid and typed before."""
+    # The replacement of a locked payment has a new id, and the first open day.
+    known = [other for other in payments.values() if other.id < payment.id or other.paid_on <= open_on]
+    earlier_ids = {other.id for other in known if other.rank < payment.rank}
+
+    earlier = [move for move in fixed if move.payment_id in earlier_ids]
+    earlier_dues = {}
+    for due in dues.values():
+        covers = [cover for cover in due.covers if cover.payment_id in earlier_ids]
+        earlier_dues[due.id] = replace(due, covers=covers)
+
+    return _play(earlier_dues, payments, earlier, open_on, payment.paid_on).compute_position(payment)
+
+
+def _play(
+    dues: Mapping[int, DueTimeline],
+    payments: Mapping[int, AdvanceSource],
+    fixed: Iterable[MoneyMove],
+    open_on: date,
+    last_on: date,
+) -> "_Replay":
     moves_by_day = defaultdict[date, list[MoneyMove]](list)
     for move in fixed:
         moves_by_day[max(move.on, open_on)].append(move)
@@ -98,8 +146,9 @@ def plan_automatic_moves(
 
     replay = _Replay(dues, payments)
     for day in sorted({*moves_by_day, *due_ids_by_day}):
-        replay.play_day(day, moves_by_day[day], due_ids_by_day[day])
-    return sum_daily_moves(replay.moves)
+        if day <= last_on:
+            replay.play_day(day, moves_by_day[day], due_ids_by_day[day])
+    return replay
 
 
 def sum_daily_moves(moves: Iterable[MoneyMove]) -> DailyMoves:
@@ -141,11 +190,21 @@ class _Replay:
             self._release_excess(self._dues[due_id])
 
         payments = [self._payments[id_] for id_, advance in self._advances.items() if advance]
-        payments.sort(key=lambda payment: (payment.paid_on, payment.id))
+        payments.sort(key=lambda payment: payment.rank)
         for payment in payments:
             self._take_back_shortfall(payment)
         for payment in payments:
             self._pay_open_dues(payment)
+
+    def compute_position(self, payment: AdvanceSource) -> Position:
+        advance = ZERO
+        for other in self._payments.values():
+            if other.due_ids & payment.due_ids and not other.is_reserved(payment.paid_on):
+                advance += self._advances[other.id]
+
+        paid = {due_id: sum(parts.values(), ZERO) for due_id, parts in self._paid.items()}
+        held = {due.id: due.compute_held(payment.paid_on) for due in self._dues.values()}
+        return Position(paid, held, advance)
 
     def _release_excess(self, due: DueTimeline) -> None:
         """Turn into advances what a due has beyond its amount, latest payment first."""

@@ -1,11 +1,12 @@
 """Decide which season a payment is for."""
 
 import re
-from collections.abc import Iterable
+from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import date, timedelta
+from decimal import Decimal
 
-from secretariat.features.dues.rules.settlement import Charge
+from secretariat.features.dues.rules.settlement import Charge, PaymentSplit, split_payment
 
 EARLY_PAYMENT = timedelta(days=92)
 """How long before a membership year a payment is taken to be for it, unless the user says so."""
@@ -74,3 +75,27 @@ class PaymentSeason:
         coming = [due for due in coming if due.is_stored or not self.is_too_far_ahead(due)]
         first_year = min((due.year for due in coming), default=None)
         return [due for due in coming if due.year == first_year]
+
+    def choose_first_parts(self, amount: Decimal, charges: Sequence[Charge]) -> Mapping[int, Decimal]:
+        """Return by id what an amount pays first: the season's dues, unless it is exactly another open debt."""
+        dues = self.select_dues(charges)
+        if self.year is None:
+            dues = [due for due in dues if self.paid_on >= due.starts_on - EARLY_PAYMENT]
+
+        rivals = [debt for debt in charges if debt.is_stored and (self.year is None or not debt.is_due)]
+        rivals = [debt for debt in rivals if not self.is_too_far_ahead(debt)]
+        exact = [debt for debt in (*dues, *rivals) if debt.balance == amount]
+        return split_payment(amount, exact[:1] or dues).parts
+
+
+def find_ticked_year(split: PaymentSplit, dues: Sequence[Charge]) -> int | None:
+    """Return the season that a split pays first among a member's dues, or None if it was shared out by hand."""
+    by_id = {due.id: due for due in dues}
+    parts = {due_id: part for due_id, part in split.parts.items() if due_id in by_id}
+    if not parts:
+        return None
+
+    first = by_id[next(iter(parts))]
+    amount = sum(parts.values(), split.rest)
+    usual = split_payment(amount, [by_id[due_id] for due_id in parts], first_ids=[first.id])
+    return first.year if usual.parts == parts else None

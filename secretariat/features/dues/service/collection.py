@@ -5,7 +5,6 @@ from __future__ import annotations
 from collections.abc import Sequence
 from datetime import date
 from decimal import Decimal
-from itertools import accumulate
 
 from sqlalchemy import select
 
@@ -276,9 +275,10 @@ def _ask_line_date(unit: WriteUnit, due: Due, changed_on: date | None) -> date |
 def _choose_line_date(unit: WriteUnit, due: Due, changed_on: date | None, decrease: Decimal) -> date:
     """Date a change of amount. A typed date may precede the due's other changes, unless it would then go below zero."""
     if changed_on is not None:
-        lines = select(ReceivableAdjustment.amount).filter_by(receivable_id=due.id)
-        changes = unit.session.scalars(lines.order_by(ReceivableAdjustment.noted_on, ReceivableAdjustment.id))
-        if decrease <= min(accumulate(changes, initial=due.amount)):
+        lines = unit.session.scalars(select(ReceivableAdjustment).filter_by(receivable_id=due.id)).all()
+        days = {changed_on, *(line.noted_on for line in lines if line.noted_on > changed_on)}
+        amounts = [sum((line.amount for line in lines if line.noted_on <= day), due.amount) for day in days]
+        if decrease <= min(amounts):
             return choose_change_date(unit, load_first_changeable_date(unit, due), changed_on)
 
     fact_on = load_amount_date(unit, due)

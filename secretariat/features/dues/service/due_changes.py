@@ -260,6 +260,17 @@ def set_amount_by_hand(
     release_excess(unit, due, total, on)
 
 
+def redate_due(unit: WriteUnit, due: Due, former_on: date, on: date) -> None:
+    """Move a due that took its date from a payment, with the lines of that day."""
+    called_on = max(on, min(due.starts_on, due.called_on))
+    due.due_on += called_on - due.called_on
+    due.called_on = called_on
+    due.renewed_on = on if on < due.starts_on else None
+
+    for line in unit.session.scalars(select(ReceivableAdjustment).filter_by(receivable_id=due.id)):
+        line.noted_on = on if line.noted_on == former_on else max(line.noted_on, on)
+
+
 def set_holder(unit: WriteUnit, due: Due, holder: Enrollee) -> None:
     """Make one of a due's enrollees the person who is asked to pay it."""
     if due.party_id != holder.party_id:

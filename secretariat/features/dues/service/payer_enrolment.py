@@ -18,8 +18,7 @@ from secretariat.features.dues.queries.expected_dues import (
 )
 from secretariat.features.dues.queries.rates import load_season
 from secretariat.features.dues.queries.season_prices import load_season_terms
-from secretariat.features.dues.rules.payment_season import EARLY_PAYMENT
-from secretariat.features.dues.rules.settlement import Charge, is_expected_id, split_payment
+from secretariat.features.dues.rules.settlement import Charge, is_expected_id
 from secretariat.features.dues.service.enrolling import check_can_enrol, enrol
 from secretariat.features.ledger.models import Split
 from secretariat.features.ledger.queries.allocations import original_payment_id, select_splits
@@ -80,12 +79,7 @@ class PayerEnrolment:
         dues = season.select_dues([*debts, *expected])
         if not dues and not season.is_running:
             check_can_enrol(session, load_season_terms(session, self._today, year))
-        if year is None:
-            dues = [due for due in dues if self._paid_on >= due.starts_on - EARLY_PAYMENT]
-        rivals = [debt for debt in debts if year is None or not debt.is_due]
-        rivals = [debt for debt in rivals if not season.is_too_far_ahead(debt)]
-        exact = [debt for debt in (*dues, *rivals) if debt.balance == amount]
-        return list(self.create_dues(split_payment(amount, exact[:1] or dues).parts))
+        return list(self.create_dues(season.choose_first_parts(amount, [*debts, *expected])))
 
     def link_payments(self, payment_ids: Collection[int]) -> list[int]:
         """Note on each new enrolment which payment made it, and return the ids of those that needed none."""

@@ -28,9 +28,12 @@ from secretariat.features.dues.queries.payments import load_payment_rows
 from secretariat.features.dues.queries.rates import load_period
 from secretariat.features.dues.rows.payment_edits import PaymentEditDraft, PaymentEditPreview
 from secretariat.features.dues.service.advances import redo_allocations
-from secretariat.features.dues.service.due_changes import lock_due_creation
+from secretariat.features.dues.service.due_changes import lock_due_creation, redate_due
 from secretariat.features.dues.service.enrolment_upkeep import end_unpaid_enrolments
+from secretariat.features.dues.service.later_payments import resplit_payments
 from secretariat.features.dues.service.payment_resplitting import (
+    can_hand_over,
+    hand_over,
     load_current_splits,
     load_original_splits,
     move_payment,
@@ -51,7 +54,6 @@ from secretariat.features.ledger.models import (
     InvoiceItem,
     Payment,
     Reallocation,
-    ReceivableAdjustment,
     Refund,
     Reversal,
     Transaction,
@@ -127,6 +129,7 @@ class _PaymentEditor:
         unit = self._unit
         former_party_id = self._payment.party_id
         former_on = self._payment.paid_on
+        former_basis = self._get_split_basis()
         debt_ids = [split.receivable_id or 0 for split in load_current_splits(unit, self._payment)]
         lock_debts(unit, self._party_id, ids=debt_ids)
         self._validate()
@@ -145,11 +148,18 @@ class _PaymentEditor:
 
         end_unpaid_enrolments(unit)
         debtor_ids = unit.session.scalars(select(Due.party_id).where(Due.id.in_(debt_ids)))
-        redo_allocations(unit, set(filter(None, (former_party_id, self._party_id, *debtor_ids))))
+        party_ids = set(filter(None, (former_party_id, self._party_id, *debtor_ids)))
+        if self._get_split_basis() != former_basis:
+            resplit_payments(unit, party_ids, min(former_on, self._paid_on), self._payment)
+        redo_allocations(unit, party_ids)
         self._check_covers_later_uses()
         self._warn_of_other_season(former_on)
         unit.touch(self._payment)
         return self._payment
+
+    def _get_split_basis(self) -> tuple[object, ...]:
+        payment = self._payment
+        return payment.amount, payment.paid_on, payment.booked_on, payment.party_id, payment.season_year
 
     @property
     def _is_locked(self) -> bool:
@@ -368,15 +378,8 @@ class _PaymentEditor:
 
         paid_on = max(self._paid_on, self._open_on)
         for due in session.scalars(query.where(Due.called_on >= self._open_on)).all():
-            if former_on < self._open_on or former_on not in (due.called_on, due.renewed_on):
-                continue
-
-            called_on = max(paid_on, min(due.starts_on, due.called_on))
-            due.due_on += called_on - due.called_on
-            due.called_on = called_on
-            due.renewed_on = paid_on if paid_on < due.starts_on else None
-            for line in session.scalars(select(ReceivableAdjustment).filter_by(receivable_id=due.id)):
-                line.noted_on = paid_on if line.noted_on == former_on else max(line.noted_on, paid_on)
+            if former_on >= self._open_on and former_on in (due.called_on, due.renewed_on):
+                redate_due(self._unit, due, former_on, paid_on)
 
     def _update_amount(self) -> None:
         payment = self._payment
@@ -387,6 +390,8 @@ class _PaymentEditor:
 
     def _update_member(self) -> None:
         year = self._command.year
+        if year is not None:
+            self._payment.season_year = year
         if load_paid_years(self._unit.session, self._payment) == [year]:
             year = None
         # A locked payment keeps its party when it is moved, so naming that party brings it back.
@@ -396,7 +401,10 @@ class _PaymentEditor:
 
         if self._party_id is None:
             raise _refuse("party_id", N_("Choose the member who paid."))
-        move_payment(self._unit, self._payment, self._party_id, year)
+        if year is None and can_hand_over(self._unit, self._payment, self._party_id):
+            hand_over(self._unit, self._payment, self._party_id)
+        else:
+            move_payment(self._unit, self._payment, self._party_id, year)
 
     def _update_payer(self, former_party_id: int | None) -> None:
         payment = self._payment

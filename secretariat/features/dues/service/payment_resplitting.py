@@ -12,6 +12,7 @@ from secretariat.core.questions import ActionQuestion, chooses_alternative
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.queries import load_currency, load_first_unlocked_date, load_today
 from secretariat.features.dues.models import Campaign, Due, Enrolment
+from secretariat.features.dues.queries.advances import load_payments_to_resplit
 from secretariat.features.dues.queries.expected_dues import load_expected_dues, load_payment_season
 from secretariat.features.dues.queries.household_dues import is_due_of
 from secretariat.features.dues.queries.payment_edits import load_paid_years
@@ -84,11 +85,31 @@ def _load_room(unit: WriteUnit, payment: Payment, receivable_id: int) -> Decimal
     return max(room, ZERO)
 
 
+def can_hand_over(unit: WriteUnit, payment: Payment, party_id: int) -> bool:
+    """Return whether ``resplit_payments`` would find by itself what a payment pays for another member."""
+    kept = _list_parts_of_others(unit, payment, party_id, load_current_splits(unit, payment))
+    if any(split.receivable_id for split in kept):
+        return False
+    return payment in load_payments_to_resplit(unit.session, [payment.party_id or 0], payment.paid_on)
+
+
+def hand_over(unit: WriteUnit, payment: Payment, party_id: int) -> None:
+    """Make the member's part of a payment another member's credit. Raises ``PartlyRefundedError``."""
+    check_not_refunded(unit.session, [payment.id])
+    kept = _list_parts_of_others(unit, payment, party_id, load_current_splits(unit, payment))
+    rest = payment.amount - sum((split.amount for split in kept), ZERO)
+
+    payment.party_id = party_id
+    allocate_anew(unit, payment, [*kept, SplitDraft(rest)], payment.paid_on)
+
+
 def move_payment(unit: WriteUnit, payment: Payment, party_id: int, year: int | None) -> None:
     """Make a payment pay a member's season, by default the same one, and enrol her if need be.
 
-    Gifts and places stay. What it pays for other members stays theirs, and moves to the season ``year``. A locked
-    payment keeps its party. Raises ``PartlyRefundedError``, or ``ValidationError`` if that party would keep a credit.
+    Gifts stay, like the places that a user chose. What it pays for other members stays theirs, and moves to the season
+    ``year``. A locked payment keeps its party.
+
+    Raises ``PartlyRefundedError``, or ``ValidationError`` if that party would keep a credit.
     """
     check_not_refunded(unit.session, [payment.id])
     open_on = load_first_unlocked_date(unit.session)
@@ -133,6 +154,8 @@ def _list_parts_of_others(
     paid_dues = select(Due.id).where(Due.id.in_([split.receivable_id for split in splits]))
     due_ids = set(unit.session.scalars(paid_dues))
     own_ids = set(unit.session.scalars(paid_dues.where(is_due_of([party_id, payment.party_id or 0]))))
+    if payment.is_split_automatic and party_id != payment.party_id:
+        own_ids.update(split.receivable_id for split in load_original_splits(unit, payment) if split.receivable_id)
     others = [split for split in splits if split.receivable_id not in own_ids]
 
     is_all_for_others = sum(split.amount for split in others if split.receivable_id in due_ids) == payment.amount

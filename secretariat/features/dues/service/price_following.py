@@ -12,12 +12,16 @@ from secretariat.core.i18n import _
 from secretariat.core.questions import ActionQuestion, chooses_alternative
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.queries import load_today
-from secretariat.features.dues.models import Campaign
+from secretariat.features.dues.models import Campaign, Enrolment
+from secretariat.features.dues.queries.enrolments import select_received
 from secretariat.features.dues.queries.rates import load_period
 from secretariat.features.dues.queries.season_prices import SeasonPrices, load_season_terms
+from secretariat.features.dues.service.later_payments import resplit_payments
 from secretariat.features.dues.service.price_backdating import backdate_price_change
 from secretariat.features.dues.service.record_following import list_open_years
 from secretariat.features.dues.service.repricing import DuesChange, Repricing, format_changes
+from secretariat.features.ledger.models import Payment, Split
+from secretariat.features.ledger.queries.allocations import original_payment_id
 
 
 @contextmanager
@@ -73,10 +77,30 @@ def _follow_season(unit: WriteUnit, former: SeasonPrices, *, is_past: bool) -> N
 
     states = {state.due.id: state for state in map(repricing.find_state, repricing.members) if state is not None}
     line_counts = {due_id: len(state.lines) for due_id, state in states.items()}
-    repricing.apply(partial(_ask_about_prices, terms.label))
+    with _keeping_payment_links(unit, terms.year):
+        repricing.apply(partial(_ask_about_prices, terms.label))
     for due_id, state in states.items():
         if len(state.lines) > line_counts[due_id] and not regrouped_ids:
             backdate_price_change(unit, state, former, prices)
+
+    # A payment that was exactly an older debt may now be exactly the renewal, which comes first.
+    payers = select(Payment.party_id).where(Payment.is_split_automatic, Payment.paid_on >= terms.starts_on)
+    if unenrolled_ids := set(filter(None, unit.session.scalars(payers))) - repricing.members.keys():
+        resplit_payments(unit, unenrolled_ids, terms.starts_on)
+
+
+@contextmanager
+def _keeping_payment_links(unit: WriteUnit, year: int) -> Iterator[None]:
+    """Let enrolments still end with the payment that made them and pays them: new prices confirm nobody."""
+    linked_ids = set(unit.session.scalars(select(Enrolment.id).filter_by(year=year, is_from_payment=True)))
+    yield
+
+    paying = select_received(Split.receivable_id).where(
+        Split.receivable_id == Enrolment.due_id, original_payment_id() == Enrolment.payment_id
+    )
+    for enrolment in unit.session.scalars(select(Enrolment).filter_by(year=year).where(paying.exists())):
+        if enrolment.id in linked_ids:
+            enrolment.is_from_payment = True
 
 
 def _list_amounts(prices: SeasonPrices, category_id: int) -> list[tuple[str, Decimal]]:

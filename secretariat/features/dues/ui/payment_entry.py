@@ -187,6 +187,7 @@ class PaymentEntry:
             for due_id, share in split_account_amount(cache.get_account(member), part).parts.items():
                 parts[due_id] = parts.get(due_id, ZERO) + share
         is_cheque = self.method is PaymentMethod.CHEQUE
+        is_chosen = self.ticked or self.others or (self.payer and self.payer.debt_ids)
         return RecordPayment(
             party_id=self.party_id,
             payer=self.payer.name if self.payer and self.party_id is None else "",
@@ -200,6 +201,7 @@ class PaymentEntry:
             reference=self.reference if not is_cheque or self.corrected else "",
             deposit_from=self.kept_until if is_cheque else None,
             allocation=parts,
+            is_allocation_proposed=not is_chosen,
             renewals=self.ticked.compute_renewals(parts) if self.ticked else None,
             cheques=self.cheques,
             description=self.description,

@@ -16,6 +16,7 @@ from secretariat.core.questions import ActionQuestion, chooses_alternative
 from secretariat.core.text_normalization import name_key
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.queries import load_currency
+from secretariat.features.dues.service.later_payments import resplit_payments
 from secretariat.features.events.models import Event, Registration
 from secretariat.features.events.queries.tickets import load_event_prices, load_place_price_categories
 from secretariat.features.events.rules.events import RegistrationState
@@ -46,16 +47,22 @@ def reprice_places(unit: WriteUnit, former_prices: Mapping[Event, EventPrices]) 
 
     event_ids = [event.id for event in former_prices]
     paid_ids, invoiced_ids = _load_protected_ids(session, event_ids)
+    ledger = TicketLedger(unit)
     following = []
     protected = []
     unchanged = []
     for change in changes:
         is_protected = change.place.receivable_id in paid_ids or change.place.receivable_id in invoiced_ids
-        if change.place.state is RegistrationState.CANCELLED:
+        if change.place.state is RegistrationState.CANCELLED and ledger.was_owed_at_closing(change.place):
+            # The accounts of an earlier year still show it, with the money that it had then.
+            is_protected = ledger.has_had_money(change.place)
+        elif change.place.state is RegistrationState.CANCELLED:
             # It owes nothing, but a tick on the attendance list may bring it back.
             if not (change.is_fixed or is_protected):
                 change.place.price = change.price
-        elif change.is_fixed:
+            continue
+
+        if change.is_fixed:
             unchanged.append(change)
         elif is_protected:
             protected.append(change)
@@ -71,8 +78,18 @@ def reprice_places(unit: WriteUnit, former_prices: Mapping[Event, EventPrices]) 
     for place, price, _is_fixed in following:
         if place.receivable_id is not None and place.receivable_id in invoiced_ids:
             credit_active_invoice(unit, unit.get(TicketReceivable, place.receivable_id), _("Price changed"))
+        if place.state is RegistrationState.CANCELLED:
+            ledger.correct_cancelled_price(place, price)
         place.price = price
-    TicketLedger(unit).record_change(Registration.event_id.in_(event_ids))
+    ledger.record_change(Registration.event_id.in_(event_ids))
+    _resplit_payments(unit, [change.place.receivable_id for change in following])
+
+
+def _resplit_payments(unit: WriteUnit, receivable_ids: Sequence[int | None]) -> None:
+    """Let the payments that found their debts by themselves follow the new price of some places."""
+    debts = unit.session.scalars(select(TicketReceivable).where(TicketReceivable.id.in_(receivable_ids))).all()
+    if party_ids := {debt.party_id for debt in debts if debt.party_id is not None}:
+        resplit_payments(unit, party_ids, min(debt.called_on for debt in debts))
 
 
 def _iter_changes(session: Session, event: Event, former: EventPrices) -> Iterator[_PriceChange]:

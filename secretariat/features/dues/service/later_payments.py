@@ -1,0 +1,190 @@
+"""Split again, in date order, the payments that were typed while a mistake showed other debts (decision 035)."""
+
+from collections.abc import Collection, Mapping, Sequence
+from dataclasses import replace
+from datetime import date
+from decimal import Decimal
+
+from sqlalchemy import func, select
+
+from secretariat.core.field_copying import copy_fields
+from secretariat.core.i18n import ngettext
+from secretariat.db.unit_of_work import WriteUnit
+from secretariat.features.association.queries import load_first_unlocked_date, load_today
+from secretariat.features.dues.models import Due, Enrolment
+from secretariat.features.dues.queries.advances import load_advance_history, load_payments_to_resplit
+from secretariat.features.dues.queries.expected_dues import load_expected_dues, load_payment_season
+from secretariat.features.dues.queries.other_debts import build_charge, load_other_debts
+from secretariat.features.dues.queries.season_prices import load_season_terms
+from secretariat.features.dues.rules.advances import compute_position_before
+from secretariat.features.dues.rules.settlement import Charge, apply_allocations, split_payment
+from secretariat.features.dues.service.advances import redo_allocations
+from secretariat.features.dues.service.due_changes import lock_due_creation, redate_due
+from secretariat.features.dues.service.enrolment_upkeep import end_unpaid_enrolments
+from secretariat.features.dues.service.payer_enrolment import PayerEnrolment
+from secretariat.features.dues.service.payment_resplitting import load_original_splits
+from secretariat.features.dues.service.payments import lock_debts
+from secretariat.features.ledger.commands import SplitDraft
+from secretariat.features.ledger.models import (
+    InvoiceItem,
+    Payment,
+    Reallocation,
+    Receivable,
+    ReceivableAdjustment,
+    Split,
+    Transaction,
+)
+from secretariat.features.ledger.mutations import delete_transaction, replace_splits
+from secretariat.features.ledger.queries.allocations import is_booked, is_held, select_splits
+from secretariat.features.ledger.rules.kinds import LATEST, ZERO
+
+
+def resplit_payments(unit: WriteUnit, party_ids: Collection[int], since: date, edited: Payment | None = None) -> None:
+    """Split again what some members paid from a date on, with a notice for all but the ``edited`` payment."""
+    payments = load_payments_to_resplit(unit.session, party_ids, since)
+    if not payments:
+        return
+
+    lock_due_creation(unit)
+    changed = []
+    for payment in payments:
+        if _Resplit(unit, payment, is_edited=payment is edited).apply():
+            end_unpaid_enrolments(unit)
+            changed.append(payment)
+
+    _follow_first_payments(unit, {payment.party_id or 0 for payment in payments})
+    redo_allocations(unit, {payment.party_id or 0 for payment in changed})
+
+    if count := sum(payment is not edited for payment in changed):
+        notice = ngettext(
+            "The allocation of {count} payment follows this correction.",
+            "The allocation of {count} payments follows this correction.",
+            count,
+        )
+        unit.notices.append(notice)
+
+
+def _follow_first_payments(unit: WriteUnit, party_ids: Collection[int]) -> None:
+    """Give the enrolments that a payment made, and the date of their due, to the payment that now comes first."""
+    session = unit.session
+    open_on = load_first_unlocked_date(session)
+    first_id = select_splits(func.min(Transaction.id)).where(
+        Split.receivable_id == Due.id, Transaction.payment_id.is_(None), is_booked() | is_held()
+    )
+    query = select(Due, first_id.scalar_subquery()).join(Enrolment, Enrolment.due_id == Due.id)
+    query = query.where(Enrolment.party_id.in_(party_ids), Enrolment.payment_id != first_id.scalar_subquery())
+
+    for due, payment_id in session.execute(query.where(Due.id.not_in(select(InvoiceItem.receivable_id)))).all():
+        enrolments = session.scalars(select(Enrolment).filter_by(due_id=due.id)).all()
+        former_on = due.renewed_on or due.called_on
+        paid_on = unit.get(Transaction, payment_id).paid_on
+        if len({enrolment.payment_id for enrolment in enrolments}) == 1 and min(former_on, paid_on) >= open_on:
+            redate_due(unit, due, former_on, paid_on)
+            for enrolment in enrolments:
+                enrolment.payment_id = payment_id
+
+
+class _Resplit:
+    """Split one payment among what its member owed on its day. Gifts and what it pays for others stay."""
+
+    def __init__(self, unit: WriteUnit, payment: Payment, *, is_edited: bool) -> None:
+        self._unit = unit
+        self._payment = payment
+        self._is_edited = is_edited
+        self._party_id = payment.party_id or 0
+        self._season = load_payment_season(unit.session, load_today(unit), payment.season_year, payment.paid_on)
+        self._splits = load_original_splits(unit, payment)
+        self._paid = {split.receivable_id: split.amount for split in self._splits if split.receivable_id}
+
+    def apply(self) -> bool:
+        """Save the new split, and return whether it differs."""
+        lock_debts(self._unit, self._party_id)
+        debts = [*self._load_dues(), *self._load_other_debts()]
+        former = {debt.id: self._paid[debt.id] for debt in debts if debt.id in self._paid}
+        kept = [split for split in self._splits if split.receivable_id not in former]
+        amount = self._payment.amount - sum((split.amount for split in kept), ZERO)
+
+        parts = self._split(amount, [debt for debt in debts if debt.balance > 0])
+        if parts == former:
+            return False
+
+        enrolment = PayerEnrolment(self._unit, self._payment.paid_on)
+        splits = [SplitDraft(part, debt_id) for debt_id, part in enrolment.create_dues(parts).items()]
+        self._save([*kept, *splits, SplitDraft(amount - sum(parts.values(), ZERO))])
+        enrolment.link_payments([self._payment.id])
+        return True
+
+    def _split(self, amount: Decimal, debts: Sequence[Charge]) -> Mapping[int, Decimal]:
+        payment = self._payment
+        if not payment.is_split_automatic:
+            debts = [debt for debt in debts if debt.year == payment.season_year or debt.id in self._paid]
+
+        first_ids = self._season.choose_first_parts(amount, debts)
+        debts = [debt for debt in debts if debt.is_stored or debt.id in first_ids]
+        split = split_payment(amount, debts, first_ids=first_ids)
+
+        uncovered = apply_allocations(debts, {debt.id: debt.held for debt in debts})
+        around_cheques = split_payment(amount, uncovered, first_ids=list(split.parts)[:1])
+        if around_cheques.rest == split.rest or payment.booked_on != payment.paid_on:
+            return around_cheques.parts
+        return split.parts
+
+    def _load_dues(self) -> list[Charge]:
+        """Load the member's dues as they stood just before the payment, with the renewal that it could make."""
+        session = self._unit.session
+        payment = self._payment
+        year = payment.season_year or self._season.running_year
+        open_on = load_first_unlocked_date(session)
+        history = load_advance_history(session, [self._party_id], open_on, self._season.today)
+        source = history.payments[payment.id]
+        position = compute_position_before(source, history.dues, history.payments, history.fixed, open_on)
+
+        charges = []
+        for due in session.scalars(select(Due).where(Due.id.in_(source.due_ids))):
+            timeline = history.dues[due.id]
+            if timeline.exists_on <= payment.paid_on or timeline.year == year:
+                # A held cheque gives up what its due loses before the deposit.
+                amount = timeline.compute_lowest_amount(payment.paid_on, payment.booked_on or date.max)
+                paid = position.paid[due.id] if timeline.exists_on <= payment.paid_on else position.advance
+                held = position.held[due.id]
+                charges.append(copy_fields(Charge, due, year=timeline.year, amount=amount, paid=paid, held=held))
+
+        # If it paid this season and she is not enrolled, a user has removed her. A held cheque keeps no trace of that.
+        has_paid_season = any(due.year == year for due in history.dues.values() if due.id in self._paid)
+        if not has_paid_season and (self._is_edited or payment.booked_on == payment.paid_on):
+            charges += self._load_renewals(year, position.advance)
+        return charges
+
+    def _load_renewals(self, year: int, advance: Decimal) -> list[Charge]:
+        session = self._unit.session
+        if load_season_terms(session, self._season.today, year).is_closed:
+            return []
+        expected = load_expected_dues(session, self._season, [self._party_id])
+        return [replace(due.charge, paid=advance) for due in expected]
+
+    def _load_other_debts(self) -> list[Charge]:
+        """Load the member's places and sales of the time, less what all other payments pay: those do not give way."""
+        payment = self._payment
+        if not payment.is_split_automatic or payment.cancelled_on is not None:
+            return []
+
+        # A place that has since been cancelled, given up or repriced keeps what it had.
+        changed_ids = select(ReceivableAdjustment.receivable_id).where(ReceivableAdjustment.noted_on > payment.paid_on)
+        conditions = (
+            Receivable.party_id == self._party_id,
+            Receivable.called_on <= payment.paid_on,
+            Receivable.id.not_in(changed_ids.correlate(None)),
+        )
+        charges = []
+        for debt in load_other_debts(self._unit.session, LATEST, *conditions, settled=list(self._paid)):
+            paid = debt.paid + debt.held - self._paid.get(debt.id, ZERO)
+            charges.append(replace(build_charge(debt), paid=max(paid, ZERO), held=ZERO))
+        return charges
+
+    def _save(self, splits: Sequence[SplitDraft]) -> None:
+        automatic = select(Reallocation).filter_by(payment_id=self._payment.id, is_automatic=True)
+        for reallocation in self._unit.session.scalars(automatic).all():
+            delete_transaction(self._unit, reallocation)
+
+        replace_splits(self._unit, self._payment, splits)
+        self._unit.touch(self._payment)
