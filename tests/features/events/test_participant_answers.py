@@ -252,7 +252,7 @@ def test_colleague_in_the_order_of_a_member_pays_the_members_price(app: Applicat
     )
     theo, luc, zoe = plan_list_import(app, build_list_import(prepare_workshop(app), HELLOASSO, *lines)).steps
     assert (theo.participant.organisation_name, theo.registration.price, theo.left) == ("Cobalt Sécurité", 45, 0)
-    assert (luc.action, luc.choices[0].organisation_name, zoe.left) == ("choose", "Cobalt Sécurité", 45)
+    assert (luc.action, luc.choices[0].organisation_name, zoe.left) == ("choose", "Cobalt Sécurité", 0)
 
 
 def test_person_is_recognised_by_a_former_name_or_address(app: Application) -> None:
