@@ -315,3 +315,39 @@ def test_instalments_give_no_member_more_than_was_ordered_for_her(treasurer: Tre
     enter(treasurer, PaymentsFile(READING_DAY, (family,)), MembersFile(READING_DAY, 2027, (family,)))
 
     assert read_figures(treasurer)["season 2027, Bea Noel, paid"] == 260
+
+
+def order_yoga(day: date, year: int) -> MembersFile:
+    return MembersFile(READING_DAY, year, (SampleOrder(7, day, BEA, [OrderedMember(BEA, "Yoga", 180)]),))
+
+
+def order_membership(day: date, year: int) -> MembersFile:
+    return MembersFile(READING_DAY, year, (SampleOrder(8, day, BEA, [OrderedMember(BEA, "Adulte", 60)]),))
+
+
+def test_a_list_that_adds_members_and_payments_leaves_no_advance_beside_a_debt(treasurer: Treasurer) -> None:
+    members = [OrderedMember(BEA, "Adulte", 60), OrderedMember("Max Noel", "Adulte", 60, {"Jazz": 300})]
+    family = SampleOrder(2, OCTOBER, BEA, members)
+    other = SampleOrder(3, OCTOBER, LOU, [OrderedMember(LOU, "Adulte", 60)])
+    today = date(2027, 10, 12)
+    enter_on(treasurer, today, order_yoga(today, 2027))
+    enter(treasurer, PaymentsFile(today, (family,)), AcceptProposals(today))
+
+    enter(treasurer, MembersFile(today, 2027, (family, other)))
+
+    assert read_figures(treasurer)["season 2027, received"] == 660
+
+
+def test_a_membership_of_december_imported_after_a_class_of_january_is_owed_in_december(app: Application) -> None:
+    treasurer = Treasurer(app, Bookkeeping(AccountingBasis.ACCRUAL, closes_in_december=True))
+
+    enter(treasurer, order_yoga(date(2027, 1, 4), 2026), order_membership(date(2026, 12, 28), 2026))
+
+    figures = read_figures(treasurer)
+    assert (figures["report 2026, Cotisations"], figures["report 2027, Cotisations"]) == (60, 180)
+
+
+def test_a_class_ordered_alone_takes_the_rate_of_last_season_imported_after_it(treasurer: Treasurer) -> None:
+    enter(treasurer, order_yoga(OCTOBER, 2027), order_membership(FIRST_DAY, 2026))
+
+    assert read_figures(treasurer)["season 2027, asked"] == 240

@@ -60,7 +60,7 @@ def update_tickets_before_commit(unit: WriteUnit) -> None:
     events = unit.find_changed_rows(Event, *_BOOKED_EVENT_COLUMNS)
     event_ids = [id_ for id_, (before, _after) in events.items() if before]
     if len(spans) > _MAX_SPANS:
-        ids = unit.touched[Registration.__tablename__]
+        ids = unit.list_changed_ids(Registration)
         spans = [Registration.id.between(min(ids), max(ids))]
     changed = or_(Registration.event_id.in_(event_ids), *spans)
     priced = select(Registration.id).where(changed, (Registration.price > 0) | Registration.receivable_id.is_not(None))

@@ -17,6 +17,7 @@ from secretariat.features.dues.models import Due, Enrolment
 from secretariat.features.dues.rows.enrolment_plans import SeasonTerms
 from secretariat.features.dues.rules.pricing import Enrollee
 from secretariat.features.dues.rules.purchases import Purchase, PurchaseKind, is_free_price
+from secretariat.features.dues.rules.settlement import DuesOrigin
 from secretariat.features.dues.service.member_list_dues import ListedDue, ListedSeason, compute_price
 from secretariat.features.dues.service.member_list_enrolments import ListedEnrolments
 from secretariat.features.dues.service.promotion_codes import withdraw_promotion_code
@@ -239,6 +240,23 @@ class OrderedEnrolments(ListedEnrolments):
         )
         self.questions.setdefault(key, DepositQuestion(rate=purchase.written, text=text, is_full_price=is_full_price))
         return ordered if is_full_price else usual
+
+    def date_back_dues(self, unit: WriteUnit) -> None:
+        """Make a due that a class's order created start with an older order. Call it before the changes are saved."""
+        first_open_on = max(load_first_unlocked_date(unit.session), self._season.terms.starts_on)
+        for listed in self._accepted:
+            known = self._purchases.list_known(listed)
+            first_on = max(self._get_change_date(listed) or date.max, first_open_on)
+
+            for state in listed.states:
+                due = state.due
+                classes = [purchase for purchase in known if purchase.ordered_on == due.called_on]
+                if not classes or first_on >= due.called_on or state.is_invoiced:
+                    continue
+                if due.origin is DuesOrigin.AUTOMATIC and all(item.kind is PurchaseKind.ACTIVITY for item in classes):
+                    amount = min(sum((purchase.price for purchase in classes), ZERO), due.amount)
+                    due.called_on = due.due_on = first_on
+                    _postpone(unit, due, amount, first_on, classes[0].ordered_on)
 
     def date_later_classes(self, unit: WriteUnit, new_ids: Mapping[int, int]) -> None:
         """Make a class owed from the day of its own order, as if each order had been imported on its day."""

@@ -36,7 +36,7 @@ from secretariat.features.dues.service.member_list_payment_import import DuesPay
 from secretariat.features.dues.service.online_orders import OrderRecorder, is_imported_payment
 from secretariat.features.dues.service.order_enrolments import OrderedEnrolments, OrderedSeason, SeasonPurchases
 from secretariat.features.dues.service.order_purchases import PurchaseMatcher
-from secretariat.features.dues.service.order_seasons import list_late_seasons, move_to_season
+from secretariat.features.dues.service.order_seasons import list_late_seasons, move_to_season, pass_on_rates
 from secretariat.features.dues.service.promotion_codes import withdraw_promotion_codes
 from secretariat.features.ledger.models import Refund
 from secretariat.features.ledger.rules.kinds import ZERO, PaymentMethod
@@ -621,6 +621,7 @@ class OrderListImporter(DuesPaymentImporter):
     def record(self, unit: WriteUnit, new_ids: Mapping[int, int], file_name: str, paid_on: date) -> dict[int, str]:
         if self._ordered:
             self._ordered.withdraw_codes(unit)
+            self._ordered.date_back_dues(unit)
         self._enrol(unit, new_ids, paid_on)
         self._retire_default_rate(unit)
         if not self.has_order_changes:
@@ -643,6 +644,9 @@ class OrderListImporter(DuesPaymentImporter):
         orders = sorted(self._listed.values(), key=lambda order: order.ordered_on)
         recorder.record_members_list(orders, self._refunded_item_ids)
         withdraw_promotion_codes(unit)
+        if self._ordered:
+            older_ids = {ref for ref in self._purchases.later_refs if self.find_earlier_joining(ref)}
+            pass_on_rates(unit, older_ids, self._period.year)
         self.recorded = recorder.payment_count
         self.notes += recorder.notes + recorder.advice
         return {}

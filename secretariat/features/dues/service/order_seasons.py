@@ -1,11 +1,13 @@
 """Find the season of a list of orders that is imported late, and move orders that were given the wrong one."""
 
-from collections.abc import Sequence
+from collections.abc import Collection, Sequence
+from dataclasses import replace
 from datetime import date
 
 from sqlalchemy import select
 from sqlalchemy.orm import Session
 
+from secretariat.db.statement_cache import load_records_by
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.rules import MembershipPeriod
 from secretariat.features.dues.importing.payment_columns import EARLY_RENEWAL
@@ -14,7 +16,10 @@ from secretariat.features.dues.queries.rates import load_period
 from secretariat.features.dues.queries.season_prices import load_season_terms
 from secretariat.features.dues.service.enrolment_upkeep import end_enrolments
 from secretariat.features.dues.service.online_orders import OrderRecorder
+from secretariat.features.dues.service.record_following import mark_followed
+from secretariat.features.dues.service.repricing import Repricing
 from secretariat.features.ledger.queries.receivable_balances import load_amount_and_paid
+from secretariat.features.members.mutations.edit_member import load_latest_membership
 
 
 def list_late_seasons(session: Session, today: date, days: Sequence[date]) -> list[MembershipPeriod]:
@@ -36,6 +41,30 @@ def list_late_seasons(session: Session, today: date, days: Sequence[date]) -> li
 def _takes_orders(session: Session, today: date, year: int) -> bool:
     terms = load_season_terms(session, today, year)
     return terms.scale_id is not None and not terms.is_closed
+
+
+def pass_on_rates(unit: WriteUnit, party_ids: Collection[int], year: int) -> None:
+    """Give their rate of a season to those who got the default one, because a class of the next had added them."""
+    if not party_ids:
+        return
+    session = unit.session
+    items = session.scalars(select(OrderItem).where(OrderItem.year == year + 1)).all()
+    guessed_ids = {item.party_id for item in items if item.has_enrolled}
+    guessed_ids -= {item.party_id for item in items if not item.is_activity}
+
+    for party_id in sorted(id_ for id_ in party_ids if id_ in guessed_ids):
+        by_year = {enrolment.year: enrolment for enrolment in load_records_by(session, Enrolment.party_id, party_id)}
+        repricing = Repricing(unit, year + 1, [party_id], is_mistake=True)
+        if year not in by_year or party_id not in repricing.members:
+            continue
+        state = repricing.find_state(party_id)
+        if state is None or state.lines or state.is_invoiced:
+            continue  # somebody may have chosen her rate since
+
+        repricing.edit(replace(repricing.members[party_id], category_id=by_year[year].category_id))
+        repricing.apply(lambda _changes: True)
+        load_latest_membership(unit, party_id).category_id = by_year[max(by_year)].category_id
+        mark_followed(unit)
 
 
 def move_to_season(unit: WriteUnit, recorder: OrderRecorder, items: Sequence[OrderItem], year: int) -> None:
