@@ -77,6 +77,7 @@ def test_members_whose_dues_follow(app: Application, tmp_path: Path) -> None:
     app.members.delete_members([marc, couple[0]])
     (due,) = app.dues.member_dues(luc)
     app.dues.cancel_dues([CancelDue(id=due.id, version=due.version, reason="Bénévole")])
+    app.dues.remove_cancelled_enrolments([due.id])
     with app.store.read() as unit:
         scale_id = unit.session.scalar(select(Scale.id))
     app.dues.add_rate(Rate(name="Soutien", amount=Decimal(80)), scale_id)

@@ -431,6 +431,7 @@ class CancelDue:
     version: int
     reason: str
     changed_on: date | None = None  # of a new fact; without it, a mistake is corrected
+    ends_enrolment: bool = False  # its members are then no longer enrolled
 
     def __post_init__(self) -> None:
         _check_reason(self)

@@ -1,6 +1,6 @@
 """Compute what « A payé » would record for some members, without writing."""
 
-from collections.abc import Collection
+from collections.abc import Collection, Iterator
 from datetime import date
 from decimal import Decimal
 
@@ -58,21 +58,48 @@ def plan_full_payment(
             if charge.id not in counted_ids:
                 counted_ids.add(charge.id)
                 charges.setdefault(party_id, []).append(charge)
+
+    members = [member for dues in proposed.values() for due in dues for member in due.plan.enrollees]
+    housemates = {member.party_id: member.name for member in members if member.party_id not in all_names}
+    for payer_id, housemate, open_dues in _iter_kept_housemates(session, names, choices.kept_ids, season.today):
+        for charge in season.select_dues(apply_allocations(open_dues, held)):
+            if charge.balance <= 0 or charge.id in counted_ids:
+                continue
+            housemates[housemate.id] = housemate.name
+            season_years.add(charge.year)
+            if choices.with_season and housemate.id not in choices.left_out_ids:
+                counted_ids.add(charge.id)
+                charges.setdefault(payer_id, []).append(charge)
+
     debts: dict[int, Decimal] = {}
     for charge in earlier.values():
         debts[charge.year] = debts.get(charge.year, ZERO) + charge.balance
     years = {*debts, *season_years}
-    members = [member for dues in proposed.values() for due in dues for member in due.plan.enrollees]
     return FullPaymentPlan(
         charges=charges,
         renewals=[due for due in expected.values() if due.charge.id in counted_ids],
         names=names,
-        housemates={member.party_id: member.name for member in members if member.party_id not in all_names},
+        housemates=housemates,
         debts=debts,
         season_years=sorted(season_years),
         labels={year: load_season(session, year).label for year in years},
         currency=load_currency(session).code,
     )
+
+
+def _iter_kept_housemates(
+    session: Session, payer_ids: Collection[int], kept_ids: Collection[int], on: date
+) -> Iterator[tuple[int, Party, tuple[Charge, ...]]]:
+    """Yield the (payer's id, housemate, open dues) of the housemates who stay in a payment."""
+    if not kept_ids:
+        return
+
+    open_dues = load_open_charges(session, kept_ids)
+    for group in group_by_household(session, [*payer_ids, *sorted(kept_ids)], on):
+        payer_id = next((party_id for party_id in group if party_id in payer_ids), None)
+        for party_id in group:
+            if payer_id is not None and party_id in open_dues:
+                yield payer_id, session.get_one(Party, party_id), open_dues[party_id]
 
 
 def group_by_household(session: Session, party_ids: Collection[int], on: date) -> list[list[int]]:

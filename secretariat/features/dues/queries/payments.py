@@ -339,6 +339,10 @@ def load_payment_draft(
             housemates[due.charge.id] = format_list([member.name for member in due.plan.enrollees])
     proposed_ids = {charge.id for charge in _propose_dues(charges, season, choices)}
     proposed_ids -= {id_ for id_, members in enrollees.items() if choices.left_out_ids.issuperset(members)}
+    if choices.with_season and (kept_ids := choices.kept_ids - choices.left_out_ids):
+        years = {charge.year for charge in season.select_dues(charges)}
+        for kept_dues in load_open_charges(session, kept_ids).values():
+            proposed_ids.update(charge.id for charge in kept_dues if charge.year in years)
     charges += tuple(housemate_debts)
     others = load_other_debts(session, LATEST, Receivable.party_id == party_id)
     held = load_held_amounts(session, Split.receivable_id.in_([*ids, *(debt.id for debt in others)]))

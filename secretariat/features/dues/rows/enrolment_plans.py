@@ -150,6 +150,7 @@ class FullPaymentChoices:
     """
 
     left_out_ids: frozenset[int] = frozenset()
+    kept_ids: frozenset[int] = frozenset()  # housemates who were ticked when a date changed the season
     debt_years: frozenset[int] = frozenset()
     with_season: bool = True  # false to pay only earlier debts
     with_housemates: bool = False

@@ -59,3 +59,11 @@ def keep_as_credit(unit: WriteUnit, due: Due, excess: Decimal, on: date, *, is_t
             excess -= part
             if is_to_refund:
                 reserve_credit(unit.get(Transaction, allocation.payment_id), on)
+
+
+def has_own_payment(unit: WriteUnit, due: Due) -> bool:
+    """Return whether a due has money, received or held, other than advances that went to it by themselves."""
+    is_for_due = Split.receivable_id == due.id
+    paying_ids = {part.payment_id for part in load_allocations(unit.session, is_for_due)}
+    chosen = load_allocations(unit.session, is_for_due, ~Transaction.is_automatic)
+    return any(part.payment_id in paying_ids for part in chosen)

@@ -24,7 +24,7 @@ from secretariat.features.dues.commands import (
     RecordDebtorNote,
     SetDueFollowUp,
 )
-from secretariat.features.dues.models import Due, Instalment
+from secretariat.features.dues.models import Due, Enrolment, Instalment
 from secretariat.features.dues.queries.debts_by_member import (
     load_debtor_summary,
     load_debts_detail,
@@ -35,7 +35,8 @@ from secretariat.features.dues.queries.other_debts import load_other_debts
 from secretariat.features.dues.rows.debts import DebtsDetail
 from secretariat.features.dues.rows.dues import DueRow, PaymentRow
 from secretariat.features.dues.rules.settlement import DuesStatusResult, compute_vat
-from secretariat.features.dues.service.allocations import keep_as_credit
+from secretariat.features.dues.service.allocations import has_own_payment, keep_as_credit
+from secretariat.features.dues.service.due_changes import delete_enrolment
 from secretariat.features.ledger.corrections import (
     ask_new_fact_date,
     choose_change_date,
@@ -212,8 +213,12 @@ class DueActions(BaseService):
         """Cancel several dues, all or none. Raises like :meth:`cancel_due`."""
         with self._store.write(N_("{count} dues cancelled"), count=len(commands)) as unit:
             dues = [unit.load(Due, command.id, command.version) for command in commands]
-            for due in dues:
-                if load_amount_and_paid(unit, due)[1] > 0:
+            for command, due in zip(commands, dues, strict=True):
+                if command.ends_enrolment:
+                    is_paid = has_own_payment(unit, due)
+                else:
+                    is_paid = load_amount_and_paid(unit, due)[1] > 0
+                if is_paid:
                     raise DuePaidError(
                         N_("A payment was received for {name}. To write off the rest, choose “Change the amount due”."),
                         name=_get_debtor_name(unit, due),
@@ -230,6 +235,13 @@ class DueActions(BaseService):
                 on = command.changed_on or (self._today(unit) if is_from_today else first_on)
                 _cancel(unit, due, choose_change_date(unit, first_on, on), command.reason)
                 due.is_corrected = command.changed_on is None and not is_from_today
+                if command.ends_enrolment:
+                    _end_enrolments(unit, [due.id])
+
+    def remove_cancelled_enrolments(self, due_ids: Sequence[int]) -> None:
+        """Take out of their season the members of some cancelled dues, who are then to renew. No amount changes."""
+        with self._store.write(N_("Enrolment removed")) as unit:
+            _end_enrolments(unit, due_ids)
 
     def set_due_follow_up(self, command: SetDueFollowUp) -> None:
         """Record a dispute, a promised payment date or a planned direct debit on a due, a place or a sale."""
@@ -264,6 +276,14 @@ class DueActions(BaseService):
                 overdue = [unpaid for unpaid in owed if unpaid.overdue]
                 for due in overdue or owed:
                     unit.load(Receivable, due.id).promised_on = promised_on
+
+
+def _end_enrolments(unit: WriteUnit, due_ids: Sequence[int]) -> None:
+    unit.session.flush()
+    query = select(Enrolment).join(Due).where(Due.id.in_(due_ids), Due.cancelled_on.is_not(None))
+    for enrolment in unit.session.scalars(query).all():
+        unit.touch(unit.get(Due, enrolment.due_id or 0))
+        delete_enrolment(unit, enrolment)
 
 
 def _ask_line_date(unit: WriteUnit, due: Due, changed_on: date | None) -> date | None:

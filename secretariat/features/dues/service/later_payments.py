@@ -8,7 +8,7 @@ from decimal import Decimal
 from sqlalchemy import func, select
 
 from secretariat.core.field_copying import copy_fields
-from secretariat.core.i18n import ngettext
+from secretariat.core.i18n import _, ngettext
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.queries import load_first_unlocked_date, load_today
 from secretariat.features.dues.models import Due, Enrolment
@@ -22,10 +22,15 @@ from secretariat.features.dues.service.advances import redo_allocations
 from secretariat.features.dues.service.due_changes import lock_due_creation, redate_due
 from secretariat.features.dues.service.enrolment_upkeep import end_unpaid_enrolments
 from secretariat.features.dues.service.payer_enrolment import PayerEnrolment
-from secretariat.features.dues.service.payment_resplitting import load_original_splits
+from secretariat.features.dues.service.payment_resplitting import (
+    load_original_excess,
+    load_original_splits,
+    spend_excess,
+)
 from secretariat.features.dues.service.payments import lock_debts
 from secretariat.features.ledger.commands import SplitDraft
 from secretariat.features.ledger.models import (
+    Credit,
     InvoiceItem,
     Payment,
     Reallocation,
@@ -35,7 +40,8 @@ from secretariat.features.ledger.models import (
     Transaction,
 )
 from secretariat.features.ledger.mutations import delete_transaction, replace_splits
-from secretariat.features.ledger.queries.allocations import is_booked, is_held, select_splits
+from secretariat.features.ledger.queries.allocations import is_booked, is_held, load_held_amounts, select_splits
+from secretariat.features.ledger.queries.receivable_balances import load_amount_and_paid
 from secretariat.features.ledger.rules.kinds import LATEST, ZERO
 
 
@@ -62,6 +68,32 @@ def resplit_payments(unit: WriteUnit, party_ids: Collection[int], since: date, e
             count,
         )
         unit.notices.append(notice)
+
+
+def complete_places(unit: WriteUnit, receivable_ids: Collection[int | None]) -> None:
+    """Give places whose price was too low the excess of their own payments, unless a user has disposed of it."""
+    session = unit.session
+    followed_ids = select(Transaction.payment_id).where(Transaction.payment_id > 0, ~Transaction.is_automatic)
+    later_changes = select(ReceivableAdjustment.id).where(
+        ReceivableAdjustment.receivable_id == Split.receivable_id, ReceivableAdjustment.noted_on > Payment.paid_on
+    )
+    query = select(Payment, Split.receivable_id).join(Split, Split.transaction_id == Payment.id)
+    query = query.where(
+        Split.receivable_id.in_(receivable_ids),
+        Payment.booked_on >= load_first_unlocked_date(session),
+        Payment.reserved_on.is_(None),
+        Payment.id.in_(select(Credit.payment_id)),
+        Payment.id.not_in(followed_ids.correlate(None)),
+        ~later_changes.exists(),
+    )
+
+    for payment, debt_id in session.execute(query.order_by(Payment.paid_on, Payment.id)).all():
+        assert debt_id is not None
+        amount, paid = load_amount_and_paid(session, debt_id)
+        held = load_held_amounts(session, Split.receivable_id == debt_id).get(debt_id, ZERO)
+        if (part := min(amount - paid - held, load_original_excess(unit, payment))) > 0:
+            spend_excess(unit, payment, {debt_id: part})
+            unit.notices.append(_("The excess of payment {number} goes to the new price.", number=payment.number))
 
 
 def _follow_first_payments(unit: WriteUnit, party_ids: Collection[int]) -> None:

@@ -19,25 +19,30 @@ from secretariat.features.association.queries import (
 )
 from secretariat.features.dues.commands import EditPayment, RecordPayment
 from secretariat.features.dues.models import Due, Enrolment
+from secretariat.features.dues.queries import load_unpaid_dues
 from secretariat.features.dues.queries.payment_edits import (
     find_bank_line_date,
     load_paid_years,
     load_payment_edit_draft,
 )
 from secretariat.features.dues.queries.payments import load_payment_rows
-from secretariat.features.dues.queries.rates import load_period
+from secretariat.features.dues.queries.rates import load_period, load_season
 from secretariat.features.dues.rows.payment_edits import PaymentEditDraft, PaymentEditPreview
+from secretariat.features.dues.rules.settlement import split_payment
 from secretariat.features.dues.service.advances import redo_allocations
 from secretariat.features.dues.service.due_changes import lock_due_creation, redate_due
 from secretariat.features.dues.service.enrolment_upkeep import end_unpaid_enrolments
+from secretariat.features.dues.service.family_dues import ask_family_dues
 from secretariat.features.dues.service.later_payments import resplit_payments
 from secretariat.features.dues.service.payment_resplitting import (
     can_hand_over,
     hand_over,
     load_current_splits,
+    load_original_excess,
     load_original_splits,
     move_payment,
     resize_splits,
+    spend_excess,
 )
 from secretariat.features.dues.service.payments import PaymentCancelledError, lock_debts, validate_payment
 from secretariat.features.dues.service.slip_corrections import correct_slip
@@ -129,6 +134,7 @@ class _PaymentEditor:
         unit = self._unit
         former_party_id = self._payment.party_id
         former_on = self._payment.paid_on
+        increase = self._amount - self._payment.amount
         former_basis = self._get_split_basis()
         debt_ids = [split.receivable_id or 0 for split in load_current_splits(unit, self._payment)]
         lock_debts(unit, self._party_id, ids=debt_ids)
@@ -151,9 +157,11 @@ class _PaymentEditor:
         party_ids = set(filter(None, (former_party_id, self._party_id, *debtor_ids)))
         if self._get_split_basis() != former_basis:
             resplit_payments(unit, party_ids, min(former_on, self._paid_on), self._payment)
+        self._offer_to_family(increase)
         redo_allocations(unit, party_ids)
         self._check_covers_later_uses()
         self._warn_of_other_season(former_on)
+        self._warn_of_reopened_dues(debt_ids)
         unit.touch(self._payment)
         return self._payment
 
@@ -229,6 +237,29 @@ class _PaymentEditor:
         if load_period(session, self._paid_on) != former and load_paid_years(session, self._payment) == [former.year]:
             notice = _("The new date is outside {season}, which this payment still pays.", season=former.label)
             self._unit.notices.append(notice)
+
+    def _warn_of_reopened_dues(self, former_ids: list[int]) -> None:
+        """Say what is owed on the dues that the payment has left."""
+        unit = self._unit
+        paid_ids = {split.receivable_id for split in load_current_splits(unit, self._payment)}
+        for due in load_unpaid_dues(unit.session, load_today(unit), Due.id.in_(set(former_ids) - paid_ids)):
+            notice = _(
+                "{name} now owes {amount} for {season}.",
+                name=due.name,
+                amount=format_money(due.balance, load_currency(unit.session)),
+                season=load_season(unit.session, due.year).label,
+            )
+            unit.notices.append(notice)
+
+    def _offer_to_family(self, increase: Decimal) -> None:
+        """Offer the relatives' dues what an increase would add to the payer's credit."""
+        payment = self._payment
+        if increase <= 0 or payment.party_id is None:
+            return
+
+        excess = min(increase, load_original_excess(self._unit, payment))
+        if dues := ask_family_dues(self._unit, payment.party_id, excess, payment.paid_on):
+            spend_excess(self._unit, payment, split_payment(excess, dues).parts)
 
     def _replace_locked_payment(self) -> None:
         """Reverse a locked payment on the first open day, and go on with a copy of that day."""

@@ -1,6 +1,6 @@
 """Work out what a corrected payment pays. Later payments and advances then follow, in date order."""
 
-from collections.abc import Collection, Sequence
+from collections.abc import Collection, Mapping, Sequence
 from decimal import Decimal
 
 from sqlalchemy import select
@@ -19,12 +19,14 @@ from secretariat.features.dues.queries.payment_edits import load_paid_years
 from secretariat.features.dues.queries.payments import load_open_charges
 from secretariat.features.dues.queries.rates import load_season
 from secretariat.features.dues.rules.payment_season import EARLY_PAYMENT
+from secretariat.features.dues.rules.settlement import DuesOrigin
+from secretariat.features.dues.service.allocations import has_own_payment
 from secretariat.features.dues.service.due_changes import withdraw_due
 from secretariat.features.dues.service.payer_enrolment import PayerEnrolment
 from secretariat.features.ledger.commands import SplitDraft
 from secretariat.features.ledger.corrections import find_correction_date
 from secretariat.features.ledger.models import Credit, Payment, Receivable, Split, Transaction
-from secretariat.features.ledger.mutations import allocate_anew, reserve_credit
+from secretariat.features.ledger.mutations import allocate_anew, replace_splits, reserve_credit
 from secretariat.features.ledger.queries.allocations import check_not_refunded, is_of_payments, load_allocations
 from secretariat.features.ledger.queries.receivable_balances import BalanceSql
 from secretariat.features.ledger.rules.kinds import LATEST, ZERO
@@ -46,6 +48,21 @@ def load_original_splits(unit: WriteUnit, payment: Payment) -> list[SplitDraft]:
         for split in splits
         if split.receivable_id != credit_id
     ]
+
+
+def load_original_excess(unit: WriteUnit, payment: Payment) -> Decimal:
+    """Load what a payment left as credit on its day."""
+    return payment.amount - sum((split.amount for split in load_original_splits(unit, payment)), ZERO)
+
+
+def spend_excess(unit: WriteUnit, payment: Payment, parts: Mapping[int, Decimal]) -> None:
+    """Make an unlocked payment pay more debts (amounts by id) from its day, out of what it left as credit."""
+    splits = load_original_splits(unit, payment)
+    splits += [SplitDraft(part, debt_id) for debt_id, part in parts.items()]
+    rest = payment.amount - sum((split.amount for split in splits), ZERO)
+
+    replace_splits(unit, payment, [*splits, SplitDraft(rest)])
+    unit.touch(payment)
 
 
 def resize_splits(unit: WriteUnit, payment: Payment, splits: Sequence[SplitDraft], amount: Decimal) -> list[SplitDraft]:
@@ -195,9 +212,9 @@ def _pay_dues(
 
 
 def _withdraw_newcomer_dues(unit: WriteUnit, payment: Payment, due_ids: Collection[int | None], year: int) -> None:
-    """Take out of an earlier season those who came with this payment, which turns out to be for the season ``year``."""
-    earlier = select(Due, Campaign.year).join(Campaign).where(Due.id.in_(due_ids), Campaign.year < year)
-    for due, due_year in unit.session.execute(earlier.where(Due.cancelled_on.is_(None))).all():
+    """Take out of another season those who came with this payment, which turns out to be for the season ``year``."""
+    others = select(Due, Campaign.year).join(Campaign).where(Due.id.in_(due_ids), Campaign.year != year)
+    for due, due_year in unit.session.execute(others.where(Due.cancelled_on.is_(None))).all():
         if not _is_unpaid_first_due(unit, payment, due, due_year, year):
             continue
 
@@ -216,11 +233,18 @@ def _withdraw_newcomer_dues(unit: WriteUnit, payment: Payment, due_ids: Collecti
 def _is_unpaid_first_due(unit: WriteUnit, payment: Payment, due: Due, due_year: int, new_year: int) -> bool:
     """Return whether nothing pays a due, whose members joined with the payment and are enrolled for ``new_year``."""
     session = unit.session
-    if load_allocations(session, Split.receivable_id == due.id):
+    if has_own_payment(unit, due):
         return False
 
-    for party_id in session.scalars(select(Enrolment.party_id).filter_by(due_id=due.id)).all():
-        years = set(session.scalars(select(Enrolment.year).filter_by(party_id=party_id)))
+    for enrolment in session.scalars(select(Enrolment).filter_by(due_id=due.id)).all():
+        party_id = enrolment.party_id
+        years = list(session.scalars(select(Enrolment.year).filter_by(party_id=party_id).order_by(Enrolment.id)))
+        if new_year < due_year:
+            # She was typed late, so her joining date tells nothing. What a payment enrolled ends by itself.
+            if years != [due_year, new_year] or enrolment.is_from_payment or due.origin is DuesOrigin.CALL:
+                return False
+            continue
+
         joining_dates = session.scalars(select(Membership.joined_on).filter_by(party_id=party_id))
         joined_on = min(day or due.called_on for day in joining_dates)
         if min(years) < due_year or new_year not in years or joined_on < payment.paid_on - EARLY_PAYMENT:

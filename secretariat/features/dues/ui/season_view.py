@@ -520,6 +520,12 @@ class SeasonView(QWidget):
         if dues := [due for due in _list_dues(members) if not due.is_cancelled]:
             self._open_form(build_cancel_due_form(dues, self._context.today(), self._context.drafts))
 
+    @needs(Permission.MONEY)
+    def _remove_enrolments(self, members: Sequence[SeasonMemberRow]) -> None:
+        dues = self._context.opened.dues
+        due_ids = [due.id for due in _list_dues(members)]
+        act(self._context, lambda _progress: dues.remove_cancelled_enrolments(due_ids), owner=self)
+
     @needs(Permission.COMMON)
     def _change_enrolment(self, members: Sequence[SeasonMemberRow]) -> None:
         open_enrolment_dialog(self._page, [member.id for member in members], self.season.year)
@@ -598,6 +604,7 @@ class SeasonView(QWidget):
         actions: list[DueMenuAction] = []
         if cancelled := [member for member in members if member.is_cancelled and not member.has_left]:
             actions.append((_("Request again…"), partial(self._enrol, cancelled)))
+            actions.append((_("Remove this enrolment"), partial(self._remove_enrolments, cancelled)))
         dues = [due for due in _list_dues(members) if not due.is_cancelled]
         if dues and len(members) == 1:
             actions += build_due_actions(dues[0], self.season.currency, self.season.on, self._context, self._open_form)

@@ -88,6 +88,7 @@ def build_cancel_due_form(dues: Sequence[DueRow], today: date, drafts: FormDraft
     first = dues[0]
     form.add_text("reason", pgettext("dues", "Reason"), required=True)
     _add_change_date(form, _("Given up on"), today)
+    form.add_checkbox("ends_enrolment", _("Enrolled by mistake"), text=_("Remove the enrolment too"))
 
     title = _("Cancel the due")
     sentence = _(

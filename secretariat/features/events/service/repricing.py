@@ -16,7 +16,7 @@ from secretariat.core.questions import ActionQuestion, chooses_alternative
 from secretariat.core.text_normalization import name_key
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.queries import load_currency
-from secretariat.features.dues.service.later_payments import resplit_payments
+from secretariat.features.dues.service.later_payments import complete_places, resplit_payments
 from secretariat.features.events.models import Event, Registration
 from secretariat.features.events.queries.tickets import load_event_prices, load_place_price_categories
 from secretariat.features.events.rules.events import RegistrationState
@@ -82,7 +82,10 @@ def reprice_places(unit: WriteUnit, former_prices: Mapping[Event, EventPrices]) 
             ledger.correct_cancelled_price(place, price)
         place.price = price
     ledger.record_change(Registration.event_id.in_(event_ids))
-    _resplit_payments(unit, [change.place.receivable_id for change in following])
+
+    receivable_ids = [change.place.receivable_id for change in following]
+    _resplit_payments(unit, receivable_ids)
+    complete_places(unit, receivable_ids)
 
 
 def _resplit_payments(unit: WriteUnit, receivable_ids: Sequence[int | None]) -> None:

@@ -314,3 +314,20 @@ def test_a_deposited_cheque_is_edited_from_its_panel_after_a_preview(
     club.settle()
 
     assert (app.dues.deposit_slips()[0].total, club.balances(club.paul)) == (25, {2026: 15})
+
+
+@pytest.mark.parametrize("is_full_form", [False, True])
+def test_a_ticked_child_stays_when_the_date_changes_the_season(
+    club: ClubWindow, app: Application, is_full_form: bool
+) -> None:
+    child = add_person(app, "Léo Royer", season_year=2027, housemate_id=club.anne)
+    app.dues.enrol([club.anne], 2027)
+    club.go_to(date(2028, 10, 10))
+    form = club.open_form(party_id=club.anne) if is_full_form else club.open_dialog(club.anne)
+
+    type_last_march(form.paid_on)
+    club.settle()
+    form.submit()
+    club.settle()
+
+    assert (club.balances(child), app.dues.payments_for(club.anne)[0].amount) == ({2027: 0}, 80)

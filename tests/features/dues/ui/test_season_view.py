@@ -589,3 +589,13 @@ def test_a_forgotten_member_is_renewed_in_a_season_that_is_over(club: Club) -> N
     club.click(dialog.save_button)
 
     assert [due.party_id for due in club.app.dues.debts(date(2027, 9, 1)) if due.year == 2027] == [club.ids["Alice"]]
+
+
+def test_a_member_whose_due_was_cancelled_can_be_left_to_renew(club: Club) -> None:
+    club.move_to(date(2027, 9, 20))
+    club.app.dues.enrol([club.ids["Alice"]])
+    due = club.app.dues.member_dues(club.ids["Alice"])[0]
+    club.app.dues.cancel_due(CancelDue(id=due.id, version=due.version, reason="Erreur"))
+
+    club.choose_action("Alice", "Retirer cette inscription")
+    assert club.statuses()["Alice"] == "À renouveler"

@@ -211,7 +211,10 @@ class MarkPaidDialog(ModalDialog):
         for party_ids in groups:
             names = _format_names([plan.housemates[party_id] for party_id in party_ids])
             text = _("Also renew {names} (same household)", names=names)
-            self.housemate_boxes[party_ids] = self._add_box(text, is_ticked=True)
+            if self._past_on is not None:  # they may be enrolled already
+                text = _("Also pay for {names} (same household)", names=names)
+            is_ticked = self._choices.left_out_ids.isdisjoint(party_ids)
+            self.housemate_boxes[party_ids] = self._add_box(text, is_ticked=is_ticked)
         for year, owed in sorted(plan.debts.items()):
             amount = format_money(owed, plan.currency)
             text = _("Debt for {year}: {amount}", amount=amount, year=plan.labels[year])
@@ -243,6 +246,8 @@ class MarkPaidDialog(ModalDialog):
             if proposal.seasons:
                 set_shown(self.season, past_year is None)
             if (year := past_year or proposal.year) != self._year:
+                kept_ids = self._choices.kept_ids.union(*self.housemate_boxes)
+                self._choices = replace(self._choices, kept_ids=kept_ids)
                 self._change_season(year)
             else:
                 self._reload()
@@ -266,6 +271,7 @@ class MarkPaidDialog(ModalDialog):
     def _reload(self) -> None:
         """Compute the amount for what is ticked; nothing can be saved until it is shown."""
         left_out_ids = frozenset(id_ for ids, box in self.housemate_boxes.items() if not box.isChecked() for id_ in ids)
+        left_out_ids |= self._choices.left_out_ids.difference(*self.housemate_boxes)  # unticked for another season
         debt_years = frozenset(year for year, box in self.debt_boxes.items() if box.isChecked())
         with_season = self.season_box is None or self.season_box.isChecked()
         choices = replace(self._choices, left_out_ids=left_out_ids, debt_years=debt_years, with_season=with_season)

@@ -189,7 +189,7 @@ class PaymentDialog(ModalDialog):
         self._content.installEventFilter(self)
         self.form.submitted.connect(self._on_submitted)
         self.form.changed.connect(self._on_changed)
-        self.form.season_changed.connect(self._follow_payer)
+        self.form.season_changed.connect(self._follow_season)
         self.form.name.chosen.connect(self._follow_payer)
         self.form.name.chosen.connect(self._move_draft)
         self.form.name.dropped.connect(self._forget_payer)
@@ -243,6 +243,13 @@ class PaymentDialog(ModalDialog):
         """Keep also what changed without typing, such as a date picked in the calendar."""
         self._on_changed()
         super().reject()
+
+    def _follow_season(self) -> None:
+        """Load the debts for another date. The housemates who are ticked stay so, even if they are enrolled then."""
+        if (ticked := self.form.debts.value()) is not None:
+            kept_ids = self._choices.kept_ids.union(*(due.enrollees for due in ticked.dues if due.housemate))
+            self._choices = replace(self._choices, kept_ids=kept_ids)
+        self._follow_payer()
 
     def _follow_payer(self) -> None:
         late_on = self.form.cache.late_on
