@@ -6,6 +6,7 @@ from collections.abc import Collection, Iterable, Sequence
 from datetime import date
 from decimal import Decimal
 from functools import cached_property
+from itertools import zip_longest
 from types import SimpleNamespace
 from typing import Any, NamedTuple
 from zoneinfo import ZoneInfo
@@ -80,12 +81,17 @@ class TicketLedger:
         self._events: dict[int, Event] = {}
         self._is_new_by_year: dict[date, bool] = {}
 
-    def insert_registrations(self, rows: Sequence[dict[str, Any]]) -> list[int]:
-        """Bulk-insert registrations, given as column values, with the receivables of those that have a price."""
+    def insert_registrations(self, rows: Sequence[dict[str, Any]], paid_days: Sequence[date | None] = ()) -> list[int]:
+        """Bulk-insert registrations, given as column values, with the receivables of those that have a price.
+
+        ``paid_days`` gives for each row the date of the first payment that is about to be recorded, if any.
+        """
         for row in rows:
             row["receivable_id"] = None
         priced = [row for row in rows if row["price"]]
-        for row, id_ in zip(priced, self._insert_receivables([SimpleNamespace(**row) for row in priced]), strict=True):
+        days = [day for row, day in zip(rows, paid_days, strict=False) if row["price"]]
+        receivable_ids = self._insert_receivables([SimpleNamespace(**row) for row in priced], days)
+        for row, id_ in zip(priced, receivable_ids, strict=True):
             row["receivable_id"] = id_
         return self._unit.insert_rows(Registration, rows)
 
@@ -272,12 +278,15 @@ class TicketLedger:
         self._unit.reserve_numbers(series, first + count - 1)
         return [format_serial_number(series, number) for number in range(first, first + count)]
 
-    def _insert_receivables(self, rows: Sequence[Any]) -> list[int]:
+    def _insert_receivables(self, rows: Sequence[Any], paid_days: Sequence[date | None] = ()) -> list[int]:
         values = []
-        for row, reference in zip(rows, self._take_references(len(rows)), strict=True):
+        for row, reference, paid_on in zip_longest(rows, self._take_references(len(rows)), paid_days):
             event = self._get_event(row)
             day = event.first_day
             called_on = self._find_open_date(get_registration_day(row.registered_at, day, event.time_zone))
+            if paid_on is not None:
+                called_on = max(self.open_on, min(called_on, paid_on))
+
             values.append(
                 {
                     "kind": ReceivableKind.TICKET,

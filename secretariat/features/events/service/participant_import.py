@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from dataclasses import replace
 from datetime import date, timedelta
 from pathlib import Path
@@ -48,6 +48,7 @@ from secretariat.features.events.rules.participant_import.person_matching import
 from secretariat.features.events.rules.participant_import.plan_types import (
     ADDING_ACTIONS,
     ParticipantImportAction,
+    ParticipantImportContext,
     ParticipantImportPlan,
     ParticipantImportStep,
     PlannedRegistration,
@@ -167,7 +168,8 @@ class ParticipantImportActions(BaseService):
                 message = N_("Nothing was imported. First choose what “{value}” means in the column “{column}”.")
                 raise InvalidParticipantListError(message, value=unknown[0].value, column=unknown[0].header)
             planned = plan_participant_import(context, command.answers)
-            ids = _write_registrations(unit, event, planned.ticked, context.today)
+            paid_days = _find_first_paid_days(planned.ticked, context) if command.records_payments else {}
+            ids = _write_registrations(unit, event, planned.ticked, context.today, paid_days)
             if command.records_payments:
                 # Imported here, because every screen of events loads this module.
                 from secretariat.features.events.service.ticket_orders import TicketListRecorder
@@ -197,8 +199,20 @@ def _check_not_cancelled(event: Event) -> Event:
     return event
 
 
+def _find_first_paid_days(
+    steps: Sequence[ParticipantImportStep], context: ParticipantImportContext
+) -> dict[object, date]:
+    """Return by registration key the day of its first order, so that new debts need not be redated one by one."""
+    days: dict[object, date] = {}
+    for step in steps:
+        if step.registration is not None and step.sold_for:
+            key = step.registration.key
+            days[key] = min(context.get_order_date(step.line), days.get(key, date.max))
+    return days
+
+
 def _write_registrations(
-    unit: WriteUnit, event: Event, steps: Sequence[ParticipantImportStep], today: date
+    unit: WriteUnit, event: Event, steps: Sequence[ParticipantImportStep], today: date, paid_days: Mapping[object, date]
 ) -> dict[object, int]:
     """Store each registration as its last step leaves it; return the registration ids by key."""
     registrations = {step.registration.key: step.registration for step in steps if step.registration is not None}
@@ -217,7 +231,7 @@ def _write_registrations(
             row.arrived_at = None
         for name, value in values.items():
             setattr(row, name, value)
-    inserted = TicketLedger(unit).insert_registrations(list(new.values()))
+    inserted = TicketLedger(unit).insert_registrations(list(new.values()), [paid_days.get(key) for key in new])
     return {key: registration.id for key, registration in registrations.items() if registration.id} | dict(
         zip(new, inserted, strict=True)
     )
