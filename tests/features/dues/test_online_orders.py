@@ -417,3 +417,31 @@ def test_first_payments_list_does_not_name_an_erased_member(club: Club) -> None:
     club.import_payments(order)
     assert not find_values_in_tables(club.app, ("Cazenave", "@example.org"))
     assert (club.figures()["HelloAsso"], club.bank.unmatched_lines()) == (120, ())
+
+
+def erase_member(club: Club, first_name: str) -> None:
+    party_id = club.find(first_name)
+    club.app.members.change_state(ChangeState(party_id=party_id, state=State.RESIGNED, since=NOVEMBER))
+    club.app.anonymise([party_id])
+
+
+def test_instalments_first_seen_after_an_erasure_replace_the_assumed_payment(club: Club) -> None:
+    order = order_adult(1, "Eva Cazenave")
+    club.import_members(order)
+    erase_member(club, "Eva")
+
+    instalments = [(DAY, 40), (OCTOBER, 40), (NOVEMBER, 40)]
+    club.import_payments(order._replace(instalments=instalments[:2]))
+    club.import_payments(order._replace(instalments=instalments))
+    assert (club.figures(), club.bank.unmatched_lines()) == ({"HelloAsso": 120, "Cotisations": 120}, ())
+    assert not find_values_in_tables(club.app, ("Cazenave", "@example.org"))
+
+
+def test_instalments_go_on_after_the_erasure_of_one_member_of_the_order(club: Club) -> None:
+    order = FAMILY._replace(gift=0, instalments=[(DAY, 80), (OCTOBER, 80)])
+    club.import_members(order)
+    club.import_payments(order._replace(instalments=order.instalments[:1]))
+    erase_member(club, "Chloé")
+
+    club.import_payments(order)
+    assert (club.figures(), club.bank.unmatched_lines()) == ({"HelloAsso": 160, "Cotisations": 160}, ())

@@ -131,3 +131,14 @@ def test_refund_imported_a_year_later_counts_with_its_tickets(dinner: Dinner, fi
     dinner.go_to(2027, 10, 1)
     dinner.import_files(files, COUPLE)
     assert (dinner.figures(2026), dinner.figures(2027)) == ({}, {})
+
+
+def test_instalments_first_seen_after_the_erasure_of_a_guest_are_counted_once(dinner: Dinner) -> None:
+    order = DONOR._replace(gift=0, instalments=[(DAY, 10), (date(2026, 11, 2), 15)])
+    dinner.import_files("t", order)
+    dinner.go_to(2026, 12, 15)
+    dinner.app.anonymise([find_person(dinner.app, "Rémi Salle").id])
+
+    dinner.import_files("pp", order)
+    assert (dinner.figures(), dinner.bank.unmatched_lines()) == ({"HelloAsso": 25, "Événements": 25}, ())
+    assert not find_values_in_tables(dinner.app, ("Salle", "@example.org"))

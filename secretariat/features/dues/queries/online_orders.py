@@ -7,13 +7,15 @@ from datetime import date
 from decimal import Decimal
 from typing import NamedTuple
 
-from sqlalchemy import func, select
+from sqlalchemy import func, or_, select
 from sqlalchemy.orm import Session
 
 from secretariat.features.dues.models import Enrolment, OrderItem, OrderRefund
 from secretariat.features.ledger.bank_models import BankLine, BankMatch
 from secretariat.features.ledger.models import Account, Payment, Receivable, Split
 from secretariat.features.ledger.rules.kinds import AccountKind, PaymentMethod, ReceivableKind
+from secretariat.features.members.models import Erasure
+from secretariat.features.members.rules.members import format_pseudonym
 from secretariat.formats.statements.bank_keywords import parse_ticket_number
 
 
@@ -28,6 +30,7 @@ class OnlineOrder:
     payments: list[Payment] = field(default_factory=list)
     matches: list[BankMatch] = field(default_factory=list)
     payer: str = ""
+    erased_payment_ids: set[int] = field(default_factory=set)  # paid online; an erasure took their reference
 
     @property
     def ordered_on(self) -> date:
@@ -85,23 +88,51 @@ def load_orders(session: Session) -> dict[str, OnlineOrder]:
         references[item.payment_id].add(item.reference)
     for refund in session.scalars(select(OrderRefund).order_by(OrderRefund.id)):
         get_order(refund.reference).refunds.append(refund)
+
+    erased_references = _load_erased_references(session) if orders else {}
+    for payment_id, reference in erased_references.items():
+        get_order(reference).erased_payment_ids.add(payment_id)
+
+    has_order = (BankLine.reference != "") | BankMatch.transaction_id.in_(erased_references)
     lines = select(BankLine, BankMatch).select_from(BankLine).join(Account).outerjoin(BankMatch)
-    lines = lines.where(Account.kind == AccountKind.ONLINE, BankLine.reference != "")
+    lines = lines.where(Account.kind == AccountKind.ONLINE, has_order)
     lines = lines.where(BankMatch.id.is_(None) | BankMatch.transaction_id.is_not(None))
     for line, match in session.execute(lines.order_by(BankLine.booked_on, BankLine.id)):
-        order = get_order(line.reference)
+        order = get_order(line.reference or erased_references[match.transaction_id])
         order.payer = order.payer or line.payer
         if line not in order.lines:
             order.lines.append(line)
         if match is not None:
             order.matches.append(match)
-            references[match.transaction_id].add(line.reference)
+            references[match.transaction_id].add(order.reference)
+
     for payment in session.scalars(select(Payment).order_by(Payment.paid_on, Payment.id)):
         if payment.method is PaymentMethod.CARD and payment.reference in orders and not payment.ticket:
             references[payment.id].add(payment.reference)
         for reference in references[payment.id]:
             orders[reference].payments.append(payment)
     return orders
+
+
+def _load_erased_references(session: Session) -> dict[int, str]:
+    """Load by payment id the order of the online payments whose own reference went with an erased person."""
+    erasure_ids = session.scalars(select(Erasure.id)).all()
+    if not erasure_ids:
+        return {}
+
+    pseudonyms = list(map(format_pseudonym, erasure_ids))
+    is_erased = or_(
+        Payment.party_id.in_(select(Erasure.party_id)),
+        Payment.payer.in_(pseudonyms),
+        Payment.payer_name.in_(pseudonyms),
+    )
+    query = (
+        select(Payment.id, OrderItem.reference)
+        .join(OrderItem, OrderItem.payment_id == Payment.id)
+        .join(Account, Account.id == Payment.account_id)
+        .where(is_erased, Account.kind == AccountKind.ONLINE, Payment.reference == "", OrderItem.reference != "")
+    )
+    return {row.id: row.reference for row in session.execute(query)}
 
 
 class UnlinkedPayment(NamedTuple):

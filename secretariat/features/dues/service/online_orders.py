@@ -786,6 +786,8 @@ class OrderRecorder:
 
 def is_imported_payment(order: OnlineOrder, payment: Payment) -> bool:
     """Return whether an import made a payment. One that the user typed is never changed."""
+    if payment.id in order.erased_payment_ids:
+        return True
     return payment.reference == order.reference or (payment.operation or "").startswith(LIST_OPERATION_PREFIX)
 
 
