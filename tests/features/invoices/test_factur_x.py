@@ -121,4 +121,10 @@ def test_a_buyer_is_reached_by_its_siren_or_the_treasurer_is_told(app: Applicati
 def test_who_is_concerned_by_electronic_invoicing_is_told_from_when(app: Application) -> None:
     """EINV-2."""
     concerned = {taxation for taxation in Taxation if "2027" in _(taxation.e_invoicing_notice)}
-    assert concerned == {Taxation.VAT, Taxation.VAT_OVERSEAS, Taxation.FRANCHISE}
+    assert concerned == {
+        Taxation.VAT,
+        Taxation.VAT_INTERMEDIATE,
+        Taxation.VAT_REDUCED,
+        Taxation.VAT_OVERSEAS,
+        Taxation.FRANCHISE,
+    }
