@@ -10,8 +10,10 @@ from secretariat.application import Application
 from secretariat.core.errors import ValidationError
 from secretariat.core.questions import answering
 from secretariat.features.accounts_tab.report_service import FinancialReportService
+from secretariat.features.bank.rows import ReconciliationLineRow
+from secretariat.features.bank.rules.matching_types import needs_explicit_choice
 from secretariat.features.bank.service import BankService
-from secretariat.features.bank.text import describe_balance_check
+from secretariat.features.bank.text import describe_balance_check, format_match_clue
 from secretariat.features.closing.rows import ClosingIssueKind
 from secretariat.features.dues.commands import AdjustDue, RecordPayment
 from secretariat.features.ledger.bank_matches import BankMatchConflictError
@@ -173,3 +175,66 @@ def test_the_report_names_the_debts_that_held_cheques_cover(app: Application, cl
     pay(app, club.anne, app.today, PaymentMethod.CHEQUE, deposit_from=date(2028, 12, 1))
     report = app.ledger.report(2028)
     assert (report.owed, report.held_cheques) == (80, 40)
+
+
+def list_proposed_ids(row: ReconciliationLineRow) -> list[int | None]:
+    return [proposal.shares[0].transaction_id for proposal in row.proposals]
+
+
+def assert_offers_to_move_back(row: ReconciliationLineRow, transaction_id: int) -> None:
+    assert list_proposed_ids(row)[:1] == [transaction_id]
+    assert not row.proposals[0].is_certain
+    assert any("sera ramenée au 15" in format_match_clue(clue, "EUR") for clue in row.proposals[0].clues)
+
+
+@pytest.mark.parametrize("label", ["CB TRAITEUR DUPONT", "CHEQUE 1234567"])
+@pytest.mark.parametrize("day", ["15/11/2027", "15/08/2028"])
+def test_an_expense_left_at_its_day_of_typing_is_proposed(app: Application, day: str, label: str) -> None:
+    expense_id = record(app, "-95", CategoryKey.EVENT_COSTS, app.today, description="Traiteur Dupont")
+    (row,) = import_bank_lines(app, f"{day};{label};95,00;")
+    assert_offers_to_move_back(row, expense_id)
+
+    accept_first_proposals(app, row)
+    assert [app.ledger.report(year).accounts[0].closing for year in (2027, 2028)] == [-95, -95]
+
+
+def test_a_slip_left_at_its_day_of_typing_is_proposed(app: Application, club: RenewingClub) -> None:
+    slip = app.dues.create_deposit_slip([pay(app, club.anne, date(2027, 11, 2), PaymentMethod.CHEQUE)])
+    (row,) = import_bank_lines(app, "15/11/2027;REMISE CHEQUES 0001;;40,00")
+    assert_offers_to_move_back(row, slip.id)
+
+    accept_first_proposals(app, row)
+    assert [app.ledger.report(year).accounts[0].closing for year in (2027, 2028)] == [40, 40]
+
+
+def test_a_payment_left_at_its_day_of_typing_is_proposed(app: Application, club: RenewingClub) -> None:
+    payment_id = pay(app, club.anne, app.today, PaymentMethod.TRANSFER, reference="2027-2028")
+    (row,) = import_bank_lines(app, "15/11/2027;VIR ANNE ROYER;;40,00")
+    assert_offers_to_move_back(row, payment_id)
+
+    accept_first_proposals(app, row)
+    assert (club.balances(club.anne), app.ledger.report(2027).income) == ({2026: 0, 2027: 0}, 40)
+
+
+def test_the_user_chooses_between_an_unpaid_season_and_a_later_payment(app: Application, club: RenewingClub) -> None:
+    payment_id = pay(app, club.anne, app.today, PaymentMethod.TRANSFER)
+    (row,) = import_bank_lines(app, "15/11/2027;VIR ANNE ROYER;;40,00")
+
+    assert list_proposed_ids(row)[:2] == [None, payment_id]
+    assert needs_explicit_choice(row.proposals)
+    assert not row.proposals[0].is_certain
+
+
+def test_each_of_many_equal_expenses_typed_on_one_day_finds_its_line(app: Application) -> None:
+    names = ("Dupont", "Lemaire", "Garnier", "Fabre", "Marchand")
+    ids = [record(app, "-50", CategoryKey.RENT, app.today, description=name) for name in names]
+    rows = import_bank_lines(app, *(f"1{day}/11/2027;LOYER {name};50,00;" for day, name in enumerate(names)))
+
+    in_order = sorted(rows, key=lambda row: row.line.booked_on)
+    assert [list_proposed_ids(row)[:1] for row in in_order] == [[id_] for id_ in ids]
+
+
+def test_an_expense_with_a_line_of_its_own_is_not_proposed_for_an_older_one(app: Application) -> None:
+    rent_id = record(app, "-50", CategoryKey.RENT, date(2028, 10, 2), description="Dupont")
+    rows = import_bank_lines(app, "15/11/2027;VIR DUPONT;50,00;", "03/10/2028;VIR DUPONT;50,00;")
+    assert [row.line.booked_on.year for row in rows if rent_id in list_proposed_ids(row)] == [2028]

@@ -414,6 +414,7 @@ def _iter_payments(
             refunded=-refunded.get(payment.id, ZERO),
             account_id=None if payment.account_id in default_ids else payment.account_id,
             reference=payment.reference,
+            is_from_order=payment.method is PaymentMethod.CARD and bool(payment.reference),
             purposes=tuple(categories[part.category_id].key for part in paid),
         )
 

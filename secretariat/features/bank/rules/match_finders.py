@@ -450,6 +450,16 @@ def build_payment_date_clue(payment: MatchablePayment, line: BankMovement, open_
     return Clue(ClueTopic.DATE, "for" if days <= USUAL_GAP_DAYS else "open", message, {"day": payment.paid_on})
 
 
+def build_entry_date_clue(day: date, line: BankMovement, open_on: date) -> Clue:
+    """Build the clue giving a recorded transaction's date, and the date to which matching will move it back."""
+    is_near = abs(line.booked_on - day).days <= USUAL_GAP_DAYS
+    new_day = max(line.booked_on, open_on)
+    message = N_("transaction entered for {day}")
+    if new_day < day:
+        message = N_("already entered for {day}: its date will move back to {new_day}")
+    return Clue(ClueTopic.DATE, "for" if is_near else "open", message, {"day": day, "new_day": new_day})
+
+
 def _find_proof(parsed: ParsedBankLine, candidate: MemberCandidate, quoted: MatchableDue | None) -> MatchProof | None:
     """Return the proof that a line pays a member's dues, or None.
 
@@ -726,6 +736,7 @@ class TypedMatcher:
     """
 
     def __init__(self, context: MatchingContext, lines: Sequence[BankMovement]) -> None:
+        self._open_on = context.open_on
         self._by_amount: defaultdict[Decimal, list[TypedTransaction]] = defaultdict(list)
         for typed in context.typed:
             self._by_amount[typed.amount].append(typed)
@@ -771,12 +782,7 @@ class TypedMatcher:
                 score = _NAMED_TYPED_SCORE if names else _NEAR_TYPED_SCORE
             else:
                 score = _FAR_TYPED_SCORE
-            dated = Clue(
-                ClueTopic.DATE,
-                "for" if is_near else "open",
-                N_("transaction entered for {day}"),
-                {"day": typed.booked_on},
-            )
+            dated = build_entry_date_clue(typed.booked_on, line, self._open_on)
             moved = Clue(ClueTopic.TEXT, "open", N_("entered in another account: it will move to this one"))
             clues = (*map(build_name_clue, names), dated, *(() if is_here else (moved,)))
             if has_better_line:

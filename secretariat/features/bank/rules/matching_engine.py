@@ -34,6 +34,7 @@ from secretariat.features.bank.rules.match_finders import (
     DuesMatcher,
     ReceivableMatcher,
     TypedMatcher,
+    build_entry_date_clue,
     build_payment_date_clue,
 )
 from secretariat.features.bank.rules.matching_types import (
@@ -59,6 +60,7 @@ from secretariat.features.bank.rules.matching_types import (
     build_slip_share,
 )
 from secretariat.features.bank.rules.payer_identification import MemberCandidate, PayerIndex
+from secretariat.features.bank.rules.postdated_entries import PostdatedEntries
 from secretariat.features.ledger.rules.kinds import AccountKind, CategoryKey
 from secretariat.features.ledger.rules.means_names import is_reimbursement_of
 
@@ -91,8 +93,7 @@ def propose_matches(
     No two lines get a certain match with the same receivable or transaction.
     """
     in_order = sorted(lines, key=attrgetter("booked_on", "id"))
-    matcher = _Matcher(context, in_order)
-    return {line.id: matcher.rank_proposals(line) for line in in_order}
+    return _Matcher(context, in_order).rank_lines(in_order)
 
 
 def propose_member_matches(
@@ -146,6 +147,7 @@ class _Matcher:
         )  # by member, and by cheque
         self._receivables = ReceivableMatcher(context, self._payers)
         self._typed = TypedMatcher(context, lines)
+        self._postdated = PostdatedEntries(context)
         self._categories = context.categories
         self._accounts = context.accounts
         self._slips = context.deposit_slips
@@ -177,10 +179,27 @@ class _Matcher:
             if past_match.counterpart is not None and past_match.counterpart.accepts(past_match.line.amount):
                 self._habits[ParsedBankLine(past_match.line).key, past_match.line.amount > 0].append(past_match)
 
-    def rank_proposals(self, line: BankMovement) -> tuple[BankMatchProposal, ...]:
+    def rank_lines(self, lines: Sequence[BankMovement]) -> dict[int, tuple[BankMatchProposal, ...]]:
+        """Return the best proposals by line id. An entry is offered to much older lines only if it has no other."""
+        ranked = []
+        for line in lines:
+            parsed = ParsedBankLine(line)
+            candidates = self._payers.find_candidates(parsed)
+            usual = self._rank_proposals(parsed, candidates)
+            if usual:
+                self._postdated.reserve(line, usual[0])
+            ranked.append((usual, parsed, candidates))
+
+        return {
+            parsed.line.id: self._postdated.add_to(usual, parsed, candidates)[:_MAX_PROPOSALS]
+            for usual, parsed, candidates in ranked
+        }
+
+    def _rank_proposals(
+        self, parsed: ParsedBankLine, candidates: Sequence[MemberCandidate]
+    ) -> tuple[BankMatchProposal, ...]:
         """Return a line's best proposals, and reserve the records of the first against later lines."""
-        parsed = ParsedBankLine(line)
-        proposals = self._iter_proposals(parsed, self._payers.find_candidates(parsed))
+        proposals = self._iter_proposals(parsed, candidates)
         best: dict[tuple[BankLineShare, ...], BankMatchProposal] = {}
         for proposal in sorted(proposals, key=lambda item: (-item.score, item.proof is None)):
             if self._taken.isdisjoint(_build_claim_keys(proposal)):
@@ -218,8 +237,10 @@ class _Matcher:
             proposals += self._propose_dues(parsed, [candidate])
         else:
             proposals += self._propose_reversals(parsed, [candidate])
-        member_proposals = (proposal for proposal in proposals if proposal.clues[0] == candidate.clues[0])
-        return tuple(sorted(member_proposals, key=lambda proposal: -proposal.score)[:_MAX_PROPOSALS])
+
+        usual = tuple(sorted(proposals, key=lambda proposal: -proposal.score))
+        ranked = self._postdated.add_to(usual, parsed, [candidate])
+        return tuple(proposal for proposal in ranked if proposal.clues[0] == candidate.clues[0])[:_MAX_PROPOSALS]
 
     def _iter_proposals(
         self, parsed: ParsedBankLine, candidates: Sequence[MemberCandidate]
@@ -385,10 +406,12 @@ class _Matcher:
                 )
             else:
                 reference_clue = Clue(ClueTopic.REFERENCE, "open", N_("not in the description"))
-            clues = (
+            clues: tuple[Clue, ...] = (
                 Clue(ClueTopic.AMOUNT, "for", N_("equal to the deposit of {day}"), {"day": deposit_slip.deposited_on}),
                 reference_clue,
             )
+            if deposit_slip.deposited_on > line.booked_on:
+                clues = (*clues, build_entry_date_clue(deposit_slip.deposited_on, line, self._open_on))
             share = build_slip_share(deposit_slip)
             if is_named:
                 score = CERTAIN_SCORE
@@ -396,7 +419,8 @@ class _Matcher:
                 score = _GOOD_SCORE - rank
             else:
                 score = _WEAK_SCORE - rank
-            yield BankMatchProposal((share,), score, clues, MatchProof.NUMBER if is_named else None)
+            is_proven = is_named and (deposit_slip.deposited_on - line.booked_on).days <= USUAL_GAP_DAYS
+            yield BankMatchProposal((share,), score, clues, MatchProof.NUMBER if is_proven else None)
         if is_cheques and not (deposit_slips or line.is_online):
             yield from self._propose_mixed_deposits(line)
         is_anonymous = not (

@@ -157,6 +157,7 @@ class MatchablePayment(NamedTuple):
     account_id: int | None = None
     reference: str = ""
     purposes: tuple[CategoryKey | None, ...] = (CategoryKey.DUES,)
+    is_from_order: bool = False  # so a website gave its date
 
 
 class UnmatchedDeposit(NamedTuple):
@@ -337,6 +338,7 @@ class BankMatchProposal(NamedTuple):
     score: int
     clues: tuple[Clue, ...] = ()
     proof: MatchProof | None = None
+    is_postdated: bool = False  # it confirms money that is dated long after the line
 
     @property
     def is_certain(self) -> bool:
@@ -354,8 +356,16 @@ def needs_explicit_choice(proposals: Sequence[BankMatchProposal]) -> bool:
     """Return whether the best proposal is too doubtful to be preselected.
 
     That is so if only the amount supports it, if the next one scores the same, or if it is a payout whose payments are
-    missing, which would leave paid dues open.
+    missing, which would leave paid dues open. Only the user knows, too, whether money dated long after the line is the
+    same or other money.
     """
+    if len(proposals) > 1:
+        first, second = proposals[:2]
+        if first.is_postdated and second.score >= NAMED_SCORE:
+            return True
+        if second.is_postdated and not first.shares[0].transaction_id:
+            return True
+
     scores = [proposal.score for proposal in proposals[:2]]
     return bool(scores) and (scores[0] < NAMED_SCORE or scores[1:] == scores[:1] or proposals[0].lacks_payments)
 
