@@ -327,7 +327,7 @@ def order_membership(day: date, year: int) -> MembersFile:
 
 def test_a_list_that_adds_members_and_payments_leaves_no_advance_beside_a_debt(treasurer: Treasurer) -> None:
     members = [OrderedMember(BEA, "Adulte", 60), OrderedMember("Max Noel", "Adulte", 60, {"Jazz": 300})]
-    family = SampleOrder(2, OCTOBER, BEA, members)
+    family = SampleOrder(2, OCTOBER, BEA, members, gift=15, instalments=[(OCTOBER, 210)])
     other = SampleOrder(3, OCTOBER, LOU, [OrderedMember(LOU, "Adulte", 60)])
     today = date(2027, 10, 12)
     enter_on(treasurer, today, order_yoga(today, 2027))
@@ -335,7 +335,7 @@ def test_a_list_that_adds_members_and_payments_leaves_no_advance_beside_a_debt(t
 
     enter(treasurer, MembersFile(today, 2027, (family, other)))
 
-    assert read_figures(treasurer)["season 2027, received"] == 660
+    assert read_figures(treasurer)["season 2027, received"] == 450
 
 
 def test_a_membership_of_december_imported_after_a_class_of_january_is_owed_in_december(app: Application) -> None:
