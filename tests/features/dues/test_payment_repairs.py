@@ -7,7 +7,7 @@ import pytest
 
 from secretariat.application import Application
 from secretariat.core.questions import answering
-from secretariat.features.dues.commands import CancelDue, EditPayment
+from secretariat.features.dues.commands import AdjustDue, CancelDue, EditPayment
 from secretariat.features.dues.service.collection import DuePaidError
 from secretariat.features.events.commands.events import RegisterParticipant
 from tests.helpers.families import add_person
@@ -15,6 +15,7 @@ from tests.helpers.renewing_club import RenewingClub
 from tests.helpers.services import event_tickets
 from tests.helpers.services.accounting_sample import pay
 from tests.helpers.services.events import draft, edited
+from tests.helpers.services.other_debts import add_sale
 from tests.helpers.tables import assert_undoable
 
 pytestmark = pytest.mark.both_databases
@@ -115,3 +116,14 @@ def test_removing_an_enrolment_gives_back_the_advance_that_it_took(app: Applicat
 def test_a_paid_enrolment_is_not_removed(app: Application, club: RenewingClub) -> None:
     with pytest.raises(DuePaidError):
         remove_enrolment(app, club.anne)
+
+
+def test_an_advance_that_a_wrong_due_gave_back_keeps_its_date(app: Application, club: RenewingClub) -> None:
+    pay(app, club.anne, 5, DINNER_ON, keep_credit=True)
+    add_sale(app, description="Gourde", amount=5, party_id=club.anne)
+    app.dues.enrol([club.anne], 2027)
+    due = app.dues.member_dues(club.anne)[0]
+    app.dues.adjust_due(AdjustDue(id=due.id, version=due.version, amount=Decimal(0), reason="Erreur", keep_credit=True))
+
+    assert app.dues.use_credit(club.anne) == 5
+    assert app.dues.other_debts(DINNER_ON) == ()

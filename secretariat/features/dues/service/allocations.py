@@ -21,7 +21,7 @@ from secretariat.features.ledger.queries.allocations import (
     PaymentCredit,
     is_booked,
     load_allocations,
-    load_credit_date,
+    load_unspent_credit_date,
     select_splits,
 )
 
@@ -36,7 +36,7 @@ def apply_credit(unit: WriteUnit, credits: Sequence[PaymentCredit], due_id: int,
 
 def allocate_credit(unit: WriteUnit, credit: Allocation, parts: Mapping[int, Decimal]) -> None:
     """Pay the debts that a user chose (amounts by id) from a credit, each on the first day that both existed."""
-    credit_on = load_credit_date(unit.session, credit.payment_id) or date.min
+    credit_on = load_unspent_credit_date(unit.session, credit.payment_id) or date.min
     days = {}
     for debt_id in parts:
         reopened = select_splits(func.max(Transaction.booked_on)).where(

@@ -139,6 +139,14 @@ def load_credit_date(session: Session, payment_id: int) -> date | None:
     return day
 
 
+def load_unspent_credit_date(session: Session, payment_id: int) -> date | None:
+    """Load the day since which a payment has had its remaining credit. Moves that offset each other do not count."""
+    query = select_splits(Transaction.booked_on).join(Credit, Credit.id == Split.receivable_id)
+    query = query.where(Credit.payment_id == payment_id).group_by(Transaction.booked_on)
+    days: list[date | None] = list(session.scalars(query.having(func.sum(Split.amount) > 0)))
+    return max(filter(None, days), default=None)
+
+
 def load_held_amounts(session: Session, *conditions: ColumnElement[bool]) -> dict[int, Decimal]:
     """Load the amounts that held cheques will pay, by receivable id; ``conditions`` filter splits and transactions."""
     query = select_splits(Split.receivable_id, func.sum(Split.amount, type_=Cents))
