@@ -247,6 +247,16 @@ def test_a_newcomer_of_july_for_next_season_is_a_member_from_september(treasurer
     assert joined_on == date(2027, 9, 1)
 
 
+@on_time_and_late
+def test_a_newcomer_for_next_season_is_a_guest_at_a_dinner_of_july(treasurer: Treasurer, today: date) -> None:
+    day = date(2027, 7, 1)
+
+    for fact in (JOINING, Join(day, LOU, 2027, "Adulte"), HoldDinner(day, "Gala", day, Decimal(25), (BEA, LOU))):
+        enter_on(treasurer, today, fact)
+
+    assert [treasurer.find_place("Gala", name).price for name in (BEA, LOU)] == [25, 30]
+
+
 def accept_transfer(treasurer: Treasurer, today: date, day: date, amount: int) -> None:
     line = StatementLine(day, "VIR BEA NOEL COTISATION", Decimal(amount))
     enter(treasurer, StatementFile(today, (line,)), AcceptProposals(today))

@@ -38,11 +38,27 @@ def load_event_members(
             later_arrivals[party_id] = member
 
     if not later_arrivals or precedes_member_list(session, day):
-        return members | later_arrivals
+        return members | _drop_later_seasons(session, day, later_arrivals)
 
     if with_later_arrivals:
         members |= {party_id: member for party_id, member in later_arrivals.items() if not member.joins_later}
     return members
+
+
+def _drop_later_seasons(session: Session, day: date, arrivals: dict[int, SeasonMember]) -> dict[int, SeasonMember]:
+    """Leave out those whose chosen joining date is in a later season, if the file holds that of the event."""
+    if not any(member.joins_later for member in arrivals.values()):
+        return arrivals
+    if not any(member.is_enrolled for member in load_members_on(session, day).values()):
+        return arrivals
+
+    kept = {}
+    entered_on = load_member_coverage(session, datetime(day.year + 3, 1, 1, tzinfo=UTC)).entered_on
+    for party_id, member in arrivals.items():
+        is_date_chosen = member.joined_on is not None and member.joined_on < entered_on
+        if not (member.joins_later and is_date_chosen):
+            kept[party_id] = member
+    return kept
 
 
 def load_attendance_members(session: Session, day: date) -> dict[int, SeasonMember]:
