@@ -98,7 +98,7 @@ def load_orders(session: Session) -> dict[str, OnlineOrder]:
     lines = lines.where(Account.kind == AccountKind.ONLINE, has_order)
     lines = lines.where(BankMatch.id.is_(None) | BankMatch.transaction_id.is_not(None))
     for line, match in session.execute(lines.order_by(BankLine.booked_on, BankLine.id)):
-        order = get_order(line.reference or erased_references[match.transaction_id])
+        order = get_order(line.reference or erased_references[match.transaction_id or 0])
         order.payer = order.payer or line.payer
         if line not in order.lines:
             order.lines.append(line)

@@ -26,11 +26,19 @@ from secretariat.features.ledger.queries.allocations import (
 )
 
 
-def apply_credit(unit: WriteUnit, credits: Sequence[PaymentCredit], due_id: int, limit: Decimal, on: date) -> None:
+def apply_credit(
+    unit: WriteUnit,
+    credits: Sequence[PaymentCredit],
+    due_id: int,
+    limit: Decimal,
+    on: date,
+    *,
+    is_automatic: bool = True,
+) -> None:
     """Allocate credit to a due, oldest first, up to ``limit``."""
     for credit in credits:
         if (part := min(credit.amount, limit)) > 0:
-            reallocate(unit, credit.allocation, {due_id: part}, on, is_automatic=True)
+            reallocate(unit, credit.allocation, {due_id: part}, on, is_automatic=is_automatic)
             limit -= part
 
 

@@ -126,8 +126,11 @@ def _open_campaign(unit: WriteUnit, terms: SeasonTerms, open_on: date) -> Campai
     return unit.add(campaign)
 
 
-def use_credits(unit: WriteUnit, party_ids_by_due: Mapping[int, Collection[int]]) -> None:
-    """Pay dues from the credit of their members, and tell the user how much was used. ``redo_allocations`` dates it."""
+def use_credits(unit: WriteUnit, party_ids_by_due: Mapping[int, Collection[int]], *, is_automatic: bool = True) -> None:
+    """Pay dues from the credit of their members, and tell the user how much was used.
+
+    ``redo_allocations`` dates an automatic use. Any other counts as the user's choice, which corrections leave alone.
+    """
     credits = load_credits(unit.session) if party_ids_by_due else {}
     used = ZERO
     for due_id, party_ids in party_ids_by_due.items():
@@ -139,7 +142,8 @@ def use_credits(unit: WriteUnit, party_ids_by_due: Mapping[int, Collection[int]]
             amount, paid = load_amount_and_paid(unit.session, due_id)
             held = load_held_amounts(unit.session, Split.receivable_id == due_id).get(due_id, ZERO)
             part = min(max(amount - paid - held, ZERO), sum((credit.amount for credit in available), ZERO))
-            apply_credit(unit, available, due_id, part, max(on, load_first_unlocked_date(unit.session)))
+            on = max(on, load_first_unlocked_date(unit.session))
+            apply_credit(unit, available, due_id, part, on, is_automatic=is_automatic)
             used += part
     if used:
         amount_text = format_money(used, load_currency(unit.session))

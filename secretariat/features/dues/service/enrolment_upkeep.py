@@ -129,7 +129,7 @@ def _carry_shares(unit: WriteUnit, pair: EnrolmentPair, shares: Sequence[DueShar
     # A housemate's due is not cancelled, so it must stop charging for these activities.
     if pair.dropped_due.party_id not in pair.party_ids:
         _add_lines(unit, pair.dropped_due, shares, priced, -1, on)
-        use_credits(unit, {pair.staying_due.id: [pair.dropped_due.party_id, *pair.party_ids]})
+        use_credits(unit, {pair.staying_due.id: [pair.dropped_due.party_id, *pair.party_ids]}, is_automatic=False)
 
 
 def _add_lines(
