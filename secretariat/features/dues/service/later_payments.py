@@ -173,6 +173,9 @@ class _Resplit:
 
         charges = []
         for due in session.scalars(select(Due).where(Due.id.in_(source.due_ids))):
+            if due.cancelled_on is not None and due.id in self._paid:
+                continue  # that part is an advance already, and shows that the season was paid
+
             timeline = history.dues[due.id]
             if timeline.exists_on <= payment.paid_on or timeline.year == year:
                 # A held cheque gives up what its due loses before the deposit.
