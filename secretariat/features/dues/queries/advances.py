@@ -43,6 +43,16 @@ class AdvanceHistory:
     fixed: list[MoneyMove] = field(default_factory=list)
     automatic: list[MoneyMove] = field(default_factory=list)
 
+    def compute_room_at_deposit(self, cheque: AdvanceSource, due: DueTimeline, on: date) -> Decimal:
+        """Return what other payments left of a due by the day on which a held cheque was deposited."""
+        # An earlier advance that was typed after the cheque found the due covered, so it gives way.
+        yielding_ids = {
+            other.id for other in self.payments.values() if other.id > cheque.id and other.rank < cheque.rank
+        }
+        automatic = [move for move in self.automatic if move.payment_id not in yielding_ids]
+        others = [move for move in (*self.fixed, *automatic) if move.payment_id != cheque.id and move.due_id == due.id]
+        return due.compute_amount(on) - sum((move.amount for move in others if move.on <= on), ZERO)
+
 
 def load_advance_holder_ids(
     session: Session, receivable_ids: Collection[int], transaction_ids: Collection[int]

@@ -181,6 +181,8 @@ class _Resplit:
                 # A held cheque gives up what its due loses before the deposit.
                 amount = timeline.compute_lowest_amount(payment.paid_on, payment.booked_on or date.max)
                 paid = position.paid[due.id] if timeline.exists_on <= payment.paid_on else position.advance
+                if payment.booked_on is not None and payment.booked_on > payment.paid_on:
+                    amount = min(amount, paid + history.compute_room_at_deposit(source, timeline, payment.booked_on))
                 held = position.held[due.id]
                 charges.append(copy_fields(Charge, due, year=timeline.year, amount=amount, paid=paid, held=held))
 
