@@ -83,7 +83,7 @@ def test_payer_of_children_becomes_their_guardian_once_accepted(app: Application
     assert load_guardians(app) == dict.fromkeys(("Chloé", "David"), ("Sophie Roux", "sophie@example.org", ""))
     assert [payment.paid_by for payment in app.dues.payments()] == [
         "Zoé Blanc",
-        "Léa Caron",
+        "Bruno Caron (Léa Caron)",
         "Sophie Roux (Chloé Petit)",
     ]
     assert not import_list(app, tmp_path, ORDERS).proposals
