@@ -30,18 +30,6 @@ RELEASE_SEEDS = [pytest.param(seed, marks=pytest.mark.release) for seed in range
 pytestmark = [pytest.mark.gate, pytest.mark.parametrize("seed", [*GATE_SEEDS, *RELEASE_SEEDS])]
 
 
-KNOWN_FAULTS = {
-    "test_corrected_equals_right_the_first_time[35]": "a transfer dated before its renewal misses a corrected price",
-}
-"""The histories that the program still gets wrong. One that passes fails the run, until it is taken off this list."""
-
-
-@pytest.fixture(autouse=True)
-def _expect_known_faults(request: pytest.FixtureRequest) -> None:
-    if reason := KNOWN_FAULTS.get(request.node.name):
-        request.applymarker(pytest.mark.xfail(reason=reason, strict=True))
-
-
 @pytest.fixture
 def careful(app: Application, seed: int) -> Treasurer:
     return Treasurer(app, BOOKKEEPINGS[seed % len(BOOKKEEPINGS)])

@@ -10,7 +10,15 @@ from secretariat.core.locale_formatting import format_short_date
 from secretariat.core.questions import ActionQuestion, chooses_alternative
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.queries import load_financial_years, load_first_unlocked_date, load_today
-from secretariat.features.ledger.models import Invoice, InvoiceItem, Receivable, ReceivableAdjustment
+from secretariat.features.ledger.models import (
+    Invoice,
+    InvoiceItem,
+    Receivable,
+    ReceivableAdjustment,
+    Split,
+    Transaction,
+)
+from secretariat.features.ledger.queries.allocations import select_splits
 
 
 def find_correction_date(unit: WriteUnit, fact_on: date) -> date:
@@ -81,10 +89,19 @@ def load_first_changeable_date(unit: WriteUnit, receivable: Receivable) -> date:
     query = select(Invoice).join(InvoiceItem).where(InvoiceItem.receivable_id == receivable.id)
     last = unit.session.scalar(query.order_by(Invoice.id.desc()).limit(1))
     if last is None:
-        return min(receivable.called_on, receivable.renewed_on or today)
+        return min(receivable.called_on, _load_renewal_date(unit, receivable) or today)
     if last.cancels_id is None:
         return today
     return min(max(receivable.called_on, last.issued_on), today)
+
+
+def _load_renewal_date(unit: WriteUnit, receivable: Receivable) -> date | None:
+    """Load the day of a renewal made before its season, which a statement may show to have been paid even earlier."""
+    if receivable.renewed_on is None:
+        return None
+
+    first_payment = select_splits(func.min(Transaction.booked_on)).where(Split.receivable_id == receivable.id)
+    return min(receivable.renewed_on, unit.session.scalar(first_payment) or date.max)
 
 
 def load_amount_date(unit: WriteUnit, receivable: Receivable) -> date:
