@@ -20,6 +20,7 @@ from secretariat.features.association.base_service import BaseService, query_met
 from secretariat.features.association.models import Association
 from secretariat.features.association.queries import load_currency, load_financial_years
 from secretariat.features.bank.commands import MatchLine
+from secretariat.features.bank.duplicates import confirm_new_entry
 from secretariat.features.bank.importing import (
     StatementImporter,
     UnansweredImportQuestionError,
@@ -85,13 +86,14 @@ class ReconciliationActions(BaseService):
         """Match bank lines in one action, all or none, and return their total amount.
 
         Raises ``AlreadyMatchedError``, or ``ValidationError`` if shares do not add up to their line or do not agree
-        with their records.
+        with their records. Classing one line asks first if its money seems to be entered already.
         """
         with self._store.write(N_("{count} bank lines matched"), count=len(commands)) as unit:
             acquire_bank_lock(unit)
             recorder = BankMatchRecorder(unit, commands, self._today(unit))
             if len(commands) == 1:
                 line = recorder.lines[commands[0].line_id]
+                confirm_new_entry(unit.session, line, commands[0], self._today(unit))
                 amount = format_money(line.amount, load_currency(unit.session))
                 unit.label(
                     N_("Bank line of {day} matched: {amount}"), day=format_short_date(line.booked_on), amount=amount

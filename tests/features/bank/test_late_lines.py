@@ -7,11 +7,18 @@ import pytest
 from sqlalchemy import update
 
 from secretariat.application import Application
-from secretariat.core.errors import ValidationError
+from secretariat.core.errors import OperationCancelledError, ValidationError
 from secretariat.core.questions import answering
 from secretariat.features.accounts_tab.report_service import FinancialReportService
+from secretariat.features.bank.commands import MatchLine
 from secretariat.features.bank.rows import ReconciliationLineRow
-from secretariat.features.bank.rules.matching_types import needs_explicit_choice
+from secretariat.features.bank.rules.matching_types import (
+    BankLineShare,
+    Counterpart,
+    MatchKind,
+    choose_category_key,
+    needs_explicit_choice,
+)
 from secretariat.features.bank.service import BankService
 from secretariat.features.bank.text import describe_balance_check, format_match_clue
 from secretariat.features.closing.rows import ClosingIssueKind
@@ -238,3 +245,27 @@ def test_an_expense_with_a_line_of_its_own_is_not_proposed_for_an_older_one(app:
     rent_id = record(app, "-50", CategoryKey.RENT, date(2028, 10, 2), description="Dupont")
     rows = import_bank_lines(app, "15/11/2027;VIR DUPONT;50,00;", "03/10/2028;VIR DUPONT;50,00;")
     assert [row.line.booked_on.year for row in rows if rent_id in list_proposed_ids(row)] == [2028]
+
+
+@pytest.mark.parametrize("is_slip", [True, False])
+def test_classing_a_line_asks_if_its_money_was_typed_later(app: Application, club: RenewingClub, is_slip: bool) -> None:
+    if is_slip:
+        app.dues.create_deposit_slip([pay(app, club.anne, date(2027, 11, 2), PaymentMethod.CHEQUE)])
+        (row,) = import_bank_lines(app, "15/11/2027;REMISE CHEQUES 0001;;40,00")
+    else:
+        record(app, "-95", CategoryKey.EVENT_COSTS, app.today, description="Traiteur Dupont")
+        (row,) = import_bank_lines(app, "15/11/2027;CB TRAITEUR DUPONT;95,00;")
+
+    bank = app.service(BankService)
+    key = choose_category_key(CategoryKey.EVENTS, row.line.amount)
+    category = next(category for category in app.ledger.categories() if category.key is key)
+    share = BankLineShare(MatchKind.CLASSED, row.line.amount, counterpart=Counterpart(category.name, category.id, key))
+    commands = [MatchLine(line_id=row.id, shares=(share,))]
+
+    with answering(lambda question: question.highlights_alternative), pytest.raises(OperationCancelledError):
+        bank.match(commands)
+    assert len(bank.unmatched_lines()) == 1
+
+    with answering(lambda _question: False):
+        bank.match(commands)
+    assert not bank.unmatched_lines()
