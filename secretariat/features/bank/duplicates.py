@@ -10,12 +10,11 @@ from secretariat.core.i18n import _
 from secretariat.core.questions import ActionQuestion, chooses_alternative
 from secretariat.features.bank.commands import MatchLine
 from secretariat.features.bank.queries.reconciliation_lines import load_unmatched_lines
-from secretariat.features.bank.rules.matching_types import MatchKind
-from secretariat.features.ledger.bank_models import BankLine
+from secretariat.features.bank.rules.matching_types import BankMovement, MatchKind
 from secretariat.features.ledger.models import Transaction
 
 
-def confirm_new_entry(session: Session, line: BankLine, command: MatchLine, today: date) -> None:
+def confirm_new_entry(session: Session, line: BankMovement, command: MatchLine, today: date) -> None:
     """Ask before classing a line for which such money is proposed. Raises ``OperationCancelledError`` on a no."""
     if any(share.kind is not MatchKind.CLASSED or share.transaction_id for share in command.shares):
         return
@@ -36,7 +35,7 @@ def confirm_new_entry(session: Session, line: BankLine, command: MatchLine, toda
         raise OperationCancelledError
 
 
-def _has_postdated_proposal(session: Session, line: BankLine, today: date) -> bool:
+def _has_postdated_proposal(session: Session, line: BankMovement, today: date) -> bool:
     # Proposals are worked out for all lines at once, which is too slow to do for each line that is classed.
     later = select(Transaction.id).where(
         Transaction.amount == line.amount, Transaction.paid_on > line.booked_on, ~Transaction.is_cleared
