@@ -43,6 +43,7 @@ MEANING = {
     "registered_on": DateTense.PAST,
     "aid_on": DateTense.PAST,
     "voted_on": DateTense.PAST,
+    "deposit_from": DateTense.COMING,
     "closes_on": DateTense.COMING,
     "done_on": DateTense.PAST,
     "died_on": DateTense.PAST,

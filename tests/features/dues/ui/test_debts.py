@@ -12,7 +12,14 @@ from secretariat.core.errors import UserError
 from secretariat.core.field_copying import copy_fields
 from secretariat.core.locale_formatting import format_money
 from secretariat.core.routes import PaymentsRoute
-from secretariat.features.dues.commands import CallDues, CancelDue, CancelPayment, RecordPayment, SetDueFollowUp
+from secretariat.features.dues.commands import (
+    CallDues,
+    CancelDue,
+    CancelPayment,
+    RecordPayment,
+    ReserveCredit,
+    SetDueFollowUp,
+)
 from secretariat.features.dues.routes import LateDuesRoute
 from secretariat.features.dues.rows.debts import CollectionStatus
 from secretariat.features.dues.rules.reminder_schedule import ReminderHold, ReminderHoldReason
@@ -328,7 +335,9 @@ def test_a_debtor_who_holds_credit_is_paid_with_it_from_its_panel(
     app = get_app(opened)
     row = view.list.table.current_row()
     kept = RecordPayment(party_id=row.id, paid_on=app.today, amount=row.owed / 2, allocation={}, keep_credit=True)
-    app.dues.record_payment(kept)
+    (payment,) = app.dues.payments(ids=[app.dues.record_payment(kept)])
+    # Unless it is reserved, an advance pays the due by itself.
+    app.dues.reserve_credit(ReserveCredit(id=payment.id, version=payment.version, is_to_refund=True))
     hands.wait(200)
     offered = (button for button in view.inspector.findChildren(QPushButton) if button.isVisible())
     hands.click(next(button for button in offered if button.text().startswith("Utiliser son avance")))

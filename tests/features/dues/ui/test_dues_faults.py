@@ -133,6 +133,7 @@ def test_a_payment_is_put_under_another_member_by_keys(opened: MainWindow, hands
     hands.press("F2")
     hands.wait(200)
     other = get_app(opened).dues.payers()[40]
+    hands.press("Shift+Tab")  # from the amount
     hands.type(other.number)
     hands.press("Return", "Ctrl+Return")
     hands.wait(200)

@@ -520,7 +520,8 @@ def test_delete_cancels_every_selected_due_in_one_step(
     settle(window)
     window.current_page().season.list.table.setFocus()
     hands.press("Ctrl+A", "Del")
-    enter(hands, "Erreur", "")  # a mistake has no date of its own
+    hands.type("Erreur")
+    hands.press("Ctrl+Return")
     assert get_app(window).dues.debts() == ()
     get_app(window).undo()
     assert len(get_app(window).dues.debts()) == 3
