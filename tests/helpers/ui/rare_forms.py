@@ -19,9 +19,9 @@ from secretariat.features.closing.routes import AccountingRoute
 from secretariat.features.dues.commands import RecordPayment
 from secretariat.features.dues.routes import NewDepositSlipRoute, PaymentRoute
 from secretariat.features.dues.ui.deposit_slip_dialog import DepositSlipDialog
+from secretariat.features.dues.ui.shared import payment_edit_dialog
 from secretariat.features.dues.ui.shared.enrolment_dialog import EnrolmentDialog
 from secretariat.features.dues.ui.shared.mark_paid_dialog import MarkPaidDialog, ask_and_mark_paid
-from secretariat.features.dues.ui.shared.payment_edit_dialog import PaymentEditDialog
 from secretariat.features.dues.ui.side_forms import (
     build_bounce_form,
     build_cancel_due_form,
@@ -255,7 +255,7 @@ RARE: dict[str, list[tuple[FormBuilder, WindowAction]]] = {
         (build_reservation_form, _with_values(_make_credit_opener("reserve"), use="refund")),
         (build_gift_form, _with_values(_make_credit_opener("gift"), amount=Decimal(10))),
         (build_bounce_form, _make_credit_opener("bounce")),
-        (PaymentEditDialog, _with_values(_make_credit_opener("edit"), amount=Decimal(10))),
+        (payment_edit_dialog._build_form, _with_values(_make_credit_opener("edit"), amount=Decimal(10))),
         (build_cancel_payment_form, _make_credit_opener("cancel")),
         (open_treasurer_comment_dialog, _with_values(open_treasurer_comment, text="Bonne saison.")),
         (open_account_numbers_dialog, _with_values(open_account_numbers, **{"411000": "411100"})),
