@@ -12,7 +12,7 @@ EARLY_PAYMENT = timedelta(days=92)
 """How long before a membership year a payment is taken to be for it, unless the user says so."""
 
 EARLIEST_RENEWAL = timedelta(days=183)
-"""How long before its start a season may have been open. The day on which it was opened is not stored."""
+"""Limit how long before a season a payment can renew for it, since the day on which renewals opened is not stored."""
 
 _SEASON = re.compile(r"(?<![\d/-])20(\d\d) ?[-/ ] ?(?:20)?(\d\d)(?![-/.,]?\d)")
 _DUE_REFERENCE = re.compile(r"\bCOT-(20\d\d)-\d", re.IGNORECASE)

@@ -70,13 +70,13 @@ def pass_on_rates(unit: WriteUnit, party_ids: Collection[int], year: int) -> Non
 def move_to_season(unit: WriteUnit, recorder: OrderRecorder, items: Sequence[OrderItem], year: int) -> None:
     """Move items and their money to a season for which their members are enrolled; end the enrolments they made."""
     session = unit.session
-    made = {(item.party_id, item.year) for item in items if item.has_enrolled}
+    former_enrolments = {(item.party_id, item.year) for item in items if item.has_enrolled}
     for item in items:
         item.year = year
     recorder.follow_season(dict.fromkeys(item.reference for item in items))
 
     ending = []
-    for party_id, former_year in made:
+    for party_id, former_year in former_enrolments:
         enrolment = session.scalar(select(Enrolment).filter_by(party_id=party_id, year=former_year))
         is_ordered = session.scalar(select(OrderItem.id).filter_by(party_id=party_id, year=former_year))
         if enrolment is None or is_ordered:

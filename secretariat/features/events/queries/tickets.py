@@ -104,8 +104,9 @@ def load_place_price_categories(
 
     categories = []
     for place, day in zip(places, days, strict=True):
-        found = [by_day[day][id_] for id_ in (place.organisation_id, place.person_id) if id_ and id_ in by_day[day]]
-        categories.append(max(found, default=ParticipantPriceCategory.GUEST))
+        place_party_ids = (place.organisation_id, place.person_id)
+        party_categories = [by_day[day][id_] for id_ in place_party_ids if id_ and id_ in by_day[day]]
+        categories.append(max(party_categories, default=ParticipantPriceCategory.GUEST))
     return categories
 
 
