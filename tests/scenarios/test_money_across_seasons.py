@@ -11,7 +11,7 @@ from secretariat.application import Application
 from secretariat.core.questions import answering
 from secretariat.features.ledger.rules.kinds import AccountingBasis, PaymentMethod
 from secretariat.features.members.models import Membership
-from tests.helpers.histories.facts import Enrol, Fact, HoldDinner, Join, OpenSeason, Pay, PayPlace, RefundPlace
+from tests.helpers.histories.facts import Enrol, Fact, HoldDinner, Join, Leave, OpenSeason, Pay, PayPlace, RefundPlace
 from tests.helpers.histories.figures import Figures, read_figures
 from tests.helpers.histories.files import (
     AcceptProposals,
@@ -361,3 +361,13 @@ def test_a_class_ordered_alone_takes_the_rate_of_last_season_imported_after_it(t
     enter(treasurer, order_yoga(OCTOBER, 2027), order_membership(FIRST_DAY, 2026))
 
     assert read_figures(treasurer)["season 2027, asked"] == 240
+
+
+@on_time_and_late
+def test_a_household_due_passes_to_the_member_who_stays(treasurer: Treasurer, today: date) -> None:
+    enter(treasurer, Join(FIRST_DAY, LOU, 2026, "Foyer"), Join(FIRST_DAY, "Mia Marin", 2026, "Foyer", housemate=LOU))
+
+    enter_on(treasurer, today, Leave(date(2027, 5, 31), LOU))
+
+    figures = read_figures(treasurer)
+    assert figures.get("season 2026, Mia Marin, asked") == figures["season 2026, asked"] > 0
