@@ -84,7 +84,14 @@ def _find_places_with_moved_money(unit: WriteUnit) -> set[int]:
     """Return the receivable ids of the places whose payments an action may have changed."""
     if not any(change.table in (Transaction.__tablename__, Split.__tablename__) for change in unit.row_changes):
         return set()
-    if not (ids := unit.touched.get(TicketReceivable.__tablename__)):
+
+    # Places inserted in bulk are dated as they are made.
+    ids = {
+        change.first_id
+        for change in unit.row_changes
+        if change.table == TicketReceivable.__tablename__ and change.operation != "block"
+    }
+    if not ids:
         return set()
 
     query = select(TicketReceivable.id).where(TicketReceivable.id.between(min(ids), max(ids)))
