@@ -1,5 +1,6 @@
 """Test what HelloAsso's list of payments tells besides the money."""
 
+from collections import Counter
 from datetime import date
 
 import pytest
@@ -7,6 +8,7 @@ from sqlalchemy import select
 
 from secretariat.application import Application
 from secretariat.core.errors import UserError
+from secretariat.features.bank.rules.matching_types import MatchProof
 from secretariat.features.bank.service import BankService
 from secretariat.features.ledger.bank_models import BankLine, RefusedPayment
 from tests.helpers.services.bank_sample import import_bank_lines
@@ -63,6 +65,34 @@ def test_gifts_and_payouts_that_skip_a_payment_are_certain(app: Application) -> 
     rows = import_bank_lines(app, "13/02/2026;VIR HELLOASSO;;70,00", "13/06/2026;VIR HELLOASSO;;35,00")
 
     assert [row.proposals[0].proof for row in rows if row.proposals[0].is_certain] == ["gift"] * 3 + ["payout"] * 2
+
+
+def test_amounts_that_rise_by_the_promotion_code_are_not_read_as_balances(app: Application) -> None:
+    amounts = [10, 15, 20, 25]
+
+    import_payments(app, *(build_gift(amount, amount, f"{amount}/01/2026") for amount in amounts))
+
+    assert [row.line.amount for row in app.service(BankService).unmatched_lines()] == amounts
+
+
+@pytest.mark.gate
+def test_every_monthly_payout_of_four_years_is_certain(app: Application) -> None:
+    days = [date(2022 + month // 12, month % 12 + 1, 10) for month in range(47)]
+    gifts = []
+    payouts = dict.fromkeys(days[1:], 0)
+    for number in range(322):
+        month, rank = divmod(number, 7)
+        amount = 10 + number % 5 * 5
+        # One gift of each month is paid out two months after the others.
+        paid_out_on = days[min(month + (3 if rank == 3 else 1), 46)]
+        payouts[paid_out_on] += amount
+        gifts.append(build_gift(number, amount, f"{12 + rank}/{days[month]:%m/%Y}", payout=f"{paid_out_on:%d/%m/%Y}"))
+
+    import_payments(app, *gifts)
+    rows = import_bank_lines(app, *(f"13/{day:%m/%Y};VIR HELLOASSO;;{total},00" for day, total in payouts.items()))
+
+    proofs = Counter(row.proposals[0].proof for row in rows if row.proposals[0].is_certain)
+    assert proofs == {MatchProof.GIFT: 322, MatchProof.PAYOUT: 46}
 
 
 def test_a_report_of_till_sales_is_refused(app: Application) -> None:

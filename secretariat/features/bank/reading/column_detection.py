@@ -296,13 +296,18 @@ class StatementColumnDetector:
         The last three are set only if a running balance confirms them.
         """
         options = self._list_amount_options(numbers)
+        balances = numbers
+        if any(words & bank_keywords.ORDER for words in self._words) and self._find_by_cells(is_email):
+            # In a list of orders, prices that differ by a promotion code's amount would pass for a running balance.
+            balances = [column for column in numbers if self._is_balance(column)]
+
         proofs = []
         for fee in (None, *self._find_fee_columns(numbers)):
             for moves in options:
                 parts = (*moves, fee) if fee else moves
                 values = [sum_amount_columns(parts, cells) for cells in self._lines]
                 for balance in (
-                    column for column in numbers if all(column.position != part.position for part in parts)
+                    column for column in balances if all(column.position != part.position for part in parts)
                 ):
                     if share := score_running_balance(balance.values, values, 1 if self._is_balance(balance) else 2):
                         proofs.append((abs(share), (moves, balance.as_amount_column(), share < 0, fee)))
