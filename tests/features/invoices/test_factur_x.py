@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import io
+from datetime import date
 from decimal import Decimal
 from xml.etree.ElementTree import Element, fromstring
 
@@ -16,6 +17,7 @@ from secretariat.features.invoices.commands import CreditInvoice
 from secretariat.features.invoices.rules import format_undeliverable_invoice_warning
 from secretariat.features.invoices.service import InvoicesService
 from secretariat.features.ledger.rules.invoice_tax import Taxation
+from secretariat.features.ledger.rules.kinds import PaymentMethod
 from secretariat.features.mail.correspondence import LETTER
 from secretariat.features.members.models import Party
 from tests.helpers.services.dues_letters_sample import create_debtors, pay
@@ -93,6 +95,16 @@ def test_a_paid_invoice_asks_for_nothing_and_its_credit_note_names_it(
     )
     assert values == ["381", "FAC-2027-0001", "600.00"]
     assert held(files(app, invoice)[0]) is None
+
+
+def test_held_cheques_are_named_apart_from_what_is_payable(app: Application, members: dict[str, int]) -> None:
+    (invoice,) = issue(app, members["Écume"], taxation=Taxation.VAT)
+    pay(app, members["Écume"], "100", method=PaymentMethod.CHEQUE, deposit_from=date(2027, 9, 1))
+
+    (pdf,) = files(app, invoice)
+
+    assert read_xml_values(pdf, "DuePayableAmount") == ["600.00"]
+    assert any("chèques" in note and "100,00" in note for note in read_xml_values(pdf, "IncludedNote/Content"))
 
 
 def test_only_the_file_of_one_invoice_with_vat_holds_data(app: Application, members: dict[str, int]) -> None:
