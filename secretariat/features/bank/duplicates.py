@@ -1,32 +1,49 @@
-"""Ask before a bank line records again the money that was typed under a later date."""
+"""Ask before a bank line records again the money that was typed with another date or amount."""
 
-from datetime import date
+from datetime import date, timedelta
+from decimal import Decimal
 
-from sqlalchemy import select
+from sqlalchemy import func, select
 from sqlalchemy.orm import Session
 
 from secretariat.core.errors import OperationCancelledError
 from secretariat.core.i18n import _
+from secretariat.core.locale_formatting import format_money
 from secretariat.core.questions import ActionQuestion, chooses_alternative
+from secretariat.core.text_normalization import normalize
+from secretariat.features.association.queries import load_currency
 from secretariat.features.bank.commands import MatchLine
 from secretariat.features.bank.queries.reconciliation_lines import load_unmatched_lines
+from secretariat.features.bank.rules.line_text_parsing import CHEQUE_PATTERN
+from secretariat.features.bank.rules.match_finders import MAX_GAP_DAYS
 from secretariat.features.bank.rules.matching_types import BankMovement, MatchKind
-from secretariat.features.ledger.models import Transaction
+from secretariat.features.dues.queries.deposits import is_awaiting_deposit
+from secretariat.features.ledger.models import DepositSlip, Payment, Transaction
+from secretariat.features.ledger.rules.kinds import LATEST, ZERO
 
 
 def confirm_new_entry(session: Session, line: BankMovement, command: MatchLine, today: date) -> None:
-    """Ask before classing a line for which such money is proposed. Raises ``OperationCancelledError`` on a no."""
+    """Ask before classing a line whose money seems to be entered. Raises ``OperationCancelledError`` on a no."""
     if any(share.kind is not MatchKind.CLASSED or share.transaction_id for share in command.shares):
         return
-    if not _has_postdated_proposal(session, line, today):
+
+    if _has_postdated_proposal(session, line, today):
+        text = _(
+            "The same sum was entered with a later date, and is proposed for this line. If it is the same money, "
+            "choose that proposal, or it will be counted twice."
+        )
+    elif total := _sum_expected_cheques(session, line):
+        text = _(
+            "Cheques already entered, for {amount}, are not matched yet. If this deposit holds some of them, they "
+            "will be counted twice. Check their amounts in Dues › Payments, then match this line with them.",
+            amount=format_money(total, load_currency(session)),
+        )
+    else:
         return
 
     question = ActionQuestion(
         title=_("Was this sum already entered?"),
-        text=_(
-            "The same sum was entered with a later date, and is proposed for this line. If it is the same money, "
-            "choose that proposal, or it will be counted twice."
-        ),
+        text=text,
         proposed=_("Record another transaction"),
         alternative=_("Go back to the proposals"),
         highlights_alternative=True,
@@ -47,3 +64,16 @@ def _has_postdated_proposal(session: Session, line: BankMovement, today: date) -
         if row.id == line.id:
             return any(proposal.is_postdated for proposal in row.proposals)
     return False
+
+
+def _sum_expected_cheques(session: Session, line: BankMovement) -> Decimal:
+    """Add up the unmatched cheques that a line may hold; zero if it is not a cheque deposit."""
+    if line.amount <= 0 or line.is_online or not CHEQUE_PATTERN.search(normalize(line.text)):
+        return ZERO
+
+    unmatched_slip_ids = select(DepositSlip.id).where(~DepositSlip.is_cleared).correlate(None)
+    query = select(func.sum(Payment.amount)).where(
+        is_awaiting_deposit(LATEST) | Payment.slip_id.in_(unmatched_slip_ids),
+        Payment.deposit_from.between(line.booked_on - timedelta(days=MAX_GAP_DAYS), line.booked_on),
+    )
+    return session.scalar(query) or ZERO

@@ -247,6 +247,13 @@ def test_an_expense_with_a_line_of_its_own_is_not_proposed_for_an_older_one(app:
     assert [row.line.booked_on.year for row in rows if rent_id in list_proposed_ids(row)] == [2028]
 
 
+def build_classing(app: Application, row: ReconciliationLineRow) -> MatchLine:
+    key = choose_category_key(CategoryKey.EVENTS, row.line.amount)
+    category = next(category for category in app.ledger.categories() if category.key is key)
+    share = BankLineShare(MatchKind.CLASSED, row.line.amount, counterpart=Counterpart(category.name, category.id, key))
+    return MatchLine(line_id=row.id, shares=(share,))
+
+
 @pytest.mark.parametrize("is_slip", [True, False])
 def test_classing_a_line_asks_if_its_money_was_typed_later(app: Application, club: RenewingClub, is_slip: bool) -> None:
     if is_slip:
@@ -257,10 +264,7 @@ def test_classing_a_line_asks_if_its_money_was_typed_later(app: Application, clu
         (row,) = import_bank_lines(app, "15/11/2027;CB TRAITEUR DUPONT;95,00;")
 
     bank = app.service(BankService)
-    key = choose_category_key(CategoryKey.EVENTS, row.line.amount)
-    category = next(category for category in app.ledger.categories() if category.key is key)
-    share = BankLineShare(MatchKind.CLASSED, row.line.amount, counterpart=Counterpart(category.name, category.id, key))
-    commands = [MatchLine(line_id=row.id, shares=(share,))]
+    commands = [build_classing(app, row)]
 
     with answering(lambda question: question.highlights_alternative), pytest.raises(OperationCancelledError):
         bank.match(commands)
@@ -269,3 +273,44 @@ def test_classing_a_line_asks_if_its_money_was_typed_later(app: Application, clu
     with answering(lambda _question: False):
         bank.match(commands)
     assert not bank.unmatched_lines()
+
+
+@pytest.mark.parametrize("is_on_slip", [True, False])
+@pytest.mark.parametrize("credited", ["35,00", "45,00"])
+def test_classing_a_cheque_deposit_asks_if_a_mistyped_cheque_may_be_in_it(
+    app: Application, club: RenewingClub, is_on_slip: bool, credited: str
+) -> None:
+    cheque_id = pay(app, club.anne, date(2027, 11, 2), PaymentMethod.CHEQUE)
+    if is_on_slip:
+        app.dues.create_deposit_slip([cheque_id])
+    (row,) = import_bank_lines(app, f"15/11/2027;REMISE CHEQUES;;{credited}")
+
+    with answering(lambda question: question.highlights_alternative), pytest.raises(OperationCancelledError):
+        app.service(BankService).match([build_classing(app, row)])
+
+
+def test_classing_a_cheque_deposit_ignores_cheques_received_later_or_seen_at_the_bank(
+    app: Application, club: RenewingClub
+) -> None:
+    app.dues.create_deposit_slip([pay(app, club.anne, date(2027, 11, 2), PaymentMethod.CHEQUE)])
+    pay(app, club.anne, date(2028, 1, 8), PaymentMethod.CHEQUE, keep_credit=True)
+    bank = app.service(BankService)
+    (deposit,) = import_bank_lines(app, "05/11/2027;REMISE CHEQUES;;40,00")
+    bank.match([MatchLine(line_id=deposit.id, shares=deposit.proposals[0].shares)])
+    (row,) = import_bank_lines(app, "15/11/2027;REMISE CHEQUES LOTO;;300,00")
+
+    with answering(lambda question: question.highlights_alternative):
+        bank.match([build_classing(app, row)])
+
+    assert not bank.unmatched_lines()
+
+
+@pytest.mark.parametrize(("last_line_on", "expected"), [("15/12/2027", None), ("15/03/2028", 40)])
+def test_the_report_warns_of_a_cheque_that_months_of_statements_do_not_show(
+    app: Application, club: RenewingClub, last_line_on: str, expected: int | None
+) -> None:
+    pay(app, club.anne, date(2027, 11, 2), PaymentMethod.CHEQUE)
+    import_bank_lines(app, "15/10/2027;FRAIS;3,00;", f"{last_line_on};FRAIS;3,00;")
+
+    warnings = {issue.lack: issue.amount for issue in app.service(FinancialReportService).detail(2027).warnings}
+    assert warnings.get(ClosingIssueKind.CHEQUES) == expected

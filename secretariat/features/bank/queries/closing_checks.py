@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 from datetime import date, timedelta
 
-from sqlalchemy import select
+from sqlalchemy import func, select
 from sqlalchemy.orm import Session
 
 from secretariat.features.bank.queries.reconciliation import load_reconciliations
@@ -15,7 +15,9 @@ from secretariat.features.bank.rules.statement_checks import FindingKind, find_o
 from secretariat.features.closing.queries.closing_checks import build_balance_issue, summarise_amounts
 from secretariat.features.closing.queries.period_lists import list_period_bank_lines
 from secretariat.features.closing.rows import ClosingIssue, ClosingIssueKind
-from secretariat.features.ledger.models import Account, Transaction
+from secretariat.features.dues.queries.deposits import is_awaiting_deposit
+from secretariat.features.ledger.bank_models import BankStatement
+from secretariat.features.ledger.models import Account, Payment, Transaction
 from secretariat.features.ledger.queries.accounts import iter_daily_movements
 from secretariat.features.ledger.rules.kinds import AccountKind
 from secretariat.features.ledger.rules.periods import DAY, AccountingPeriod
@@ -24,6 +26,8 @@ _QUIET_DAYS = timedelta(days=7)
 """A bank file runs from its first transaction to its last, so this many days around it may simply have had none."""
 _STATEMENT_DELAY = timedelta(days=40)
 """Time allowed for the statement of the current month to arrive."""
+_DEPOSIT_DELAY = timedelta(days=60)
+"""Time allowed for a member's cheque to reach the bank."""
 
 
 def _find_statement_issues(session: Session, span: AccountingPeriod, today: date) -> Iterator[ClosingIssue]:
@@ -113,10 +117,24 @@ def _iter_reconciliation_issues(session: Session, span: AccountingPeriod) -> Ite
             )
 
 
+def _find_overdue_cheques(session: Session, span: AccountingPeriod) -> list[ClosingIssue]:
+    """Find the cheques still in hand after months of statements, which may have counted them as other income."""
+    covered_until = select(func.max(BankStatement.last_on)).join(Account).where(Account.kind == AccountKind.BANK)
+    last_on = session.scalar(covered_until)
+    if last_on is None:
+        return []
+
+    overdue = select(Payment.amount).where(
+        is_awaiting_deposit(last_on - _DEPOSIT_DELAY), Payment.booked_on.between(*span)
+    )
+    return summarise_amounts(ClosingIssueKind.CHEQUES, session.scalars(overdue).all())
+
+
 def find_bank_issues(session: Session, span: AccountingPeriod, today: date) -> list[ClosingIssue]:
     """Return the warnings of the bank page that concern a period."""
     return [
         *_check_has_statement(session, span),
         *_find_statement_issues(session, span, today),
         *_iter_reconciliation_issues(session, span),
+        *_find_overdue_cheques(session, span),
     ]

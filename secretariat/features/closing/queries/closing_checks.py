@@ -30,7 +30,11 @@ from secretariat.features.ledger.rules.periods import AccountingPeriod
 
 def find_closing_issues(session: Session, accounts: PeriodAccounts) -> tuple[ClosingIssue, ...]:
     """Return the issues to resolve before closing a period, most serious first."""
-    return (*find_balance_issues(session, accounts.span, accounts.today), *_iter_payment_issues(session, accounts))
+    balance_issues = find_balance_issues(session, accounts.span, accounts.today)
+
+    # The payment issues count every cheque in hand, the overdue ones included.
+    issues = [issue for issue in balance_issues if issue.lack is not ClosingIssueKind.CHEQUES]
+    return (*issues, *_iter_payment_issues(session, accounts))
 
 
 def find_balance_issues(session: Session, span: AccountingPeriod, today: date) -> tuple[ClosingIssue, ...]:
