@@ -188,7 +188,7 @@ def test_a_payment_stays_above_and_before_its_refund(app: Application, club: Ren
     (row,) = app.dues.payments(ids=[pay(app, club.paul, 70, PAID_ON, keep_credit=True)])
     app.dues.refund_credit(RefundCredit(id=row.id, version=row.version, amount=Decimal(30), refunded_on=YEAR_END))
 
-    with pytest.raises(ValidationError, match="Il manque 10"):
+    with pytest.raises(ValidationError, match="au moins 10"):
         edit(app, row.id, amount=Decimal(20))
     with pytest.raises(ValidationError, match="remboursé le"):
         edit(app, row.id, paid_on=app.today)

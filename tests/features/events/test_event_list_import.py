@@ -94,8 +94,8 @@ def test_a_file_of_helloasso_tells_what_each_ticket_will_do(app: Application) ->
     assert describe_steps(import_plan) == [
         ("Lucas Perrin", "Nouveau contact", "Inscrire"),  # his firm was not late yet on the day of the order
         ("Julien Marchand", "2 homonymes", "À choisir"),
-        ("Sophie Évrard", "E-mail", "Inscrire, tarif invité à vérifier"),
-        ("Pauline Quéré", "E-mail", "Inscrire, tarif adhérent à vérifier"),
+        ("Sophie Évrard", "E-mail", "Inscrire, prix invité à vérifier"),
+        ("Pauline Quéré", "E-mail", "Inscrire, prix adhérent à vérifier"),
         ("Olivier Perrot", "Invité", "Inscrire"),
         ("Nadia Nasri", "E-mail", "Inscrire"),
         ("Céline Weber", "Nom", "Inscrire"),
