@@ -306,10 +306,13 @@ def test_classing_a_cheque_deposit_ignores_cheques_received_later_or_seen_at_the
 
 
 @pytest.mark.parametrize(("last_line_on", "expected"), [("15/12/2027", None), ("15/03/2028", 40)])
+@pytest.mark.parametrize("is_on_slip_of_today", [False, True])
 def test_the_report_warns_of_a_cheque_that_months_of_statements_do_not_show(
-    app: Application, club: RenewingClub, last_line_on: str, expected: int | None
+    app: Application, club: RenewingClub, last_line_on: str, expected: int | None, is_on_slip_of_today: bool
 ) -> None:
-    pay(app, club.anne, date(2027, 11, 2), PaymentMethod.CHEQUE)
+    cheque_id = pay(app, club.anne, date(2027, 11, 2), PaymentMethod.CHEQUE)
+    if is_on_slip_of_today:
+        app.dues.create_deposit_slip([cheque_id])
     import_bank_lines(app, "15/10/2027;FRAIS;3,00;", f"{last_line_on};FRAIS;3,00;")
 
     warnings = {issue.lack: issue.amount for issue in app.service(FinancialReportService).detail(2027).warnings}

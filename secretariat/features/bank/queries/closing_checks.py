@@ -15,9 +15,9 @@ from secretariat.features.bank.rules.statement_checks import FindingKind, find_o
 from secretariat.features.closing.queries.closing_checks import build_balance_issue, summarise_amounts
 from secretariat.features.closing.queries.period_lists import list_period_bank_lines
 from secretariat.features.closing.rows import ClosingIssue, ClosingIssueKind
-from secretariat.features.dues.queries.deposits import is_awaiting_deposit
+from secretariat.features.dues.queries.deposits import is_undeposited
 from secretariat.features.ledger.bank_models import BankStatement
-from secretariat.features.ledger.models import Account, Payment, Transaction
+from secretariat.features.ledger.models import Account, DepositSlip, Payment, Transaction
 from secretariat.features.ledger.queries.accounts import iter_daily_movements
 from secretariat.features.ledger.rules.kinds import AccountKind
 from secretariat.features.ledger.rules.periods import DAY, AccountingPeriod
@@ -124,8 +124,12 @@ def _find_overdue_cheques(session: Session, span: AccountingPeriod) -> list[Clos
     if last_on is None:
         return []
 
+    # A slip that was made late may have kept the day of typing.
+    later_slip_ids = select(DepositSlip.id).where(DepositSlip.paid_on > span.last_on, ~DepositSlip.is_cleared)
     overdue = select(Payment.amount).where(
-        is_awaiting_deposit(last_on - _DEPOSIT_DELAY), Payment.booked_on.between(*span)
+        is_undeposited() | Payment.slip_id.in_(later_slip_ids.correlate(None)),
+        Payment.deposit_from <= last_on - _DEPOSIT_DELAY,
+        Payment.booked_on.between(*span),
     )
     return summarise_amounts(ClosingIssueKind.CHEQUES, session.scalars(overdue).all())
 

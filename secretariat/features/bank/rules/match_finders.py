@@ -116,7 +116,7 @@ class DuesMatcher:
     ) -> Iterator[BankMatchProposal]:
         proposed = set()  # a household's due is proposed once, however many of its members the line names
         for candidate in (candidate for candidate in candidates if self._members[candidate.party_id].is_member):
-            for proposal in self._propose_for_member(parsed, candidate):
+            for proposal in sorted(self._propose_for_member(parsed, candidate), key=lambda item: -item.score):
                 if proposal.shares not in proposed:
                     proposed.add(proposal.shares)
                     yield proposal
@@ -245,21 +245,25 @@ class DuesMatcher:
     def _propose_for_other_year(
         self, parsed: ParsedBankLine, candidate: MemberCandidate, renewals: Sequence[UncalledDue]
     ) -> Iterator[BankMatchProposal]:
-        """Propose to keep the money for the later year that the payer names, and only then to pay his arrears.
+        """Propose the later year that the payer names, by enrolling him or as an advance, and only then his arrears.
 
         A debtor chooses which debt he pays (Code civil, article 1342-10).
         """
         year = parsed.dues_year or 0
         party_id = candidate.party_id
         is_later = all(due.year < year for due in self._open[party_id].values())
-        can_enrol = any(
-            due.amount == parsed.line.amount and not parsed.names_other_season(due.year, due.label) for due in renewals
-        )
-        if is_later and candidate.is_payer and not can_enrol:
+        named = [due for due in renewals if due.amount and not parsed.names_other_season(due.year, due.label)]
+        is_exact = any(due.amount == parsed.line.amount for due in named)
+
+        if is_later and candidate.is_payer and not is_exact:
+            if named:
+                yield self._propose_uncalled_due(parsed, candidate, named[0])._replace(score=candidate.score - 2)
+
             name = self._members[party_id].name
             share = BankLineShare(MatchKind.PAYMENT, parsed.line.amount, party_id, name=name, is_credit=True, year=year)
             clue = Clue(ClueTopic.TEXT, "for", N_("the payer names the dues of {year}"), {"year": str(year)})
-            yield BankMatchProposal((share,), candidate.score - 2, (*candidate.clues, clue))
+            yield BankMatchProposal((share,), candidate.score - (3 if named else 2), (*candidate.clues, clue))
+
         clue = Clue(ClueTopic.TEXT, "against", N_("the payer names another year: {year}"), {"year": str(year)})
         for proposal in self._propose_single_member(parsed, candidate):
             score = proposal.score - _EXCESS_PENALTY if is_later and candidate.is_payer else proposal.score
