@@ -11,12 +11,24 @@ from secretariat.application import Application
 from secretariat.core.questions import answering
 from secretariat.features.ledger.rules.kinds import AccountingBasis, PaymentMethod
 from secretariat.features.members.models import Membership
-from tests.helpers.histories.facts import Enrol, Fact, HoldDinner, Join, Leave, OpenSeason, Pay, PayPlace, RefundPlace
+from tests.helpers.histories.facts import (
+    Enrol,
+    Fact,
+    HoldDinner,
+    Join,
+    Leave,
+    OpenSeason,
+    Pay,
+    PayPlace,
+    RefundAdvance,
+    RefundPlace,
+)
 from tests.helpers.histories.figures import Figures, read_figures
 from tests.helpers.histories.files import (
     AcceptProposals,
     MembersFile,
     PaymentsFile,
+    Reconcile,
     StatementFile,
     StatementLine,
     TicketsFile,
@@ -371,3 +383,41 @@ def test_a_household_due_passes_to_the_member_who_stays(treasurer: Treasurer, to
 
     figures = read_figures(treasurer)
     assert figures.get("season 2026, Mia Marin, asked") == figures["season 2026, asked"] > 0
+
+
+def test_a_part_payment_for_the_season_in_its_label_enrols_a_member_in_arrears(treasurer: Treasurer) -> None:
+    line = StatementLine(OCTOBER, "VIR BEA NOEL COTISATION 2027-2028", Decimal(25))
+
+    enter(treasurer, JOINING, StatementFile(NOVEMBER, (line,)), Reconcile(NOVEMBER, (line,)))
+
+    figures = read_figures(treasurer)
+    assert (figures["season 2027, asked"], figures["season 2027, received"]) == (60, 25)
+
+
+def test_a_renewal_misdated_before_its_season_is_owed_from_its_corrected_date(app: Application) -> None:
+    treasurer = Treasurer(app, Bookkeeping(AccountingBasis.ACCRUAL, closes_in_december=True))
+    enter(treasurer, JOINING)
+
+    figures = correct_after(treasurer, WrongPayment(pay(date(2028, 2, 6), 60, 2027), "day", date(2027, 7, 6)))
+
+    assert figures["report 2028, Cotisations"] == 60
+
+
+def test_an_advance_leaves_a_renewal_whose_date_is_corrected(treasurer: Treasurer) -> None:
+    yoga = Enrol(date(2027, 7, 20), BEA, 2026, starts=("Yoga",))
+    enter(treasurer, JOINING, pay(FIRST_DAY, 100, 2026), yoga)
+
+    figures = correct_after(treasurer, WrongPayment(pay(date(2028, 2, 6), 60, 2027), "day", date(2027, 7, 6)))
+
+    assert (figures["season 2026, received"], figures["season 2027, received"]) == (100, 60)
+
+
+def test_a_payment_changes_season_although_its_excess_was_refunded(treasurer: Treasurer) -> None:
+    enter(treasurer, JOINING)
+    mistake = WrongPayment(pay(OCTOBER, 80, 2027), "year", 2026)
+
+    figures = correct_after(
+        treasurer, mistake, RefundAdvance(NOVEMBER, 1, BEA, OCTOBER, Decimal(20), PaymentMethod.CASH)
+    )
+
+    assert (figures.get("season 2026, received", 0), figures["season 2027, received"]) == (0, 60)

@@ -76,6 +76,7 @@ def draw_files(random: Random) -> tuple[list[Fact], list[Fact]]:
     """Return the facts typed beforehand, and the files of two seasons, in the order that is easiest to understand."""
     typed: list[Fact] = [Join(FIRST_DAY, "Franck Faure", SEASONS[0], "Adulte", ("Jazz",))]
     typed += [Join(FIRST_DAY, family[0], SEASONS[0], "Adulte") for family in FAMILIES if random.random() < 0.3]
+    typed_names = {fact.name for fact in typed if isinstance(fact, Join)}
 
     drawer = OrderDrawer(random)
     today = random.choice((date(2028, 5, 15), READING_DAY))
@@ -88,7 +89,9 @@ def draw_files(random: Random) -> tuple[list[Fact], list[Fact]]:
         orders = [_vary_payment(random, drawer.draw_membership(_draw_day(random, year), names)) for names in families]
         files.append(MembersFile(today, year, tuple(orders)))
 
-        if random.random() < 0.3:
+        # If her only membership is refunded, no file tells her rate: the program takes the one that it knows by then.
+        has_rate = orders[0].status != REFUNDED or year != SEASONS[0] or families[0][0] in typed_names
+        if random.random() < 0.3 and has_rate:
             orders.append(drawer.draw_class(orders[0].day + timedelta(days=7), families[0][0]))
             files.append(MembersFile(today, year, (orders[-1],)))
 

@@ -119,6 +119,7 @@ def load_advance_history(session: Session, party_ids: Collection[int], open_on: 
             paid_on=payment.paid_on,
             reserved_on=payment.reserved_on,
             reserved_year=payment.reserved_year,
+            season_year=payment.season_year,
             due_ids=set(due_ids_by_party.get(payment.party_id or 0, ())),
         )
     _add_moves(session, history, open_on)

@@ -72,9 +72,9 @@ class AdvanceSource:
     reserved_on: date | None
     reserved_year: int | None
     due_ids: set[int]
-    limits: dict[int, Decimal] = field(
-        default_factory=dict
-    )  # for the dues of others, the most that it was given to pay
+    season_year: int | None = None  # the season that a user named
+    # For the dues of others, the most that it was given to pay.
+    limits: dict[int, Decimal] = field(default_factory=dict)
 
     @property
     def rank(self) -> tuple[date, int]:
@@ -220,8 +220,9 @@ class _Replay:
             self._use(payment.id, due.id, -min(excess, paid[payment.id]))
 
     def _take_back_shortfall(self, payment: AdvanceSource) -> None:
-        """Reopen the latest dues that a payment pays, if more has left its advance than was there."""
-        for due in reversed(self._list_dues(payment)):
+        """Reopen the dues that a payment pays, its own season last, if more has left its advance than was there."""
+        latest_first = reversed(self._list_dues(payment))
+        for due in sorted(latest_first, key=lambda due: due.year == payment.season_year):
             shortfall = max(-self._advances[payment.id], ZERO)
             self._use(payment.id, due.id, -min(shortfall, self._paid[due.id][payment.id]))
 

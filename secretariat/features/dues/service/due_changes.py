@@ -31,8 +31,8 @@ from secretariat.features.ledger.corrections import (
     load_first_changeable_date,
 )
 from secretariat.features.ledger.invoicing import credit_active_invoice
-from secretariat.features.ledger.models import InvoiceItem, ReceivableAdjustment, Split
-from secretariat.features.ledger.mutations import reallocate, reassign_to_party
+from secretariat.features.ledger.models import InvoiceItem, Reallocation, ReceivableAdjustment, Split
+from secretariat.features.ledger.mutations import delete_transaction, reallocate, reassign_to_party
 from secretariat.features.ledger.queries.accounts import load_category_id
 from secretariat.features.ledger.queries.allocations import (
     list_usable_credits,
@@ -273,6 +273,17 @@ def redate_due(unit: WriteUnit, due: Due, former_on: date, on: date) -> None:
 
     for line in unit.session.scalars(select(ReceivableAdjustment).filter_by(receivable_id=due.id)):
         line.noted_on = on if line.noted_on == former_on else max(line.noted_on, on)
+
+    # An advance that went to it before its new date would pass for a sign that it existed by then.
+    paying_ids = select(Split.transaction_id).filter_by(receivable_id=due.id)
+    too_early = select(Reallocation).where(
+        Reallocation.id.in_(paying_ids),
+        Reallocation.is_automatic,
+        Reallocation.booked_on >= former_on,
+        Reallocation.booked_on < on,
+    )
+    for reallocation in unit.session.scalars(too_early).all():
+        delete_transaction(unit, reallocation)
 
 
 def set_holder(unit: WriteUnit, due: Due, holder: Enrollee) -> None:

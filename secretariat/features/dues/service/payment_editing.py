@@ -20,6 +20,7 @@ from secretariat.features.association.queries import (
 from secretariat.features.dues.commands import EditPayment, RecordPayment
 from secretariat.features.dues.models import Due, Enrolment
 from secretariat.features.dues.queries import load_unpaid_dues
+from secretariat.features.dues.queries.advances import load_payments_to_resplit
 from secretariat.features.dues.queries.payment_edits import (
     find_bank_line_date,
     load_paid_years,
@@ -404,13 +405,15 @@ class _PaymentEditor:
         session = self._unit.session
         due_ids = select(Enrolment.due_id).filter_by(payment_id=self._payment.id)
         query = select(Due).where(Due.id.in_(due_ids), Due.id.not_in(select(InvoiceItem.receivable_id)))
-        for due in session.scalars(query.where(Due.renewed_on == former_on)).all():
-            due.renewed_on = self._paid_on if self._paid_on < due.called_on else None
 
         paid_on = max(self._paid_on, self._open_on)
         for due in session.scalars(query.where(Due.called_on >= self._open_on)).all():
             if former_on >= self._open_on and former_on in (due.called_on, due.renewed_on):
                 redate_due(self._unit, due, former_on, paid_on)
+
+        # A locked due keeps the date of its call.
+        for due in session.scalars(query.where(Due.renewed_on == former_on)).all():
+            due.renewed_on = self._paid_on if self._paid_on < due.called_on else None
 
     def _update_amount(self) -> None:
         payment = self._payment
@@ -432,10 +435,21 @@ class _PaymentEditor:
 
         if self._party_id is None:
             raise _refuse("party_id", N_("Choose the member who paid."))
+        if self._party_id == self._payment.party_id and self._is_resplit_around_refund():
+            return
+
         if year is None and can_hand_over(self._unit, self._payment, self._party_id):
             hand_over(self._unit, self._payment, self._party_id)
         else:
             move_payment(self._unit, self._payment, self._party_id, year)
+
+    def _is_resplit_around_refund(self) -> bool:
+        """Return whether the payment has a refund, which moving it refuses, and is about to be split again anyway."""
+        session = self._unit.session
+        payment = self._payment
+        if session.scalar(select(Refund.id).filter_by(payment_id=payment.id, cancelled_on=None).limit(1)) is None:
+            return False
+        return payment in load_payments_to_resplit(session, [payment.party_id or 0], payment.paid_on)
 
     def _update_payer(self, former_party_id: int | None) -> None:
         payment = self._payment
