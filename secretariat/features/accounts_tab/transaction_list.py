@@ -25,8 +25,15 @@ from secretariat.features.accounts_tab.transaction_rows import (
     BookOverview,
 )
 from secretariat.features.association.base_service import BaseService
-from secretariat.features.association.queries import load_currency, load_financial_years, load_today
+from secretariat.features.association.queries import (
+    load_association,
+    load_currency,
+    load_financial_years,
+    load_first_unlocked_date,
+    load_today,
+)
 from secretariat.features.dues.queries import load_payer_rows
+from secretariat.features.dues.queries.rates import load_period
 from secretariat.features.events.models import Event
 from secretariat.features.ledger.commands import ReceiptFile, SaveTransaction
 from secretariat.features.ledger.conversion_notes import load_conversion_notes
@@ -65,8 +72,8 @@ from secretariat.features.ledger.rules.kinds import (
     CategoryKind,
     ReceivableKind,
 )
-from secretariat.features.ledger.rules.periods import DAY
-from secretariat.features.ledger.service import LedgerService, record_transaction
+from secretariat.features.ledger.rules.periods import DAY, AccountingPeriod
+from secretariat.features.ledger.service import LedgerService, record_typed_transaction
 from secretariat.features.members.queries.membership_cards import load_card_contacts
 
 _Sides = Mapping[int | None, CategoryKind]
@@ -188,6 +195,21 @@ class TransactionListService(BaseService):
                 cleared_balance=_load_cleared_balance(session, load_default_account_id(session)),
             )
 
+    def propose_opening_date(self) -> date:
+        """Return the start of the first unlocked financial year that has a transaction or a past season."""
+        with self._store.read() as unit:
+            session = unit.session
+            today = self._today(unit)
+            first_on = session.scalar(select(func.min(Transaction.booked_on))) or today
+
+            dues_from = load_association(session).automatic_dues_from
+            if dues_from is not None and dues_from < load_period(session, today).starts_on:
+                first_on = min(first_on, dues_from)
+
+            first_on = max(first_on, load_first_unlocked_date(session))
+            year = load_financial_years(session).find(min(first_on, today))
+            return AccountingPeriod.from_year(year).first_on
+
     def choices(self) -> BookChoices:
         with self._store.read() as unit:
             today = self._today(unit)
@@ -222,4 +244,4 @@ class TransactionListService(BaseService):
                 split._replace(receivable_id=vat_id) if split.receivable_id == VAT_ROW_ID else split
                 for split in command.splits
             )
-            return record_transaction(unit, replace(command, splits=splits)).id
+            return record_typed_transaction(unit, replace(command, splits=splits)).id

@@ -12,7 +12,7 @@ from typing import NamedTuple
 from secretariat.features.association.rows import AssociationDetail
 from secretariat.features.association.rules import Territory
 from secretariat.features.closing.rules.chart_of_accounts import JournalCode, LedgerAccount
-from secretariat.features.ledger.rows.book import ReceivableRow
+from secretariat.features.ledger.rows.book import ReceivableRow, TransactionFilter
 from secretariat.features.ledger.rows.invoices import InvoiceRow
 from secretariat.features.ledger.rules.kinds import ZERO, AccountingBasis, PaymentMethod
 from secretariat.features.ledger.rules.periods import AccountingPeriod
@@ -57,7 +57,8 @@ class ClosingIssue:
     """Summarise the unresolved items of one kind in a period.
 
     Issues of one account have its name in ``account``, and may have ``days``. For bank lines and transactions,
-    ``amount`` is the money received less ``spent``. ``pieces`` holds voucher numbers.
+    ``amount`` is the money received less ``spent``. ``pieces`` holds voucher numbers. ``transactions`` selects those
+    in which to look for the cause.
     """
 
     lack: ClosingIssueKind
@@ -67,6 +68,7 @@ class ClosingIssue:
     days: AccountingPeriod | None = None
     account: str = ""
     pieces: tuple[str, ...] = ()
+    transactions: TransactionFilter | None = None
 
 
 class JournalLine(NamedTuple):

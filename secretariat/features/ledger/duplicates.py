@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections import Counter
 from collections.abc import Collection
 from datetime import timedelta
 
@@ -9,8 +10,9 @@ from sqlalchemy import ColumnElement, Select, false, func, select
 from sqlalchemy.orm import Session
 
 from secretariat.core.errors import DuplicatePaymentError, UserError
-from secretariat.core.i18n import N_
+from secretariat.core.i18n import N_, _
 from secretariat.core.locale_formatting import format_money, format_short_date
+from secretariat.core.questions import ActionQuestion, chooses_alternative
 from secretariat.core.text_normalization import is_same_name, name_key
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.queries import load_currency
@@ -92,6 +94,44 @@ def check_not_duplicate_payment(
         date=format_short_date(duplicate.paid_on),
         number=duplicate.number,
     )
+
+
+def confirm_repeated_transaction(unit: WriteUnit, typed: Transaction) -> None:
+    """Ask whether to keep a new transaction that is identical to another. Raises ``UserError`` if not."""
+    query = select(Transaction).where(Transaction.id != typed.id, Transaction.cancelled_on.is_(None))
+    query = query.filter_by(paid_on=typed.paid_on, amount=typed.amount, account_id=typed.account_id)
+    if not any(_is_repeat(unit.session, typed, other) for other in unit.session.scalars(query).all()):
+        return
+
+    question = ActionQuestion(
+        title=_("Record this transaction a second time?"),
+        text=_(
+            "An identical transaction of {amount} is already recorded on {date}.",
+            amount=format_money(abs(typed.amount), load_currency(unit.session)),
+            date=format_short_date(typed.paid_on),
+        ),
+        proposed=_("Record it anyway"),
+        alternative=_("Do not record it again"),
+        highlights_alternative=True,
+    )
+    if chooses_alternative(question):
+        raise UserError(N_("This transaction was not recorded a second time."))
+
+
+def _is_repeat(session: Session, typed: Transaction, other: Transaction) -> bool:
+    if typed.cheque_number and other.cheque_number and typed.cheque_number != other.cheque_number:
+        return False
+    return (
+        typed.party_id == other.party_id
+        and name_key(typed.payer) == name_key(other.payer)
+        and name_key(typed.description) == name_key(other.description)
+        and _count_splits(session, typed) == _count_splits(session, other)
+    )
+
+
+def _count_splits(session: Session, transaction: Transaction) -> Counter[object]:
+    query = select(Split.amount, Split.category_id, Split.receivable_id, Split.account_id)
+    return Counter(session.execute(query.where(Split.transaction_id == transaction.id)).all())
 
 
 def _select_received(excluded_id: int | None) -> Select[Transaction]:

@@ -52,7 +52,7 @@ from secretariat.features.ledger.corrections import (
     choose_change_date,
     load_amount_date,
 )
-from secretariat.features.ledger.duplicates import check_new_cheques
+from secretariat.features.ledger.duplicates import check_new_cheques, confirm_repeated_transaction, get_payer_name
 from secretariat.features.ledger.models import (
     Account,
     Budget,
@@ -75,6 +75,7 @@ from secretariat.features.ledger.mutations import (
     replace_splits,
     reverse_payment,
 )
+from secretariat.features.ledger.opening_dates import confirm_early_bank_money
 from secretariat.features.ledger.queries.accounts import (
     load_account_balances,
     load_account_id_for,
@@ -198,7 +199,7 @@ class LedgerService(BaseService):
     def save_transaction(self, command: SaveTransaction) -> int:
         """Record or correct a transaction and return its id. Raises like :func:`record_transaction`."""
         with self._store.write("") as unit:
-            transaction = record_transaction(unit, command)
+            transaction = record_typed_transaction(unit, command)
             if command.id is not None:
                 message = N_("Transaction of {amount} corrected")
             elif all(split.account_id for split in command.splits):
@@ -227,6 +228,8 @@ class LedgerService(BaseService):
         with self._store.write(N_("Transaction deleted")) as unit:
             if len(transaction_ids) > 1:
                 unit.label(N_("{count} transactions deleted"), count=len(transaction_ids))
+            elif transaction_ids:
+                _label_cancelled_payment(unit, unit.get(Transaction, next(iter(transaction_ids))))
             release_lines(unit, transaction_ids)
             for transaction_id in transaction_ids:
                 withdraw_transaction(unit, {"id": transaction_id})
@@ -412,6 +415,15 @@ def render_financial_report(
     return write_financial_report_pdf(target, report, letterhead, invariant=invariant)
 
 
+def record_typed_transaction(unit: WriteUnit, command: SaveTransaction) -> Transaction:
+    """Do what :func:`record_transaction` does, and ask about likely typing mistakes. Raises ``UserError``."""
+    transaction = record_transaction(unit, command)
+    if command.id is None and not command.is_another:
+        confirm_repeated_transaction(unit, transaction)
+    confirm_early_bank_money(unit)
+    return transaction
+
+
 def record_transaction(unit: WriteUnit, command: SaveTransaction) -> Transaction:
     """Record or correct an income, an expense or a transfer within a unit of work.
 
@@ -541,6 +553,13 @@ def withdraw_transaction(unit: WriteUnit, values: Mapping[str, Any]) -> None:
         reverse_payment(unit, transaction, _("Entered by mistake"), load_today(unit))
     else:
         delete_transaction(unit, transaction)
+
+
+def _label_cancelled_payment(unit: WriteUnit, transaction: Transaction) -> None:
+    """Name the payer and the amount in the action's label, if the transaction is somebody's payment."""
+    if isinstance(transaction, Payment) and (name := get_payer_name(unit, transaction)):
+        amount = format_money(transaction.amount, load_currency(unit.session))
+        unit.label(N_("Payment of {amount} cancelled for {name}"), amount=amount, name=name)
 
 
 def _save_account(unit: WriteUnit, command: SaveAccount) -> int:

@@ -123,6 +123,9 @@ class ClosingIssuesCard(CardPanel):
 
     def _build_issue_row(self, gap: ClosingIssue, currency: str) -> QWidget:
         icon, verb, target = _get_remedy(gap.lack)
+        if gap.transactions is not None:
+            target = TransactionsRoute(gap.transactions)
+
         title, detail = format_closing_issue(gap, currency)
         text_column = column(_build_wrapped_label(title, "medium"), _build_wrapped_label(detail, "small"), spacing=0)
         row_layout = row(IconTile(icon, "bad" if icon == "bank" else "warn", 32), (text_column, 1), spacing=10)

@@ -301,8 +301,9 @@ class TransactionsPage(Page):
     @needs(Permission.MONEY)
     def ask_opening_balances(self) -> None:
         self.choice.choose("transactions")
-        first_on = self.transactions.get_year(self.context.today()).first_on
-        open_opening_balances_form(self.transactions, first_on)
+        service = self.context.opened.service(TransactionListService)
+        open_form = partial(open_opening_balances_form, self.transactions)
+        act(self.context, lambda _progress: service.propose_opening_date(), on_done=open_form, owner=self)
 
     def show_conversion_notes(self) -> None:
         if self.book.conversion_notes:

@@ -4,13 +4,18 @@ from __future__ import annotations
 
 from collections import defaultdict
 from collections.abc import Iterator, Sequence
+from dataclasses import replace
 from datetime import date
 from decimal import Decimal
 
 from sqlalchemy import select
 from sqlalchemy.orm import Session
 
-from secretariat.features.association.queries import load_enabled_features, load_first_unlocked_date
+from secretariat.features.association.queries import (
+    load_enabled_features,
+    load_financial_years,
+    load_first_unlocked_date,
+)
 from secretariat.features.closing.hookspecs import BALANCE_CHECKS
 from secretariat.features.closing.rows import ClosingIssue, ClosingIssueKind, PeriodAccounts
 from secretariat.features.dues.models import Due
@@ -24,6 +29,7 @@ from secretariat.features.ledger.queries.accounts import (
 )
 from secretariat.features.ledger.queries.allocations import is_held, load_credits
 from secretariat.features.ledger.queries.invoices import select_invoiced_on
+from secretariat.features.ledger.rows.book import AccountRow, TransactionFilter
 from secretariat.features.ledger.rules.kinds import LATEST, STATEMENT_ACCOUNT_KINDS, ZERO, AccountKind, AdjustmentKind
 from secretariat.features.ledger.rules.periods import AccountingPeriod
 
@@ -105,13 +111,21 @@ def _iter_account_issues(session: Session, span: AccountingPeriod) -> Iterator[C
             for day in sorted({span.first_on, *by_day}):
                 balance += by_day[day]
                 if balance < 0:
-                    yield build_balance_issue(ClosingIssueKind.NEGATIVE_CASH, account.name, day, balance)
+                    yield _build_negative_issue(session, ClosingIssueKind.NEGATIVE_CASH, account, day, balance)
                     break
         elif account.kind in (AccountKind.ONLINE, AccountKind.VOUCHERS):
             # Only the last day counts: a refund just after a payout may leave the account below zero for a while.
             balance += sum(by_day.values())
             if balance < 0:
-                yield build_balance_issue(ClosingIssueKind.NEGATIVE_ONLINE, account.name, span.last_on, balance)
+                yield _build_negative_issue(session, ClosingIssueKind.NEGATIVE_ONLINE, account, span.last_on, balance)
+
+
+def _build_negative_issue(
+    session: Session, lack: ClosingIssueKind, account: AccountRow, on: date, balance: Decimal
+) -> ClosingIssue:
+    year = AccountingPeriod.from_year(load_financial_years(session).find(on))
+    transactions = TransactionFilter(first_on=year.first_on, last_on=year.last_on, account_id=account.id)
+    return replace(build_balance_issue(lack, account.name, on, balance), transactions=transactions)
 
 
 def build_balance_issue(lack: ClosingIssueKind, account: str, on: date, amount: Decimal) -> ClosingIssue:

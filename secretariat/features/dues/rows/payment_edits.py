@@ -22,7 +22,11 @@ class PaymentEditDraft:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class PaymentEditPreview:
-    """Hold a payment as an edit would leave it, and sentences on its slip, bank line and receipt."""
+    """Hold a payment as an edit would leave it, and sentences on its slip, bank line and receipt.
+
+    ``season`` is the (year, label) of the season that it would pay, if exactly one.
+    """
 
     payment: PaymentRow
     consequences: tuple[str, ...]
+    season: tuple[int, str] | None

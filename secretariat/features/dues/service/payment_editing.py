@@ -97,7 +97,11 @@ class PaymentEditActions(BaseService):
             for validate in COMMIT_VALIDATORS.all():
                 validate(unit)
             (row,) = load_payment_rows(unit.session, ids=[payment.id])
-            return PaymentEditPreview(payment=row, consequences=(*unit.notices, *iter_released_line_notices(unit)))
+            consequences = (*unit.notices, *iter_released_line_notices(unit))
+
+            years = load_paid_years(unit.session, payment)
+            season = (years[0], load_season(unit.session, years[0]).label) if len(years) == 1 else None
+            return PaymentEditPreview(payment=row, consequences=consequences, season=season)
 
     def edit_payment(self, command: EditPayment) -> int:
         """Correct a payment as of its date, and return its id; that of a new one if it had to replace a locked one.

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
-from datetime import date
+from datetime import date, timedelta
 from typing import Any
 
 from PySide6.QtCore import QSize, Signal
@@ -22,6 +22,8 @@ from secretariat.ui.widgets.date_time_fields import DateEdit
 from secretariat.ui.widgets.form_frame import FormFrame
 from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
 from secretariat.ui.widgets.validated_form_grid import FormWidget
+
+_LONGEST_USUAL_WAIT = timedelta(days=60)  # older cheques were probably deposited long before they were entered
 
 
 class DepositSlipDialog(ModalDialog, FormFrame):
@@ -42,11 +44,18 @@ class DepositSlipDialog(ModalDialog, FormFrame):
         self._context = context
         self._cheques = cheques
         self._currency_code = currency_code
+
         self.deposited_on = DateEdit(DateTense.PAST, context.today(), today=context.today)
+        last_on = max((cheque.deposit_from or cheque.paid_on for cheque in cheques), default=context.today())
+        hint = ""
+        if context.today() - last_on > _LONGEST_USUAL_WAIT:
+            self.deposited_on.set_value(None)
+            hint = _("The last cheque is dated {date}.", date=format_short_date(last_on))
+
         self.bank = ComboField(banks)
         self.attach_form(FormWidget(), self._read, self._create)
         self.summary = label(wrap=True)
-        self.form.add("deposited_on", _("Date of the deposit"), self.deposited_on, 6, required=True)
+        self.form.add("deposited_on", _("Date of the deposit"), self.deposited_on, 6, required=True, help=hint)
         if len(banks) > 1:
             self.form.add("account_id", _("Bank"), self.bank, 6)
         fill_layout(self.body, self.form, self.summary, self.problems, None)

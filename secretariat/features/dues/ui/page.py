@@ -113,7 +113,8 @@ class DuesPage(Page):
 
     def _open_batch_entry(self, *, with_waiting_cheques: bool) -> None:
         self.show_subtab("payments", "pile")
-        self.batch.row.reset_date()
+        is_season_built = "season" in self.__dict__
+        self.batch.row.reset_date(asks_date=is_season_built and self.season.is_ended_season_chosen)
         self.batch.new_record()
         if with_waiting_cheques:
             self.batch.live.call_when_loaded(self.batch.add_waiting_cheques)

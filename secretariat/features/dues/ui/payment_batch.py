@@ -248,8 +248,8 @@ class PaymentBatchView(QWidget):
     # User actions
 
     def new_record(self) -> None:
-        """Focus the name field for the next payment."""
-        self.row.focus(self.row.name)
+        """Focus the name field for the next payment, or first the date if it is empty."""
+        self.row.focus(self.row.name if self.row.paid_on.text() else self.row.paid_on)
 
     def edit_record(self) -> None:
         """Load the selected payment, or the last one entered, into the entry row for correction (F2)."""

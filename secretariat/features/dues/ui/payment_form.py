@@ -302,10 +302,10 @@ class PaymentForm(CardPanel):
     def has_typed_amount(self) -> bool:
         return bool(self.amount.text()) and (self.amount.isModified() or self.amount.value() != self._suggested_amount)
 
-    def reset_date(self) -> None:
-        """Reset the payment date to today, unless a payment is partly entered."""
+    def reset_date(self, *, asks_date: bool) -> None:
+        """Reset the payment date to today, or empty it with ``asks_date``, unless a payment is partly entered."""
         if self.is_blank:
-            self.paid_on.set_value(self._today())
+            self.paid_on.set_value(None if asks_date else self._today())
 
     def read_entry(self) -> PaymentEntry:
         """Return the current field values, as far as they can be parsed."""

@@ -189,6 +189,11 @@ class SeasonView(QWidget):
         assert self._season is not None
         return self._season
 
+    @property
+    def is_ended_season_chosen(self) -> bool:
+        """Return whether the user went back to an ended season, whose payments were probably not made today."""
+        return self._year is not None and self._season is not None and self._year < self._season.running_year
+
     def show_year(self, year: int | None) -> None:
         """Show the season that starts in a year; for None, a club's running season or the last call."""
         if year != self._year:
@@ -389,6 +394,7 @@ class SeasonView(QWidget):
                 self._context,
                 party_ids,
                 self.season.year,
+                is_year_chosen=self._year is not None,
                 choices=self._get_payment_choices(),
                 on_saved=self.list.table.clear_ticks,
             )
@@ -491,6 +497,7 @@ class SeasonView(QWidget):
             self._context,
             party_id=party_id,
             year=self.season.year,
+            asks_date=self.is_ended_season_chosen,
             choices=self._get_payment_choices(),
             then=lambda _payment_id, _paid_on: self.list.table.clear_ticks(),
         )

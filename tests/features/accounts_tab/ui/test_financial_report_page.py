@@ -9,7 +9,7 @@ from pathlib import Path
 import pytest
 from PySide6.QtCore import Qt
 from PySide6.QtTest import QTest
-from PySide6.QtWidgets import QWidget
+from PySide6.QtWidgets import QPushButton, QWidget
 
 from secretariat.application import Application
 from secretariat.core.clock import FixedClock
@@ -20,7 +20,7 @@ from secretariat.features.association.rules import MeetingKind
 from secretariat.features.closing.routes import AccountingRoute
 from secretariat.features.closing.rows import ClosingIssueKind
 from secretariat.features.ledger.routes import FinancialReportRoute, TransactionsRoute
-from secretariat.features.ledger.rules.kinds import CategoryKey, PaymentMethod
+from secretariat.features.ledger.rules.kinds import AccountKind, CategoryKey, PaymentMethod
 from secretariat.features.meetings.commands import SaveDocument, SaveMeeting
 from secretariat.startup.ui.main_window import MainWindow
 from tests.helpers.club_year import enter_club_year, record
@@ -146,6 +146,12 @@ def test_a_negative_cash_box_is_shown_above_the_report(window: MainWindow, page:
     settle(window)
     assert page.warnings.isVisible()
     assert [warning.lack for warning in page.detail.warnings] == [ClosingIssueKind.NEGATIVE_CASH]
+
+    page.warnings.findChild(QPushButton).click()
+    settle(window)
+    shown = window.current_page().transactions
+    cash = shown.host.book.find_account(AccountKind.CASH)
+    assert (shown.filter.account_id, shown.filter.first_on) == (cash.id, page.detail.report.period.first_on)
 
 
 def test_a_new_closing_date_reaches_the_open_pages(window: MainWindow, page: FinancialReportPage) -> None:

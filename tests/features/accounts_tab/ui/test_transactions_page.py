@@ -20,6 +20,7 @@ from secretariat.features.accounts_tab.transaction_routes import (
     ReceivablesRoute,
 )
 from secretariat.features.accounts_tab.ui.transactions_page import ConversionNotesDialog
+from secretariat.features.dues.commands import StartSeason
 from secretariat.features.events.commands.events import CreateEvent
 from secretariat.features.ledger.commands import SaveReceivable, SaveTransaction, SplitDraft
 from secretariat.features.ledger.models import ConversionNote, ReceivableAdjustment
@@ -498,3 +499,26 @@ def test_an_income_is_split_for_an_event_with_a_new_category(book: BookDriver) -
         [("Buvette", 70), ("Dons", 30)],
         100,
     )
+
+
+@pytest.mark.parametrize("has_past_season", [False, True])
+def test_opening_balances_are_proposed_for_the_first_year_entered(book: BookDriver, has_past_season: bool) -> None:
+    if has_past_season:
+        book.app.dues.start_season(StartSeason(year=2025, rates=book.app.dues.rates()))
+    else:
+        add_rent(book, 30, on=date(2026, 2, 2))
+    book.click(book.page.opening_button)
+    assert book.form.value("opened_on") == date(2025, 9, 1)
+
+
+def test_a_repeated_expense_that_is_declined_stays_in_the_form(
+    book: BookDriver, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr(book.window.context, "choose", lambda _parent, question: question.highlights_alternative)
+    book.hands.press("Ctrl+N")
+    for text in ("12/03", "600", "Location", "Loy", "B"):
+        book.hands.type(text)
+        book.hands.press("Return")
+    book.save(amount="600", description="Location")
+    assert "une seconde fois" in labels(book.page)
+    assert (book.lines("expense"), book.form.value("amount")) == (["600"], 600)

@@ -13,8 +13,10 @@ from PySide6.QtWidgets import QApplication, QCheckBox, QLabel, QLineEdit, QWidge
 from pytestqt.qtbot import QtBot
 
 from secretariat.application import Application
+from secretariat.core.routes import NewPaymentRoute
 from secretariat.features.dues.commands import RecordPayment
-from secretariat.features.dues.routes import PaymentRoute
+from secretariat.features.dues.routes import NewDepositSlipRoute, PaymentRoute
+from secretariat.features.dues.ui.deposit_slip_dialog import DepositSlipDialog
 from secretariat.features.dues.ui.page import DuesPage
 from secretariat.features.dues.ui.payment_batch import PaymentBatchView
 from secretariat.features.dues.ui.payment_form import PaymentForm
@@ -331,3 +333,82 @@ def test_a_ticked_child_stays_when_the_date_changes_the_season(
     club.settle()
 
     assert (club.balances(child), app.dues.payments_for(club.anne)[0].amount) == ({2027: 0}, 80)
+
+
+def show_season(club: ClubWindow, year: int) -> DuesPage:
+    """Show a season in January 2028, with Paul selected."""
+    club.go_to(date(2028, 1, 2))
+    page = DuesPage(club.context, club.window)
+    page.resize(1366, 768)
+    page.show()
+    page.season.show_year(year)
+    club.settle()
+    page.season.list.table.select_id(club.paul)
+    return page
+
+
+@pytest.mark.parametrize("way", ["has paid", "link", "full form"])
+def test_a_payment_for_a_chosen_ended_season_needs_its_date(club: ClubWindow, app: Application, way: str) -> None:
+    page = show_season(club, 2026)
+    if way == "full form":
+        page.season.enter_payment(club.paul)
+    else:
+        page.season.mark_selection_paid()
+    club.settle()
+    if way == "link":
+        club.window.findChild(MarkPaidDialog).full_form_link.click()
+        club.settle()
+    form = club.window.findChild(MarkPaidDialog if way == "has paid" else PaymentForm)
+
+    form.submit()
+    club.settle()
+    assert club.balances(club.paul) == {2026: 40}
+
+    QTest.keyClicks(form.paid_on, "15/10/2026")
+    club.settle()
+    form.submit()
+    club.settle()
+    assert club.balances(club.paul) == {2026: 0}
+    assert [row.paid_on for row in app.dues.payments() if row.party_id == club.paul] == [date(2026, 10, 15)]
+
+
+@pytest.mark.parametrize(("year", "proposed"), [(2026, None), (2027, date(2028, 1, 2))])
+def test_the_batch_proposes_today_unless_an_ended_season_is_chosen(
+    club: ClubWindow, year: int, proposed: date | None
+) -> None:
+    page = show_season(club, year)
+    page.go_to(NewPaymentRoute())
+    club.settle()
+    assert page.batch.row.paid_on.value() == proposed
+
+
+def test_a_slip_of_old_cheques_needs_its_date(club: ClubWindow, app: Application) -> None:
+    pay(app, club.paul, 40, method=PaymentMethod.CHEQUE)
+    page = show_season(club, 2027)
+    page.go_to(NewDepositSlipRoute())
+    club.settle()
+    page.batch.print_deposit_slip()
+    club.settle()
+
+    dialog = club.window.findChild(DepositSlipDialog)
+    assert dialog.deposited_on.value() is None
+    dialog.submit()
+    assert dialog.form.invalid_keys() == ("deposited_on",)
+    assert_no_cut_text(dialog)
+    dialog.reject()
+
+
+def test_the_season_field_follows_a_corrected_date(club: ClubWindow, app: Application, qtbot: QtBot) -> None:
+    page = show_season(club, 2027)
+    payment_id = pay(app, club.paul, 30, method=PaymentMethod.CASH)
+    dialog = PaymentEditDialog(page, app.dues.payment_edit_draft(payment_id))
+    dialog.begin()
+    assert dialog.form.value("year") == 2027
+
+    paid_on = dialog.form.get_control("paid_on", QLineEdit)
+    paid_on.selectAll()
+    QTest.keyClicks(paid_on, "15/10/2026")
+    qtbot.waitUntil(lambda: dialog.form.value("year") == 2026)
+    dialog.record.click()
+    club.settle()
+    assert club.balances(club.paul)[2026] == 10

@@ -47,6 +47,7 @@ class _Proposal:
     seasons: tuple[MembershipPeriod, ...]
     running_year: int
     past_before: date  # a payment before this date is for the season of its date
+    asks_date: bool  # today is not proposed, because the user may be catching up an ended season
 
 
 @needs(Permission.MONEY)
@@ -57,11 +58,13 @@ def ask_and_mark_paid(
     year: int | None = None,
     *,
     choices: FullPaymentChoices = SEASON_CHOICES,
+    is_year_chosen: bool = True,
     on_saved: Callable[[], object] = lambda: None,
 ) -> None:
     """Open « A payé » for members, or say that they have nothing to pay.
 
-    ``year`` is the season on screen, if any; ``choices`` say what is ticked at first.
+    ``year`` is the season on screen, if any; ``choices`` say what is ticked at first. If the user chose that season
+    and it has ended, she must enter the date.
     """
     app = context.opened
     ids = tuple(party_ids)
@@ -73,11 +76,12 @@ def ask_and_mark_paid(
             text = ngettext("This member has nothing to pay.", "These members have nothing to pay.", len(ids))
             context.notify(text, kind="refused")
 
-    act(context, lambda _progress: _load_proposal(app, ids, year, choices), on_done=open_dialog, owner=parent)
+    load = partial(_load_proposal, app, ids, year, choices, is_year_chosen=is_year_chosen)
+    act(context, lambda _progress: load(), on_done=open_dialog, owner=parent)
 
 
 def _load_proposal(
-    app: Application, party_ids: tuple[int, ...], year: int | None, choices: FullPaymentChoices
+    app: Application, party_ids: tuple[int, ...], year: int | None, choices: FullPaymentChoices, *, is_year_chosen: bool
 ) -> _Proposal:
     running = app.association.period()
     past_before = date.min
@@ -100,6 +104,7 @@ def _load_proposal(
         seasons=seasons,
         running_year=running.year,
         past_before=past_before,
+        asks_date=is_year_chosen and year is not None and year < running.year,
     )
 
 
@@ -141,11 +146,13 @@ class MarkPaidDialog(ModalDialog):
         self._boxes = column(spacing=4)
         self.method = PaymentMeansPicker(context)
         self.method.set_value(PaymentMethod.CHEQUE if context.member_kind.has_persons else PaymentMethod.TRANSFER)
-        self.paid_on = DateEdit(DateTense.PAST, context.today(), today=context.today)
+        self.paid_on = DateEdit(DateTense.PAST, None if proposal.asks_date else context.today(), today=context.today)
         self.paid_on.value_changed.connect(self._follow_date)
         self.form = FormWidget()
         self.form.add("method", pgettext("payment", "Method"), self.method)
-        self.form.add("paid_on", _("Received on"), self.paid_on, 6, missing=_("Enter the date it was received."))
+        hint = _("Enter the date with its year.") if proposal.asks_date else ""
+        missing = _("Enter the date it was received.")
+        self.form.add("paid_on", _("Received on"), self.paid_on, 6, missing=missing, help=hint)
         self.form.submitted.connect(self.submit)
         self.strip = ResultStrip("bad")
         self.strip.set_result("bad", "")
@@ -154,12 +161,18 @@ class MarkPaidDialog(ModalDialog):
         self.footer.insertWidget(0, self.full_form_link)
         self.save_button = self.add_form_buttons(pgettext("payment", "Record"), on=self.submit, is_default=True)
         self._show_plan(proposal.plan)
-        self.save_button.setFocus()
+        if proposal.asks_date and self.form.isEnabled():
+            self.paid_on.setFocus()
+        else:
+            self.save_button.setFocus()
 
     def submit(self) -> None:
         """Record the payments and close, or show why they were refused."""
         if not self.save_button.isEnabled():
             return
+        if not self._plan.total and self.paid_on.value() is None:  # no money to date, and the field is disabled
+            self.paid_on.set_value(self._context.today())
+
         mark_paid = partial(
             self._context.opened.dues.mark_paid,
             self._party_ids,
@@ -301,6 +314,7 @@ class MarkPaidDialog(ModalDialog):
             method=self.method.value(),
             account_id=self.method.account_id(),
             paid_on=self.paid_on.value(),
+            asks_date=self._proposal.asks_date,
             then=lambda _payment_id, _paid_on: self._on_saved(),
         )
 

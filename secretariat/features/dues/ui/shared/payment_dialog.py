@@ -69,6 +69,7 @@ def open_payment_form(
     method: PaymentMethod | None = None,
     account_id: int | None = None,
     paid_on: date | None = None,
+    asks_date: bool = False,
     then: Callable[[int, date], object] | None = None,
     options: IncomeOptions | None = None,
 ) -> None:
@@ -81,6 +82,7 @@ def open_payment_form(
         category: Category that takes the whole amount, such as that of gifts.
         is_income: Pay no debt, and let the user choose the category.
         event_id: Event for which other income counts, among those of ``options``.
+        asks_date: Without ``paid_on``, leave the date empty instead of proposing today.
         then: Receives the id of the payment, or of the first cheque, and its date.
     """
     dues = context.opened.dues
@@ -108,6 +110,7 @@ def open_payment_form(
             account_id=account_id,
         )
         dialog = PaymentDialog(parent, context, year, choices, then)
+        dialog.form.reset_date(asks_date=asks_date)
         if options is not None:
             dialog.offer_options(options)
         dialog.begin(entry, destinations, draft)

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from functools import partial
 from typing import Any
 
 from PySide6.QtCore import QSize
@@ -25,6 +26,7 @@ from secretariat.ui.debounce import make_debounce_timer
 from secretariat.ui.dialogs.form import FormDialog
 from secretariat.ui.page_base import Page
 from secretariat.ui.permissions import needs
+from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
 from secretariat.ui.widgets.notice_bar import ResultStrip
 from secretariat.ui.widgets.validated_form_grid import FormWidget
 from secretariat.ui.widgets.value_edits import MoneyEdit
@@ -127,12 +129,28 @@ class PaymentEditDialog(FormDialog):
         act(
             self._context,
             lambda _progress: dues.preview_payment_edit(command),
-            on_done=self._show_preview,
+            on_done=partial(self._show_preview, command),
             on_refused=self._show_refusal,
             owner=self,
         )
 
-    def _show_preview(self, preview: PaymentEditPreview) -> None:
+    def _follow_season(self, season: tuple[int, str] | None) -> None:
+        """Show the season that the other changes lead to, unless the user chose one. It is not sent as her choice."""
+        year, text = season or (None, _("No change"))
+        field = self.form.get_control("year", ComboField)
+        if field.value() != self._recorded_values["year"] or field.value() == year:
+            return
+
+        if field.findText(text) < 0:
+            field.addItem(text, year)
+        field.setCurrentIndex(field.findText(text))
+        self._recorded_values["year"] = year
+        self.form.changed.emit("year")  # or the draft would keep the former season
+
+    def _show_preview(self, command: EditPayment, preview: PaymentEditPreview) -> None:
+        if command.year is None:
+            self._follow_season(preview.season)
+
         payment = preview.payment
         currency = self._edited.destinations.currency
         lines = []

@@ -1,4 +1,6 @@
-"""Ask about cash that is dated before its box's opening balance, and so does not change the balance."""
+"""Ask about money that is dated before its account's opening balance, and so does not change the balance."""
+
+from collections.abc import Collection
 
 from sqlalchemy import select
 
@@ -9,7 +11,7 @@ from secretariat.core.questions import ActionQuestion, chooses_alternative
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.ledger.bank_matches import iter_id_filters
 from secretariat.features.ledger.models import Account, Transaction
-from secretariat.features.ledger.rules.kinds import AccountKind, PaymentMethod
+from secretariat.features.ledger.rules.kinds import STATEMENT_ACCOUNT_KINDS, AccountKind, PaymentMethod
 
 _BANK_METHODS = (PaymentMethod.CHEQUE, PaymentMethod.TRANSFER, PaymentMethod.CARD)
 
@@ -20,20 +22,36 @@ def confirm_early_cash(unit: WriteUnit) -> None:
         return
     changed = unit.find_changed_rows(Transaction, "paid_on") | unit.find_changed_rows(Transaction, "account_id")
     ids = [id_ for id_, (_before, after) in changed.items() if after.get("method") not in _BANK_METHODS]
+    _confirm_dates(unit, ids, (AccountKind.CASH,))
 
+
+def confirm_early_bank_money(unit: WriteUnit) -> None:
+    """Do what :func:`confirm_early_cash` does for the bank. Call it for typed dates only: a statement's are right."""
+    unit.session.flush()
+    changed = unit.find_changed_rows(Transaction, "paid_on", "account_id")
+    _confirm_dates(unit, list(changed), STATEMENT_ACCOUNT_KINDS)
+
+
+def _confirm_dates(unit: WriteUnit, ids: list[int], kinds: Collection[AccountKind]) -> None:
     for condition in iter_id_filters(Transaction.id, ids):
         query = select(Account).join(Transaction, Transaction.account_id == Account.id)
-        query = query.where(condition, Account.kind == AccountKind.CASH, Transaction.booked_on < Account.opened_on)
+        query = query.where(condition, Account.kind.in_(kinds), Transaction.booked_on < Account.opened_on)
         account = unit.session.scalar(query.limit(1))
         if account is None or account.opened_on is None:
             continue
 
         day = format_short_date(account.opened_on)
+        notice = _(
+            "The opening balance of “{name}” dates from {day}. An earlier transaction does not change today’s balance.",
+            name=account.display_name,
+            day=day,
+        )
         question = ActionQuestion(
-            title=_("Does the opening balance include this cash?"),
+            title=_("Does the opening balance include this transaction?"),
             text=_(
-                "The opening balance of “{name}” dates from {day}. An earlier transaction does not change today’s "
-                "balance.",
+                "This transaction is earlier than the opening balance of “{name}” ({day}), so it will not change "
+                "today’s balance. Check its date. If it is right, the date of the opening balance may be wrong: "
+                "correct it in Accounts › Transactions › Balances.",
                 name=account.display_name,
                 day=day,
             ),
@@ -44,4 +62,4 @@ def confirm_early_cash(unit: WriteUnit) -> None:
         if chooses_alternative(question):
             message = N_("Enter {day} or a later date, or first change the opening balance in “Accounts”.")
             raise ValidationError({"paid_on": UserError(message, day=day)})
-        unit.notices.append(question.text)
+        unit.notices.append(notice)

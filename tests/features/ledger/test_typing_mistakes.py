@@ -1,0 +1,92 @@
+"""Test what is asked or said when a transaction is repeated, dated too early or deleted."""
+
+from dataclasses import replace
+from datetime import date
+from decimal import Decimal
+
+import pytest
+
+from secretariat.application import Application
+from secretariat.core.errors import UserError, ValidationError
+from secretariat.core.questions import ActionQuestion, answering
+from secretariat.features.dues.commands import RecordPayment
+from secretariat.features.ledger.commands import SaveAccount, SaveTransaction, SplitDraft
+from secretariat.features.ledger.rows.book import TransactionFilter
+from secretariat.features.ledger.rules.kinds import CategoryKey, PaymentMethod
+from tests.helpers.renewing_club import RenewingClub
+from tests.helpers.services.accounting_sample import pay
+
+DAY = date(2027, 2, 2)
+
+
+@pytest.fixture(autouse=True)
+def club(app: Application) -> RenewingClub:
+    return RenewingClub(app)
+
+
+def take_blue_button(question: ActionQuestion) -> bool:
+    return question.highlights_alternative
+
+
+def build_expense(app: Application, key: CategoryKey = CategoryKey.RENT) -> SaveTransaction:
+    category_id = next(row.id for row in app.ledger.categories() if row.key is key)
+    return SaveTransaction(
+        paid_on=DAY, splits=(SplitDraft(Decimal(-30), category_id=category_id),), description="Salle"
+    )
+
+
+def record(app: Application, kind: str) -> None:
+    if kind == "expense":
+        app.ledger.save_transaction(build_expense(app))
+    else:
+        payer = "Luc Roy" if kind == "named income" else ""
+        app.dues.receive_payment(
+            RecordPayment(
+                paid_on=DAY,
+                payer=payer,
+                amount=Decimal(30),
+                method=PaymentMethod.TRANSFER,
+                rest_category=CategoryKey.GIFTS,
+            )
+        )
+
+
+def count_transactions(app: Application) -> int:
+    return len(app.ledger.transactions(TransactionFilter(first_on=DAY, last_on=DAY)))
+
+
+@pytest.mark.parametrize("kind", ["expense", "income"])
+def test_a_repeated_transaction_is_questioned_and_saved_if_nobody_can_answer(app: Application, kind: str) -> None:
+    record(app, kind)
+    with answering(take_blue_button), pytest.raises(UserError):
+        record(app, kind)
+    assert count_transactions(app) == 1
+
+    record(app, kind)
+    assert count_transactions(app) == 2
+
+
+def test_expenses_that_differ_are_not_questioned(app: Application) -> None:
+    rent = build_expense(app)
+    with answering(take_blue_button):
+        app.ledger.save_transaction(rent)
+        app.ledger.save_transaction(replace(rent, description="Gymnase"))
+        app.ledger.save_transaction(replace(rent, method=PaymentMethod.CASH))
+        app.ledger.save_transaction(build_expense(app, CategoryKey.SUPPLIES))
+    assert count_transactions(app) == 4
+
+
+@pytest.mark.parametrize("kind", ["expense", "income", "named income"])
+def test_bank_money_before_the_opening_balance_is_questioned(app: Application, kind: str) -> None:
+    app.ledger.save_account(SaveAccount(name="Banque", opening_balance=Decimal(100), opened_on=date(2027, 3, 1)))
+    with answering(take_blue_button), pytest.raises(ValidationError) as refusal:
+        record(app, kind)
+    assert (list(refusal.value.errors), count_transactions(app)) == (["paid_on"], 0)
+
+    record(app, kind)
+    assert count_transactions(app) == 1
+
+
+def test_deleting_a_payment_names_the_member_and_the_amount(app: Application, club: RenewingClub) -> None:
+    app.ledger.delete_transactions([pay(app, club.paul, 40)])
+    assert " ".join(app.history()[0].label.split()) == "Paiement de 40,00 € annulé pour Paul Fabre"
