@@ -421,3 +421,12 @@ def test_a_payment_changes_season_although_its_excess_was_refunded(treasurer: Tr
     )
 
     assert (figures.get("season 2026, received", 0), figures["season 2027, received"]) == (0, 60)
+
+
+def test_a_corrected_price_counts_from_before_a_class_added_in_the_same_year(treasurer: Treasurer) -> None:
+    enter(treasurer, JOINING)
+    mistake = WrongSeasonPrices(OpenSeason(RENEWAL_DAY, 0), 5)
+
+    figures = correct_after(treasurer, mistake, pay(OCTOBER, 100, 2027), Enrol(NOVEMBER, BEA, 2027, starts=("Jazz",)))
+
+    assert (figures["season 2026, received"], figures["season 2027, received"]) == (40, 60)

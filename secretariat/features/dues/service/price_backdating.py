@@ -1,45 +1,47 @@
-"""Give each financial year its part of a corrected price, when the enrolment has changed since that year."""
+"""Date each part of a corrected price from the change of the enrolment that it concerns."""
 
 from collections.abc import Sequence
 from dataclasses import replace
 from datetime import date
 from decimal import Decimal
+from itertools import pairwise
 
 from sqlalchemy import select
 
 from secretariat.db.unit_of_work import WriteUnit
-from secretariat.features.association.queries import load_financial_years, load_first_unlocked_date
+from secretariat.features.association.queries import load_first_unlocked_date
 from secretariat.features.dues.queries.enrolments import DueState
 from secretariat.features.dues.queries.season_prices import SeasonPrices
 from secretariat.features.dues.rules.pricing import Enrollee
 from secretariat.features.ledger.corrections import load_first_changeable_date
 from secretariat.features.ledger.models import ReceivableAdjustment
 from secretariat.features.ledger.rules.kinds import ZERO, AdjustmentKind
+from secretariat.features.ledger.rules.periods import DAY
 from secretariat.features.members.models import FormerChoice
 
 
 def backdate_price_change(unit: WriteUnit, state: DueState, former: SeasonPrices, prices: SeasonPrices) -> None:
-    """Spread over earlier open years the last line of a due, by which it has just followed new prices."""
+    """Spread over the days of its earlier changes the last line of a due, by which it has just followed new prices."""
     *earlier_lines, correction = state.lines
     if state.tax or not earlier_lines:
         return
 
     first_on = max(load_first_changeable_date(unit, state.due), load_first_unlocked_date(unit.session))
-    earlier_years = load_financial_years(unit.session).list_between(first_on, correction.noted_on)[1:]
-    moved = ZERO
-    for year in reversed(earlier_years):
-        members = _load_enrollees_on(unit, state, prices.terms.year, max(year.ends_on, prices.terms.starts_on))
-        if not members or not all(_has_one_price(season, members[0]) for season in (former, prices)):
-            break
+    days = {first_on, *(line.noted_on for line in state.lines if first_on < line.noted_on <= correction.noted_on)}
 
-        days = [line.noted_on for line in earlier_lines if line.noted_on <= year.ends_on]
+    moved = ZERO
+    for day, next_day in pairwise(sorted(days)):
+        members = _load_enrollees_on(unit, state, prices.terms.year, max(next_day - DAY, prices.terms.starts_on))
+        if not members or not all(_has_one_price(season, members[0]) for season in (former, prices)):
+            continue
+
         if part := _compute_price(prices, members) - _compute_price(former, members) - moved:
             line = ReceivableAdjustment(
                 receivable_id=state.due.id,
                 kind=_choose_kind(part),
                 amount=part,
                 reason=correction.reason,
-                noted_on=max(first_on, year.starts_on, *days),
+                noted_on=day,
                 is_automatic=True,
             )
             unit.add(line)
