@@ -12,6 +12,7 @@ from secretariat.core.questions import answering
 from secretariat.features.ledger.rules.kinds import AccountingBasis, PaymentMethod
 from secretariat.features.members.models import Membership
 from tests.helpers.histories.facts import (
+    Deposit,
     Enrol,
     Fact,
     HoldDinner,
@@ -430,3 +431,15 @@ def test_a_corrected_price_counts_from_before_a_class_added_in_the_same_year(tre
     figures = correct_after(treasurer, mistake, pay(OCTOBER, 100, 2027), Enrol(NOVEMBER, BEA, 2027, starts=("Jazz",)))
 
     assert (figures["season 2026, received"], figures["season 2027, received"]) == (40, 60)
+
+
+def test_a_held_cheque_gets_back_the_place_that_a_duplicate_let_another_payment_take(treasurer: Treasurer) -> None:
+    enter(treasurer, JOINING, HoldDinner(FIRST_DAY, "Repas", FIRST_DAY, Decimal(25), (BEA,)))
+    mistake = PaymentTwice(replace(pay(FIRST_DAY, 60, 2026), is_ticked=True))
+    cheque = replace(pay(date(2027, 2, 1), 45, 2026), method=PaymentMethod.CHEQUE, held_until=date(2027, 6, 1))
+    yoga = Enrol(date(2027, 3, 1), BEA, 2026, starts=("Yoga",))
+    deposit = Deposit(date(2027, 6, 1), 1, (cheque.number,))
+
+    figures = correct_after(treasurer, mistake, cheque, yoga, pay(date(2027, 4, 1), 180, 2026), deposit)
+
+    assert figures["report 2026, Événements"] == 25

@@ -273,10 +273,12 @@ def _list_wrong_payments(random: Random, fact: Pay, wrong_day: date, names: Sequ
 
 
 def _depends_on_renewal(fact: Fact, name: str) -> bool:
-    """Return whether a fact changes by hand the enrolments of a member's household.
+    """Return whether a fact changes, by hand or by an order, the enrolments of a member's household.
 
     That confirms a renewal, or makes it with its own date and holder, or changes what it will copy (decision 067).
     """
+    if isinstance(fact, MembersFile):
+        return any(member.name == name for order in fact.orders for member in order.members)
     return isinstance(fact, Enrol | Join | Leave) and fact.name.split()[1] == name.split()[1]
 
 

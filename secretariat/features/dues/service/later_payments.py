@@ -52,11 +52,7 @@ def resplit_payments(unit: WriteUnit, party_ids: Collection[int], since: date, e
         return
 
     lock_due_creation(unit)
-    changed = []
-    for payment in payments:
-        if _Resplit(unit, payment, is_edited=payment is edited).apply():
-            end_unpaid_enrolments(unit)
-            changed.append(payment)
+    changed = _resplit_in_order(unit, payments, edited)
 
     _follow_first_payments(unit, {payment.party_id or 0 for payment in payments})
     redo_allocations(unit, {payment.party_id or 0 for payment in changed})
@@ -68,6 +64,21 @@ def resplit_payments(unit: WriteUnit, party_ids: Collection[int], since: date, e
             count,
         )
         unit.notices.append(notice)
+
+
+def _resplit_in_order(unit: WriteUnit, payments: Sequence[Payment], edited: Payment | None) -> set[Payment]:
+    """Split payments one by one, and return those that changed."""
+    changed = set[Payment]()
+    for rank, payment in enumerate(payments):
+        resplit = _Resplit(unit, payment, is_edited=payment is edited)
+        if resplit.apply():
+            end_unpaid_enrolments(unit)
+            changed.add(payment)
+
+        # The earlier payments were split while that place or sale still seemed paid.
+        if resplit.has_reopened_other_debt:
+            changed |= _resplit_in_order(unit, payments[:rank], edited)
+    return changed
 
 
 def complete_places(unit: WriteUnit, receivable_ids: Collection[int | None]) -> None:
@@ -127,11 +138,13 @@ class _Resplit:
         self._season = load_payment_season(unit.session, load_today(unit), payment.season_year, payment.paid_on)
         self._splits = load_original_splits(unit, payment)
         self._paid = {split.receivable_id: split.amount for split in self._splits if split.receivable_id}
+        self.has_reopened_other_debt = False
 
     def apply(self) -> bool:
         """Save the new split, and return whether it differs."""
         lock_debts(self._unit, self._party_id)
-        debts = [*self._load_dues(), *self._load_other_debts()]
+        other_debts = self._load_other_debts()
+        debts = [*self._load_dues(), *other_debts]
         former = {debt.id: self._paid[debt.id] for debt in debts if debt.id in self._paid}
         kept = [split for split in self._splits if split.receivable_id not in former]
         amount = self._payment.amount - sum((split.amount for split in kept), ZERO)
@@ -139,6 +152,7 @@ class _Resplit:
         parts = self._split(amount, [debt for debt in debts if debt.balance > 0])
         if parts == former:
             return False
+        self.has_reopened_other_debt = any(parts.get(debt.id, ZERO) < former.get(debt.id, ZERO) for debt in other_debts)
 
         enrolment = PayerEnrolment(self._unit, self._payment.paid_on)
         splits = [SplitDraft(part, debt_id) for debt_id, part in enrolment.create_dues(parts).items()]
