@@ -105,6 +105,9 @@ class PaymentTwice(Mistake):
         # If the second payment has renewed the member, there is no renewal left to type.
         if fact == Enrol(fact.day, self.fact.name, SEASONS[1]):
             return True
+        # A held cheque renews nobody whose advance covers the season, and no correction makes it do so afterwards.
+        if isinstance(fact, Pay) and fact.held_until and fact.year == SEASONS[1]:
+            return fact.name == self.fact.name
         return _accepts_a_season(fact, self.fact.name)
 
     def make(self, treasurer: Treasurer) -> None:
