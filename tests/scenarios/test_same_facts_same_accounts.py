@@ -25,7 +25,11 @@ BOOKKEEPINGS = [
     Bookkeeping(basis, closes_in_december) for basis in AccountingBasis for closes_in_december in (False, True)
 ]
 GATE_SEEDS = range(len(BOOKKEEPINGS))
-RELEASE_SEEDS = [pytest.param(seed, marks=pytest.mark.release) for seed in range(len(GATE_SEEDS), rounds(40, 200))]
+REGRESSION_SEEDS = (67, 84)  # they found faults in the instalments of orders that no hand-worked test covers
+RELEASE_SEEDS = [
+    pytest.param(seed, marks=pytest.mark.release)
+    for seed in sorted({*range(len(GATE_SEEDS), rounds(40, 200)), *REGRESSION_SEEDS})
+]
 
 pytestmark = [pytest.mark.gate, pytest.mark.parametrize("seed", [*GATE_SEEDS, *RELEASE_SEEDS])]
 

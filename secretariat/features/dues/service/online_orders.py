@@ -384,6 +384,10 @@ class OrderRecorder:
         add_transaction(self._unit, offset, _negate(splits))
 
     def _give_to_items(self, order: OnlineOrder, payment: Payment) -> None:
+        # The season that was guessed in Banque must not take the money back at the next correction.
+        payment.season_year = None
+        payment.is_split_automatic = False
+
         gift = self._sum_gifts(payment)
         splits = self._split_among_dues(order, payment.amount - gift, order.items)
         allocate_anew(self._unit, payment, [*splits, SplitDraft(gift, category_id=self._gifts_id)], self._open_on)
@@ -493,8 +497,14 @@ class OrderRecorder:
         are_assumed = all(is_imported_payment(order, payment) and not payment.is_cleared for payment in payments)
         if not are_assumed or excess > _sum_amounts([*payments, *self._load_repayments(payments)]):
             return False
+
+        # Instalments pay the members in the order's own sequence, so the last one gives way first.
+        due_ids = dict.fromkeys(filter(None, map(self._find_due_id, order.items)))
+        ranks = {due_id: rank for rank, due_id in enumerate(due_ids)}
+
         for payment in reversed(payments):
             allocations = self._load_allocations(payment)
+            allocations.sort(key=lambda allocation: ranks.get(allocation.receivable_id or 0, len(ranks)))
             parts = _take(allocations[::-1], excess)
             taken = _sum_amounts(parts)
             if not taken:
