@@ -21,6 +21,7 @@ from secretariat.ui.widgets.value_edits import ValueEdit
 class DateEdit(ValueEdit[date]):
     """Edit a date. ``tense`` decides whether a date typed without a year is past or future.
 
+    Set ``requires_year`` where the date may be more than a year old.
     Ctrl+; enters today, ↑ and ↓ move by a day, and Alt+↓ opens the calendar.
     """
 
@@ -28,6 +29,7 @@ class DateEdit(ValueEdit[date]):
         self, tense: DateTense, day: date | None = None, *, today: Callable[[], date], parent: QWidget | None = None
     ) -> None:
         super().__init__(parent)
+        self.requires_year = False
         self._tense = tense
         self._today = today
         self.setPlaceholderText(_("dd/mm/yyyy"))
@@ -49,7 +51,7 @@ class DateEdit(ValueEdit[date]):
         return _("This date is more than 90 years ago. Check the year.")
 
     def _parse(self, text: str) -> date:
-        return parse_date(text, self._tense, self._today())
+        return parse_date(text, self._tense, self._today(), require_year=self.requires_year)
 
     def _format(self, value: date | str) -> str:
         # Imported text that is not a date is shown unchanged.

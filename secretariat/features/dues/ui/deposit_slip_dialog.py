@@ -49,6 +49,7 @@ class DepositSlipDialog(ModalDialog, FormFrame):
         last_on = max((cheque.deposit_from or cheque.paid_on for cheque in cheques), default=context.today())
         hint = ""
         if context.today() - last_on > _LONGEST_USUAL_WAIT:
+            self.deposited_on.requires_year = True
             self.deposited_on.set_value(None)
             hint = _("The last cheque is dated {date}.", date=format_short_date(last_on))
 

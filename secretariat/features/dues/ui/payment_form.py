@@ -305,6 +305,7 @@ class PaymentForm(CardPanel):
     def reset_date(self, *, asks_date: bool) -> None:
         """Reset the payment date to today, or empty it with ``asks_date``, unless a payment is partly entered."""
         if self.is_blank:
+            self.paid_on.requires_year = asks_date
             self.paid_on.set_value(None if asks_date else self._today())
 
     def read_entry(self) -> PaymentEntry:

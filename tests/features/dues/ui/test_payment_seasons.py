@@ -360,10 +360,14 @@ def test_a_payment_for_a_chosen_ended_season_needs_its_date(club: ClubWindow, ap
         club.settle()
     form = club.window.findChild(MarkPaidDialog if way == "has paid" else PaymentForm)
 
-    form.submit()
-    club.settle()
-    assert club.balances(club.paul) == {2026: 40}
+    for incomplete in ("", "15/10"):
+        QTest.keyClicks(form.paid_on, incomplete)
+        club.settle()
+        form.submit()
+        club.settle()
+        assert club.balances(club.paul) == {2026: 40}
 
+    form.paid_on.clear()
     QTest.keyClicks(form.paid_on, "15/10/2026")
     club.settle()
     form.submit()

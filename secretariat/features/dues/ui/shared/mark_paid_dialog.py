@@ -147,6 +147,7 @@ class MarkPaidDialog(ModalDialog):
         self.method = PaymentMeansPicker(context)
         self.method.set_value(PaymentMethod.CHEQUE if context.member_kind.has_persons else PaymentMethod.TRANSFER)
         self.paid_on = DateEdit(DateTense.PAST, None if proposal.asks_date else context.today(), today=context.today)
+        self.paid_on.requires_year = proposal.asks_date
         self.paid_on.value_changed.connect(self._follow_date)
         self.form = FormWidget()
         self.form.add("method", pgettext("payment", "Method"), self.method)
