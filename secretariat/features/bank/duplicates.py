@@ -45,7 +45,7 @@ def confirm_new_entry(session: Session, line: BankMovement, command: MatchLine, 
         title=_("Was this sum already entered?"),
         text=text,
         proposed=_("Record another transaction"),
-        alternative=_("Go back to the proposals"),
+        alternative=_("Go back to the line"),
         highlights_alternative=True,
     )
     if chooses_alternative(question):

@@ -43,6 +43,7 @@ class ClosingIssueKind(enum.StrEnum):
     LINES = "lines"
     BANK_DIFFERENCE = "apart"
     UNSEEN = "unseen"
+    UNSEEN_CHEQUES = "unseen_cheques"
     NEGATIVE_CASH = "negative_cash"
     NEGATIVE_ONLINE = "negative_online"
     UNINVOICED = "uninvoiced"

@@ -88,6 +88,9 @@ def format_closing_issue(gap: ClosingIssue, code: str) -> tuple[str, str]:
                 "{count} transaction is on no statement", "{count} transactions are on no statement", count
             )
             return title, _("{amount}, counted in the bank balance", amount=amount)
+        case ClosingIssueKind.UNSEEN_CHEQUES:
+            title = ngettext("{count} old cheque is not matched", "{count} old cheques are not matched", count)
+            return title, _("{amount}, counted twice if the deposit was classed as income", amount=amount)
         case ClosingIssueKind.NEGATIVE_CASH:
             title = _("“{account}” is below zero on {date}", account=gap.account, date=last)
             return title, _("{amount}: an income or a cash withdrawal is missing", amount=amount)

@@ -316,4 +316,4 @@ def test_the_report_warns_of_a_cheque_that_months_of_statements_do_not_show(
     import_bank_lines(app, "15/10/2027;FRAIS;3,00;", f"{last_line_on};FRAIS;3,00;")
 
     warnings = {issue.lack: issue.amount for issue in app.service(FinancialReportService).detail(2027).warnings}
-    assert warnings.get(ClosingIssueKind.CHEQUES) == expected
+    assert warnings.get(ClosingIssueKind.UNSEEN_CHEQUES) == expected

@@ -59,6 +59,7 @@ def _get_remedy(lack: ClosingIssueKind) -> tuple[str, str, Route]:
         ClosingIssueKind.LINES: ("link", _("Reconcile"), BankLinesRoute()),
         ClosingIssueKind.BANK_DIFFERENCE: ("alert", see, BankLinesRoute()),
         ClosingIssueKind.UNSEEN: ("alert", see, BankLinesRoute()),
+        ClosingIssueKind.UNSEEN_CHEQUES: ("alert", see, BankLinesRoute()),
         ClosingIssueKind.NEGATIVE_CASH: ("alert", see, TransactionsRoute()),
         ClosingIssueKind.NEGATIVE_ONLINE: ("alert", see, TransactionsRoute()),
         ClosingIssueKind.UNINVOICED: ("file", see, DuesRoute()),

@@ -131,7 +131,7 @@ def _find_overdue_cheques(session: Session, span: AccountingPeriod) -> list[Clos
         Payment.deposit_from <= last_on - _DEPOSIT_DELAY,
         Payment.booked_on.between(*span),
     )
-    return summarise_amounts(ClosingIssueKind.CHEQUES, session.scalars(overdue).all())
+    return summarise_amounts(ClosingIssueKind.UNSEEN_CHEQUES, session.scalars(overdue).all())
 
 
 def find_bank_issues(session: Session, span: AccountingPeriod, today: date) -> list[ClosingIssue]:

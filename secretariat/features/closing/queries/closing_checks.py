@@ -36,12 +36,7 @@ from secretariat.features.ledger.rules.periods import AccountingPeriod
 
 def find_closing_issues(session: Session, accounts: PeriodAccounts) -> tuple[ClosingIssue, ...]:
     """Return the issues to resolve before closing a period, most serious first."""
-    balance_issues = find_balance_issues(session, accounts.span, accounts.today)
-    payment_issues = list(_iter_payment_issues(session, accounts))
-
-    # Both may tell of cheques in hand.
-    kinds = {issue.lack for issue in payment_issues}
-    return (*(issue for issue in balance_issues if issue.lack not in kinds), *payment_issues)
+    return (*find_balance_issues(session, accounts.span, accounts.today), *_iter_payment_issues(session, accounts))
 
 
 def find_balance_issues(session: Session, span: AccountingPeriod, today: date) -> tuple[ClosingIssue, ...]:
