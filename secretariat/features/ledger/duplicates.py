@@ -110,7 +110,7 @@ def confirm_repeated_transaction(unit: WriteUnit, typed: Transaction) -> None:
             amount=format_money(abs(typed.amount), load_currency(unit.session)),
             date=format_short_date(typed.paid_on),
         ),
-        proposed=_("Record it anyway"),
+        proposed=_("Record another transaction"),
         alternative=_("Do not record it again"),
         highlights_alternative=True,
     )
