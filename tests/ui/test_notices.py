@@ -93,7 +93,7 @@ def test_what_is_done_in_a_dialog_is_said_over_it(opened: MainWindow, hands: Sim
         if widget.isVisible()
         and not notice.isAncestorOf(widget)
         and not widget.visibleRegion().isEmpty()
-        and widget.visibleRegion().translated(widget.mapTo(dialog, QPoint())).intersects(notice.geometry())
+        and widget.rect().translated(widget.mapTo(dialog, QPoint())).intersects(notice.geometry())
     ]
     assert not lies_on
     hands.press("Esc")
