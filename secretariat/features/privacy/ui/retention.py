@@ -16,7 +16,6 @@ from secretariat.features.privacy.rows import DataSubjectRow
 from secretariat.features.privacy.rules.data_rights import DEFAULT_RETENTION_YEARS, RetentionCategory
 from secretariat.features.privacy.ui.erasure_dialog import open_erasure_dialog
 from secretariat.features.privacy.ui.section_base import PERSON_COLUMNS, PrivacySection, fill_remaining_height
-from secretariat.hookspecs.people import EXTERNAL_PEOPLE
 from secretariat.ui.context import UiContext
 from secretariat.ui.kit.settings_section import FormSection
 from secretariat.ui.permissions import needs
@@ -138,8 +137,7 @@ class RetentionPeriodsSection(FormSection):
         self._categories = [
             category
             for category in DEFAULT_RETENTION_YEARS
-            if (category is not RetentionCategory.OUTSIDER or EXTERNAL_PEOPLE.enabled(context.features))
-            and (category is not RetentionCategory.PROSPECT or context.member_kind.has_organisations)
+            if category is not RetentionCategory.PROSPECT or context.member_kind.has_organisations
         ]
         for category in self._categories:
             years = DEFAULT_RETENTION_YEARS[category]

@@ -118,7 +118,7 @@ def test_each_section_takes_the_keys_when_it_is_clicked(opened: MainWindow, hand
     assert QApplication.activeModalWidget() is None
 
 
-def test_no_retention_period_is_asked_for_outside_contacts_without_a_feature_that_has_some(opened: MainWindow) -> None:
+def test_outside_contacts_always_have_a_retention_period_since_a_payer_may_be_one(opened: MainWindow) -> None:
     for feature in ("press", "charters", "gifts"):
         dialog = opened.show_settings("years")
         assert RetentionCategory.OUTSIDER in front(opened).section("years").form.fields
@@ -126,7 +126,7 @@ def test_no_retention_period_is_asked_for_outside_contacts_without_a_feature_tha
         opened.context.opened.association.set_feature_enabled(feature, False)
         settle(opened)
     dialog = opened.show_settings("years")
-    assert front(opened).section("years").form.fields.keys() == set(RetentionCategory) - {RetentionCategory.OUTSIDER}
+    assert front(opened).section("years").form.fields.keys() == set(RetentionCategory)
     dialog.reject()
 
 
