@@ -118,7 +118,7 @@ def _iter_reconciliation_issues(session: Session, span: AccountingPeriod) -> Ite
 
 
 def _find_overdue_cheques(session: Session, span: AccountingPeriod) -> list[ClosingIssue]:
-    """Find the cheques still in hand after months of statements, which may have counted them as other income."""
+    """Find old unmatched cheques, whose deposit may have been classed as other income."""
     covered_until = select(func.max(BankStatement.last_on)).join(Account).where(Account.kind == AccountKind.BANK)
     last_on = session.scalar(covered_until)
     if last_on is None:

@@ -448,7 +448,7 @@ class _PaymentEditor:
             move_payment(self._unit, self._payment, self._party_id, year)
 
     def _is_resplit_around_refund(self) -> bool:
-        """Return whether the payment has a refund, which moving it refuses, and is about to be split again anyway."""
+        """Return whether the payment has a refund and ``resplit_payments`` can change its season."""
         session = self._unit.session
         payment = self._payment
         if session.scalar(select(Refund.id).filter_by(payment_id=payment.id, cancelled_on=None).limit(1)) is None:

@@ -21,7 +21,7 @@ from secretariat.features.members.models import FormerChoice
 
 
 def backdate_price_change(unit: WriteUnit, state: DueState, former: SeasonPrices, prices: SeasonPrices) -> None:
-    """Spread over the days of its earlier changes the last line of a due, by which it has just followed new prices."""
+    """Split the price correction just added to a due among the dates on which its enrolment changed."""
     *earlier_lines, correction = state.lines
     if state.tax or not earlier_lines:
         return
