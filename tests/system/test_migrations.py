@@ -97,6 +97,7 @@ FROZEN = {
     "0056_ordered_items.py": "7654850e178fbfb2",
     "0057_renewal_dates.py": "d6ab00ef8c27a2d3",
     "0058_corrections.py": "3603be21e940b4d0",
+    "0059_payment_purpose.py": "39ca5e907eca29e4",
 }
 
 
