@@ -233,6 +233,7 @@ class PdfSection(NamedTuple):
     stamp: SectionTemplate
     own_streams: Sequence[bytes]
     shared_numbers: frozenset[int]
+    front_pages: list[int]
 
 
 def _serialize_link_annotation(link: str | FigureTag | LinkTag, number: int) -> str:

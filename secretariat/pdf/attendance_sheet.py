@@ -22,7 +22,7 @@ from secretariat.pdf.fonts import Face, measure_text
 from secretariat.pdf.letterhead import Letterhead
 from secretariat.pdf.multipage_document import build_heading_strips, paginate_document, write_block_pages
 from secretariat.pdf.signature_blocks import DocumentSignatory, build_signature_strips
-from secretariat.pdf.styles import BORDER, HAIRLINE, INK, INK_SOFT, MARGIN, MM, PANEL, RIGHT, TEXT_WIDTH
+from secretariat.pdf.styles import BORDER, HAIRLINE, INK, MARGIN, MM, PANEL, RIGHT, TEXT_WIDTH
 from secretariat.pdf.table_layout import PdfColumn, PdfTableLayout, add_background
 from secretariat.pdf.text_wrapping import TextLine, fit_line, fit_lines
 from secretariat.pdf.writer import PdfWriter, create_pdf
@@ -144,7 +144,7 @@ def _build_header(headings: tuple[str, str, str] | None, signing: tuple[str, ...
         _("Signature, or represented by"),
     )
     texts = [
-        PlacedText(x, 5.0, ((Face.SEMIBOLD, title),), 8.5, INK_SOFT, HEADINGS[x > MARGIN + 1.2])
+        PlacedText(x, 5.0, ((Face.SEMIBOLD, title),), 8.5, HEADINGS[x > MARGIN + 1.2])
         for x, title in (
             (MARGIN + 1.2, _("No.")),
             (_NAME_X, name),
@@ -157,7 +157,7 @@ def _build_header(headings: tuple[str, str, str] | None, signing: tuple[str, ...
             baseline = 5.0 if len(lines) == 1 else (3.3, 6.2)[rank]
             mark = ITEM_PARAGRAPH if rank else HEADINGS[1]
             fitted = fit_lines(line, Face.SEMIBOLD, 7.5, 5.0, (RIGHT - _VOTES_X) / len(signing) - 1.5, 1)
-            texts.append(PlacedText(left + 1.0, baseline, fitted.lines[0], fitted.size, INK_SOFT, mark))
+            texts.append(PlacedText(left + 1.0, baseline, fitted.lines[0], fitted.size, mark))
     background = PlacedBox(MARGIN, 0.0, TEXT_WIDTH, 7.5, fill=PANEL)
     return Strip(
         7.5,
@@ -171,33 +171,33 @@ def _build_row(row: AttendanceSheetRow, lefts: Sequence[float]) -> Strip:
     max_lines = 1 if remarks else 2
     name = fit_lines(row.name, Face.SEMIBOLD, 9.5, 6.0, _NAME_WIDTH, max_lines)
     detail = fit_lines(row.detail, Face.REGULAR, 8.0, 5.0, _NAME_WIDTH, max_lines) if row.detail else None
-    placed: list[tuple[TextLine, float, str, float]] = [(line, name.size, INK, 4.2) for line in name.lines]
+    placed: list[tuple[TextLine, float, float]] = [(line, name.size, 4.2) for line in name.lines]
     if detail:
-        placed += [(line, detail.size, INK_SOFT, 3.5) for line in detail.lines]
+        placed += [(line, detail.size, 3.5) for line in detail.lines]
     for remark in remarks:
         fitted = fit_lines(remark, Face.REGULAR, 7.5, 5.0, _NAME_WIDTH, _MAX_REMARK_LINES)
-        placed += [(line, fitted.size, INK, 3.3) for line in fitted.lines]
-    used = sum(pitch for _line, _size, _fill, pitch in placed)
+        placed += [(line, fitted.size, 3.3) for line in fitted.lines]
+    used = sum(pitch for _line, _size, pitch in placed)
     # A member who holds many proxies gets a taller row.
     height = max(ROW_HEIGHT, used + 3.0)
     top = (height - used) / 2
     middle = height / 2 + 1.1
     number = fit_line(row.number, Face.REGULAR, (9.0, 8.0, 7.0, 6.0), _NAME_X - MARGIN - 2.5)
-    texts = [PlacedText(MARGIN + 1.2, middle, number.lines[0], number.size, INK, CELLS[0])]
-    for rank, (line, size, fill, pitch) in enumerate(placed):
+    texts = [PlacedText(MARGIN + 1.2, middle, number.lines[0], number.size, CELLS[0])]
+    for rank, (line, size, pitch) in enumerate(placed):
         mark = ITEM_PARAGRAPH if rank else CELLS[1]
-        texts.append(PlacedText(_NAME_X, top + pitch / 2 + size * 0.12, line, size, fill, mark))
+        texts.append(PlacedText(_NAME_X, top + pitch / 2 + size * 0.12, line, size, mark))
         top += pitch
     votes = measure_text(row.votes, Face.REGULAR, 9.0) / MM
-    texts.append(PlacedText(_VOTES_X + 8.0 - votes, middle, ((Face.REGULAR, row.votes),), 9.0, INK, CELLS[1]))
+    texts.append(PlacedText(_VOTES_X + 8.0 - votes, middle, ((Face.REGULAR, row.votes),), 9.0, CELLS[1]))
     # Tag a cell for every column, even for the empty ones to sign in.
     empty = 1 if lefts[0] == _SIGNATURE_X else len(lefts) - 1
-    texts += [PlacedText(_SIGNATURE_X, middle, (), 9.0, INK, CELLS[1])] * empty
+    texts += [PlacedText(_SIGNATURE_X, middle, (), 9.0, CELLS[1])] * empty
     # Three lines at most: four would touch the rules above and below.
     note = fit_lines(row.note, Face.REGULAR, 8.5, 6.0, RIGHT - _SIGNATURE_X - 3.0, 3)
     for rank, line in enumerate(note.lines if row.note else ()):
         baseline = middle + (rank - (len(note.lines) - 1) / 2) * 4.0
-        texts.append(PlacedText(_SIGNATURE_X + 2.0, baseline, line, note.size, INK))
+        texts.append(PlacedText(_SIGNATURE_X + 2.0, baseline, line, note.size))
     boxes = (
         PlacedBox(MARGIN, height - _RULE_THICKNESS, TEXT_WIDTH, _RULE_THICKNESS, fill=HAIRLINE),
         *(PlacedBox(left, 0.0, _RULE_THICKNESS, height, fill=HAIRLINE) for left in lefts),
@@ -245,11 +245,11 @@ def _build_totals(totals: Sequence[tuple[str, str]]) -> list[Strip]:
         return []
     strips = [gap(4.0)]
     for rank, (label, value) in enumerate(totals):
-        texts = [PlacedText(MARGIN, 4.0, ((Face.REGULAR, label),), 9.5, INK, NEXT_ITEM if rank else FIRST_ITEM)]
+        texts = [PlacedText(MARGIN, 4.0, ((Face.REGULAR, label),), 9.5, NEXT_ITEM if rank else FIRST_ITEM)]
         boxes: tuple[PlacedBox, ...] = ()
         if value:
             left = 112.0 - measure_text(value, Face.SEMIBOLD, 9.5) / MM
-            texts.append(PlacedText(left, 4.0, ((Face.SEMIBOLD, value),), 9.5, INK, ITEM_BODY))
+            texts.append(PlacedText(left, 4.0, ((Face.SEMIBOLD, value),), 9.5, ITEM_BODY))
         else:
             boxes = (PlacedBox(90.0, 4.4, 22.0, 0.2, fill=INK),)
         strips.append(Strip(5.8, tuple(texts), boxes=boxes, keeps_with_next=True))

@@ -9,7 +9,7 @@ from typing import NamedTuple
 from secretariat.pdf.accessibility_tags import PARAGRAPH, StructureMark
 from secretariat.pdf.canvas import PdfCanvas
 from secretariat.pdf.fonts import Face
-from secretariat.pdf.styles import BODY_PITCH, BODY_SIZE, INK, MARGIN, TEXT_WIDTH
+from secretariat.pdf.styles import BODY_PITCH, BODY_SIZE, MARGIN, TEXT_WIDTH
 from secretariat.pdf.text_wrapping import TextLine, break_lines, break_markup
 
 
@@ -24,7 +24,6 @@ class PlacedText(NamedTuple):
     baseline: float
     line: TextLine
     size: float
-    fill: str
     mark: StructureMark | None = None
     link: str = ""
 
@@ -77,7 +76,7 @@ class Strip(NamedTuple):
             if text.link:
                 canvas.draw_link(text.x, top + text.baseline, text.line, text.link, size=text.size)
             else:
-                canvas.draw_spans(text.x, top + text.baseline, text.line, size=text.size, fill=text.fill)
+                canvas.draw_spans(text.x, top + text.baseline, text.line, size=text.size)
         for picture in self.pictures:
             name, x, y, wide, high, alternative = picture
             canvas.draw_image(name, x, top + y, wide, high, alternative=alternative)
@@ -113,7 +112,6 @@ def paragraph(
     wide: float = TEXT_WIDTH,
     size: float = BODY_SIZE,
     pitch: float = BODY_PITCH,
-    fill: str = INK,
     face: Face = Face.REGULAR,
     is_markup: bool = False,
     keeps_with_next: bool = False,
@@ -131,7 +129,7 @@ def paragraph(
     return [
         Strip(
             pitch,
-            (PlacedText(x, baseline, line, size, fill, None if rank else mark),),
+            (PlacedText(x, baseline, line, size, None if rank else mark),),
             keeps_with_next=keeps_with_next if rank == last else rank in (0, last - 1),
         )
         for rank, line in enumerate(lines)

@@ -52,7 +52,6 @@ def write_letters(
     letter_of: Callable[[T], Letter],
     *,
     title: str,
-    on_recto: bool = False,
     progress: Progress | None = None,
     invariant: bool = False,
     pages_of: Callable[[T, int, int], None] | None = None,
@@ -66,7 +65,6 @@ def write_letters(
         make_writer,
         title=title,
         author=head.name,
-        on_recto=on_recto,
         progress=progress,
         invariant=invariant,
         pages_of=pages_of,
@@ -109,7 +107,6 @@ def write_series(
     *,
     title: str,
     author: str,
-    on_recto: bool,
     progress: Progress | None,
     invariant: bool,
     pages_of: Callable[[T, int, int], None] | None,
@@ -121,7 +118,6 @@ def write_series(
 
     Args:
         make_writer: Given the PDF, returns a function that writes one recipient's pages and counts them.
-        on_recto: Insert uncounted blank pages so that each letter starts on a front side.
         pages_of: Called for each letter with (recipient, first page from 1, page count).
     """
     total = len(readers) if isinstance(readers, Sized) else 0
@@ -132,8 +128,6 @@ def write_series(
             if len(counts) == MAX_FULLY_TAGGED:
                 pdf.is_brief = True
                 write = make_writer(pdf)
-            if on_recto and pdf.page_count % 2:
-                pdf.add_page(pdf.new_canvas())
             first = pdf.page_count + 1
             counts.append(write(reader))
             pdf.end_section()
@@ -184,9 +178,8 @@ class LetterPageWriter:
     def write(self, letter: Letter, following: int = 0) -> int:
         """Write one letter and return its page count. The footer's total includes ``following`` extra pages."""
         pieces = self._build_blocks(letter)
-        gap_scale, pages = self._paginate(
-            pieces, has_coupon=any(isinstance(part, ReplyCoupon) for part in letter.parts)
-        )
+        has_coupon = any(isinstance(part, ReplyCoupon) for part in letter.parts)
+        gap_scale, pages = self._paginate(pieces, has_coupon=has_coupon)
         count = len(pages) + following
         for number, runs in enumerate(pages, start=1):
             canvas = self._pdf.new_canvas()
@@ -202,7 +195,10 @@ class LetterPageWriter:
             for run in runs[number == 1 :]:
                 self._draw(canvas, pieces[run.block], run, gap_scale)
             canvas.draw_shared(self.footer(number, count))
-            self._pdf.add_page(canvas)
+
+            # Cutting out a coupon would remove whatever is printed behind it.
+            is_coupon_page = has_coupon and number == len(pages)
+            self._pdf.add_page(canvas, may_be_back=number > 1 and not is_coupon_page)
         return len(pages)
 
     def footer(self, page: int, count: int) -> SharedDrawing:

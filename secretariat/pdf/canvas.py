@@ -19,7 +19,7 @@ from secretariat.pdf.accessibility_tags import (
 )
 from secretariat.pdf.font_subset_encoding import PdfTextEncoder, format_pdf_colour
 from secretariat.pdf.fonts import Face, measure_text
-from secretariat.pdf.styles import ACCENT, INK, MM
+from secretariat.pdf.styles import INK, MM
 from secretariat.pdf.text_wrapping import TextLine
 
 HEADER_ARTIFACT = "/Artifact<</Type/Pagination/Subtype/Header>>BDC"
@@ -264,9 +264,9 @@ class PdfCanvas:
         bottom = (self.height - y) * MM - size * 0.25
         right = left + sum(measure_text(text, face, size) for face, text in line)
         self.tag(StructureMark(-1, (LinkTag(address, (left, bottom, right, bottom + size * 1.2)),)))
-        self.draw_spans(x, y, line, size=size, fill=ACCENT)
+        self.draw_spans(x, y, line, size=size)
         self.tag(StructureMark(-1, (UP,)))
-        self.draw_rule(x, y + 0.6, right / MM, y + 0.6, stroke=ACCENT, weight=0.4)
+        self.draw_rule(x, y + 0.6, right / MM, y + 0.6, stroke=INK, weight=0.4)
 
     def draw_shared(self, part: SharedDrawing, *, dx: float = 0.0, dy: float = 0.0, is_under: bool = False) -> None:
         """Draw a shared drawing moved right and down in mm; with ``is_under``, beneath the page's own content."""

@@ -14,7 +14,7 @@ from secretariat.pdf.fonts import Face, measure_text
 from secretariat.pdf.icons import draw_door_icon, draw_pen_icon, draw_video_icon
 from secretariat.pdf.letterhead import Letterhead, draw_running_head
 from secretariat.pdf.logo import draw_demonstration_tag
-from secretariat.pdf.styles import BORDER, INK_SOFT, MARGIN, MM, RIGHT, TEXT_WIDTH
+from secretariat.pdf.styles import BORDER, MARGIN, MM, RIGHT, TEXT_WIDTH
 from secretariat.pdf.text_wrapping import TextLine, break_lines, fit_line
 from secretariat.pdf.writer import PdfWriter
 
@@ -233,9 +233,7 @@ class ParticipationPages:
         canvas.draw_text(MARGIN, spacing.title, _("How to take part"), face=Face.BOLD, size=14.0)
         label = fit_line(content.meeting_label, Face.REGULAR, (9.5, 9.0, 8.0), 105.0)
         canvas.tag(PARAGRAPH)
-        canvas.draw_spans(
-            RIGHT, spacing.title, label.lines[0], size=label.size, scale=label.scale, fill=INK_SOFT, align="right"
-        )
+        canvas.draw_spans(RIGHT, spacing.title, label.lines[0], size=label.size, scale=label.scale, align="right")
         steps: list[_DrawStep] = []
         for rank, (option, lines) in enumerate(zip(content.ways, self._lay_out_card_lines(has_code), strict=True)):
             left = MARGIN + rank * (self._card_width + CARD_GAP)
@@ -258,7 +256,7 @@ class ParticipationPages:
                     canvas.draw_spans(left + 4.0, baseline, line, size=8.5)
         self._begin_link(canvas)
         for rank, line in enumerate(self._link):
-            canvas.draw_spans(MARGIN, self._link_baseline(rank), line, size=_LINK_SIZE, fill=self._head.accent)
+            canvas.draw_spans(MARGIN, self._link_baseline(rank), line, size=_LINK_SIZE)
         top = self._cards_bottom
         for strip in self._candidacy[0]:
             strip.draw(canvas, top)

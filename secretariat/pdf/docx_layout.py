@@ -37,18 +37,14 @@ from secretariat.pdf.logo import MAX_LOGO_ASPECT_RATIO, initials
 from secretariat.pdf.markdown_layout import MARGIN_TIME_PATTERN, MAX_PICTURE_HEIGHT
 from secretariat.pdf.signature_blocks import DocumentSignatory
 from secretariat.pdf.styles import (
-    ACCENT,
     BORDER,
     HAIRLINE,
     INK,
-    INK_FAINT,
-    INK_SOFT,
     MARGIN,
     PAGE_HEIGHT,
     PAGE_WIDTH,
     PANEL,
     TEXT_WIDTH,
-    WARNING,
     WHITE,
 )
 
@@ -58,21 +54,21 @@ _LIST_INDENT = 6.0
 _EMBLEM_SIDE = 11.0
 _SIGNATURES_PER_ROW = 3
 _LONG_FOOTER_LINE = 95  # characters
-# Name: (size in pt, is bold, colour, line height in mm, space before in mm)
+# Name: (size in pt, is bold, line height in mm, space before in mm)
 _STYLES = {
-    "Normal": (10.0, False, INK, 5.0, 0.0),
-    "Body Text": (10.0, False, INK, 5.0, 1.8),
-    "Title": (14.0, True, INK, 6.6, 0.0),
-    "Subtitle": (9.5, False, INK_SOFT, 4.9, 0.0),
-    "Heading 1": (13.0, True, INK, 6.4, 3.4),
-    "Heading 2": (11.5, True, INK, 5.8, 3.4),
-    "Heading 3": (10.5, True, INK, 5.4, 3.4),
-    "List Bullet": (10.0, False, INK, 5.0, 1.8),
-    "List Number": (10.0, False, INK, 5.0, 1.8),
-    "Caption": (8.5, False, INK_SOFT, 4.4, 1.0),
-    "Table Text": (9.0, False, INK, 4.4, 0.0),
-    "Header": (8.5, False, INK_SOFT, 4.4, 0.0),
-    "Footer": (7.5, False, INK_FAINT, 3.6, 0.0),
+    "Normal": (10.0, False, 5.0, 0.0),
+    "Body Text": (10.0, False, 5.0, 1.8),
+    "Title": (14.0, True, 6.6, 0.0),
+    "Subtitle": (9.5, False, 4.9, 0.0),
+    "Heading 1": (13.0, True, 6.4, 3.4),
+    "Heading 2": (11.5, True, 5.8, 3.4),
+    "Heading 3": (10.5, True, 5.4, 3.4),
+    "List Bullet": (10.0, False, 5.0, 1.8),
+    "List Number": (10.0, False, 5.0, 1.8),
+    "Caption": (8.5, False, 4.4, 1.0),
+    "Table Text": (9.0, False, 4.4, 0.0),
+    "Header": (8.5, False, 4.4, 0.0),
+    "Footer": (7.5, False, 3.6, 0.0),
 }
 
 
@@ -92,12 +88,12 @@ class DocxLayout:
         section.top_margin = Mm(24)
         section.bottom_margin = Mm(22)
         section.header_distance = Mm(13)
-        section.footer_distance = Mm(5 if mark else 8)
+        section.footer_distance = Mm(8)
         section.different_first_page_header_footer = True
         _add_letterhead(section.first_page_header, head)
         running_head = section.header.paragraphs[0]
         _add_rule(running_head, "bottom")
-        _add_text(running_head, head.name, is_bold=True, colour=INK)
+        _add_text(running_head, head.name, is_bold=True)
         _add_text(running_head, f"\t{title}")
         for footer in (section.first_page_footer, section.footer):
             _fill_footer(footer, head, mark)
@@ -129,7 +125,7 @@ class DocxLayout:
                     paragraph.paragraph_format.tab_stops.add_tab_stop(Mm(0))
                 if hour:
                     gap = "\t" if part.number is None else " "
-                    _add_text(paragraph, hour + gap, size=8.0, colour=INK_SOFT).bold = False
+                    _add_text(paragraph, hour + gap, size=8.0).bold = False
                 hour = ""
                 _add_runs(paragraph, part.runs)
 
@@ -177,15 +173,15 @@ class DocxLayout:
             language.set(qn("w:val"), "fr-FR")
         styles.add_style("Table Text", WD_STYLE_TYPE.PARAGRAPH, builtin=False).base_style = styles["Normal"]
         link = styles.add_style("Hyperlink", WD_STYLE_TYPE.CHARACTER, builtin=True).font
-        link.color.rgb = _to_rgb(ACCENT)
+        link.color.rgb = _to_rgb(INK)
         link.underline = True
-        for name, (size, is_bold, colour, pitch, before) in _STYLES.items():
+        for name, (size, is_bold, pitch, before) in _STYLES.items():
             style = styles[name]
             for unwanted in style.element.xpath("w:rPr | w:pPr/*[not(self::w:outlineLvl or self::w:numPr)]"):
                 unwanted.getparent().remove(unwanted)
             style.font.size = Pt(size)
             style.font.bold = is_bold
-            style.font.color.rgb = _to_rgb(colour)
+            style.font.color.rgb = _to_rgb(INK)
             layout = style.paragraph_format
             layout.space_before = Mm(before)
             layout.space_after = Mm(0)
@@ -272,7 +268,7 @@ class DocxLayout:
                     _add_runs(paragraph, runs)
                 else:
                     _shade(cell, PANEL)
-                    _add_runs(paragraph, tuple(run._replace(is_bold=True) for run in runs), colour=INK_SOFT)
+                    _add_runs(paragraph, tuple(run._replace(is_bold=True) for run in runs))
         _set_spacer(self.file.add_paragraph(), 1.2)
 
 
@@ -295,7 +291,7 @@ def _add_text(paragraph: Paragraph, text: str, *, is_bold: bool = False, size: f
     return run
 
 
-def _add_runs(paragraph: Any, runs: Runs, colour: str = "") -> None:
+def _add_runs(paragraph: Any, runs: Runs) -> None:
     for link, group in groupby(runs, key=lambda run: run.link):
         linked = tuple(group)
         parent = paragraph._p
@@ -304,7 +300,7 @@ def _add_runs(paragraph: Any, runs: Runs, colour: str = "") -> None:
             parent.set(qn("r:id"), paragraph.part.relate_to(link, RELATIONSHIP_TYPE.HYPERLINK, is_external=True))
             paragraph._p.append(parent)
         for source in linked:
-            run = _add_text(paragraph, source.text, is_bold=source.is_bold, colour=colour)
+            run = _add_text(paragraph, source.text, is_bold=source.is_bold)
             if source.is_italic:
                 run.italic = True
             if link:
@@ -389,7 +385,7 @@ def _add_letterhead(header: Any, head: Letterhead) -> None:
     name.paragraph_format.tab_stops.add_tab_stop(Mm(TEXT_WIDTH - width), WD_TAB_ALIGNMENT.RIGHT)
     _add_text(name, head.name, is_bold=True, size=12.0)
     if head.is_demonstration:
-        _add_text(name, "\t" + _("Demonstration").upper(), is_bold=True, size=8.5, colour=WARNING)
+        _add_text(name, "\t" + _("Demonstration").upper(), is_bold=True, size=8.5)
     _add_text(details, " · ".join(text for text in (head.tagline, *head.address_lines[:2]) if text))
     table._tbl.addnext(_set_spacer(header.paragraphs[0], 12.0)._p)  # a header must end with a paragraph
 
@@ -406,6 +402,6 @@ def _fill_footer(footer: Any, head: Letterhead, mark: str) -> None:
             _add_text(paragraph, piece)
     _add_text(paragraph, f"\n{second}", size=6.0 if len(second) > _LONG_FOOTER_LINE else 0.0)
     if head.is_demonstration:
-        _add_text(paragraph, "\t" + _("Demonstration: not a real document"), is_bold=True, size=6.5, colour=WARNING)
+        _add_text(paragraph, "\t" + _("Demonstration: not a real document"), is_bold=True, size=6.5)
     if mark:
-        _add_text(paragraph, f"\n{mark}", size=6.5, colour=INK_SOFT)
+        _add_text(paragraph, f"\n{mark}", size=6.5)

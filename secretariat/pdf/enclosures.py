@@ -9,18 +9,29 @@ from io import BytesIO
 from itertools import chain
 from pathlib import Path
 from threading import Lock
+from typing import TYPE_CHECKING
 
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_
 from secretariat.core.sandbox import WorkerDiedError, run_in_sandbox, transform_in_sandbox
 from secretariat.core.tempfiles import make_temp_folder
 from secretariat.pdf.atomic_file_output import Target, open_pdf_output
+from secretariat.pdf.front_pages import format_viewer_preferences, read_front_pages
+
+if TYPE_CHECKING:
+    from pypdfium2 import PdfDocument
 
 A4 = (595.276, 841.89)
 _MAX_TEXT_PAGES = 100
 _MAX_PAGE_CHARACTERS = 20_000
 _TIMEOUT_SECONDS = 30
 _MAX_GROWTH_BYTES = 50_000_000
+_EMPTY_PDF = b"""%%PDF-1.7
+1 0 obj <</Type/Catalog/Pages 2 0 R%b>> endobj
+2 0 obj <</Type/Pages/Count 1/Kids[3 0 R]>> endobj
+3 0 obj <</Type/Page/Parent 2 0 R>> endobj
+trailer <</Root 1 0 R>>
+"""
 pdfium_lock = Lock()
 """Must be held while using PDFium, which is not thread-safe."""
 
@@ -42,8 +53,6 @@ def write_with_enclosures(
     target: Target,
     write: Callable[[Target, Callable[[object, int, int], None]], object],
     enclosures: Sequence[TitledFiles],
-    *,
-    on_recto: bool = False,
 ) -> None:
     """Write letters into a PDF, each followed by its PDF enclosures.
 
@@ -62,61 +71,73 @@ def write_with_enclosures(
     with make_temp_folder() as folder:
         file = folder / "letters.pdf"
         write(file, record_pages)
-        insert_enclosures(file, pages, enclosures, on_recto=on_recto)
+        insert_enclosures(file, pages, enclosures)
         with open_pdf_output(target) as output, file.open("rb") as content:
             shutil.copyfileobj(content, output)
 
 
-def insert_enclosures(
-    file: Path, letters: Sequence[tuple[int, int]], enclosures: Sequence[TitledFiles], *, on_recto: bool = False
-) -> None:
+def insert_enclosures(file: Path, letters: Sequence[tuple[int, int]], enclosures: Sequence[TitledFiles]) -> None:
     """Rewrite a PDF of letters with each letter's enclosures inserted after it.
 
     Repeated pages are stored once. Raises ``UnreadablePdfError`` with the faulty document's title.
 
     Args:
         letters: (first page from 0, page count) of each letter, in order.
-        on_recto: Start each letter on a right-hand page.
     """
     import pypdfium2
 
     joined_file = file.with_suffix(".joined")
     sanitized = {content: sanitize_enclosure(title, content) for title, content in dict.fromkeys(chain(*enclosures))}
     with pdfium_lock, pypdfium2.PdfDocument.new() as source:
-        with pypdfium2.PdfDocument(file) as printed:
-            source.import_pages(printed)
+        source_fronts = set(_append_pdf(source, file.read_bytes()))
         page_ranges: dict[bytes, range] = {}
         for content, pages in sanitized.items():
             first = len(source)
-            with pypdfium2.PdfDocument(pages) as document:
-                source.import_pages(document)
+            source_fronts.update(_append_pdf(source, pages))
             page_ranges[content] = range(first, len(source))
-        blank = len(source)
-        source.new_page(*A4).close()
+
         order: list[int] = []
         for (first, count), documents in zip(letters, enclosures, strict=True):
-            if on_recto and len(order) % 2:
-                order.append(blank)
             order += range(first, first + count)
             for _title, content in documents:
                 order += page_ranges[content]
+
         with pypdfium2.PdfDocument.new() as merged:
             merged.import_pages(source, pages=order)
-            merged.save(joined_file)
+            front_pages = [page for page, index in enumerate(order, start=1) if index + 1 in source_fronts]
+            _save_pdf(merged, joined_file, front_pages)
     joined_file.replace(file)
 
 
-def concatenate_pdfs(target: Target, letters: Sequence[bytes], *, on_recto: bool = False) -> None:
-    """Join generated or sanitized PDFs into one file; ``on_recto`` starts each on a right-hand page."""
+def concatenate_pdfs(target: Target, documents: Sequence[bytes]) -> None:
+    """Join generated or sanitized PDFs into one file, in which each starts a sheet of paper."""
     import pypdfium2
 
     with pdfium_lock, pypdfium2.PdfDocument.new() as combined, open_pdf_output(target) as file:
-        for content in letters:
-            if on_recto and len(combined) % 2:
-                combined.new_page(*A4).close()
-            with pypdfium2.PdfDocument(content) as letter:
-                combined.import_pages(letter)
-        combined.save(file)
+        front_pages: list[int] = []
+        for content in documents:
+            front_pages += _append_pdf(combined, content)
+        _save_pdf(combined, file, front_pages)
+
+
+def _append_pdf(combined: PdfDocument, content: bytes) -> list[int]:
+    """Append the pages of a PDF, and return the new numbers (from 1) of those that start a sheet."""
+    import pypdfium2
+
+    pages_before = len(combined)
+    with pypdfium2.PdfDocument(content) as document:
+        combined.import_pages(document)
+        return [pages_before + page for page in read_front_pages(content, len(document))]
+
+
+def _save_pdf(document: PdfDocument, target: Target, front_pages: Sequence[int]) -> None:
+    import pypdfium2
+
+    # PDFium can only copy viewer preferences from another document.
+    model_content = _EMPTY_PDF % format_viewer_preferences(front_pages, len(document))
+    with pypdfium2.PdfDocument(model_content) as model:
+        pypdfium2.raw.FPDF_CopyViewerPreferences(document, model)
+        document.save(target)
 
 
 @lru_cache(maxsize=8)  # shared by all recipients; failures are not cached (they may be timeouts)
@@ -181,9 +202,8 @@ def rewrite_pdf_in_sandbox(content: bytes) -> Iterator[bytes]:
 
     buffer = BytesIO()
     with pypdfium2.PdfDocument.new() as clean:
-        with pypdfium2.PdfDocument(content) as document:
-            clean.import_pages(document)
-        clean.save(buffer)
+        front_pages = _append_pdf(clean, content)
+        _save_pdf(clean, buffer, front_pages)
     if buffer.tell() > len(content) + _MAX_GROWTH_BYTES:
         raise MemoryError
     with pypdfium2.PdfDocument.new() as trial, pypdfium2.PdfDocument(buffer.getvalue()) as document:

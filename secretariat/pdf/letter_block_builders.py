@@ -44,7 +44,7 @@ from secretariat.pdf.letter_content import (
 from secretariat.pdf.qr import qr_code
 from secretariat.pdf.reply_page import draw_cut_line
 from secretariat.pdf.signature_blocks import DocumentSignatory, build_signature_strips
-from secretariat.pdf.styles import BORDER, INK, INK_SOFT, MARGIN, MM, RIGHT, TEXT_WIDTH, WHITE
+from secretariat.pdf.styles import BORDER, MARGIN, MM, RIGHT, TEXT_WIDTH, WHITE
 from secretariat.pdf.table_layout import Align, PdfColumn, PdfTableLayout, fit_column_widths
 from secretariat.pdf.text_wrapping import break_lines
 from secretariat.pdf.writer import PdfWriter
@@ -59,12 +59,12 @@ _CODE_COLUMN_WIDTH = _CODE_SIDE + 8.0
 def build_title_block(title: str, subtitle: str) -> Block:
     """Lay out a letter's subject and subtitle."""
     strips = [
-        Strip(6.5, (PlacedText(MARGIN, 6.0, line, 14.0, INK, None if rank else TITLE),), keeps_with_next=True)
+        Strip(6.5, (PlacedText(MARGIN, 6.0, line, 14.0, None if rank else TITLE),), keeps_with_next=True)
         for rank, line in enumerate(break_lines(title, 14.0, TEXT_WIDTH, Face.BOLD))
     ]
     if subtitle:
         strips += [Strip(0.9, keeps_with_next=True)]
-        strips += paragraph(subtitle, size=9.5, pitch=5.2, fill=INK_SOFT)
+        strips += paragraph(subtitle, size=9.5, pitch=5.2)
     return Block(tuple(strips))
 
 
@@ -80,14 +80,14 @@ def build_part_block(part: LetterPart, accent: str, is_first: bool, is_last: boo
     if isinstance(part, LetterParagraphs):
         strips = _lay_out_paragraphs(part, is_first=is_first)
     elif isinstance(part, LetterList):
-        strips = _lay_out_numbered_list(part, accent)
+        strips = _lay_out_numbered_list(part)
     elif isinstance(part, LetterTable):
         strips = _lay_out_table(part)
     elif isinstance(part, LetterNews):
         strips = _lay_out_news(part)
     else:
         assert isinstance(part, LetterLink)
-        strips = _lay_out_link(part, accent)
+        strips = _lay_out_link(part)
     if is_last and strips:
         strips[-1] = strips[-1]._replace(keeps_with_next=True)
     return Block(tuple(strips))
@@ -115,10 +115,10 @@ def build_coupon_block(part: ReplyCoupon) -> Block:
     ]
     for text in part.labels:
         left = MARGIN + measure_text(text, Face.REGULAR, 9.7) / MM + 3.0
-        line = PlacedText(MARGIN, 6.6, ((Face.REGULAR, text),), 9.7, INK, PARAGRAPH)
+        line = PlacedText(MARGIN, 6.6, ((Face.REGULAR, text),), 9.7, PARAGRAPH)
         strips.append(Strip(9.0, (line,), boxes=(PlacedBox(left, 7.0, max(0.0, RIGHT - left), 0.2, fill=BORDER),)))
     if part.return_text:
-        strips += [Strip(2.0), *paragraph(part.return_text, size=8.5, pitch=4.3, fill=INK_SOFT)]
+        strips += [Strip(2.0), *paragraph(part.return_text, size=8.5, pitch=4.3)]
     return Block(tuple(strip._replace(keeps_with_next=True) for strip in strips))
 
 
@@ -146,9 +146,9 @@ def _lay_out_boxed_paragraphs(part: LetterParagraphs) -> list[Strip]:
     return [*strips, Strip(2.6)]
 
 
-def _lay_out_numbered_list(part: LetterList, accent: str) -> list[Strip]:
+def _lay_out_numbered_list(part: LetterList) -> list[Strip]:
     heading = ((Face.BOLD, part.title),)
-    strips = [gap(3.6), Strip(6.6, (PlacedText(MARGIN, 4.3, heading, 11.0, INK, CHAPTER),), keeps_with_next=True)]
+    strips = [gap(3.6), Strip(6.6, (PlacedText(MARGIN, 4.3, heading, 11.0, CHAPTER),), keeps_with_next=True)]
     left = 29.0 if len(part.points) < 100 else 32.0
     begins = FIRST_ITEM
     for number, item in enumerate(part.points, start=1):
@@ -156,11 +156,11 @@ def _lay_out_numbered_list(part: LetterList, accent: str) -> list[Strip]:
             begins = FIRST_ITEM
             line = ((Face.BOLD, item.heading),)
             strips.append(gap(1.4))
-            strips.append(Strip(5.4, (PlacedText(MARGIN, 4.0, line, 10.0, INK_SOFT, PART),), keeps_with_next=True))
+            strips.append(Strip(5.4, (PlacedText(MARGIN, 4.0, line, 10.0, PART),), keeps_with_next=True))
         lines = paragraph(
             item.title, x=left, wide=RIGHT - left, pitch=5.05, keeps_with_next=bool(item.details), mark=ITEM_BODY
         )
-        mark = PlacedText(22.7, lines[0].texts[0].baseline, ((Face.BOLD, f"{number}."),), 10.0, accent, begins)
+        mark = PlacedText(22.7, lines[0].texts[0].baseline, ((Face.BOLD, f"{number}."),), 10.0, begins)
         begins = NEXT_ITEM
         lines[0] = lines[0]._replace(texts=(mark, *lines[0].texts))
         strips += [*lines, *_lay_out_item_details(item, left)]
@@ -172,7 +172,7 @@ def _lay_out_numbered_list(part: LetterList, accent: str) -> list[Strip]:
 def _lay_out_item_details(item: LetterListItem, left: float) -> list[Strip]:
     strips: list[Strip] = []
     for text in item.details:
-        strips += paragraph(text, x=left, wide=RIGHT - left, size=9.0, pitch=4.5, fill=INK_SOFT, mark=ITEM_PARAGRAPH)
+        strips += paragraph(text, x=left, wide=RIGHT - left, size=9.0, pitch=4.5, mark=ITEM_PARAGRAPH)
         strips.append(gap(1.2))
     return strips
 
@@ -208,7 +208,7 @@ def _lay_out_payment_details(part: PaymentInstructions) -> list[Strip]:
     for label, value in part.lines:
         value_strips = paragraph(value, x=left, wide=right - left, size=9.0, pitch=4.7, face=Face.SEMIBOLD)
         first = value_strips[0].texts[0]
-        label_text = PlacedText(_PANEL_X, first.baseline, ((Face.REGULAR, f"{label} "),), 9.0, INK_SOFT, PARAGRAPH)
+        label_text = PlacedText(_PANEL_X, first.baseline, ((Face.REGULAR, f"{label} "),), 9.0, PARAGRAPH)
         lines += [value_strips[0]._replace(texts=(label_text, first._replace(mark=None))), *value_strips[1:]]
     high = sum_strip_heights(lines)
     if part.code:
@@ -232,16 +232,16 @@ def _lay_out_news(part: LetterNews) -> list[Strip]:
         )
         if item.day:
             first = lines[0].texts[0]
-            day = PlacedText(MARGIN, first.baseline, ((Face.REGULAR, f"{item.day} "),), 9.7, INK_SOFT, PARAGRAPH)
+            day = PlacedText(MARGIN, first.baseline, ((Face.REGULAR, f"{item.day} "),), 9.7, PARAGRAPH)
             lines[0] = lines[0]._replace(texts=(day, first._replace(mark=None)))
         strips += lines
         if item.detail:
-            strips += [*paragraph(item.detail, x=left, wide=right - left, size=9.0, pitch=4.4, fill=INK_SOFT), gap(1.2)]
+            strips += [*paragraph(item.detail, x=left, wide=right - left, size=9.0, pitch=4.4), gap(1.2)]
     if part.code:
         draw = partial(_draw_code, part.code, _("QR code that opens the first announcement"), 0.0)
         strips = [Strip(0.0, draws=draw), *strips, Strip(max(0.0, _CODE_SIDE + 2.0 - sum_strip_heights(strips)))]
         strips = [*(strip._replace(keeps_with_next=True) for strip in strips[:-1]), strips[-1]]
-    heading = PlacedText(MARGIN, 4.3, ((Face.BOLD, part.title),), 11.0, INK, CHAPTER)
+    heading = PlacedText(MARGIN, 4.3, ((Face.BOLD, part.title),), 11.0, CHAPTER)
     return [gap(3.6), *((Strip(6.6, (heading,), keeps_with_next=True),) if part.title else ()), *strips]
 
 
@@ -254,13 +254,13 @@ def _draw_code(text: str, alternative: str, above: float, canvas: PdfCanvas, top
     canvas.add_operators(qr_code(text).operators(x, y, _CODE_SIDE, canvas.height), is_read=True)
 
 
-def _lay_out_link(part: LetterLink, accent: str) -> list[Strip]:
+def _lay_out_link(part: LetterLink) -> list[Strip]:
     """Lay out a link's label with the clickable address below it."""
     address = to_link_url(part.address)
     strips = [gap(3.6), *paragraph(part.label, keeps_with_next=True)]
     lines = break_lines(part.address, 9.5, TEXT_WIDTH)
     for rank, line in enumerate(lines):
-        text = PlacedText(MARGIN, 3.4, line, 9.5, accent, None if address or rank else PARAGRAPH)
+        text = PlacedText(MARGIN, 3.4, line, 9.5, None if address or rank else PARAGRAPH)
         strips.append(Strip(4.8, (text,), keeps_with_next=rank < len(lines) - 1))
     if address:
         index = len(strips) - len(lines)

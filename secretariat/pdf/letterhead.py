@@ -15,14 +15,11 @@ from secretariat.pdf.styles import (
     FOLD_MARKS_Y,
     FOOTER_HEIGHT,
     HAIRLINE,
-    INK,
-    INK_FAINT,
-    INK_SOFT,
     MARGIN,
     MARK,
     MM,
     RIGHT,
-    WARNING,
+    UNPRINTABLE_MARGIN,
 )
 from secretariat.pdf.text_wrapping import break_lines, fit_line, fit_lines
 from secretariat.pdf.writer import PdfWriter
@@ -68,7 +65,7 @@ def draw_letterhead(pdf: PdfWriter, canvas: PdfCanvas, head: Letterhead) -> floa
     if head.tagline:
         tagline = fit_line(head.tagline, Face.REGULAR, (8.5, 8.0, 7.5), RIGHT - left)
         canvas.tag(PARAGRAPH)
-        canvas.draw_spans(left, 26.2, tagline.lines[0], size=tagline.size, scale=tagline.scale, fill=INK_SOFT)
+        canvas.draw_spans(left, 26.2, tagline.lines[0], size=tagline.size, scale=tagline.scale)
     if head.is_demonstration:
         draw_demonstration_tag(canvas, x=RIGHT, y=15.6, size=8.5, align="right")
     baseline = 36.0
@@ -86,7 +83,7 @@ def draw_reference_lines(canvas: PdfCanvas, lines: Sequence[str], baseline: floa
 def _draw_sender_lines(canvas: PdfCanvas, text: str, baseline: float) -> float:
     canvas.tag(PARAGRAPH)
     for line in break_lines(text, 8.5, _SENDER_WIDTH):
-        canvas.draw_spans(MARGIN, baseline, line, size=8.5, fill=INK_SOFT)
+        canvas.draw_spans(MARGIN, baseline, line, size=8.5)
         baseline += 4.4
     return baseline
 
@@ -112,15 +109,13 @@ def draw_address(canvas: PdfCanvas, lines: Sequence[str]) -> None:
         face = Face.REGULAR if rank else Face.SEMIBOLD
         # The last glyph's side bearing keeps it inside the zone even when the advance fills the width.
         fitted = fit_line(text, face, (size, 9.0), ADDRESS_WIDTH)
-        canvas.draw_spans(
-            ADDRESS_X, first + rank * pitch, fitted.lines[0], size=fitted.size, scale=fitted.scale, fill=INK
-        )
+        canvas.draw_spans(ADDRESS_X, first + rank * pitch, fitted.lines[0], size=fitted.size, scale=fitted.scale)
 
 
 def draw_fold_marks(canvas: PdfCanvas) -> None:
     """Draw the marks for folding a letter in three on the page's left edge."""
     for y in FOLD_MARKS_Y:
-        canvas.draw_rule(3.5, y, 8.2, y, stroke=MARK, weight=0.5)
+        canvas.draw_rule(UNPRINTABLE_MARGIN, y, UNPRINTABLE_MARGIN + 4.7, y, stroke=MARK, weight=0.5)
 
 
 def draw_footer(canvas: PdfCanvas, head: Letterhead, page: int, page_count: int, mark: str = "") -> None:
@@ -128,8 +123,8 @@ def draw_footer(canvas: PdfCanvas, head: Letterhead, page: int, page_count: int,
     with canvas.artifact(FOOTER_ARTIFACT):
         if mark:
             fitted = fit_line(mark, Face.REGULAR, (6.5, 6.0, 5.5), canvas.width - 2 * MARGIN)
-            baseline = canvas.height - FOOTER_HEIGHT + 12.5
-            canvas.draw_spans(MARGIN, baseline, fitted.lines[0], size=fitted.size, scale=fitted.scale, fill=INK_SOFT)
+            baseline = canvas.height - FOOTER_HEIGHT + 10.2
+            canvas.draw_spans(MARGIN, baseline, fitted.lines[0], size=fitted.size, scale=fitted.scale)
         right = canvas.width - MARGIN
         rule_y = canvas.height - FOOTER_HEIGHT
         canvas.draw_rule(MARGIN, rule_y, right, rule_y, stroke=HAIRLINE, weight=0.5)
@@ -137,25 +132,21 @@ def draw_footer(canvas: PdfCanvas, head: Letterhead, page: int, page_count: int,
         reserved_widths = (28.0, measure_text(demonstration, Face.SEMIBOLD, 6.5) / MM + 4.0 if demonstration else 0.0)
         for rank, text in enumerate((head.footer_lines or (head.name,))[:2]):
             fitted = fit_line(text, Face.REGULAR, (7.5, 7.0, 6.5, 6.0), right - MARGIN - reserved_widths[rank])
-            canvas.draw_spans(
-                MARGIN, rule_y + 5.0 + rank * 4.0, fitted.lines[0], size=fitted.size, scale=fitted.scale, fill=INK_FAINT
-            )
+            canvas.draw_spans(MARGIN, rule_y + 3.8 + rank * 3.3, fitted.lines[0], size=fitted.size, scale=fitted.scale)
         canvas.draw_text(
             right,
-            rule_y + 5.0,
+            rule_y + 3.8,
             _("Page {page} of {count}", page=page, count=page_count),
             size=7.5,
-            fill=INK_FAINT,
             align="right",
         )
         if demonstration:
             canvas.draw_text(
                 right,
-                rule_y + 9.0,
+                rule_y + 7.1,
                 demonstration,
                 face=Face.SEMIBOLD,
                 size=6.5,
-                fill=WARNING,
                 align="right",
             )
 
@@ -168,9 +159,7 @@ def draw_running_head(canvas: PdfCanvas, head: Letterhead, title: str) -> None:
         name = fit_line(head.name, Face.SEMIBOLD, (8.5, 8.0, 7.5), max_width)
         canvas.draw_spans(MARGIN, 16.5, name.lines[0], size=name.size, scale=name.scale)
         subject = fit_line(title, Face.REGULAR, (8.5, 8.0, 7.5), max_width)
-        canvas.draw_spans(
-            right, 16.5, subject.lines[0], size=subject.size, scale=subject.scale, fill=INK_SOFT, align="right"
-        )
+        canvas.draw_spans(right, 16.5, subject.lines[0], size=subject.size, scale=subject.scale, align="right")
         canvas.draw_rule(MARGIN, 19.5, right, 19.5, stroke=HAIRLINE, weight=0.5)
         if head.is_demonstration:
             draw_demonstration_tag(canvas, x=right, y=7.5, size=7.0, align="right")

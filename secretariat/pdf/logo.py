@@ -8,7 +8,7 @@ from secretariat.core.i18n import _
 from secretariat.pdf.accessibility_tags import PARAGRAPH
 from secretariat.pdf.canvas import ARTIFACT, PdfCanvas
 from secretariat.pdf.fonts import Face, measure_text
-from secretariat.pdf.styles import MM, WARNING, WHITE
+from secretariat.pdf.styles import INK, MM, WHITE
 from secretariat.pdf.writer import PdfWriter
 
 _STOP_WORDS = frozenset(
@@ -60,7 +60,7 @@ def draw_demonstration_tag(canvas: PdfCanvas, *, x: float, y: float, size: float
     wide = (measure_text(text, Face.BOLD, size) + spacing * len(text)) / MM + size * 0.36
     high = size * 0.6
     left = x if align == "left" else x - wide
-    canvas.draw_rect(left, y, wide, high, radius=high * 0.2, stroke=WARNING, weight=size / 9)
+    canvas.draw_rect(left, y, wide, high, radius=high * 0.2, stroke=INK, weight=size / 9)
     canvas.tag(PARAGRAPH)
     canvas.draw_text(
         left + size * 0.18,
@@ -68,6 +68,5 @@ def draw_demonstration_tag(canvas: PdfCanvas, *, x: float, y: float, size: float
         text,
         face=Face.BOLD,
         size=size,
-        fill=WARNING,
         spacing=spacing,
     )

@@ -22,7 +22,7 @@ from secretariat.core.rich_text import (
 from secretariat.pdf.accessibility_tags import BODY, BULLETS, ITEM, LABEL, LIST, P, StructureMark
 from secretariat.pdf.block_layout import Block, PlacedBox, PlacedPicture, PlacedText, Strip, gap
 from secretariat.pdf.fonts import Face, measure_text
-from secretariat.pdf.styles import BODY_PITCH, BODY_SIZE, HAIRLINE, INK, INK_SOFT, MARGIN, MM, PANEL, TEXT_WIDTH
+from secretariat.pdf.styles import BODY_PITCH, BODY_SIZE, HAIRLINE, MARGIN, MM, PANEL, TEXT_WIDTH
 from secretariat.pdf.table_layout import Align, PdfColumn, PdfTableLayout, add_background
 from secretariat.pdf.text_wrapping import TextLine, break_lines, break_spans
 from secretariat.pdf.writer import PdfWriter
@@ -127,7 +127,7 @@ class _MarkdownLayout:
         for rank, line in enumerate(break_lines(caption, 8.5, TEXT_WIDTH) if caption else ()):
             x = MARGIN + (TEXT_WIDTH - _measure_line(line, 8.5)) / 2
             mark = None if rank else self._start_element(P)
-            self._strips.append(Strip(4.4, (PlacedText(x, 3.2, line, 8.5, INK_SOFT, mark),)))
+            self._strips.append(Strip(4.4, (PlacedText(x, 3.2, line, 8.5, mark),)))
 
     def _add_list(self, node: SyntaxTreeNode, left: float) -> None:
         # Items keep their own numbers, as in the editor: Markdown would join two lists that follow each other.
@@ -151,7 +151,7 @@ class _MarkdownLayout:
                 if strip.texts:
                     first = strip.texts[-1]
                     mark = PlacedText(
-                        left + _INDENT - _MARKER_GAP, first.baseline, ((Face.REGULAR, marker),), first.size, INK, begins
+                        left + _INDENT - _MARKER_GAP, first.baseline, ((Face.REGULAR, marker),), first.size, begins
                     )
                     self._strips[index] = strip._replace(texts=(mark, *strip.texts))
                     begins = StructureMark(outer_depth + 1, (ITEM, LABEL))
@@ -213,10 +213,10 @@ class _MarkdownLayout:
         last = len(lines) - 1
         baseline = pitch / 2 + size * 0.12
         for rank, line in enumerate(lines):
-            texts = [PlacedText(left, baseline, line, size, INK, None if rank else mark)]
+            texts = [PlacedText(left, baseline, line, size, None if rank else mark)]
             if self._hour:
                 x = MARGIN - _HOUR_GAP - measure_text(self._hour, Face.REGULAR, _HOUR_SIZE) / MM
-                hour = PlacedText(x, baseline, ((Face.REGULAR, f"{self._hour} "),), _HOUR_SIZE, INK_SOFT, mark)
+                hour = PlacedText(x, baseline, ((Face.REGULAR, f"{self._hour} "),), _HOUR_SIZE, mark)
                 texts = [hour, texts[0]._replace(mark=None)]
                 self._hour = ""
             keeps = keeps_with_next if rank == last else rank in (0, last - 1)

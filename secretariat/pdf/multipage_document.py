@@ -12,7 +12,7 @@ from secretariat.pdf.canvas import ARTIFACT, PdfCanvas
 from secretariat.pdf.fonts import Face
 from secretariat.pdf.letterhead import Letterhead, draw_footer, draw_running_head
 from secretariat.pdf.logo import draw_demonstration_tag, draw_emblem
-from secretariat.pdf.styles import FOOTER_HEIGHT, INK_SOFT, MARGIN
+from secretariat.pdf.styles import FOOTER_HEIGHT, MARGIN
 from secretariat.pdf.text_wrapping import fit_line, fit_lines
 from secretariat.pdf.writer import PdfWriter
 
@@ -57,7 +57,7 @@ def write_block_pages(
             page_count=len(pages),
             mark=last_mark if last_mark and number == len(pages) else mark,
         )
-        pdf.add_page(canvas)
+        pdf.add_page(canvas, may_be_back=number > 1)
         if progress is not None:
             progress.update(number, len(pages))
     return len(pages)
@@ -74,7 +74,7 @@ def build_heading_strips(title: str, lines: Sequence[str] = (), *, wide: float) 
     """Lay out a document's title and the lines of details under it."""
     strips = paragraph(title, wide=wide, size=14.0, pitch=6.6, face=Face.BOLD, keeps_with_next=True, mark=TITLE)
     for line in lines:
-        strips += paragraph(line, wide=wide, size=9.5, pitch=4.9, fill=INK_SOFT, keeps_with_next=True)
+        strips += paragraph(line, wide=wide, size=9.5, pitch=4.9, keeps_with_next=True)
     return [*strips, gap(3.0)]
 
 
@@ -93,6 +93,6 @@ def _draw_head(pdf: PdfWriter, canvas: PdfCanvas, head: Letterhead) -> None:
     if about:
         fitted = fit_line(about, Face.REGULAR, (8.5, 8.0, 7.0), right - left)
         canvas.tag(PARAGRAPH)
-        canvas.draw_spans(left, 22.8, fitted.lines[0], size=fitted.size, scale=fitted.scale, fill=INK_SOFT)
+        canvas.draw_spans(left, 22.8, fitted.lines[0], size=fitted.size, scale=fitted.scale)
     if head.is_demonstration:
         draw_demonstration_tag(canvas, x=right, y=13.6, size=8.5, align="right")

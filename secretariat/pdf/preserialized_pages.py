@@ -23,6 +23,7 @@ from secretariat.pdf.accessibility_tags import (
     format_pdf_string,
 )
 from secretariat.pdf.archive_metadata import ANNEX_RELATION, EmbeddedFile, build_xmp_packet, read_srgb_profile
+from secretariat.pdf.front_pages import format_viewer_preferences
 
 # Keep fonts and images binary: a fifth smaller than ASCII85, and no conversion is needed.
 rl_config.useA85 = 0
@@ -144,10 +145,18 @@ class PagesDocument(PDFDocument):
             first = self.objectcounter
             self.add_pages(section.stamp, section.own_streams)
             is_first = not self._common
-            yield self.finish(**options)
+            yield self.finish(front_pages=section.front_pages, **options)
             self.objectcounter = self.objectcounter if is_first else first
 
-    def finish(self, *, width: float, height: float, resources: PDFObject, held: Sequence[EmbeddedFile]) -> bytes:
+    def finish(
+        self,
+        *,
+        width: float,
+        height: float,
+        resources: PDFObject,
+        held: Sequence[EmbeddedFile],
+        front_pages: Sequence[int],
+    ) -> bytes:
         """Return the complete PDF. ``width`` and ``height`` are in points; ``held`` are files to embed."""
         self._flush()
         if not self._common:
@@ -185,12 +194,12 @@ class PagesDocument(PDFDocument):
             b"/DestOutputProfile %d 0 R>>]" % profile
         )
         intent += self._embed_files(held) if held else b""
+        preferences = format_viewer_preferences(front_pages, len(self._pages))
         root = self.allocate_number()
         self.write(
             root,
             b"<</Type/Catalog/Pages %d 0 R/StructTreeRoot %d 0 R/MarkInfo<</Marked true>>/Lang(%b)/Metadata %d 0 R"
-            b"/ViewerPreferences<</DisplayDocTitle true/PrintScaling/None>>%b>>"
-            % (PAGES, STRUCTURE, self._lang.encode("ascii"), metadata_number, intent),
+            b"%b%b>>" % (PAGES, STRUCTURE, self._lang.encode("ascii"), metadata_number, preferences, intent),
         )
         # Formatting an object may register further objects.
         while len(self._common) < len(self.numberToId):

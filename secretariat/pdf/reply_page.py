@@ -13,8 +13,6 @@ from secretariat.pdf.qr import qr_code
 from secretariat.pdf.styles import (
     BORDER,
     INK,
-    INK_FAINT,
-    INK_SOFT,
     MARGIN,
     PAGE_HEIGHT,
     PAGE_WIDTH,
@@ -68,12 +66,12 @@ class ProxyPages:
         self._participation.draw_first(canvas, access_code)
         if not self._coupon_shares_page:
             canvas.draw_shared(footers[0])
-            self._pdf.add_page(canvas)
+            self._pdf.add_page(canvas, may_be_back=True)
             for rank in range(1, self._participation.page_count):
                 canvas = self._pdf.new_canvas()
                 self._participation.draw_following(canvas, rank)
                 canvas.draw_shared(footers[rank])
-                self._pdf.add_page(canvas)
+                self._pdf.add_page(canvas, may_be_back=True)
             canvas = self._pdf.new_canvas()
             canvas.draw_shared(self._running_head)
         self._draw_coupon(canvas, giver, number_text, votes_text, token)
@@ -112,14 +110,14 @@ class ProxyPages:
         if not (number_text or votes_text):
             return
         canvas.draw_shared(self._number_panel, dy=top)
-        for text, face, baseline, size, fill in (
-            (number_text, Face.SEMIBOLD, 6.0, 10.0, INK),
-            (votes_text, Face.REGULAR, 11.4, 9.0, INK_SOFT),
+        for text, face, baseline, size in (
+            (number_text, Face.SEMIBOLD, 6.0, 10.0),
+            (votes_text, Face.REGULAR, 11.4, 9.0),
         ):
             canvas.tag(PARAGRAPH)
             fitted = fit_line(text, face, (size, size - 1, size - 2), 27.0)
             canvas.draw_spans(
-                175.0, top + baseline, fitted.lines[0], size=fitted.size, scale=fitted.scale, fill=fill, align="center"
+                175.0, top + baseline, fitted.lines[0], size=fitted.size, scale=fitted.scale, align="center"
             )
 
     def _build_proxy_header(self) -> SharedDrawing:
@@ -149,13 +147,13 @@ class ProxyPages:
             canvas.draw_text(MARGIN + rank * wide + 6.5, 116.4, answer, size=9.7)
         if not content.allows_proxies:
             canvas.tag(PARAGRAPH)
-            canvas.draw_text(MARGIN, 125.6, content.meeting_line, size=9.7, fill=INK_SOFT)
+            canvas.draw_text(MARGIN, 125.6, content.meeting_line, size=9.7)
         else:
             canvas.tag(CHAPTER)
             canvas.draw_text(MARGIN, 133.9, _("Proxy form"), face=Face.BOLD, size=18.0)
             line = fit_line(content.meeting_line, Face.REGULAR, (9.7, 9.0, 8.0), 136.0)
             canvas.tag(PARAGRAPH)
-            canvas.draw_spans(MARGIN, 140.2, line.lines[0], size=line.size, scale=line.scale, fill=INK_SOFT)
+            canvas.draw_spans(MARGIN, 140.2, line.lines[0], size=line.size, scale=line.scale)
         return self._pdf.share(canvas)
 
     def _get_lower_section(self, shift: float, has_code: bool) -> SharedDrawing:
@@ -179,7 +177,7 @@ class ProxyPages:
             middle = 264.0 - (len(lines) - 1) * pitch / 2 + 1.0
             canvas.tag(PARAGRAPH)
             for rank, line in enumerate(lines):
-                canvas.draw_spans(left, middle + rank * pitch, line, size=size, fill=INK_SOFT)
+                canvas.draw_spans(left, middle + rank * pitch, line, size=size)
             drawing = self._coupons[key] = self._pdf.share(canvas)
         return drawing
 
@@ -191,7 +189,7 @@ class ProxyPages:
         for left, right, caption in blanks:
             canvas.draw_rule(left, y, right, y, stroke=INK, weight=0.7)
             canvas.tag(PARAGRAPH)
-            canvas.draw_text(left, y + 4.4, caption, size=8.0, fill=INK_FAINT)
+            canvas.draw_text(left, y + 4.4, caption, size=8.0)
         top = 183.4 + shift
         used = 0
         size = 10.0
@@ -216,7 +214,7 @@ class ProxyPages:
         for left, caption in ((MARGIN, _("Write by hand “Valid as proxy”")), (108.0, _("Signature"))):
             canvas.draw_rect(left, top, 82.0, _SIGNATURE_BOTTOM - top, radius=2.0, stroke=BORDER)
             canvas.tag(PARAGRAPH)
-            canvas.draw_text(left + 3.0, top + 4.9, caption, size=8.0, fill=INK_FAINT)
+            canvas.draw_text(left + 3.0, top + 4.9, caption, size=8.0)
 
     def _draw_signature_only(self, canvas: PdfCanvas) -> None:
         canvas.tag(PARAGRAPH)
@@ -227,17 +225,17 @@ class ProxyPages:
         canvas.draw_rule(95.0, 138.3, 135.0, 138.3, stroke=INK, weight=0.7)
         canvas.draw_rect(108.0, 146.0, 82.0, 36.0, radius=2.0, stroke=BORDER)
         canvas.tag(PARAGRAPH)
-        canvas.draw_text(111.0, 150.9, _("Signature"), size=8.0, fill=INK_FAINT)
+        canvas.draw_text(111.0, 150.9, _("Signature"), size=8.0)
 
 
 def draw_cut_line(canvas: PdfCanvas, y: float, return_before: str = "") -> None:
     """Draw a dashed line with scissors across the page, and a « cut out and return » caption."""
-    canvas.draw_rule(10.0, y, 15.6, y, stroke=INK_SOFT, weight=0.7, dash="[3 1.5] 0")
-    canvas.draw_rule(23.4, y, PAGE_WIDTH - 10, y, stroke=INK_SOFT, weight=0.7, dash="[3 1.5] 0")
-    draw_scissors(canvas, 16.2, y, INK_SOFT)
+    canvas.draw_rule(10.0, y, 15.6, y, stroke=INK, weight=0.7, dash="[3 1.5] 0")
+    canvas.draw_rule(23.4, y, PAGE_WIDTH - 10, y, stroke=INK, weight=0.7, dash="[3 1.5] 0")
+    draw_scissors(canvas, 16.2, y, INK)
     caption = _("cut out and return by {when}", when=return_before) if return_before else _("cut out and return")
     canvas.tag(PARAGRAPH)
-    canvas.draw_text(PAGE_WIDTH / 2, y + 5.0, caption, size=7.6, fill=INK_SOFT, align="center")
+    canvas.draw_text(PAGE_WIDTH / 2, y + 5.0, caption, size=7.6, align="center")
 
 
 def draw_tick_box(canvas: PdfCanvas, x: float, y: float, side: float = 4.1) -> None:

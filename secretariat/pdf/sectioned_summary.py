@@ -13,7 +13,7 @@ from secretariat.pdf.fonts import Face
 from secretariat.pdf.letterhead import Letterhead
 from secretariat.pdf.multipage_document import build_heading_strips, write_block_pages
 from secretariat.pdf.signature_blocks import DocumentSignatory, build_signature_strips
-from secretariat.pdf.styles import INK_SOFT, MARGIN, PANEL, TEXT_WIDTH
+from secretariat.pdf.styles import MARGIN, PANEL, TEXT_WIDTH
 from secretariat.pdf.table_layout import PdfColumn, PdfTableLayout, add_background
 from secretariat.pdf.writer import PdfWriter, create_pdf
 
@@ -79,7 +79,7 @@ def _build_blocks(document: PdfWriter, summary: SectionedSummaryContent) -> list
         title = paragraph(part.title, size=10.5, face=Face.SEMIBOLD, keeps_with_next=True, mark=CHAPTER)
         blocks.append(Block((gap(3.0), *title, gap(1.0))))
         for text in part.leads:
-            lead = paragraph(text, size=8.5, pitch=4.0, fill=INK_SOFT, keeps_with_next=bool(part.rows))
+            lead = paragraph(text, size=8.5, pitch=4.0, keeps_with_next=bool(part.rows))
             blocks.append(Block((*lead, gap(1.0))))
         blocks += (Block((*paragraph(text), gap(2.0))) for text in part.prose)
         if part.rows:
@@ -91,7 +91,7 @@ def _build_blocks(document: PdfWriter, summary: SectionedSummaryContent) -> list
         for name, wide, high in map(document.add_image, part.photos):
             picture = PlacedPicture(name, MARGIN, 0.0, _PHOTO_HEIGHT * wide / high, _PHOTO_HEIGHT, part.title)
             blocks.append(Block((gap(2.0), Strip(_PHOTO_HEIGHT, pictures=(picture,)))))
-        blocks += (Block((*paragraph(text, size=8.5, pitch=4.0, fill=INK_SOFT), gap(1.0))) for text in part.texts)
+        blocks += (Block((*paragraph(text, size=8.5, pitch=4.0), gap(1.0))) for text in part.texts)
     ending = [
         strip
         for text in summary.closing

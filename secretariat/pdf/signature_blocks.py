@@ -9,7 +9,7 @@ from secretariat.core.i18n import _
 from secretariat.pdf.accessibility_tags import PARAGRAPH
 from secretariat.pdf.block_layout import PlacedPicture, PlacedText, Strip, gap
 from secretariat.pdf.fonts import Face
-from secretariat.pdf.styles import INK, MARGIN, TEXT_WIDTH
+from secretariat.pdf.styles import MARGIN, TEXT_WIDTH
 from secretariat.pdf.text_wrapping import break_lines
 from secretariat.pdf.writer import PdfWriter
 
@@ -47,7 +47,7 @@ def build_signature_strips(
             baseline = 4.0
             for text, face in ((person.role, Face.REGULAR), (person.name, Face.SEMIBOLD)):
                 for rank, line in enumerate(break_lines(text, 10.0, wide - 4, face) if text else ()):
-                    texts.append(PlacedText(x, baseline, line, 10.0, INK, None if rank else PARAGRAPH))
+                    texts.append(PlacedText(x, baseline, line, 10.0, None if rank else PARAGRAPH))
                     baseline += 5.0
             used = signing_height
             if person.image:
@@ -57,7 +57,7 @@ def build_signature_strips(
                 pictures.append(PlacedPicture(name, x, baseline - 2.5, used * wide_px / high_px, used, alt_text))
             elif person.must_sign:
                 (line,) = break_lines(_("Signature:"), 10.0, wide - 4, Face.REGULAR)
-                texts.append(PlacedText(x, baseline, line, 10.0, INK, PARAGRAPH))
+                texts.append(PlacedText(x, baseline, line, 10.0, PARAGRAPH))
                 used = max(used, _PICTURE_HEIGHT)
             deepest = max(deepest, baseline - 2.5 + used)
         strips += [gap(4.0), Strip(deepest + 1.0, tuple(texts), tuple(pictures))]

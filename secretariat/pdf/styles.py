@@ -7,18 +7,18 @@ MM = 72 / 25.4
 PAGE_WIDTH = 210.0
 PAGE_HEIGHT = 297.0
 MARGIN = 20.0
+# Office printers leave up to 6.4 mm blank along each edge.
+UNPRINTABLE_MARGIN = 7.0
 RIGHT = PAGE_WIDTH - MARGIN
 TEXT_WIDTH = RIGHT - MARGIN
 
-INK = "#1C1F25"
-INK_SOFT = "#50555F"
-INK_FAINT = "#686C75"
+# All text is pure black: a monochrome laser prints any other colour as dots.
+INK = "#000000"
 ACCENT = "#2746A6"
 PANEL = "#F3F1EC"
 BORDER = "#85827B"
 HAIRLINE = "#C6C2B9"
 MARK = "#A9A69F"
-WARNING = "#784900"
 WHITE = "#FFFFFF"
 
 BODY_SIZE = 10.0

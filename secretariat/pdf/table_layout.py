@@ -9,7 +9,7 @@ from enum import Enum
 from secretariat.pdf.accessibility_tags import CELLS, HEADINGS, StructureMark
 from secretariat.pdf.block_layout import PlacedBox, PlacedText, Strip
 from secretariat.pdf.fonts import Face, measure_text
-from secretariat.pdf.styles import BORDER, HAIRLINE, INK, INK_SOFT, MARGIN, MM
+from secretariat.pdf.styles import BORDER, HAIRLINE, MARGIN, MM
 from secretariat.pdf.text_wrapping import TextLine, break_lines
 
 _PAD = 1.2
@@ -103,7 +103,7 @@ class PdfTableLayout:
             for column, column_width in zip(columns, self._widths, strict=True)
         ]
         line_count = max((len(cell) for cell in lines), default=1)
-        return self._build_strip(lines, 0, line_count, fill=INK_SOFT, rule=BORDER, marks=HEADINGS)
+        return self._build_strip(lines, 0, line_count, rule=BORDER, marks=HEADINGS)
 
     def build_row(self, cells: Sequence[str | tuple[TextLine, ...]]) -> list[Strip]:
         """Lay out one table row as a single strip, or as several if it is taller than a page."""
@@ -116,7 +116,7 @@ class PdfTableLayout:
         for start in range(0, max(line_count, 1), self._line_limit):
             end = min(line_count, start + self._line_limit)
             rule = HAIRLINE if end == line_count else ""
-            strips.append(self._build_strip(lines, start, end, fill=INK, rule=rule, marks=CELLS))
+            strips.append(self._build_strip(lines, start, end, rule=rule, marks=CELLS))
         return strips
 
     def _build_strip(
@@ -125,7 +125,6 @@ class PdfTableLayout:
         start: int,
         end: int,
         *,
-        fill: str,
         rule: str,
         marks: tuple[StructureMark, StructureMark],
     ) -> Strip:
@@ -140,9 +139,7 @@ class PdfTableLayout:
             for row, line in enumerate(cell[start:end] or ((),)):
                 baseline = self._padding + row * self._pitch + self._pitch / 2 + self._size * 0.12
                 texts.append(
-                    PlacedText(
-                        self._compute_text_x(index, line), baseline, line, self._size, fill, None if row else mark
-                    )
+                    PlacedText(self._compute_text_x(index, line), baseline, line, self._size, None if row else mark)
                 )
         boxes = (PlacedBox(self._left, height - _RULE, self._wide, _RULE, fill=rule),) if rule else ()
         return Strip(height, tuple(texts), boxes=boxes)

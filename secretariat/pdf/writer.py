@@ -75,6 +75,7 @@ class PdfWriter:
         self._pages: list[PageShape] = []
         self._own_streams: list[bytes] = []
         self._sections: list[PdfSection] | None = [] if is_cut else None
+        self._front_pages: list[int] = []
         self.is_brief = False
         self.page_count = 0
 
@@ -82,8 +83,17 @@ class PdfWriter:
         """Return an empty canvas of the document's page size."""
         return PdfCanvas(self.encoder, self._width, self._height, is_brief=self.is_brief)
 
-    def add_page(self, canvas: PdfCanvas) -> None:
-        """Append the canvas's content as the next page."""
+    def add_page(self, canvas: PdfCanvas, *, may_be_back: bool = False) -> None:
+        """Append the canvas's content as the next page, which starts a new sheet of paper.
+
+        Args:
+            may_be_back: Allow it to be printed behind the previous page. Both must be for the same reader, with
+                nothing to cut out.
+        """
+        if not may_be_back:
+            pages_before = self.page_count if self._sections is None else len(self._pages)
+            self._front_pages.append(pages_before + 1)
+
         streams, marks = canvas.finish()
         numbers = []
         for stream in streams:
@@ -111,7 +121,8 @@ class PdfWriter:
                 self._document.add_pages(stamp, self._own_streams)
             else:
                 shared_numbers = frozenset(number for page in shape for number in page.streams)
-                self._sections.append(PdfSection(stamp, self._own_streams, shared_numbers))
+                self._sections.append(PdfSection(stamp, self._own_streams, shared_numbers, self._front_pages))
+                self._front_pages = []
             self._pages = []
             self._own_streams = []
 
@@ -155,7 +166,7 @@ class PdfWriter:
         options = self._build_finish_options()
         # Subsetting moves a read position inside the font, which all documents share.
         with subsetting_lock:
-            data = self._document.finish(**options)
+            data = self._document.finish(front_pages=self._front_pages, **options)
         remember_generated_pdf(data)
         self._file.write(data)
 

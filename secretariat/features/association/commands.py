@@ -82,7 +82,6 @@ class UpdateAssociation:
 
     version: int
     territory: Territory
-    letters_on_recto: bool | Unchanged = UNCHANGED
     window_side: str | Unchanged = UNCHANGED
     reminder_after_days: int | Unchanged = UNCHANGED
     reminder_every_days: int | Unchanged = UNCHANGED

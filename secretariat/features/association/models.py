@@ -62,7 +62,6 @@ class Association(Record):
     card_fields: Mapped[list[str]] = mapped_column(Json, default=list)
     departements: Mapped[list[Any]] = mapped_column(Json, default=list)
     is_demonstration: Mapped[bool] = mapped_column(default=False)
-    letters_on_recto: Mapped[bool] = mapped_column(default=False)
     window_side: Mapped[str] = mapped_column(default="right")
     reminder_after_days: Mapped[int] = mapped_column(default=15)
     reminder_every_days: Mapped[int] = mapped_column(default=30)

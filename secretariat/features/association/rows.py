@@ -50,7 +50,6 @@ class AssociationDetail:
     card_key: str
     departements: tuple[str, ...]
     is_demonstration: bool
-    letters_on_recto: bool
     window_side: str
     reminder_after_days: int
     reminder_every_days: int

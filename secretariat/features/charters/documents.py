@@ -30,7 +30,7 @@ from secretariat.pdf.canvas import PdfCanvas
 from secretariat.pdf.fonts import Face, measure_text
 from secretariat.pdf.letterhead import Letterhead
 from secretariat.pdf.multipage_document import paginate_document, write_block_pages
-from secretariat.pdf.styles import BORDER, HAIRLINE, INK, INK_SOFT, MARGIN, MM, RIGHT, TEXT_WIDTH
+from secretariat.pdf.styles import BORDER, HAIRLINE, INK, MARGIN, MM, RIGHT, TEXT_WIDTH
 from secretariat.pdf.writer import NothingToPrintError, PdfWriter, create_pdf
 
 _TEXT_SIZES = (13.0, 12.0, 11.0, 10.0, 9.0)
@@ -79,7 +79,7 @@ def write_signing_forms(target: Target, head: Letterhead, forms: Sequence[Charte
         for form in forms:
             for size in _TEXT_SIZES:
                 blocks = (
-                    _build_heading(form.title, form.subtitle, head.accent),
+                    _build_heading(form.title, form.subtitle),
                     _build_text(form.text, size),
                     _build_signing_area(form),
                 )
@@ -92,7 +92,7 @@ def write_signing_forms(target: Target, head: Letterhead, forms: Sequence[Charte
 def write_signatory_poster(target: Target, head: Letterhead, poster: SignatoryPoster) -> int:
     """Write the signatories in two or three columns, as large as the fewest pages allow; return the page count."""
     with create_pdf(target, title=poster.title, author=head.name) as pdf:
-        tries = (_lay_out_poster(poster, head, columns, size) for columns, size in _POSTER_LAYOUTS)
+        tries = (_lay_out_poster(poster, columns, size) for columns, size in _POSTER_LAYOUTS)
         return write_block_pages(pdf, head, poster.title, min(tries, key=partial(_count_pages, pdf)))
 
 
@@ -100,11 +100,11 @@ def _count_pages(pdf: PdfWriter, blocks: Sequence[Block]) -> int:
     return len(paginate_document(pdf, blocks))
 
 
-def _build_heading(title: str, subtitle: str, accent: str) -> Block:
+def _build_heading(title: str, subtitle: str) -> Block:
     return Block(
         (
-            *paragraph(add_non_breaking_spaces(title), size=22.0, pitch=10.0, face=Face.BOLD, fill=accent, mark=TITLE),
-            *paragraph(subtitle, size=10.5, pitch=6.0, fill=INK_SOFT),
+            *paragraph(add_non_breaking_spaces(title), size=22.0, pitch=10.0, face=Face.BOLD, mark=TITLE),
+            *paragraph(subtitle, size=10.5, pitch=6.0),
             Strip(5.0, boxes=(PlacedBox(MARGIN, 3.0, TEXT_WIDTH, 0.3, fill=HAIRLINE),)),
         )
     )
@@ -125,17 +125,17 @@ def _build_signing_area(form: CharterSigningForm) -> Block:
         strips += [Strip(2.0), lines[0]._replace(boxes=(PlacedBox(MARGIN, 0.6, 3.6, 3.6, stroke=INK),)), *lines[1:]]
     for label in form.blanks:
         left = MARGIN + measure_text(label, Face.REGULAR, 9.7) / MM + 3.0
-        label_text = PlacedText(MARGIN, 7.0, ((Face.REGULAR, label),), 9.7, INK_SOFT, PARAGRAPH)
+        label_text = PlacedText(MARGIN, 7.0, ((Face.REGULAR, label),), 9.7, PARAGRAPH)
         strips.append(Strip(9.0, (label_text,), boxes=(PlacedBox(left, 8.0, RIGHT - left, 0.2, fill=BORDER),)))
-    caption = PlacedText(MARGIN + 3.0, 9.0, ((Face.REGULAR, _("Signature")),), 9.0, INK_SOFT, PARAGRAPH)
+    caption = PlacedText(MARGIN + 3.0, 9.0, ((Face.REGULAR, _("Signature")),), 9.0, PARAGRAPH)
     strips.append(Strip(32.0, (caption,), boxes=(PlacedBox(MARGIN, 4.0, 90.0, 28.0, stroke=BORDER),)))
     return Block((*(strip._replace(keeps_with_next=True) for strip in strips[:-1]), strips[-1]))
 
 
-def _lay_out_poster(poster: SignatoryPoster, head: Letterhead, columns: int, size: float) -> tuple[Block, ...]:
-    heading = _build_heading(poster.title, poster.subtitle, head.accent)
+def _lay_out_poster(poster: SignatoryPoster, columns: int, size: float) -> tuple[Block, ...]:
+    heading = _build_heading(poster.title, poster.subtitle)
     count = Block((*paragraph(poster.count, size=15.0, pitch=8.0, face=Face.BOLD), Strip(3.0)))
-    note = Block((gap(3.0), *paragraph(poster.note, size=9.0, pitch=4.5, fill=INK_SOFT)) if poster.note else ())
+    note = Block((gap(3.0), *paragraph(poster.note, size=9.0, pitch=4.5)) if poster.note else ())
     wide = (TEXT_WIDTH - _GUTTER * (columns - 1)) / columns
     heights = [sum_strip_heights(_lay_out_entry(entry, MARGIN, wide, size)) for entry in poster.names]
     available = _FIRST_PAGE_HEIGHT - sum_strip_heights((*heading.strips, *count.strips))
@@ -165,10 +165,10 @@ def _lay_out_entry(entry: tuple[str, str, str], x: float, wide: float, size: flo
     pitch = size * 0.42
     used = measure_text(day, Face.REGULAR, small) / MM
     lines = paragraph(name, x=x, wide=wide - used - 1.5, size=size, pitch=pitch, face=Face.SEMIBOLD)
-    dated = PlacedText(x + wide - used, lines[-1].texts[0].baseline, ((Face.REGULAR, day),), small, INK_SOFT, PARAGRAPH)
+    dated = PlacedText(x + wide - used, lines[-1].texts[0].baseline, ((Face.REGULAR, day),), small, PARAGRAPH)
     lines[-1] = lines[-1]._replace(texts=(*lines[-1].texts, dated))
     if signer:
-        lines += paragraph(signer, x=x, wide=wide, size=small, pitch=small * 0.44, fill=INK_SOFT)
+        lines += paragraph(signer, x=x, wide=wide, size=small, pitch=small * 0.44)
     return [*lines, Strip(size * (0.14 if size > _DENSE else 0.02))]
 
 

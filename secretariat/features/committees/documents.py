@@ -19,7 +19,7 @@ from secretariat.pdf.fonts import Face
 from secretariat.pdf.letterhead import Letterhead
 from secretariat.pdf.multipage_document import build_heading_strips, write_block_pages
 from secretariat.pdf.signature_blocks import DocumentSignatory, build_signature_strips
-from secretariat.pdf.styles import INK_SOFT, MARGIN, PANEL
+from secretariat.pdf.styles import MARGIN, PANEL
 from secretariat.pdf.table_layout import PdfColumn, PdfTableLayout, add_background
 from secretariat.pdf.writer import create_pdf
 
@@ -69,7 +69,7 @@ def write_officers(
                 rows = tuple(strip for cells in part.rows for strip in shape.build_row(cells))
                 blocks.append(Block(rows, header=header))
             else:
-                blocks.append(Block(tuple(paragraph(part.empty, wide=wide, size=9.5, fill=INK_SOFT))))
+                blocks.append(Block(tuple(paragraph(part.empty, wide=wide, size=9.5))))
         ending: list[Strip] = [gap(4.0)]
         for text in document.closing:
             ending += paragraph(text, wide=wide, size=9.5, keeps_with_next=True)

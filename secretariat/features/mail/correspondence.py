@@ -495,7 +495,6 @@ class LetterCorrespondence(Correspondence):
             target,
             lambda file, pages_of: self._write(file, printed, progress, pages_of),
             enclosures,
-            on_recto=self.stationery.association.letters_on_recto,
         )
 
     def _write(
@@ -511,7 +510,6 @@ class LetterCorrespondence(Correspondence):
             addressees,
             self._build_page,
             title=_(self.template.label),
-            on_recto=self.stationery.association.letters_on_recto,
             progress=progress,
             pages_of=pages_of,
             factur_x=self.build_factur_x(addressees[0]) if len(addressees) == 1 else b"",

@@ -56,7 +56,7 @@ def print_resent_letters(app: Application, mailing_id: int, target: Target, prog
 
     stored_files = [_load_envelope_files(app, rows) for rows in envelopes]
     attachments = [[(file.name, file.content) for file in files if is_pdf(file.content)] for files in stored_files]
-    write_with_enclosures(target, write, attachments, on_recto=letter_stationery.association.letters_on_recto)
+    write_with_enclosures(target, write, attachments)
     return len(letters)
 
 
@@ -108,7 +108,5 @@ def print_letters(app: Application, mailing_id: int, target: Path, progress: Pro
         progress.update(count, len(envelopes))
     if not pages:
         raise UserError(N_("No copy of these letters was kept: write them again."))
-    with app.store.read() as unit:
-        on_recto = load_stationery(unit.session, app.today, app.store.person).association.letters_on_recto
-    concatenate_pdfs(target, pages, on_recto=on_recto)
+    concatenate_pdfs(target, pages)
     return resent_count + len(envelopes)

@@ -14,11 +14,13 @@ from secretariat.pdf.canvas import PdfCanvas
 from secretariat.pdf.fonts import Face
 from secretariat.pdf.label_sheet_geometry import LabelSheet, check_label_placement, get_label_sheet, locate_cell
 from secretariat.pdf.logo import draw_demonstration_tag
-from secretariat.pdf.styles import MM
+from secretariat.pdf.styles import MM, PAGE_HEIGHT, PAGE_WIDTH, UNPRINTABLE_MARGIN
 from secretariat.pdf.text_wrapping import fit_line
 from secretariat.pdf.writer import NothingToPrintError, create_pdf
 
 _INNER_MARGIN = 3.0
+# Some glyphs overhang their position a little.
+_PAGE_MARGIN = UNPRINTABLE_MARGIN + 0.3
 _SIZE = 9.0
 _PITCH = 4.1
 
@@ -65,7 +67,7 @@ def write_labels(
                 current = page
                 if outlines:
                     draw_outlines(canvas, label_sheet, offset_mm)
-            _draw_label(canvas, label_sheet, label, x + offset_mm[0], y + offset_mm[1], is_demonstration)
+            _draw_label(canvas, label_sheet, label, x, y, offset_mm, is_demonstration)
             if progress is not None:
                 progress.update(count, total)
         if not count:
@@ -75,19 +77,32 @@ def write_labels(
 
 
 def _draw_label(
-    canvas: PdfCanvas, sheet: LabelSheet, label: AddressLabel, x: float, y: float, is_demonstration: bool
+    canvas: PdfCanvas,
+    sheet: LabelSheet,
+    label: AddressLabel,
+    x: float,
+    y: float,
+    offset_mm: tuple[float, float],
+    is_demonstration: bool,
 ) -> None:
     lines = [line for line in label.lines if line.strip()]
     if not lines:
         return
+
+    # On edge-to-edge sheets, the outer labels extend beyond what a printer can reach.
     inner = min(_INNER_MARGIN, sheet.height / 8)
-    pitch = min(_PITCH, (sheet.height - 2 * inner) / len(lines))
+    left = max(x + inner, _PAGE_MARGIN) + offset_mm[0]
+    right = min(x + sheet.width - inner, PAGE_WIDTH - _PAGE_MARGIN) + offset_mm[0]
+    top = max(y + inner, _PAGE_MARGIN) + offset_mm[1]
+    bottom = min(y + sheet.height - inner, PAGE_HEIGHT - _PAGE_MARGIN) + offset_mm[1]
+
+    pitch = min(_PITCH, (bottom - top) / len(lines))
     size = min(_SIZE, pitch * MM * 0.85)
-    first = y + (sheet.height - pitch * len(lines)) / 2 + pitch / 2 + size * 0.12
+    first = (top + bottom - pitch * len(lines)) / 2 + pitch / 2 + size * 0.12
     for rank, text in enumerate(lines):
         face = Face.REGULAR if rank else Face.SEMIBOLD
-        fitted = fit_line(text, face, (size, size * 0.89), sheet.width - 2 * inner)
+        fitted = fit_line(text, face, (size, size * 0.89), right - left)
         canvas.tag(PARAGRAPH)
-        canvas.draw_spans(x + inner, first + rank * pitch, fitted.lines[0], size=fitted.size, scale=fitted.scale)
+        canvas.draw_spans(left, first + rank * pitch, fitted.lines[0], size=fitted.size, scale=fitted.scale)
     if is_demonstration:
-        draw_demonstration_tag(canvas, x=x + sheet.width - 1.0, y=y + 0.8, size=3.4, align="right")
+        draw_demonstration_tag(canvas, x=right, y=max(y + 0.8, _PAGE_MARGIN) + offset_mm[1], size=3.4, align="right")

@@ -17,7 +17,7 @@ from secretariat.pdf.image_sanitizing import PORTRAIT_SIZE
 from secretariat.pdf.label_sheet_geometry import LabelSheet, check_label_placement, get_label_sheet, locate_cell
 from secretariat.pdf.logo import draw_demonstration_tag, draw_emblem
 from secretariat.pdf.qr import QUIET_MODULES, qr_code
-from secretariat.pdf.styles import ACCENT, HAIRLINE, INK, INK_SOFT, MARK, MM, PAGE_HEIGHT, PAGE_WIDTH
+from secretariat.pdf.styles import ACCENT, HAIRLINE, MARK, MM, PAGE_HEIGHT, PAGE_WIDTH
 from secretariat.pdf.text_wrapping import FittedText, fit_line, fit_lines, text_fits
 from secretariat.pdf.writer import MAX_FULLY_TAGGED, NothingToPrintError, PdfWriter, create_pdf
 
@@ -157,7 +157,7 @@ def write_card(target: Target, issuer: CardIssuer, card: MembershipCard) -> None
         hint = _("Cut out this card, or show it on your phone at the entrance.")
         canvas.tag(PARAGRAPH)
         left = (PAGE_WIDTH - measure_text(hint, Face.REGULAR, 9.0) / MM) / 2
-        canvas.draw_text(left, y + label_sheet.height + 9.0, hint, size=9.0, fill=INK_SOFT)
+        canvas.draw_text(left, y + label_sheet.height + 9.0, hint, size=9.0)
         pdf.add_page(canvas)
 
 
@@ -282,13 +282,11 @@ class _CardPainter:
         group_x = max(
             15.0 if indent else 19.0, measure_text(card.number, Face.SEMIBOLD, number.size) / MM * number.scale + 4
         )
-        canvas.draw_text(x, base, self._number_label, size=5.8, fill=INK_SOFT)
+        canvas.draw_text(x, base, self._number_label, size=5.8)
         self._draw_fitted(canvas, x, base + 4.0, number)
         if card.group:
             available = left_of_code - group_x
-            self._draw_fitted(
-                canvas, x + group_x, base, fit_line(card.group_label, Face.REGULAR, (5.8,), available), INK_SOFT
-            )
+            self._draw_fitted(canvas, x + group_x, base, fit_line(card.group_label, Face.REGULAR, (5.8,), available))
             self._draw_fitted(
                 canvas, x + group_x, base + 4.0, fit_line(card.group, Face.SEMIBOLD, (8.0, 7.0, 6.0, 5.0), available)
             )
@@ -317,7 +315,7 @@ class _CardPainter:
     def _draw_validity(self, canvas: PdfCanvas, card: MembershipCard, x: float, y: float, available: float) -> None:
         sizes = (6.0, 5.5, 5.0) if self._is_compact else (6.5, 6.0, 5.5)
         valid = fit_line(card.valid_until_text, Face.REGULAR, sizes, available)
-        self._draw_fitted(canvas, x + CARD_PADDING, y + self._bottom - 0.6, valid, INK_SOFT)
+        self._draw_fitted(canvas, x + CARD_PADDING, y + self._bottom - 0.6, valid)
         if self._issuer.is_demonstration:
             right = self._right if self._is_compact else CARD_PADDING + available
             top = 12.3 if self._is_compact else self._bottom - 2.6
@@ -348,19 +346,17 @@ class _CardPainter:
             self._draw_fitted(canvas, left, 8.4, name)
             if issuer.tagline and not self._is_compact:
                 tagline = fit_line(issuer.tagline, Face.REGULAR, (5.8, 5.4, 5.0), available)
-                self._draw_fitted(canvas, left, 12.0, tagline, INK_SOFT)
+                self._draw_fitted(canvas, left, 12.0, tagline)
         else:
             canvas.tag(PARAGRAPH)
             name = fit_lines(issuer.name, Face.SEMIBOLD, 7.0, 4.0, available, 2)
             for rank, line in enumerate(name.lines):
                 canvas.draw_spans(left, 7.8 + rank * 3.2, line, size=name.size)
         canvas.tag(PARAGRAPH)
-        canvas.draw_text(
-            self._right, 8.4, year_label, face=Face.BOLD, size=year_size, fill=issuer.accent, align="right"
-        )
+        canvas.draw_text(self._right, 8.4, year_label, face=Face.BOLD, size=year_size, align="right")
         label_y = 11.0 if self._is_compact else 12.0
         canvas.tag(PARAGRAPH)
-        canvas.draw_text(self._right, label_y, label, size=label_size, fill=INK_SOFT, align="right")
+        canvas.draw_text(self._right, label_y, label, size=label_size, align="right")
         if not self._is_compact:
             canvas.draw_rule(
                 CARD_PADDING + 0.25, 16.3, self._right - 0.25, 16.3, stroke=issuer.accent, weight=1.4, dash="1 J [] 0"
@@ -368,7 +364,7 @@ class _CardPainter:
         return self._pdf.share(canvas)
 
     @staticmethod
-    def _draw_fitted(canvas: PdfCanvas, x: float, y: float, text: FittedText, fill: str = INK) -> None:
+    def _draw_fitted(canvas: PdfCanvas, x: float, y: float, text: FittedText) -> None:
         # A card's texts are tagged as one paragraph, so each needs a trailing space.
         ((face, content),) = text.lines[0]
-        canvas.draw_spans(x, y, ((face, content + " "),), size=text.size, scale=text.scale, fill=fill)
+        canvas.draw_spans(x, y, ((face, content + " "),), size=text.size, scale=text.scale)

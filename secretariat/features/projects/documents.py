@@ -26,7 +26,7 @@ from secretariat.pdf.letterhead import Letterhead
 from secretariat.pdf.multipage_document import write_block_pages
 from secretariat.pdf.sectioned_summary import SectionedSummaryContent, SummarySection
 from secretariat.pdf.signature_blocks import DocumentSignatory, build_signature_strips
-from secretariat.pdf.styles import INK_SOFT, MARGIN, TEXT_WIDTH
+from secretariat.pdf.styles import MARGIN, TEXT_WIDTH
 from secretariat.pdf.table_layout import Align, PdfColumn
 from secretariat.pdf.writer import create_pdf
 
@@ -53,7 +53,7 @@ def write_attestation(target: Target, attestation: Attestation) -> int:
     title = f"{attestation.title} · {attestation.number}"
     strips = [
         *paragraph(attestation.title, size=22.0, pitch=14.0, face=Face.BOLD, mark=TITLE),
-        *paragraph(attestation.number, size=14.0, pitch=7.0, face=Face.SEMIBOLD, fill=head.accent),
+        *paragraph(attestation.number, size=14.0, pitch=7.0, face=Face.SEMIBOLD),
         gap(8.0),
         *paragraph(attestation.statement, size=11.0, pitch=5.6),
         gap(6.0),
@@ -62,7 +62,7 @@ def write_attestation(target: Target, attestation: Attestation) -> int:
     wide = TEXT_WIDTH - 2 * _INSET
     for rank, (name, text) in enumerate(attestation.facts):
         size = 11.0 if rank else 16.0
-        strips += paragraph(name, x=x, wide=wide, size=8.5, pitch=4.4, fill=INK_SOFT, keeps_with_next=True)
+        strips += paragraph(name, x=x, wide=wide, size=8.5, pitch=4.4, keeps_with_next=True)
         strips += [*paragraph(text, x=x, wide=wide, size=size, pitch=size * 0.48, face=Face.SEMIBOLD), gap(3.5)]
     strips.append(gap(3.0))
     for text in attestation.terms:

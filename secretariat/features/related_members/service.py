@@ -61,7 +61,7 @@ from secretariat.pdf.block_layout import Block, gap, paragraph
 from secretariat.pdf.fonts import Face
 from secretariat.pdf.letterhead import Letterhead
 from secretariat.pdf.multipage_document import build_heading_strips, write_block_pages
-from secretariat.pdf.styles import INK_SOFT, MARGIN, TEXT_WIDTH
+from secretariat.pdf.styles import MARGIN, TEXT_WIDTH
 from secretariat.pdf.writer import create_pdf
 
 Fact = tuple[int, MemberRelationKind, object, str]
@@ -280,13 +280,13 @@ def write_findings(
     blocks = [Block(tuple(build_heading_strips(title, (caution, basis), wide=TEXT_WIDTH)))]
     for chapter in chapters:
         heading = paragraph(chapter.title, size=11.0, face=Face.BOLD, keeps_with_next=True, mark=CHAPTER)
-        rule = paragraph(chapter.rule, size=8.5, pitch=4.2, fill=INK_SOFT, keeps_with_next=True)
+        rule = paragraph(chapter.rule, size=8.5, pitch=4.2, keeps_with_next=True)
         strips = [gap(3.0), *heading, *rule]
         for point in chapter.points:
             face = Face.SEMIBOLD if point.is_over_limit else Face.REGULAR
             strips += [gap(1.6), *paragraph(point.text, size=9.5, face=face, keeps_with_next=bool(point.facts))]
             for fact in point.facts:
-                strips += paragraph(fact, x=MARGIN + 5, wide=TEXT_WIDTH - 5, size=8.5, pitch=4.0, fill=INK_SOFT)
+                strips += paragraph(fact, x=MARGIN + 5, wide=TEXT_WIDTH - 5, size=8.5, pitch=4.0)
         blocks.append(Block(tuple(strips)))
     with create_pdf(target, title=title, author=head.name) as pdf:
         return write_block_pages(pdf, head, title, blocks, mark=caution)

@@ -84,7 +84,7 @@ def test_documents_follow_each_envelope(app: Application, tmp_path: Path) -> Non
     (plain,), (joined,) = both(app, sample, tmp_path)
     reached = len(load_default_channels(app, sample.meeting_id))
     added = page_count(joined) - page_count(plain)
-    assert 3 * reached <= added <= 4 * reached  # a blank page where a letter would begin on a verso
+    assert added == 3 * reached
 
 
 def both(app: Application, sample: MeetingSample, folder: Path) -> tuple[tuple[Path, ...], tuple[Path, ...]]:

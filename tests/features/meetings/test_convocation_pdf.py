@@ -15,6 +15,7 @@ from secretariat.core.errors import OperationCancelledError
 from secretariat.core.progress import Progress
 from secretariat.features.meetings.pdf.convocation import build_convocation_pdfs, write_convocations
 from secretariat.features.meetings.pdf.convocation_content import ConvocationRecipient, LetterListItem
+from secretariat.pdf.front_pages import read_front_pages
 from secretariat.pdf.signature_blocks import DocumentSignatory
 from secretariat.pdf.writer import NothingToPrintError
 from tests.helpers.pdf.pdf_samples import (
@@ -212,7 +213,7 @@ def test_a_long_giver_never_reaches_the_code() -> None:
     assert [code.text for code in zxingcpp.read_barcodes(render_grey_page(data, 1))] == [person.proxy_token]
 
 
-def test_each_letter_starts_on_a_recto_when_asked() -> None:
+def test_each_letter_and_each_proxy_form_starts_a_sheet() -> None:
     given = convocation(participation=replace(PARTICIPATION, candidacy_text=("Un siège est à pourvoir. " * 60,)))
     starts: list[tuple[int, int]] = []
     file = io.BytesIO()
@@ -220,12 +221,11 @@ def test_each_letter_starts_on_a_recto_when_asked() -> None:
         file,
         given,
         [recipient(1), recipient(2)],
-        on_recto=True,
         pages_of=lambda _who, *page_range: starts.append(page_range),
     )
     assert counts == (3, 3)
-    assert starts == [(1, 3), (5, 3)]
-    assert flat(texts(file.getvalue())[3]) == ""
+    assert starts == [(1, 3), (4, 3)]
+    assert read_front_pages(file.getvalue(), 6) == [1, 3, 4, 6]
 
 
 def test_fonts_are_embedded_and_amounts_keep_their_narrow_space() -> None:

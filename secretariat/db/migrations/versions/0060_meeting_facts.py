@@ -1,5 +1,7 @@
 """Store each fact of a meeting once, so that its papers agree."""
 
+from alembic import op
+
 revision = "0060"
 down_revision = "0059"
 
@@ -15,7 +17,7 @@ def upgrade() -> None:
 
 
 def _drop_recto_setting() -> None:
-    pass
+    op.execute("ALTER TABLE association DROP COLUMN letters_on_recto")
 
 
 def _add_attendance_totals() -> None:

@@ -21,7 +21,7 @@ from secretariat.pdf.fonts import Face
 from secretariat.pdf.letterhead import Letterhead
 from secretariat.pdf.multipage_document import build_heading_strips, write_block_pages
 from secretariat.pdf.signature_blocks import DocumentSignatory, build_signature_strips
-from secretariat.pdf.styles import INK_SOFT, MARGIN, PANEL, TEXT_WIDTH
+from secretariat.pdf.styles import MARGIN, PANEL, TEXT_WIDTH
 from secretariat.pdf.table_layout import Align, PdfColumn, PdfTableLayout, add_background, fit_column_widths
 from secretariat.pdf.writer import create_pdf
 
@@ -67,7 +67,7 @@ def write_deposit_slip(target: Target, deposit_slip: DepositSlipContent, *, inva
                 *paragraph(deposit_slip.total, size=12.0, pitch=6.2, face=Face.BOLD, keeps_with_next=True),
                 *paragraph(deposit_slip.in_words, size=10.5, keeps_with_next=True),
                 gap(2.0),
-                *paragraph(deposit_slip.advice, size=8.5, fill=INK_SOFT, keeps_with_next=True),
+                *paragraph(deposit_slip.advice, size=8.5, keeps_with_next=True),
                 *build_signature_strips(pdf, (deposit_slip.signatory,), signing_height=16.0),
             )
             header = add_background(shape.build_header(columns), left=MARGIN, wide=TEXT_WIDTH, fill=PANEL)

@@ -22,7 +22,7 @@ from secretariat.pdf.fonts import Face
 from secretariat.pdf.label_sheet_geometry import LabelSheet, check_label_placement, get_label_sheet
 from secretariat.pdf.logo import draw_demonstration_tag, draw_emblem
 from secretariat.pdf.qr import QUIET_MODULES, qr_code
-from secretariat.pdf.styles import INK, INK_SOFT, PAGE_HEIGHT, PANEL, WHITE
+from secretariat.pdf.styles import INK, PAGE_HEIGHT, PANEL, WHITE
 from secretariat.pdf.text_wrapping import fit_line, fit_lines
 from secretariat.pdf.writer import PdfWriter, create_pdf
 
@@ -127,7 +127,6 @@ class _BadgePainter:
             Face.REGULAR,
             6 * scale,
             max_width,
-            INK_SOFT,
         )
         self._head = pdf.share(canvas)
 
@@ -151,7 +150,7 @@ class _BadgePainter:
             lines = fit_lines(badge.organisation, Face.REGULAR, 10.0 * scale, 6.5 * scale, beside, 2)
             canvas.tag(PARAGRAPH)
             for rank, line in enumerate(lines.lines):
-                canvas.draw_spans(left, baseline + rank * lines.size * 0.42, line, size=lines.size, fill=INK_SOFT)
+                canvas.draw_spans(left, baseline + rank * lines.size * 0.42, line, size=lines.size)
         high = 5.5 * scale
         canvas.draw_rect(left, bottom - high, beside, high, radius=1.2, fill=self._accent if badge.is_member else PANEL)
         text_colour = WHITE if badge.is_member else INK

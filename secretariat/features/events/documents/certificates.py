@@ -19,7 +19,7 @@ from secretariat.pdf.fonts import Face
 from secretariat.pdf.letterhead import Letterhead
 from secretariat.pdf.multipage_document import build_heading_strips, write_block_pages
 from secretariat.pdf.signature_blocks import DocumentSignatory, build_signature_strips
-from secretariat.pdf.styles import INK_SOFT, MARGIN, PANEL, TEXT_WIDTH
+from secretariat.pdf.styles import MARGIN, PANEL, TEXT_WIDTH
 from secretariat.pdf.table_layout import PdfColumn, PdfTableLayout, add_background
 from secretariat.pdf.writer import PdfWriter, create_pdf
 
@@ -69,13 +69,13 @@ def write_certificates(target: Target, document: TrainingCertificates, *, progre
 def _build_blocks(pdf: PdfWriter, document: TrainingCertificates, certificate: TraineeCertificate) -> tuple[Block, ...]:
     facts: list[Strip] = []
     for label, value in certificate.facts:
-        facts += paragraph(label, size=9.0, pitch=4.6, fill=INK_SOFT, keeps_with_next=True)
+        facts += paragraph(label, size=9.0, pitch=4.6, keeps_with_next=True)
         facts += [*paragraph(value, size=11.5, pitch=5.6, face=Face.SEMIBOLD), gap(2.2)]
     shape = PdfTableLayout(document.columns, size=9.0, pitch=4.4)
     header = add_background(shape.build_header(document.columns), left=MARGIN, wide=TEXT_WIDTH, fill=PANEL)
     ending = (
         gap(6.0),
-        *paragraph(document.undertaking, size=8.5, pitch=4.2, fill=INK_SOFT, keeps_with_next=True),
+        *paragraph(document.undertaking, size=8.5, pitch=4.2, keeps_with_next=True),
         gap(5.0),
         *paragraph(document.dated, keeps_with_next=True),
         *build_signature_strips(pdf, (document.signatory,), signing_height=22.0),

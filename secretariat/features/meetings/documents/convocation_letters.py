@@ -219,7 +219,6 @@ class ConvocationLetters(Correspondence):
         from secretariat.pdf.enclosures import is_pdf, write_with_enclosures
 
         letters = self._get_builder(by_email=False)
-        on_recto = self.draft.association.letters_on_recto
         by_id = {addressee.party_id: addressee for addressee in addressees}
         by_hand = {addressee.party_id: addressee.channel is Channel.HAND for addressee in addressees}
         mentions = {addressee.party_id: addressee.delivery_mention for addressee in addressees}
@@ -249,10 +248,9 @@ class ConvocationLetters(Correspondence):
         write_with_enclosures(
             target,
             lambda file, pages_of: write_convocations(
-                file, letters.shared_content, recipients, on_recto=on_recto, progress=progress, pages_of=pages_of
+                file, letters.shared_content, recipients, progress=progress, pages_of=pages_of
             ),
             attachments_per_letter,
-            on_recto=on_recto,
         )
 
     def _address_row(self, addressee: Addressee) -> RecipientRow:

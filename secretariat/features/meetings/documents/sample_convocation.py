@@ -68,7 +68,6 @@ _ASSOCIATION = AssociationDetail(
     card_key="",
     departements=(),
     is_demonstration=True,
-    letters_on_recto=False,
     window_side="right",
     reminder_after_days=15,
     reminder_every_days=30,

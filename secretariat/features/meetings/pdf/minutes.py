@@ -20,7 +20,7 @@ from secretariat.pdf.letterhead import Letterhead
 from secretariat.pdf.markdown_layout import lay_out_markdown
 from secretariat.pdf.multipage_document import build_heading_strips, write_block_pages
 from secretariat.pdf.signature_blocks import DocumentSignatory, build_signature_strips
-from secretariat.pdf.styles import INK, INK_SOFT, MARGIN, TEXT_WIDTH
+from secretariat.pdf.styles import MARGIN, TEXT_WIDTH
 from secretariat.pdf.text_wrapping import break_lines
 from secretariat.pdf.writer import create_pdf
 
@@ -157,7 +157,7 @@ def _lay_out_facts(facts: Sequence[tuple[str, str]]) -> list[Strip]:
             rows.append(Strip(4.9))
         baseline = 4.9 / 2 + 9.5 * 0.12
         marks = [
-            PlacedText(MARGIN, baseline + rank * 4.9, name, 9.5, INK_SOFT, None if rank else begins)
+            PlacedText(MARGIN, baseline + rank * 4.9, name, 9.5, None if rank else begins)
             for rank, name in enumerate(names)
         ]
         begins = NEXT_ITEM
@@ -174,7 +174,7 @@ def _lay_out_agenda(items: Sequence[str]) -> list[Strip]:
     for number, text in enumerate(items, start=1):
         rows = paragraph(text, x=MARGIN + 8.0, wide=TEXT_WIDTH - 8.0, size=9.5, pitch=4.9, mark=ITEM_BODY)
         begins = NEXT_ITEM if number > 1 else FIRST_ITEM
-        mark = PlacedText(MARGIN, rows[0].texts[0].baseline, ((Face.REGULAR, f"{number}."),), 9.5, INK, begins)
+        mark = PlacedText(MARGIN, rows[0].texts[0].baseline, ((Face.REGULAR, f"{number}."),), 9.5, begins)
         rows[0] = Strip(4.9, (mark, *rows[0].texts), keeps_with_next=rows[0].keeps_with_next)
         strips += rows
     return strips

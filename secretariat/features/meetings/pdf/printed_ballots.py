@@ -10,7 +10,7 @@ from secretariat.pdf.accessibility_tags import FIRST_CHOICE, NEXT_CHOICE, PARAGR
 from secretariat.pdf.atomic_file_output import Target
 from secretariat.pdf.canvas import PdfCanvas
 from secretariat.pdf.fonts import Face
-from secretariat.pdf.styles import INK, INK_SOFT, MARK, PAGE_HEIGHT, PAGE_WIDTH
+from secretariat.pdf.styles import INK, MARK, PAGE_HEIGHT, PAGE_WIDTH
 from secretariat.pdf.text_wrapping import break_lines, fit_lines
 from secretariat.pdf.writer import NothingToPrintError, create_pdf
 
@@ -111,7 +111,7 @@ def _draw_ballot(ink: PdfCanvas, ballot: PrintedBallot, x: float, y: float, wide
     top = y + _PADDING
     heading = fit_lines(ballot.heading, Face.REGULAR, 8.0, 6.0, inner_width, 1)
     ink.tag(PARAGRAPH)
-    ink.draw_spans(left, top + 3.0, heading.lines[0], size=heading.size, fill=INK_SOFT)
+    ink.draw_spans(left, top + 3.0, heading.lines[0], size=heading.size)
     title = fit_lines(ballot.title, Face.BOLD, 11.5, 7.5, inner_width, 3)
     pitch = min(5.0, 15.0 / len(title.lines))
     ink.tag(TITLE)
@@ -129,7 +129,7 @@ def _draw_ballot(ink: PdfCanvas, ballot: PrintedBallot, x: float, y: float, wide
     for index, note in enumerate(ballot.notes):
         text = fit_lines(note, Face.REGULAR, 7.5, 5.0, inner_width, 1)
         ink.tag(PARAGRAPH)
-        ink.draw_spans(left, notes_top + index * _NOTE + 2.8, text.lines[0], size=text.size, fill=INK_SOFT)
+        ink.draw_spans(left, notes_top + index * _NOTE + 2.8, text.lines[0], size=text.size)
 
 
 def _draw_names(
