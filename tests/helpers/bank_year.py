@@ -189,7 +189,7 @@ class SimulatedBankYear:
             payer = self.members[indexes[0]] if random.random() < 0.5 else holding
             for index in indexes if random.random() < 0.5 else ():  # not every file knows of the group
                 self.members[index] = self.members[index]._replace(
-                    parent_id=None if self.members[index] is payer else payer.id
+                    group_id=None if self.members[index] is payer else payer.id
                 )
             groups.append((payer, [self.members[index] for index in indexes]))
         for rank, member in enumerate(self.members, 1):

@@ -66,12 +66,13 @@ class SaveMandate:
     replaces_id: int | None = None
     end_reason: str = ""
     signature: SignaturePower | None = None
+    new_person: str = ""  # without ``person_id``, the full name of somebody to add without a membership
     mandate_id: int | None = None
     version: int | None = None
 
     def __post_init__(self) -> None:
         check = FieldValidator(self)
-        if self.person_id is None:
+        if self.person_id is None and not self.new_person.strip():
             check.add_error("person_id", N_("Choose the person who holds this mandate."))
         if self.starts_on is None:
             check.add_error("starts_on", N_("Enter the start date of the mandate."))
@@ -94,6 +95,7 @@ class NameOfficers:
     organisation_ids: Mapping[int, int | None] = field(default_factory=dict)  # whom each person id represents
     body_id: int | None = None  # another committee than the bureau
     kind: CommitteeKind = CommitteeKind.BUREAU  # of the committee to find or create without ``body_id``
+    starts_on: date | None = None  # of the seats in a commission; by default today
 
     def __post_init__(self) -> None:
         if not self.officers:

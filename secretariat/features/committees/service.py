@@ -32,13 +32,14 @@ from secretariat.features.committees.hookspecs import ASSEMBLY_DATES, COMMITTEE_
 from secretariat.features.committees.models import Committee, Declaration, Mandate
 from secretariat.features.committees.officer_changes import (
     CommitteeNameTakenError,
+    add_person_by_name,
     add_president_as_signatory,
     find_successor_start,
     get_or_create_committee,
     resolve_officers,
 )
 from secretariat.features.committees.queries import composition, officers
-from secretariat.features.committees.queries.composition import find_company_group, load_committee_statutes
+from secretariat.features.committees.queries.composition import load_committee_statutes
 from secretariat.features.committees.queries.mandates import (
     find_committee_by_name,
     find_overlapping_mandate,
@@ -62,6 +63,7 @@ from secretariat.features.committees.rules import (
     get_mandate_end,
 )
 from secretariat.features.members.models import Party
+from secretariat.features.members.queries.company_groups import load_company_groups
 
 
 class OverlappingMandateError(UserError):
@@ -136,18 +138,18 @@ def check_mandate_allowed(
             count=held,
             limit=limit,
         )
-    group = find_company_group(unit.session, command.organisation_id)
+    groups = load_company_groups(unit.session)
+    group = groups.get(command.organisation_id)
     limit = statutes.seats_per_group
     if group is None or limit is None:
         return
     held = sum(
-        mandate.organisation_id is not None and find_company_group(unit.session, mandate.organisation_id) == group
-        for mandate in others
+        mandate.organisation_id is not None and groups.get(mandate.organisation_id) == group for mandate in others
     )
     if held >= limit:
         raise SeatLimitExceededError(
             N_("The group {name} already holds {count} of the {limit} seats allowed by the statutes."),
-            name=group[1],
+            name=group.name,
             count=held,
             limit=limit,
         )
@@ -187,6 +189,31 @@ def _check_no_overlap(unit: WriteUnit, body: Committee, command: SaveMandate, en
             person=person,
             body=body.name,
             date=format_short_date(other.starts_on),
+        )
+
+
+def _add_commission_members(unit: WriteUnit, body: Committee, command: NameOfficers, starts_on: date) -> None:
+    """Seat people in a commission from a date. A seat that was recorded as starting later is moved back to it."""
+    for person_id, offices in resolve_officers(unit, command.officers).items():
+        end_on = compute_planned_end(starts_on, body.term_months)
+        seat = find_overlapping_mandate(
+            unit.session, body_id=body.id, person_id=person_id, starts_on=starts_on, end_on=end_on, excluded_id=None
+        )
+        if seat is not None:
+            seat.starts_on = min(seat.starts_on, starts_on)
+            continue
+
+        title = format_offices_title(offices, unit.get(Party, person_id).civility)
+        unit.add(
+            Mandate(
+                body_id=body.id,
+                person_id=person_id,
+                organisation_id=command.organisation_ids.get(person_id),
+                function=offices[0],
+                title=title if offices[1:] else "",
+                starts_on=starts_on,
+                planned_end_on=end_on,
+            )
         )
 
 
@@ -265,10 +292,14 @@ class CommitteesService(BaseService):
         Raises ``OverlappingMandateError``, ``CoOptionForbiddenError``, ``SeatLimitExceededError`` or
         ``InvalidPredecessorError``.
         """
-        assert command.person_id is not None
         assert command.starts_on is not None
         with self._store.write("") as unit:
-            person = unit.get(Party, command.person_id)
+            if command.person_id is None:
+                person = add_person_by_name(unit, command.new_person)
+                command = replace(command, person_id=person.id)
+            else:
+                person = unit.get(Party, command.person_id)
+
             body = unit.get(Committee, command.body_id)
             unit.label(N_("Mandate of {person} ({body}) recorded"), person=person.name, body=body.name)
             end_on = resolve_planned_end(unit, body, command, load_predecessor(unit, command))
@@ -280,15 +311,21 @@ class CommitteesService(BaseService):
 
         An office that somebody took on a known date is held until then. The president becomes the signatory of letters
         if there is none. Raises ``UserError`` if the committee's first members are already recorded.
+
+        The seats of a commission start on the command's date instead.
         """
         with self._store.write(N_("Officers recorded")) as unit:
             if command.body_id:
                 body = unit.get(Committee, command.body_id)
             else:
                 body = get_or_create_committee(unit, command.kind)
+            if body.kind not in GOVERNING_KINDS:
+                _add_commission_members(unit, body, command, command.starts_on or self._today(unit))
+                return
+
             if any(row.starts_on == SINCE_ALWAYS for row in load_committee_mandates(unit.session, body.id)):
                 raise UserError(N_("The officers are already recorded. Use “New mandate” to add a person."))
-            needs_signatory = body.kind in GOVERNING_KINDS and not association_queries.load_signatories(unit.session)
+            needs_signatory = not association_queries.load_signatories(unit.session)
             for person_id, offices in resolve_officers(unit, command.officers).items():
                 person = unit.get(Party, person_id)
                 title = format_offices_title(offices, person.civility)
@@ -304,6 +341,23 @@ class CommitteesService(BaseService):
                 unit.add(mandate)
                 if needs_signatory:
                     add_president_as_signatory(unit, mandate)
+
+    def set_missing_start_dates(self, body_id: int, starts_on: date) -> None:
+        """Give a start date to a committee's mandates that have none, except those that ended before it.
+
+        Raises ``MandateDateOrderError`` if they all ended before it.
+        """
+        with self._store.write("") as unit:
+            unit.label(N_("Start dates in “{name}” recorded"), name=unit.get(Committee, body_id).name)
+            undated = [row for row in load_committee_mandates(unit.session, body_id) if row.starts_on == SINCE_ALWAYS]
+            running = [
+                row for row in undated if starts_on <= min(row.planned_end_on or date.max, row.ended_on or date.max)
+            ]
+            if undated and not running:
+                raise MandateDateOrderError(N_("The mandate ends before it starts. Check both dates."))
+
+            for mandate in running:
+                mandate.starts_on = starts_on
 
     def end_mandate(self, command: EndMandate) -> None:
         """Record a mandate's actual end date and the reason."""

@@ -13,7 +13,7 @@ from sqlalchemy.orm import Session
 
 from secretariat.core.i18n import _
 from secretariat.core.progress import Progress
-from secretariat.core.text_normalization import group_key, name_key
+from secretariat.core.text_normalization import group_key
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.rules import Territory
 from secretariat.features.member_import.imported_line_draft import MemberImportDraft
@@ -35,7 +35,6 @@ from secretariat.features.members.mutations.find_or_create_persons import (
     find_existing_persons,
 )
 from secretariat.features.members.mutations.membership_states import change_membership_state
-from secretariat.features.members.queries.members import select_absorbed_ids
 from secretariat.features.members.rules.field_definitions import ADDRESS_FACTS, MEMBERSHIP_FACTS, PARTY_FACTS
 from secretariat.features.members.rules.members import AddressKind
 
@@ -45,11 +44,10 @@ _EDITABLE_FIELDS = frozenset((*PARTY_FACTS, *MEMBERSHIP_FACTS, "domains"))
 
 @dataclass(slots=True)
 class ImportGroupIds:
-    """Hold the ids of the categories, colleges and parent groups of an import, by normalized name."""
+    """Hold the ids of the categories and colleges of an import, by normalized name."""
 
     categories: dict[str, int]
     colleges: dict[str, int]
-    parents: dict[str, int]
     default_category: int
 
     @classmethod
@@ -57,7 +55,7 @@ class ImportGroupIds:
         """Load the category and college ids, creating those that the imported lines name but do not exist."""
         categories = _categories(unit.session)
         colleges = {group_key(row.name): row.id for row in unit.session.query(College)}
-        wanted: dict[str, dict[str, str]] = {"category": {}, "college": {}, "parent": {}}
+        wanted: dict[str, dict[str, str]] = {"category": {}, "college": {}}
         all_lines = list(lines)
         for key, names in wanted.items():
             for name in dict.fromkeys([values[key] for values in all_lines if key in values]):
@@ -73,7 +71,7 @@ class ImportGroupIds:
         default = _find_default_category_id(categories.values()) or next(iter(ids.values()), None)
         if default is None:
             default = unit.add(Category(name=_("Member"), position=0)).id
-        return cls(ids, colleges, {}, default)
+        return cls(ids, colleges, default)
 
 
 def _categories(session: Session) -> dict[str, Category]:
@@ -151,28 +149,6 @@ def _build_column_values(drafts: Sequence[MemberImportDraft], groups: ImportGrou
             groups.colleges[group_key(values["college"])] if values.get("college") else None for values in lines
         ]
     return columns
-
-
-def link_to_parent_groups(unit: WriteUnit, parent_names: Sequence[tuple[int, str]]) -> list[str]:
-    """Set the parent organisation of members from ``(party id, parent name)`` pairs.
-
-    Return the parent names that match no party.
-    """
-    if not parent_names:
-        return []
-    wanted = {name_key(name) for _id, name in parent_names}
-    ids_by_name: dict[str, list[int]] = {}
-    for row in unit.session.query(Party.id, Party.folded_name).filter(Party.id.not_in(select_absorbed_ids())):
-        if row.folded_name in wanted:
-            ids_by_name.setdefault(row.folded_name, []).append(row.id)
-    unknown = []
-    for party_id, name in parent_names:
-        parents = [candidate_id for candidate_id in ids_by_name.get(name_key(name), ()) if candidate_id != party_id]
-        if parents:
-            unit.get(Party, party_id).parent_id = parents[0]
-        else:
-            unknown.append(name)
-    return unknown
 
 
 def apply_member_change(

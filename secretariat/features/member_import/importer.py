@@ -29,7 +29,6 @@ from secretariat.features.member_import.apply_import import (
     build_category_finder,
     find_new_categories,
     insert_imported_members,
-    link_to_parent_groups,
 )
 from secretariat.features.member_import.club_columns import GUARDIAN_ROLES, ColumnRole
 from secretariat.features.member_import.column_mapping import (
@@ -80,6 +79,7 @@ from secretariat.features.member_import.new_custom_fields import guess_custom_fi
 from secretariat.features.member_import.newsletter_answers import NEWSLETTER_KEY, StoredNewsletterConsents
 from secretariat.features.member_import.opt_out_list import match_opt_out_lines
 from secretariat.features.member_import.order_columns import OrderColumns
+from secretariat.features.member_import.parent_groups import resolve_parent_groups
 from secretariat.features.member_import.rate_matching import (
     ACTIVITY_NAMES_KEY,
     RATE_NAMES_KEY,
@@ -117,8 +117,9 @@ from secretariat.features.member_import.wrong_file_detection import (
 )
 from secretariat.features.members.fields.enum_parsing import is_unpaid_section
 from secretariat.features.members.fields.existing_member_values import MAX_IDS_IN_QUERY, load_existing_members
-from secretariat.features.members.fields.importable_fields import BY_KEY, KEPT_AS_EXTRA, get_export_header
+from secretariat.features.members.fields.importable_fields import BY_KEY, KEPT_AS_EXTRA
 from secretariat.features.members.models import Category, Membership, Party
+from secretariat.features.members.mutations.company_groups import set_parents_by_name
 from secretariat.features.members.mutations.custom_fields import declare_custom_fields
 from secretariat.features.members.queries.addressees import load_family_contacts
 from secretariat.features.members.queries.custom_fields import load_extra_fields
@@ -182,8 +183,7 @@ class MemberImporter:
         self._file_warnings = reader.column_warnings
         if self._drafts and not self._is_opt_out and not any(draft.name for draft in self._drafts):
             raise build_no_name_error(source.table)
-        if "parent" in mapping.keys:
-            self._keep_unknown_groups(names)
+        unknown_groups = resolve_parent_groups(unit.session, self._drafts) if "parent" in mapping.keys else set()
         ranks = drop_line_numbers(self._drafts, existing)
         redirect_merged_numbers(unit.session, self._drafts)
         self._manual_edits = load_manual_edits(unit.session)
@@ -257,6 +257,7 @@ class MemberImporter:
                 self._changed[index] = change.values
         self._values_to_write = [*(self._drafts[index].values for index in self._created), *self._changed.values()]
         self._categories = [] if self._has_only_persons else find_new_categories(unit.session, self._values_to_write)
+        self._announce_new_groups(unknown_groups)
         self.notes: tuple[str, ...] = ()
         self.payments = 0
         self._namesake_ids: dict[str, int] = {}
@@ -552,13 +553,19 @@ class MemberImporter:
         kinds = {name: ExtraKind.TEXT for name in (*in_column_order, *names) if name in names and name not in existing}
         return kinds | {field.name: field.kind for field in typed}
 
-    def _keep_unknown_groups(self, members: set[str]) -> None:
-        """Keep a parent group that names no member, e.g. « Groupe : Bureau », as extra information."""
-        members = members | {draft.match_key for draft in self._drafts}
-        title = get_export_header("parent")
-        for draft in self._drafts:
-            if (name := draft.values.get("parent")) and name_key(name) not in members:
-                draft.values.setdefault(KEPT_AS_EXTRA, {})[title] = draft.values.pop("parent")
+    def _announce_new_groups(self, unknown_groups: set[str]) -> None:
+        """Name in the preview the groups of companies that the import will create."""
+        if not unknown_groups:
+            return
+        names = sorted(unknown_groups.intersection(values.get("parent") for values in self._values_to_write))
+        if names:
+            note = ngettext(
+                "{names} is recorded as a group of companies, without being a member.",
+                "{names} are recorded as groups of companies, without being members.",
+                len(names),
+                names=format_list(names),
+            )
+            self._file_warnings.append(note)
 
     def _get_target_party_id(self, index: int, doubt: SuspectedDuplicate | None) -> int | None:
         """Return the id of the member that a line changes, matched automatically or by the user, or None."""
@@ -943,11 +950,7 @@ class MemberImporter:
             self._progress.update(done, len(self._changed), _("Updating the members"))
             apply_member_change(unit, self._changes[index], groups, self._territory, self._today)
         written = zip((*ids, *map(self._members.__getitem__, self._changed)), self._values_to_write, strict=True)
-        named = [(id_, values["parent"]) for id_, values in written if values.get("parent")]
-        unknown = sorted(set(link_to_parent_groups(unit, named)))
-        self.notes = tuple(
-            _("No member is named “{name}”. The parent group is left empty.", name=name) for name in unknown
-        )
+        set_parents_by_name(unit, ((id_, values.get("parent", "")) for id_, values in written))
         parties = self._members | dict(zip(self._created, ids, strict=True))
         for index, party_id in parties.items():
             if answer := self._drafts[index].values.get(NEWSLETTER_KEY):

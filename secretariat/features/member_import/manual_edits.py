@@ -37,7 +37,11 @@ ManualEditsByParty = Mapping[int, Mapping[str, ManualEdits]]
 def load_manual_edits(session: Session) -> ManualEditsByParty:
     """Load from the journal the edits made by hand rather than by imports, by party id and field."""
     edits: dict[int, dict[str, ManualEdits]] = defaultdict(lambda: defaultdict(lambda: ManualEdits([], [])))
-    groups: dict[str, type[Category | College]] = {"category_id": Category, "college_id": College}
+    groups: dict[str, type[Category | College | Party]] = {
+        "category_id": Category,
+        "college_id": College,
+        "parent_id": Party,
+    }
     entry = journal_entry.c
     change = journal_change.c
     is_typed = (entry.kind == "do") & entry.undone_by.is_(None) & ~entry.message_values.contains('"file"')

@@ -149,6 +149,7 @@ class NewMemberData(MemberFacts):
     addresses: tuple[NewAddress, ...] = ()
     consents: tuple[NewConsent, ...] = ()
     former_names: tuple[str, ...] = ()
+    parent_name: str = ""  # instead of ``parent_id``; an unknown group is created
     activity_ids: tuple[int, ...] = ()
     discount: Discount | None = None
 
@@ -212,6 +213,7 @@ class EditMember:
     territory: Territory = Territory.METROPOLE
     domains: tuple[str, ...] | Unchanged = UNCHANGED
     former_names: tuple[str, ...] | Unchanged = UNCHANGED
+    parent_name: str = ""  # instead of ``parent_id``; an unknown group is created
     addresses: tuple[NewAddress, ...] | Unchanged = UNCHANGED
     housemate_id: int | Unchanged | None = UNCHANGED  # None leaves the household
     guardian: int | NewGuardian | Unchanged | None = UNCHANGED

@@ -22,6 +22,7 @@ from secretariat.db.statement_cache import alias
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.queries import load_currency, load_time_zone
 from secretariat.features.association.rules import ASSEMBLIES, MeetingKind
+from secretariat.features.association.rules.statutes_in_force import SINCE_ALWAYS
 from secretariat.features.committees.models import Committee, Mandate
 from secretariat.features.committees.rules import JOINABLE_KINDS, JOINING_LABELS, format_mandate_title
 from secretariat.features.events.models import Event, Registration
@@ -187,10 +188,14 @@ def _iter_registration_affiliations(
 
 
 def _build_club_affiliation(mandate: Mandate, body: Committee, *, is_member: bool) -> ContactAffiliation:
+    title = body.name
+    if mandate.starts_on != SINCE_ALWAYS:
+        title = _("{body}, since {year}", body=body.name, year=mandate.starts_on.year)
+
     joining = _(JOINING_LABELS[body.is_by_admission])
     return ContactAffiliation(
         id=mandate.id,
-        title=_("{body}, since {year}", body=body.name, year=mandate.starts_on.year),
+        title=title,
         detail=joining if is_member else _("Ends on that date, because the new employer is not a member"),
         follows=is_member and not body.is_by_admission,
         is_open=is_member,

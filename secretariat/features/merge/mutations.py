@@ -220,6 +220,9 @@ def apply_merge(unit: WriteUnit, merge: PartyMerge, taken_keys: Collection[str])
     absorbed = unit.get(Party, merge.absorbed_id)
     on = merge.merged_on
     before = kept.name
+    # When a company merges with its parent, the result belongs to the parent's own group.
+    if kept.parent_id == absorbed.id:
+        kept.parent_id = absorbed.parent_id
     _take_values(unit, kept, absorbed, taken_keys)
     _drop_rejected_rows(unit, kept, absorbed, taken_keys)
     membership = _merge_memberships(unit, kept, absorbed, taken_keys, on)

@@ -14,25 +14,29 @@ from secretariat.features.meetings.models import Meeting, Roll
 from secretariat.features.meetings.rules.states import ENDED_MEETING_STATES
 from secretariat.features.meetings.voting.models import Resolution
 from secretariat.features.meetings.voting.rules.enums import ResolutionState
-from secretariat.features.members.models import Contact
+from secretariat.features.members.models import Contact, Party
 from secretariat.features.projects import FEATURE
 from secretariat.features.projects.models import Examination
 
 
 def update_project_recusals(unit: WriteUnit) -> None:
-    """Recuse from pending project votes the people whose new seat or job creates a conflict.
+    """Recuse from pending project votes the people whose new seat, job or group of companies creates a conflict.
 
     All members are rechecked when the meeting date changes or the roll is frozen, however their seats were entered.
     """
     seats, jobs = (unit.find_changed_rows(kind, *kind.__table__.columns.keys()) for kind in (Mandate, Contact))
     frozen = (after["meeting_id"] for _before, after in unit.find_changed_rows(Roll, "meeting_id").values())
     meetings = {*unit.find_changed_rows(Meeting, "held_on"), *frozen}
-    if unit.kind != "do" or not (seats or jobs or meetings):
+    parents = unit.find_changed_rows(Party, "parent_id")
+    regrouped_ids = [party_id for party_id, (_before, after) in parents.items() if after["parent_id"]]
+    if unit.kind != "do" or not (seats or jobs or meetings or regrouped_ids):
         return
     session = unit.session
     query = select(Examination.project_id, Resolution).join(Resolution, Resolution.id == Examination.resolution_id)
     query = query.join(Meeting, Meeting.id == Resolution.meeting_id).where(Meeting.state.not_in(ENDED_MEETING_STATES))
     if pending_votes := session.execute(query.where(Resolution.state == ResolutionState.PENDING)).all():
+        from secretariat.features.members.queries.company_groups import load_company_groups
+        from secretariat.features.projects.queries import load_company_people
         from secretariat.features.projects.resolutions import recuse_conflicted_members
 
         rows = (
@@ -40,8 +44,13 @@ def update_project_recusals(unit: WriteUnit) -> None:
             *(session.get(Contact, contact_id) for contact_id in jobs),
         )
         people = {row.person_id for row in rows if row is not None}
+        groups = load_company_groups(session)
+        changed_groups = {groups.get(party_id) for party_id in regrouped_ids}
+        company_ids = {party_id for party_id, group in groups.items() if group in changed_groups}
+
         for project_id, vote in pending_votes:
-            recuse_conflicted_members(unit, project_id, vote, None if vote.meeting_id in meetings else people)
+            checked_ids = people | load_company_people(session, company_ids, unit.get(Meeting, vote.meeting_id).held_on)
+            recuse_conflicted_members(unit, project_id, vote, None if vote.meeting_id in meetings else checked_ids)
 
 
 def build_opinion_notices(unit: WriteUnit) -> Iterator[str]:

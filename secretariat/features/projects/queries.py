@@ -20,6 +20,7 @@ from secretariat.features.meetings.rules.states import ENDED_MEETING_STATES
 from secretariat.features.meetings.voting.models import Recusal, Resolution
 from secretariat.features.meetings.voting.rules.result_snapshots import VoteFigures
 from secretariat.features.members.models import Contact, Party
+from secretariat.features.members.queries.company_groups import load_company_groups
 from secretariat.features.projects.models import Examination, FollowUp, LabelRules, Project, ProjectPartner, Review
 from secretariat.features.projects.rows import (
     AidRow,
@@ -35,23 +36,34 @@ from secretariat.features.projects.rules import ProjectLeadTimes, ScoringGrid, c
 
 
 def load_conflicted_people(session: Session, project: Project, on: date) -> dict[int, tuple[str, bool]]:
-    """Load the people who are, or belong to, a project's carrier or partners on a date.
+    """Load the people who are, or belong to, a project's carrier, its partners or a company of their groups on a date.
 
-    Returns {person id: (name of that party, whether it is the carrier)}.
+    Returns {person id: (name of the carrier or partner, whether it is the carrier)}.
     """
     partners = select(ProjectPartner.party_id).where(ProjectPartner.project_id == project.id)
     is_party = (Party.id == project.carrier_id) | Party.id.in_(partners)
     names = dict(session.execute(select(Party.id, Party.name).where(is_party)).all())
-    working = select(Contact.person_id, Contact.organisation_id).where(
-        Contact.organisation_id.in_(names), Contact.until.is_(None) | (Contact.until >= on)
+    groups = load_company_groups(session)
+
+    # The carrier comes last, so that a link to it wins.
+    conflicts = {}
+    for party_id in sorted(names, key=lambda id_: (id_ == project.carrier_id, id_)):
+        company_ids = {party_id, *(id_ for id_, group in groups.items() if group == groups.get(party_id))}
+        for person_id in load_company_people(session, company_ids, on):
+            conflicts[person_id] = (names[party_id], party_id == project.carrier_id)
+    return conflicts
+
+
+def load_company_people(session: Session, company_ids: set[int], on: date) -> set[int]:
+    """Load the ids of those who work or sit for some parties on a date, and of these parties, which may be persons."""
+    working = select(Contact.person_id).where(
+        Contact.organisation_id.in_(company_ids), Contact.until.is_(None) | (Contact.until >= on)
     )
     is_running = Mandate.ended_on.is_(None) & (Mandate.planned_end_on.is_(None) | (Mandate.planned_end_on >= on))
-    seated = select(Mandate.person_id, Mandate.organisation_id).where(
-        Mandate.organisation_id.in_(names), is_running | (Mandate.ended_on >= on)
+    seated = select(Mandate.person_id).where(
+        Mandate.organisation_id.in_(company_ids), is_running | (Mandate.ended_on >= on)
     )
-    links = [*((party_id, party_id) for party_id in names), *session.execute(working), *session.execute(seated)]
-    links.sort(key=lambda link: link[1] == project.carrier_id)  # a link to the carrier comes last, so it wins
-    return {person_id: (names[party_id], party_id == project.carrier_id) for person_id, party_id in links if party_id}
+    return {*company_ids, *session.scalars(working.union(seated))}
 
 
 def load_open_committee_meetings(session: Session) -> tuple[CommitteeMeetingChoice, ...]:

@@ -201,9 +201,20 @@ class ProjectsService(LetterServiceBase):
     def give_marks(self, command: SaveReviewScores) -> None:
         """Record one reviewer's marks; the first marks freeze the project's scoring grid."""
         with self._store.write("") as unit:
-            project_id = unit.get(Review, command.review_id).project_id
+            review = unit.get(Review, command.review_id)
+            project_id = review.project_id
             project, row = lock_active_project(unit, project_id, N_("Scores for “{title}” saved"))
             check_project_undecided(row)
+
+            # The link may have been recorded after the rapporteur was appointed.
+            conflicts = load_conflicted_people(unit.session, project, self._today(unit))
+            if review.person_id in conflicts:
+                raise UserError(
+                    N_("{name} is a rapporteur and is linked to {firm}. Appoint another rapporteur first."),
+                    name=unit.get(Party, review.person_id).name,
+                    firm=conflicts[review.person_id][0],
+                )
+
             if len(command.marks) != len(row.grid.criteria):
                 raise ProjectStageError(
                     N_("The grid has {count} criteria. Enter a score for each."), count=len(row.grid.criteria)

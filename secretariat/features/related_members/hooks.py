@@ -12,6 +12,7 @@ from secretariat.features.related_members.routes import RelatedVotersRoute
 from secretariat.hookspecs.palette import PALETTE_COMMANDS, PaletteCommand
 
 if TYPE_CHECKING:
+    from secretariat.application import Application
     from secretariat.features.meetings.rows import MeetingDetail
     from secretariat.features.related_members.ui import RelatedVotersDialog
     from secretariat.ui.page_base import Page
@@ -31,6 +32,13 @@ def _open_dialog(page: Page, request: MeetingToolRequest) -> RelatedVotersDialog
     return dialog
 
 
+def _load_alert(app: Application, meeting_id: int) -> str:
+    from secretariat.features.related_members.service import RelatedMembersService
+    from secretariat.features.related_members.text import format_alert_count
+
+    return format_alert_count(app.service(RelatedMembersService).findings(meeting_id))
+
+
 MEETING_TOOLS.add(
     FEATURE,
     MeetingTool(
@@ -39,6 +47,7 @@ MEETING_TOOLS.add(
         route=RelatedVotersRoute,
         applies_to=_is_assembly,
         open=_open_dialog,
+        load_alert=_load_alert,
     ),
     order=10,
 )

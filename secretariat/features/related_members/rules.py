@@ -22,11 +22,12 @@ class MemberRelationKind(TextChoices):
     DOMAIN = "domain", N_("Same e-mail domain")
     PAYER = "payer", N_("Same payer")
     ADDRESS = "address", N_("Same postal address")
+    NAMESAKE = "namesake", N_("Representatives with the same name")
     SPONSOR = "sponsor", N_("Same sponsor")
 
 
-WEAK_RELATIONS = frozenset({MemberRelationKind.ADDRESS, MemberRelationKind.SPONSOR})
-"""These alone form no group: unrelated firms share an incubator, and a president sponsors many."""
+WEAK_RELATIONS = frozenset({MemberRelationKind.ADDRESS, MemberRelationKind.NAMESAKE, MemberRelationKind.SPONSOR})
+"""These alone form no group: unrelated firms share an incubator, people share a name, and a president sponsors many."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

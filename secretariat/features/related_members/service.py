@@ -41,6 +41,7 @@ from secretariat.features.meetings.live_meeting.rules import PresenceSnapshot, c
 from secretariat.features.meetings.models import Meeting
 from secretariat.features.meetings.proxies.rules import ProxyStatus
 from secretariat.features.members.models import Contact, ContactRole, Membership, Party
+from secretariat.features.members.queries.company_groups import load_company_groups
 from secretariat.features.members.queries.season_members import load_members_on
 from secretariat.features.members.rules.members import ContactRoleKind, PartyKind
 from secretariat.features.related_members import text as related_members_text
@@ -98,6 +99,10 @@ def load_related_voters(session: Session, meeting: Meeting, now: datetime, today
     on = min(today, meeting.held_on)
     facts = [
         *_iter_record_facts(parties, voters),
+        *(
+            (id_, MemberRelationKind.PARENT, group.id, group.name)
+            for id_, group in load_company_groups(session).items()
+        ),
         *_iter_representative_facts(session, parties, on),
         *_iter_payment_facts(session, parties, on),
     ]
@@ -105,6 +110,7 @@ def load_related_voters(session: Session, meeting: Meeting, now: datetime, today
     facts = [
         fact for fact in facts if fact[0] in voters and fact[1:3] != (MemberRelationKind.DOMAIN, association_domain)
     ]
+    facts += _list_namesake_facts(facts, parties)
     groups, weak = group_related_members(find_shared_facts(facts))
     weighed = []
     for group in groups:
@@ -142,7 +148,7 @@ def load_related_voters(session: Session, meeting: Meeting, now: datetime, today
         votes=votes,
         groups=tuple(sorted(reported, key=lambda weighed_group: -weighed_group.votes)),
         smaller_groups=len(weighed) - len(reported),
-        weak_links=tuple(link for link in weak if link.kind is MemberRelationKind.ADDRESS),
+        weak_links=tuple(link for link in weak if link.kind is not MemberRelationKind.SPONSOR),
         newcomers=newcomers,
         is_surge=reaches_percent(len(newcomers), len(voters), thresholds.newcomers_percent),
         sponsors=tuple(link for link in sponsors if len(link.party_ids) >= thresholds.sponsored),
@@ -193,11 +199,7 @@ def _mask_iban(iban: str) -> str:
 
 def _iter_record_facts(parties: dict[int, Party], voters: Collection[int]) -> Iterator[Fact]:
     for id_ in voters:
-        party = head = parties[id_]
-        visited = {id_}
-        while head.parent_id is not None and head.parent_id not in visited:
-            head = parties[head.parent_id]
-            visited.add(head.id)
+        party = parties[id_]
         sponsor = str(party.extra.get("sponsor") or "")
         domain = get_private_domain(party.email)
         street = " ".join(filter(None, (party.street, party.postcode, party.city)))
@@ -209,7 +211,6 @@ def _iter_record_facts(parties: dict[int, Party], voters: Collection[int]) -> It
                 f"SIREN {locale_formatting.format_siren(party.siret[:9])}",
             ),
             (id_, MemberRelationKind.COMPANY, party.ridet[:7], f"RID {party.ridet[:7]}"),
-            (id_, MemberRelationKind.PARENT, head.id, head.name),
             (id_, MemberRelationKind.DOMAIN, domain, domain),
             (id_, MemberRelationKind.PAYER, party.iban, _mask_iban(party.iban)),
             (id_, MemberRelationKind.ADDRESS, party.street and (split_words(party.street), party.postcode), street),
@@ -234,6 +235,22 @@ def _iter_representative_facts(session: Session, parties: dict[int, Party], on: 
         domain = get_private_domain(email or parties[person_id].email)
         yield firm_id, MemberRelationKind.REPRESENTATIVE, person_id, parties[person_id].name
         yield firm_id, MemberRelationKind.DOMAIN, domain, domain
+
+
+def _list_namesake_facts(facts: Sequence[Fact], parties: dict[int, Party]) -> list[Fact]:
+    """List the representatives who share their name with another record, which may be the same person's."""
+    by_name = defaultdict(list)
+    for party_id, kind, person_id, name in facts:
+        if kind is MemberRelationKind.REPRESENTATIVE:
+            by_name[name_key(name)].append((party_id, person_id, name))
+
+    namesakes: list[Fact] = []
+    for key, entries in by_name.items():
+        party_ids, person_ids, names = zip(*entries, strict=True)
+        has_company = any(parties[party_id].kind is PartyKind.ORGANISATION for party_id in party_ids)
+        if has_company and len(set(person_ids)) > 1:
+            namesakes += [(party_id, MemberRelationKind.NAMESAKE, key, names[0]) for party_id in party_ids]
+    return namesakes
 
 
 def _iter_payment_facts(session: Session, parties: dict[int, Party], on: date) -> Iterator[Fact]:

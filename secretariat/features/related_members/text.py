@@ -23,6 +23,7 @@ _RECORDS = N_("from the records of the members")
 _SOURCES = {
     MemberRelationKind.PAYER: N_("from records and payments"),
     MemberRelationKind.REPRESENTATIVE: N_("from the contacts"),
+    MemberRelationKind.NAMESAKE: N_("from the contacts"),
     MemberRelationKind.DOMAIN: N_("from records and contacts"),
 }
 
@@ -50,7 +51,7 @@ def build_report_chapters(findings: RelatedVotersReport) -> tuple[FindingsChapte
     weak_chapter = FindingsChapter(
         title=_("Uncertain links"),
         points=weak,
-        rule=_("A shared address does not prove a link. Several members may be in the same building."),
+        rule=_("A shared address or name does not prove a link. These members may be neighbours or namesakes."),
     )
     return (
         _build_groups_chapter(findings),
@@ -58,6 +59,14 @@ def build_report_chapters(findings: RelatedVotersReport) -> tuple[FindingsChapte
         _build_proxies_chapter(findings),
         *((weak_chapter,) if weak else ()),
     )
+
+
+def format_alert_count(findings: RelatedVotersReport) -> str:
+    """Say how many findings reach their threshold, without naming anybody; empty if none does."""
+    count = sum(point.is_over_limit for chapter in build_report_chapters(findings) for point in chapter.points)
+    if not count:
+        return ""
+    return ngettext("{count} alert threshold reached", "{count} alert thresholds reached", count)
 
 
 def _format_names(findings: RelatedVotersReport, party_ids: Iterable[int]) -> str:

@@ -38,8 +38,8 @@ MEMBERS = (
     MatchableMember(2, "Orme"),
     MatchableMember(3, "Orme Conseil"),
     MatchableMember(4, "Société Nouvelle des Ateliers de Belle-Rive"),
-    MatchableMember(5, "Mistral Capteurs", parent_id=9),
-    MatchableMember(6, "Horizon Libre", parent_id=9),
+    MatchableMember(5, "Mistral Capteurs", group_id=9),
+    MatchableMember(6, "Horizon Libre", group_id=9),
     MatchableMember(7, "Dupont"),
     MatchableMember(8, "Dupont"),
 )

@@ -10,7 +10,9 @@ from secretariat.application import Application
 from secretariat.core.errors import ValidationError
 from secretariat.core.text_normalization import normalize, sort_name
 from secretariat.core.workstation_settings import Settings
-from secretariat.features.committees.commands import EndMandate, SaveCommittee, SaveMandate
+from secretariat.features.association.commands import CreateAssociation
+from secretariat.features.association.rules.statutes_in_force import SINCE_ALWAYS
+from secretariat.features.committees.commands import EndMandate, NameOfficers, SaveCommittee, SaveMandate
 from secretariat.features.committees.officer_changes import CommitteeNameTakenError
 from secretariat.features.committees.rules import CommitteeKind, MandateFunction
 from secretariat.features.committees.service import (
@@ -56,9 +58,23 @@ def test_every_action_on_bodies_and_mandates_is_undoable(app: Application) -> No
     )
     mandate = assert_undoable(app, lambda: add_mandate(app, board, person, function=MandateFunction.PRESIDENT))
     assert_undoable(app, lambda: add_mandate(app, board, person, mandate_id=mandate, title="Présidente"))
+    add_mandate(app, board, person, mandate_id=mandate, starts_on=SINCE_ALWAYS)
+    assert_undoable(app, lambda: app.committees.set_missing_start_dates(board, date(2025, 1, 1)))
     assert_undoable(app, lambda: app.committees.end_mandate(EndMandate(mandate_id=mandate, ended_on=date(2026, 1, 1))))
     assert_undoable(app, lambda: app.committees.remove_mandate(mandate))
     assert_undoable(app, lambda: app.committees.remove_committee(board))
+
+
+def test_naming_a_commission_for_an_earlier_meeting_moves_its_seats_back(app: Application) -> None:
+    app.association.create_association(CreateAssociation(name="Arvenne"))
+    officers = ((MandateFunction.MEMBER, add_person(app, "Hélène Fournier")),)
+    body_id = app.committees.save_committee(SaveCommittee(name="Commission IA", kind=CommitteeKind.COMMISSION))
+    app.committees.name_officers(NameOfficers(officers=officers, body_id=body_id))
+    assert [seat.starts_on for seat in app.committees.mandates(body_id)] == [app.today]
+
+    app.committees.name_officers(NameOfficers(officers=officers, body_id=body_id, starts_on=date(2025, 2, 3)))
+
+    assert [seat.starts_on for seat in app.committees.mandates(body_id)] == [date(2025, 2, 3)]
 
 
 def test_a_person_sits_only_once_in_a_body_at_a_date(app: Application) -> None:

@@ -28,6 +28,7 @@ from secretariat.features.dues.rules.reductions import (
 )
 from secretariat.features.dues.rules.scale_brackets import ScaleLineRow
 from secretariat.features.dues.rules.settlement import Prorata
+from secretariat.features.members.rules.company_groups import find_group_head
 
 pytestmark = pytest.mark.quick
 
@@ -93,7 +94,8 @@ def test_the_strongest_rule_alone_applies_unless_it_is_unticked() -> None:
 
 def test_a_group_is_all_that_hangs_on_one_head_also_where_companies_own_each_other() -> None:
     parents = {1: 9, 2: 9, 3: 2, 5: 6, 6: 5, 7: 6}
-    assert compute_group_ranks([2, 4, 1, 3, 5, 7, 6], parents) == {2: 1, 4: 1, 1: 2, 3: 3, 5: 1, 7: 2, 6: 3}
+    heads = {party_id: find_group_head(party_id, parents) for party_id in parents}
+    assert compute_group_ranks([2, 4, 1, 3, 5, 7, 6], heads) == {2: 1, 4: 1, 1: 2, 3: 3, 5: 1, 7: 2, 6: 3}
 
 
 def test_the_figures_of_a_worked_example_come_out() -> None:

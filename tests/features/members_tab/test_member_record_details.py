@@ -94,6 +94,7 @@ def test_the_history_names_every_field_that_was_changed(app: Application, member
         "joined_on": date(2020, 1, 1),
         "admitted_on": date(2020, 2, 1),
         "parent_id": group,
+        "parent_name": "Groupe Corail",
         "channel": Channel.PAPER,
         "extra": {"sponsor": "Roy"},
         "category_id": app.members.save_category(SaveCategory(name="Écoles")),
@@ -136,7 +137,8 @@ def test_the_history_names_every_field_that_was_changed(app: Application, member
     history_lines = [line for entry in app.overview.detail(member).history for line in entry.details]
     plain = [line.replace("\u00a0", " ").replace("\u202f", " ") for line in history_lines]
     assert "Parrain : — → Roy" in plain
-    assert "Groupe d’appartenance : — → Groupe Azur" in plain
+    assert "Groupe d’appartenance : — → Groupe Corail" in plain
+    assert "Groupe d’appartenance : Groupe Corail → Groupe Azur" in plain
     assert "Créée le : — → 04/05/1998" in plain or "Date de création : — → 04/05/1998" in plain
     assert "Effectif : — → 12" in plain
 

@@ -83,6 +83,7 @@ from secretariat.features.ledger.rules.kinds import (
     TransactionKind,
 )
 from secretariat.features.members.models import Contact, Guardianship, Membership, Party
+from secretariat.features.members.queries.company_groups import load_company_groups
 from secretariat.features.members.queries.former_identities import load_former_identities
 from secretariat.features.members.queries.members import select_absorbed_ids
 
@@ -274,15 +275,18 @@ def _iter_members(session: Session, since: date) -> Iterator[MatchableMember]:
     children = PayingAdults(session).group_children(since)
     # A guardian known only as « Mme Robin » would match everybody of that name.
     is_guardian = Party.id.in_(select(Guardianship.guardian_id)) & (Party.first_name != "")
-    query = select(Party.id, Party.name, Party.short_name, Party.parent_id, is_member, Party.iban, Party.email)
-    query = query.where(is_member | has_money | is_guardian, Party.id.not_in(select_absorbed_ids())).order_by(Party.id)
-    for id_, name, short_name, parent_id, has_membership, *identifiers in session.execute(query):
+    # A holding that is not a member may pay for its subsidiaries.
+    group_ids = {party_id: group.id for party_id, group in load_company_groups(session).items()}
+    may_pay = is_member | has_money | is_guardian | Party.id.in_(set(group_ids.values()))
+    query = select(Party.id, Party.name, Party.short_name, is_member, Party.iban, Party.email)
+    query = query.where(may_pay, Party.id.not_in(select_absorbed_ids())).order_by(Party.id)
+    for id_, name, short_name, has_membership, *identifiers in session.execute(query):
         known_by = (*identifiers, *emails[id_], *former.emails.get(id_, ()))
         names = tuple(people[id_])
         former_names = former.names.get(id_, ())
         child_ids = tuple(children.get(id_, ()))
         yield MatchableMember(
-            id_, name, short_name, parent_id, names, known_by, bool(has_membership), former_names, child_ids
+            id_, name, short_name, group_ids.get(id_), names, known_by, bool(has_membership), former_names, child_ids
         )
 
 

@@ -81,7 +81,7 @@ class MatchableMember(NamedTuple):
     id: int
     name: str
     short_name: str = ""
-    parent_id: int | None = None
+    group_id: int | None = None
     people: tuple[str, ...] = ()
     identifiers: tuple[str, ...] = ()
     is_member: bool = True

@@ -106,7 +106,7 @@ class PayerIndex:
         self._by_payer_key: defaultdict[str, dict[int, date | None]] = defaultdict(dict)
         self._groups: defaultdict[int, list[int]] = defaultdict(list)
         for member in context.members:
-            self._groups[member.parent_id or member.id].append(member.id)
+            self._groups[member.group_id or member.id].append(member.id)
             for identifier in filter(None, member.identifiers):
                 self._by_identifier[normalize_payer_identifier(identifier)][member.id] = None
         for past_match in context.lessons:
@@ -152,7 +152,7 @@ class PayerIndex:
             for child_id in member.child_ids:
                 if child_id in self.members:
                     get_candidate(child_id).guardian = member.name
-            group = self._groups[member.parent_id or member.id]
+            group = self._groups[member.group_id or member.id]
             if len(group) <= _MAX_MEMBERS:
                 for party_id in group:
                     if party_id != member.id:

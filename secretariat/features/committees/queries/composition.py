@@ -6,13 +6,11 @@ from collections import Counter
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from datetime import date
 
-from sqlalchemy import select
 from sqlalchemy.orm import Session
 
 from secretariat.core.date_parsing import add_months
 from secretariat.core.i18n import N_
 from secretariat.core.locale_formatting import format_list, format_short_date
-from secretariat.db.statement_cache import alias
 from secretariat.features.association.queries import load_statute_rows
 from secretariat.features.association.rules import MeetingKind, Statutes, resolve_statutes
 from secretariat.features.association.rules.statutes_in_force import SINCE_ALWAYS
@@ -34,7 +32,7 @@ from secretariat.features.committees.rules import (
     select_in_office,
 )
 from secretariat.features.dues.queries import load_dues_statuses
-from secretariat.features.members.models import Party
+from secretariat.features.members.queries.company_groups import CompanyGroup, load_company_groups
 
 # Mandates that expired longer ago than this no longer get a warning.
 _RECENT_DAYS = 730
@@ -48,14 +46,14 @@ def build_committee_warnings(
     on: date,
     assembly_on: date | None,
     unpaid: frozenset[int] = frozenset(),
-    groups: Mapping[int, tuple[int, str]] | None = None,
+    groups: Mapping[int, CompanyGroup] | None = None,
 ) -> tuple[CommitteeWarning, ...]:
     """Build the warnings for a committee on a date, those about the whole committee first.
 
     Args:
         mandates: All mandates of the committee, past ones included.
         unpaid: Ids of the parties whose dues are late.
-        groups: ``(group id, group name)`` by organisation id.
+        groups: The group of companies, by organisation id.
     """
     seats = select_in_office(mandates, on)
     return (
@@ -97,7 +95,7 @@ def _check_signing_powers(seats: Iterable[MandateRow]) -> Iterator[CommitteeWarn
 
 
 def _check_seat_limits(
-    seats: Iterable[MandateRow], statutes: Statutes, groups: Mapping[int, tuple[int, str]]
+    seats: Iterable[MandateRow], statutes: Statutes, groups: Mapping[int, CompanyGroup]
 ) -> Iterator[CommitteeWarning]:
     represented = [mandate for mandate in seats if mandate.organisation_id is not None]
     names = {mandate.organisation_id: mandate.organisation for mandate in represented}
@@ -243,7 +241,7 @@ def load_committee_details(session: Session, on: date, assembly_on: date | None)
     }
     statuses = load_dues_statuses(session, on, payers) if payers else {}
     unpaid = frozenset(party_id for party_id, status in statuses.items() if not status.is_up_to_date)
-    groups = _load_company_groups(session)
+    groups = load_company_groups(session)
     until = assembly_on or add_months(on, 12)
     details = []
     for body in committees:
@@ -271,18 +269,3 @@ def load_committee_details(session: Session, on: date, assembly_on: date | None)
             )
         )
     return tuple(details)
-
-
-def _load_company_groups(session: Session) -> dict[int, tuple[int, str]]:
-    """Return ``(group id, group name)`` by organisation id; a parent company belongs to its own group."""
-    parent = alias(Party, "parent")
-    query = select(Party.id, parent.id, parent.name).join(parent, parent.id == Party.parent_id)
-    groups: dict[int, tuple[int, str]] = {}
-    for party_id, group_id, name in session.execute(query):
-        groups[party_id] = groups[group_id] = (group_id, name)
-    return groups
-
-
-def find_company_group(session: Session, organisation_id: int) -> tuple[int, str] | None:
-    """Return the ``(id, name)`` of an organisation's group of companies, or None."""
-    return _load_company_groups(session).get(organisation_id)

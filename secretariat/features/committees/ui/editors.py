@@ -29,6 +29,7 @@ from secretariat.features.committees.rules import (
     format_mandate_title,
 )
 from secretariat.features.committees.ui.shared.person_choices import (
+    announce_new_person,
     build_person_picker,
     describe_person,
 )
@@ -37,6 +38,7 @@ from secretariat.ui.widgets.basic_controls import icon_button
 from secretariat.ui.widgets.date_time_fields import DateEdit
 from secretariat.ui.widgets.form_panel import FormPanel
 from secretariat.ui.widgets.labelled_search_combo_fields import ComboField, EnumField
+from secretariat.ui.widgets.name_picker import Outsiders
 from secretariat.ui.widgets.validated_form_grid import FormWidget
 from secretariat.ui.widgets.value_edits import CountEdit
 
@@ -55,13 +57,13 @@ class MandateEditor(FormPanel):
         self._mandate: MandateRow | None = None
         self._today = read_system_date()
         self._dated_body_ids: set[int] = set()
-        self.person = build_person_picker()
+        self.person = build_person_picker(outsiders=Outsiders.ADDED)
         self._kinds: dict[int, CommitteeKind] = {}
         self.body = ComboField([(None, "")])
         self.function = ComboField([(function, _(function.label)) for function in MandateFunction])
         form = FormWidget()
         form.add("body_id", _("Member of"), self.body)
-        form.add("person", _("Person"), self.person, required=True)
+        form.add("person", _("Person"), self.person, required=True, check=announce_new_person)
         form.add("function", pgettext("mandate", "Position"), self.function, 6)
         form.add_text("title", _("Printed title"), span=6, help=_("For example “Co-president”"))
         signatures = ComboField(
@@ -134,7 +136,9 @@ class MandateEditor(FormPanel):
         predecessors = sorted(mandates, key=lambda other: (other.starts_on, other.id), reverse=True)
         others = [other for other in predecessors if mandate is None or other.id != mandate.id]
         self.replaces.set_options([(None, "—"), *((other.id, _format_predecessor(other)) for other in others)])
-        if self._has_no_start:
+        if mandate is None and self._kinds.get(values["body_id"]) in JOINABLE_KINDS:
+            values["starts_on"] = today
+        elif values["starts_on"] == SINCE_ALWAYS:
             values["starts_on"] = None
         name = f"mandate:{mandate.id}" if mandate else "mandate:new"
         self.begin(values, title=_("Edit the mandate") if mandate else _("New mandate"), draft_name=name)
@@ -142,10 +146,10 @@ class MandateEditor(FormPanel):
 
     @property
     def _has_no_start(self) -> bool:
-        """Return whether an empty start means since always, as for the first mandates of a committee."""
+        """Return whether an empty start means since always, as for the first mandates of a board."""
         if self._mandate is not None:
             return self._mandate.starts_on == SINCE_ALWAYS
-        return self.body.value() not in self._dated_body_ids
+        return self._kind not in JOINABLE_KINDS and self.body.value() not in self._dated_body_ids
 
     @property
     def _kind(self) -> CommitteeKind:
@@ -164,13 +168,15 @@ class MandateEditor(FormPanel):
                 field.setVisible(self._kind not in JOINABLE_KINDS or is_recorded)
 
     def _build_command(self, values: dict[str, Any]) -> SaveMandate:
-        person: CommitteePersonChoice | None = values.pop("person")
+        named = values.pop("person")
+        person = named if isinstance(named, CommitteePersonChoice) else None
         if self._has_no_start:
             values["starts_on"] = values["starts_on"] or SINCE_ALWAYS
         return SaveMandate(
             **{key: value for key, value in values.items() if not self.form.fields[key].isHidden()},
             person_id=person.person_id if person else None,
             organisation_id=person.organisation_id if person else None,
+            new_person=named if isinstance(named, str) else "",
             mandate_id=self._mandate.id if self._mandate else None,
             version=self._mandate.version if self._mandate else None,
         )

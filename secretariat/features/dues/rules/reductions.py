@@ -105,18 +105,14 @@ def find_best_reduction(
     return max(entitled, key=lambda rule: rule.percent, default=None)
 
 
-def compute_group_ranks(members: Iterable[int], parents: Mapping[int, int]) -> dict[int, int]:
+def compute_group_ranks(members: Iterable[int], head_ids: Mapping[int, int]) -> dict[int, int]:
     """Return each member's 1-based rank of joining within its group of companies, by party id.
 
-    ``members`` must be in order of joining. A group is all parties with the same top parent in ``parents``, whether or
-    not that parent is a member.
+    ``members`` must be in order of joining. ``head_ids`` gives the head of the group of those that have one.
     """
     counts: dict[int, int] = {}
     ranks = {}
     for member in members:
-        chain = [member]
-        while (parent := parents.get(chain[-1])) is not None and parent not in chain:
-            chain.append(parent)
-        head = chain[-1] if parent is None else min(chain[chain.index(parent) :])  # ownership can be circular
+        head = head_ids.get(member, member)
         ranks[member] = counts[head] = counts.get(head, 0) + 1
     return ranks

@@ -454,8 +454,9 @@ class AttendanceView(MeetingSubview, ScanHandler):
 
     @needs(Permission.SECRETARIAT)
     def _ask_members(self) -> None:
-        if self._committee is not None:
-            ask_officers(find_page(self), kind=self._committee[0], body_id=self._committee[1])
+        if self._committee is not None and self._detail is not None:
+            kind, body_id = self._committee
+            ask_officers(find_page(self), kind=kind, body_id=body_id, held_on=self._detail.held_on)
 
     def _show_attendance(
         self, detail: MeetingDetail, rows: Sequence[MeetingAttendanceRow], quorum: QuorumCount

@@ -152,6 +152,7 @@ class MeetingActions(QObject):
         view.documents.remove_requested.connect(self.files.remove_document)
         view.documents.dropped.connect(self.files.attach_new)
         view.quorum.tool_requested.connect(lambda: self.open_step_tool(MeetingStep.ROLL))
+        view.rules.tool_requested.connect(lambda: self.open_step_tool(MeetingStep.ROLL))
         view.agenda.items.resolution_requested.connect(self.edit_resolution)
         view.agenda.items.election_requested.connect(self.edit_election)
         view.agenda.items.part_requested.connect(self.set_part)

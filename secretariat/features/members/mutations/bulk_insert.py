@@ -11,7 +11,7 @@ from itertools import compress
 from typing import Any
 
 from secretariat.core.i18n import N_
-from secretariat.core.text_normalization import normalize, sort_name_from_normalized
+from secretariat.core.text_normalization import build_firm_key, normalize, sort_name_from_normalized
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.members.commands import NewMemberData
 from secretariat.features.members.models import (
@@ -31,9 +31,11 @@ from secretariat.features.members.models import (
     PartyDomain,
     PartyName,
 )
+from secretariat.features.members.mutations.company_groups import set_parents_by_name
 from secretariat.features.members.mutations.custom_fields import declare_custom_fields
 from secretariat.features.members.mutations.dues_options import check_discount
 from secretariat.features.members.mutations.find_or_create_persons import ContactPersonResolver, build_contact_values
+from secretariat.features.members.queries.company_groups import load_outside_groups
 from secretariat.features.members.queries.members import compute_next_member_number, load_latest_numbers
 from secretariat.features.members.rules.discounts import Discount
 from secretariat.features.members.rules.errors import NoCategoryError, NumberTakenError, TwoRepresentativesError
@@ -83,11 +85,7 @@ def make_person_member(unit: WriteUnit, person: Party, member: NewMemberData, to
     columns["number"] = assign_member_numbers(unit, columns["number"])
     _check_categories(unit, columns)
 
-    for name, (value,) in _build_party_columns(columns).items():
-        if value:
-            setattr(person, name, value)
-    unit.session.flush()
-
+    _fill_party(unit, person, _build_party_columns(columns), 0)
     _insert_member_details(unit, [person.id], columns, ContactPersonResolver(unit, []), today)
     return person.id
 
@@ -109,16 +107,53 @@ def insert_member_columns(unit: WriteUnit, columns: Columns, today: date) -> lis
 
 def _insert_members(unit: WriteUnit, columns: Columns, today: date) -> list[int]:
     _check_categories(unit, columns)
-    numbers = columns["number"]
-    contacts = columns["contacts"]
-    persons = ContactPersonResolver(unit, [contact for member_contacts in contacts for contact in member_contacts])
-    party_ids = unit.allocate_ids(Party, len(numbers) + persons.count)
-    member_ids = party_ids[: len(numbers)]
-    persons.assign_ids(party_ids[len(numbers) :])
-    unit.insert_by_column(Party, {"id": member_ids, **_build_party_columns(columns)})
+    party_columns = _build_party_columns(columns)
+
+    # A group that joins keeps its record, and so its subsidiaries.
+    group_ids = _find_joining_groups(unit, party_columns)
+    for position, group_id in group_ids.items():
+        _fill_party(unit, unit.get(Party, group_id), party_columns, position)
+    if group_ids:
+        is_new = [position not in group_ids for position in range(len(columns["number"]))]
+        party_columns = {name: list(compress(values, is_new)) for name, values in party_columns.items()}
+
+    count = len(party_columns["name"])
+    persons = ContactPersonResolver(unit, [contact for contacts in columns["contacts"] for contact in contacts])
+    party_ids = unit.allocate_ids(Party, count + persons.count)
+    persons.assign_ids(party_ids[count:])
+    if count:
+        unit.insert_by_column(Party, {"id": party_ids[:count], **party_columns})
     unit.insert_rows(Party, persons.build_rows())
+
+    member_ids = party_ids[:count]
+    for position, group_id in group_ids.items():
+        member_ids.insert(position, group_id)
     _insert_member_details(unit, member_ids, columns, persons, today)
+    set_parents_by_name(unit, zip(member_ids, columns["parent_name"], strict=True))
     return member_ids
+
+
+def _find_joining_groups(unit: WriteUnit, party_columns: Columns) -> dict[int, int]:
+    """Return the party ids of the new members that were known only as a group, by ascending position."""
+    if PartyKind.ORGANISATION not in party_columns["kind"]:
+        return {}
+
+    ids_by_key = {build_firm_key(group.name): group.id for group in load_outside_groups(unit.session)}
+    group_ids = {}
+    for position, (kind, name) in enumerate(zip(party_columns["kind"], party_columns["name"], strict=True)):
+        if ids_by_key and kind is PartyKind.ORGANISATION and (key := build_firm_key(name)) in ids_by_key:
+            group_ids[position] = ids_by_key.pop(key)
+    return group_ids
+
+
+def _fill_party(unit: WriteUnit, party: Party, party_columns: Columns, position: int) -> None:
+    """Copy a new member's values, except the empty ones, to the record that it already has."""
+    for name, values in party_columns.items():
+        if values[position]:
+            setattr(party, name, values[position])
+    if party.parent_id == party.id:
+        party.parent_id = None
+    unit.session.flush()
 
 
 def _insert_member_details(

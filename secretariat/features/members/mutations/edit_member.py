@@ -30,6 +30,7 @@ from secretariat.features.members.models import (
     PartyName,
 )
 from secretariat.features.members.mutations.bulk_insert import check_number, get_or_create_domain_ids
+from secretariat.features.members.mutations.company_groups import find_or_add_parents
 from secretariat.features.members.mutations.custom_fields import declare_custom_fields
 from secretariat.features.members.mutations.dues_options import set_activities, set_discount
 from secretariat.features.members.mutations.households import unlink_person
@@ -149,6 +150,8 @@ def edit_party(unit: WriteUnit, command: EditMember) -> Party:
     party = unit.edit(Party, command.party_id, command.version)
     changes = {name: getattr(command, name) for name in (*PARTY_FACTS, *MEMBERSHIP_FACTS)}
     changes = {name: value for name, value in changes.items() if value is not UNCHANGED}
+    if command.parent_name:
+        changes["parent_id"] = find_or_add_parents(unit, [(party.id, command.parent_name)]).get(party.id)
     declare_custom_fields(unit, changes.get("extra", ()))
     # Edit the membership first: a query after the party has changed would flush the party in two updates.
     if changes.keys() & {*MEMBERSHIP_FACTS}:

@@ -48,6 +48,10 @@ from secretariat.features.members.mutations.households import (
     set_guardian_details,
 )
 from secretariat.features.members.queries.addressees import load_active_member_ids, load_addressees, load_payer_rows
+from secretariat.features.members.queries.company_groups import (
+    load_group_names,
+    load_outside_groups,
+)
 from secretariat.features.members.queries.dues_options import (
     load_activity_names,
     load_current_discounts,
@@ -71,6 +75,7 @@ from secretariat.features.members.queries.members import (
 from secretariat.features.members.queries.membership_history_completeness import load_member_coverage
 from secretariat.features.members.queries.season_members import load_members_on
 from secretariat.features.members.rows import AdmissionSummary, BulkSummary, MemberAddressee, MemberDetail, SimilarRow
+from secretariat.features.members.rules.company_groups import GroupNameIndex
 from secretariat.features.members.rules.errors import NotAdmittedError, WrongStateError
 from secretariat.features.members.rules.members import (
     ENDED,
@@ -107,6 +112,7 @@ class MembersService(
     current_memberships = query_method(load_current_memberships)
     categories = query_method(load_categories)
     colleges = query_method(load_colleges)
+    outside_groups = query_method(load_outside_groups)
     domains = query_method(load_domains)
     picker_rows = today_query_method(load_payer_rows)
     active_ids = query_method(load_active_member_ids)
@@ -158,6 +164,12 @@ class MembersService(
             )
             distinct_pairs = load_non_duplicate_pairs(unit.session) if matches and except_id else set()
             return tuple(match for match in matches if {match.party_id, except_id} not in distinct_pairs)
+
+    def group_names(self) -> GroupNameIndex:
+        """Return the index that recognises a typed parent company or group."""
+        with self._store.read() as unit:
+            index, _ids = load_group_names(unit.session)
+            return index
 
     def add_member(self, command: NewMemberData, tasks: Tasks = ()) -> int:
         """Add a member with its contacts and return the party id.

@@ -59,6 +59,7 @@ class MemberConflictDialog(ModalDialog):
             size=QSize(760, 480),
         )
         self._page = page
+        self._group_names = dict((*editor.data.outside_groups, *fresh.outside_groups))
         self._edits = ConcurrentMemberEdits(editor, fresh)
         titles = {key: field.title.text() for key, field in editor.form.fields.items()}
         self.keys = self._edits.conflicts
@@ -113,6 +114,8 @@ class MemberConflictDialog(ModalDialog):
         setting = self._page.setting
         if key == "college_id":
             value = next((college.name for college in setting.colleges if college.id == value), "")
+        elif key == "parent_id" and value in self._group_names:
+            value = self._group_names[value]
         elif key in ("parent_id", "housemate_id", "guardian") and isinstance(value, int):
             rows = self._page.model.rows
             value = ({row.guardian_id: row.guardian for row in rows} | {row.id: row.name for row in rows}).get(value)

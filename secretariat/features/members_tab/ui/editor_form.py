@@ -24,6 +24,7 @@ from secretariat.core.postcode_lookup import check_postcode
 from secretariat.core.text_normalization import collapse_spaces
 from secretariat.features.dues.ui.shared.enrolment_fields import EnrolmentFields
 from secretariat.features.members.fields.importable_fields import ADDRESS, BY_KEY, IDENTITY, MEMBERSHIP, REACH
+from secretariat.features.members.rules.company_groups import means_no_group
 from secretariat.features.members.rules.extra_fields import SECOND_EMAIL, SPONSOR, ExtraField, ExtraKind
 from secretariat.features.members.rules.members import (
     CHANNEL_LABELS,
@@ -52,7 +53,7 @@ from secretariat.features.members_tab.ui.page_data import MemberEditorData
 from secretariat.ui.widgets.basic_controls import button, row, wrap_layout
 from secretariat.ui.widgets.date_time_fields import DateEdit
 from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
-from secretariat.ui.widgets.name_picker import NamePicker
+from secretariat.ui.widgets.name_picker import NamePicker, Outsiders
 from secretariat.ui.widgets.tags_edit import TagsEdit
 from secretariat.ui.widgets.validated_form_grid import COLUMNS, FormWidget, make_field_validator
 
@@ -168,10 +169,20 @@ class MemberForm(FormWidget):
         self.add("headcount_on", _("Headcount on"), DateEdit(DateTense.PAST, today=lambda: data.setting.today), 4)
         self._add_college_field(4)
         self._add_declared_fields(IDENTITY)
-        parent = NamePicker(names)
+
+        groups = [NameChoice(group.id, group.name) for group in data.outside_groups]
+        parent = NamePicker([*groups, *names], Outsiders.AS_TYPED)
         if data.detail is not None and data.detail.parent_id is not None:
             parent.add_choice(NameChoice(data.detail.parent_id, data.detail.parent))
-        self.add("parent_id", _("Parent group"), parent, 8)
+        self.add("parent_id", _("Parent group"), parent, 8, check=self._describe_typed_group)
+
+    def _describe_typed_group(self, parent: int | str) -> tuple[str, str] | None:
+        """Return the hint that says what will be recorded for a name that was not chosen from the list."""
+        if not isinstance(parent, str) or means_no_group(parent):
+            return None
+        if name := self.data.group_names.find(parent):
+            return "ok", name
+        return "help", _("“{name}” will be recorded as a new group, without being a member.", name=parent)
 
     def _add_everyday_person_fields(self, members: Sequence[MemberRow]) -> None:
         setting = self.data.setting

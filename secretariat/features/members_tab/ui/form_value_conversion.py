@@ -103,6 +103,7 @@ def build_add_member_command(data: MemberEditorData, values: Mapping[str, Any]) 
     )
     plain_values = {name: values[name] for name in (*_PLAIN_FIELDS, *_ENROLMENT_FIELDS) if name in values}
     plain_values["country"] = plain_values.get("country") or "FR"
+    plain_values |= _build_parent_values(values)
     headcount_values = {}
     if values.get("headcount") is not None:
         headcount_values = {"headcount": values["headcount"], "headcount_on": values["headcount_on"] or today}
@@ -126,6 +127,14 @@ def build_add_member_command(data: MemberEditorData, values: Mapping[str, Any]) 
         raise _map_errors_to_form_keys(validation_error, keys, [address.kind for address in addresses]) from None
 
 
+def _build_parent_values(values: Mapping[str, Any]) -> dict[str, Any]:
+    """Return a command's arguments for the group, which the form gives as a party id or a typed name."""
+    parent = values.get("parent_id")
+    if isinstance(parent, str):
+        return {"parent_id": None, "parent_name": parent}
+    return {"parent_id": parent}
+
+
 def build_quoted_member(data: MemberEditorData, values: Mapping[str, Any], year: int, edit: EnrolmentEdit) -> AddMember:
     """Build a new member from only what her price depends on, so that an unfinished form has a total."""
     return AddMember(
@@ -136,7 +145,7 @@ def build_quoted_member(data: MemberEditorData, values: Mapping[str, Any], year:
         born_on=values.get("born_on"),
         founded_on=values.get("founded_on"),
         joined_on=values["joined_on"],
-        parent_id=values.get("parent_id"),
+        **_build_parent_values(values),
         housemate_id=values.get("housemate_id"),
         headcount=values.get("headcount"),
         headcount_on=values.get("headcount_on") or data.setting.today,
@@ -158,6 +167,8 @@ def build_edit_member_command(data: MemberEditorData, values: Mapping[str, Any])
     before = build_member_form_values(data)
     values = {**before, **values}  # the fields that the form leaves out keep their values
     changed = {name: values[name] for name in _PLAIN_FIELDS if name in values and values[name] != before.get(name)}
+    if "parent_id" in changed:
+        changed |= _build_parent_values(values)
     if "country" in changed:
         changed["country"] = changed["country"] or "FR"
     if values.get("departement", "") != before["departement"]:

@@ -19,7 +19,9 @@ from secretariat.features.association.rules.statutory_dates import MembershipPer
 from secretariat.features.dues.rows.dues import ScaleRow
 from secretariat.features.dues.rows.enrolment_form import EnrolmentDraft
 from secretariat.features.dues.rules.scale_brackets import find_scale_line, format_bracket
+from secretariat.features.members.queries.company_groups import CompanyGroup
 from secretariat.features.members.rows import CategoryRow, CollegeRow, DomainRow, MemberDetail, SavedListRow
+from secretariat.features.members.rules.company_groups import GroupNameIndex
 from secretariat.features.members.rules.extra_fields import PROGRAM_FIELDS, ExtraField
 from secretariat.features.members.rules.members import PartyKind
 from secretariat.features.members_tab.member_filter_evaluation import load_date_fields
@@ -141,6 +143,8 @@ class MemberEditorData:
     scale: ScaleRow | None = None
     enrolment: EnrolmentDraft | None = None  # of a new member
     category_id: int | None = None  # of a known member, in the season on screen
+    outside_groups: tuple[CompanyGroup, ...] = ()
+    group_names: GroupNameIndex = field(default_factory=GroupNameIndex, compare=False)
     is_prospect: bool = False  # typed during a phone call: the caller's fields come first
 
     @property
@@ -168,14 +172,19 @@ def load_member_editor_data(
 
     enrolment = app.dues.enrolment_draft([] if party_id is None else [party_id], year)
     choice = enrolment.seasons[enrolment.year].choices.get(party_id or 0)
+
+    kind = kind if detail is None else detail.kind
+    is_company = kind is PartyKind.ORGANISATION
     return MemberEditorData(
         setting=setting,
-        kind=kind if detail is None else detail.kind,
+        kind=kind,
         detail=detail,
         next_number=app.members.next_number() if detail is None else "",
         scale=in_force[-1] if in_force else None,
         enrolment=enrolment if detail is None else None,
         category_id=choice.category_id if choice else None,
+        outside_groups=app.members.outside_groups() if is_company else (),
+        group_names=app.members.group_names() if is_company else GroupNameIndex(),
     )
 
 

@@ -3,17 +3,19 @@
 from __future__ import annotations
 
 from dataclasses import dataclass, replace
-from datetime import datetime, timedelta
+from datetime import date, datetime, timedelta
 from functools import partial
 from typing import TYPE_CHECKING
 
 from PySide6.QtCore import Qt, Signal
 from PySide6.QtWidgets import QWidget
 
+from secretariat.core.date_parsing import DateTense
 from secretariat.core.i18n import _, ngettext, pgettext
 from secretariat.core.locale_formatting import format_short_date, join_details
 from secretariat.core.roles import Permission
 from secretariat.core.routes import EventRoute, NewEventRoute
+from secretariat.features.association.rules.statutes_in_force import SINCE_ALWAYS
 from secretariat.features.committees.rows import CommitteeRow, CommitteeWarning
 from secretariat.features.committees.rules import JOINABLE_KINDS, JOINING_LABELS
 from secretariat.features.committees.ui.shared.person_choices import build_person_picker
@@ -28,10 +30,20 @@ from secretariat.ui.list_export import ExportableList, build_exportable_list
 from secretariat.ui.live_query import LiveQuery
 from secretariat.ui.permissions import needs, restrict
 from secretariat.ui.theme import set_prop
-from secretariat.ui.widgets.basic_controls import button, column, make_stack, row, with_accessible_name, wrap_layout
+from secretariat.ui.widgets.basic_controls import (
+    button,
+    column,
+    label,
+    make_stack,
+    row,
+    with_accessible_name,
+    wrap_layout,
+)
+from secretariat.ui.widgets.date_time_fields import DateEdit
 from secretariat.ui.widgets.elided_label import ElidedLabel
 from secretariat.ui.widgets.filter_chips import ChipBar
 from secretariat.ui.widgets.layout_containers import EmptyState, make_centred_panel, wrap_in_card
+from secretariat.ui.widgets.name_picker import Outsiders
 from secretariat.ui.widgets.notice_bar import ResultStrip
 from secretariat.ui.widgets.table_column import TableColumn
 from secretariat.ui.widgets.table_model import RowTableModel
@@ -57,6 +69,7 @@ class ClubParticipant:
     organisation: str
     title: str
     count: int
+    starts_on: date | None = None
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -69,6 +82,7 @@ class ClubPageData:
     dates: tuple[EventCalendarEntry, ...] = ()
     decisions: tuple[DecisionRow, ...] = ()
     warnings: tuple[CommitteeWarning, ...] = ()
+    undated_count: int = 0  # of present and former members whose seat has no start date
     held_count: int = 0
     now: datetime
 
@@ -83,6 +97,8 @@ def load_club_page_data(app: Application, body_id: int | None) -> ClubPageData:
     events = app.events.load_committee_events(body.id)
     held = [event.id for event in events if event.status is EventStatus.HELD and event.starts_at > now - _YEAR]
     attendees = {attendee.person_id or attendee.name: attendee for attendee in app.events.comers(held)}
+    mandates = app.committees.mandates(body.id)
+    today = app.today
     people = [
         ClubParticipant(
             id=mandate.id,
@@ -91,9 +107,10 @@ def load_club_page_data(app: Application, body_id: int | None) -> ClubPageData:
             organisation=mandate.organisation,
             title=mandate.title,
             count=attendance.count if (attendance := attendees.pop(mandate.person_id, None)) else 0,
+            starts_on=None if mandate.starts_on == SINCE_ALWAYS else mandate.starts_on,
         )
-        for mandate in app.committees.mandates(body.id)
-        if mandate.is_sitting
+        for mandate in mandates
+        if mandate.is_sitting or mandate.starts_on > today
     ]
     people += [
         ClubParticipant(
@@ -116,6 +133,7 @@ def load_club_page_data(app: Application, body_id: int | None) -> ClubPageData:
         people=tuple(people),
         dates=tuple(dates),
         warnings=next(detail.warnings for detail in app.committees.committee_details() if detail.body.id == body.id),
+        undated_count=sum(mandate.starts_on == SINCE_ALWAYS for mandate in mandates),
         held_count=len(held),
         now=now,
         decisions=app.decisions.decisions(body_id=body.id),
@@ -142,9 +160,23 @@ class ClubPage(QWidget):
         set_prop(self.choice, plain=True, framed=True)
         self.choice.setWordWrap(True)
         self.choice.setHorizontalScrollBarPolicy(Qt.ScrollBarPolicy.ScrollBarAlwaysOff)
-        self.person = with_accessible_name(build_person_picker(), _("Add a participant"))
+        self.person = with_accessible_name(build_person_picker(outsiders=Outsiders.ADDED), _("Add a participant"))
         self.person.setPlaceholderText(_("To add a person, type a name and press Enter"))
-        restrict(Permission.SECRETARIAT, self.person)
+        self._proposed_start = context.today()
+        self.since = with_accessible_name(
+            DateEdit(DateTense.EITHER, self._proposed_start, today=context.today), _("Since"), width=136
+        )
+        self._joining_row = wrap_layout(row((self.person, 1), label(_("Since")), self.since))
+
+        self.undated = ResultStrip("warn")
+        self.undated_since = with_accessible_name(
+            DateEdit(DateTense.PAST, today=context.today), _("Missing start date"), width=136
+        )
+        self.undated_button = button(_("Save"), needs=Permission.SECRETARIAT)
+        self.undated.add_action(self.undated_since)
+        self.undated.add_action(self.undated_button)
+        restrict(Permission.SECRETARIAT, self.person, self.since, self.undated_since)
+
         self.about = ElidedLabel("", "small")
         self.edit = button(
             _("Committee settings"),
@@ -171,9 +203,11 @@ class ClubPage(QWidget):
         }
         self._empty = EmptyState("people", "")
         self._stack = make_stack(*self.tables.values(), make_centred_panel(self._empty))
-        self._head = wrap_layout(column(row((self.about, 1), self.edit), row(self.parts, None, self.add), self.person))
+        self._head = wrap_layout(
+            column(row((self.about, 1), self.edit), row(self.parts, None, self.add), self._joining_row)
+        )
         self.warnings = ResultStrip("warn", "")
-        details = column(self._head, (wrap_in_card(self._stack), 1), self.warnings)
+        details = column(self._head, (wrap_in_card(self._stack), 1), self.undated, self.warnings)
         self.setLayout(row(self.choice, (details, 1), spacing=16))
         self.choice.selectionModel().currentChanged.connect(self._on_club_chosen)
         self.parts.chosen.connect(self._show_part)
@@ -209,7 +243,27 @@ class ClubPage(QWidget):
             return replace(table_list, title=join_details(self._group.body.name, table_list.title))
         return table_list
 
+    def _show_start_dates(self, group: ClubPageData) -> None:
+        """Propose today for new seats, unless a date was typed for this commission, and ask for the missing dates."""
+        shown = self._group.body
+        is_other = shown is None or group.body is None or shown.id != group.body.id
+        if is_other or self.since.value() == self._proposed_start:
+            self._proposed_start = self._context.today()
+            self.since.set_value(self._proposed_start)
+        if is_other:
+            self.undated_since.clear()
+
+        question = ""
+        if group.undated_count:
+            question = ngettext(
+                "{count} person has no start date", "{count} people have no start date", group.undated_count
+            )
+        self.undated.set_result(
+            "warn", question, _("Without a date, a person counts in the reports of all past years.")
+        )
+
     def _show(self, group: ClubPageData) -> None:
+        self._show_start_dates(group)
         self._group = group
         body = group.body
         self._head.setVisible(body is not None)
@@ -235,7 +289,7 @@ class ClubPage(QWidget):
 
     def _show_part(self, _key: str = "") -> None:
         key = self.parts.current()
-        self.person.setVisible(key == PEOPLE)
+        self._joining_row.setVisible(key == PEOPLE)
         self.add.setVisible(key == DATES)
         empty = {
             PEOPLE: (_("No members in this committee yet"), _("People who attend its events will also be shown here.")),
@@ -284,6 +338,14 @@ class ClubPage(QWidget):
                 second=lambda person: person.organisation,
             ),
             TableColumn(key="title", title=lambda: pgettext("mandate", "Position"), width=150, stretch=1),
+            TableColumn(
+                key="starts_on",
+                title=lambda: _("Since"),
+                width=112,
+                text=lambda person: format_short_date(person.starts_on) if person.starts_on else "",
+                value=lambda person: person.starts_on,
+                sort=lambda person: person.starts_on or date.min,
+            ),
             TableColumn(
                 key="count",
                 title=lambda: _("Attendance in 12 months"),

@@ -8,13 +8,13 @@ from datetime import date
 from functools import cached_property, partial
 
 from secretariat.application import Application
+from secretariat.core.errors import UserError
 from secretariat.core.i18n import _
 from secretariat.core.roles import Permission
 from secretariat.core.routes import CommitteeRoute, Route
-from secretariat.features.association.rules.statutes_in_force import SINCE_ALWAYS
 from secretariat.features.committees.commands import SaveMandate
 from secretariat.features.committees.rows import CommitteeRow
-from secretariat.features.committees.rules import CommitteeKind, find_dated_committees
+from secretariat.features.committees.rules import CommitteeKind
 from secretariat.features.committees.ui.shared.mandates_page import MANDATES, MandatesData, MandatesPage
 from secretariat.features.committees.ui.shared.person_choices import describe_person
 from secretariat.features.events.rows.events import EventRow
@@ -29,6 +29,7 @@ from secretariat.ui.list_export import ExportableList, build_exportable_list
 from secretariat.ui.live_query import LiveQuery
 from secretariat.ui.permissions import needs
 from secretariat.ui.widgets.basic_controls import button, row
+from secretariat.ui.widgets.date_time_fields import DateEdit
 
 GROUP = "group"
 HOURS = "hours"
@@ -93,6 +94,9 @@ class VolunteeringPage(MandatesPage):
         self.parts.chosen.connect(lambda _key: self._show_header())
         self.group.person.value_changed.connect(lambda person: person and self._join())
         self.group.person.returnPressed.connect(self._join)
+        self.group.since.returnPressed.connect(self._confirm_start)
+        self.group.undated_since.returnPressed.connect(self._set_missing_starts)
+        self.group.undated_button.clicked.connect(lambda: self._set_missing_starts())
         self.group.mandate_requested.connect(self._open_mandate_by_id)
         self.group.committee_requested.connect(self._open_committee_by_id)
         self.hours.year_chosen.connect(self._choose_year)
@@ -131,15 +135,47 @@ class VolunteeringPage(MandatesPage):
     def _join(self) -> None:
         """Seat a person in the selected commission; leaving the field with half a name seats nobody."""
         person = self.group.person.known_value()
+        new_person = self.group.person.outsider()
         body_id = self.group.body_id
-        if person is None or body_id is None or self._loaded is None or self.focusWidget() is not self.group.person:
+        if not (person or new_person) or body_id is None or self.focusWidget() is not self.group.person:
             return
+        starts_on = self._read_start(self.group.since)
+        if starts_on is None:
+            return
+
         self.group.person.clear()
-        starts_on = self._loaded.today if body_id in find_dated_committees(self._loaded.mandates) else SINCE_ALWAYS
         command = SaveMandate(
-            body_id=body_id, person_id=person.person_id, organisation_id=person.organisation_id, starts_on=starts_on
+            body_id=body_id,
+            person_id=person.person_id if person else None,
+            organisation_id=person.organisation_id if person else None,
+            new_person=new_person,
+            starts_on=starts_on,
         )
         self._run_action(partial(self._app.committees.save_mandate, command))
+
+    def _confirm_start(self) -> None:
+        """Go back to the name field, and seat the person whom it already names."""
+        self.group.person.setFocus()
+        self._join()
+
+    @needs(Permission.SECRETARIAT)
+    def _set_missing_starts(self) -> None:
+        body_id = self.group.body_id
+        if body_id is not None and (starts_on := self._read_start(self.group.undated_since)):
+            self._run_action(partial(self._app.committees.set_missing_start_dates, body_id, starts_on))
+
+    def _read_start(self, field: DateEdit) -> date | None:
+        """Return a field's date. If it is empty or wrong, say so, give it the focus and return None."""
+        try:
+            if day := field.checked_value():
+                return day
+            message = _("Enter the start date of the mandate.")
+        except UserError as error:
+            message = str(error)
+
+        self.context.notify(message, kind="refused")
+        field.setFocus()
+        return None
 
     def _show(self, loaded: MandatesData) -> None:
         if self._loaded is not None:

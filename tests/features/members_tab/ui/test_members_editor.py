@@ -374,3 +374,20 @@ def test_the_page_says_the_words_of_the_form_in_french(editing: MembersPage) -> 
     assert editor is not None
     assert editor.title.text() == _("New member") == "Nouvel adhérent"
     assert editor.record.text() == "Créer l’adhérent"
+
+
+def test_a_group_that_is_no_member_is_typed_once_then_offered(page: MembersPage, app: Application, qtbot: Any) -> None:
+    for name, typed in (("Cagou", "Groupe Niaouli"), ("Kaori", "niaouli")):
+        page.new_record()
+        settle(page, qtbot)
+        editor = page.editing.editor
+        assert editor is not None
+        type_in(page, "parent_id", typed, qtbot)
+        type_in(page, "name", name, qtbot)
+        assert "Groupe Niaouli" in field_state(page, "parent_id")[1]
+        editor.submit()
+        settle(page, qtbot)
+
+    groups = {row.name: app.members.member(row.id).parent for row in page.model.rows}
+    assert groups["Cagou"] == groups["Kaori"] == "Groupe Niaouli"
+    assert "Groupe Niaouli" not in groups

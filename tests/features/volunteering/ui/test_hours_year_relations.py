@@ -2,12 +2,15 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
 from typing import Any
 
 import pytest
 from PySide6.QtWidgets import QApplication, QLabel, QMenu
 
 from secretariat.features.meetings.routes import MeetingRoute
+from secretariat.features.related_members.commands import SetRelatedMembersLimits
+from secretariat.features.related_members.service import RelatedMembersService
 from secretariat.features.related_members.ui import RelatedVotersDialog
 from secretariat.features.volunteering.routes import VolunteerHoursRoute
 from secretariat.features.volunteering.service import VolunteeringService
@@ -72,3 +75,21 @@ def test_the_ties_are_reached_from_the_preparation_of_an_assembly_and_printed(
     settle(opened)
     assert "Groupe A : 3 adhérents" in flat(texts(preview_shown()._content)[0])
     preview_shown().reject()
+
+
+def test_a_threshold_reached_is_a_point_to_check_that_opens_the_links(opened: MainWindow) -> None:
+    service = get_app(opened).service(RelatedMembersService)
+    limits = SetRelatedMembersLimits(group_percent=100, newcomers_percent=100, days=1, sponsored=50, proxies=50)
+    service.set_limits(limits)
+    card = page_at(opened, MeetingRoute(assembly(get_app(opened)))).view.rules
+    assert not card.tool_link.isVisible()
+
+    service.set_limits(replace(limits, group_percent=1))
+    settle(opened)
+
+    assert card.tool_link.isVisible()
+    assert "d’alerte atteint" in card.tool_alert.text()
+    card.tool_link.click()
+    settle(opened)
+    (dialog,) = opened.findChildren(RelatedVotersDialog)
+    dialog.reject()

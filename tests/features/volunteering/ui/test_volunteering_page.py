@@ -12,7 +12,8 @@ from PySide6.QtTest import QTest
 
 from secretariat.application import Application
 from secretariat.core.routes import CommitteeRoute
-from secretariat.features.committees.commands import SaveCommittee
+from secretariat.features.association.rules.statutes_in_force import SINCE_ALWAYS
+from secretariat.features.committees.commands import SaveCommittee, SaveMandate
 from secretariat.features.committees.rules import CommitteeKind
 from secretariat.features.events.commands.events import CreateEvent
 from secretariat.features.meetings.ui.page import MeetingsPage
@@ -138,3 +139,80 @@ def test_meetings_offer_commissions_only_if_they_are_followed(
         meetings.editor.discard_and_close()
     assert (club in [body.id for body in app.committees.committees_in_use()]) is is_on
     assert (find_page(CommitteeRoute(club), context.features) is not None) is is_on
+
+
+@pytest.fixture
+def commission_id(page: VolunteeringPage, app: Application, settle: Settle) -> int:
+    body_id = app.committees.save_committee(SaveCommittee(name="Commission IA", kind=CommitteeKind.COMMISSION))
+    settle()
+    return body_id
+
+
+def type_participant(page: VolunteeringPage, name: str) -> None:
+    page.group.person.setFocus()
+    QTest.keyClicks(page.group.person, name)
+    QTest.keyClick(page.group.person, Qt.Key.Key_Return)
+
+
+def test_a_seat_starts_today_by_default(
+    page: VolunteeringPage, app: Application, commission_id: int, settle: Settle
+) -> None:
+    type_participant(page, "abeille")
+    settle()
+
+    assert [seat.starts_on for seat in app.committees.mandates(commission_id)] == [app.today]
+    assert page.group.since.value() == app.today
+
+
+def test_the_form_of_a_new_seat_proposes_today(page: VolunteeringPage, app: Application, commission_id: int) -> None:
+    page.new_mandate()
+
+    assert page.mandate_editor.form.value("starts_on") == app.today
+
+
+def test_a_seat_waits_for_a_valid_date_and_keeps_the_name(
+    page: VolunteeringPage, app: Application, commission_id: int, settle: Settle
+) -> None:
+    page.group.since.setText("31/02/2025")
+    type_participant(page, "abeille")
+    settle()
+    assert not app.committees.mandates(commission_id)
+
+    page.group.since.setText("03/02/2025")
+    QTest.keyClick(page.group.since, Qt.Key.Key_Return)
+    settle()
+
+    assert [seat.starts_on for seat in app.committees.mandates(commission_id)] == [date(2025, 2, 3)]
+
+
+def test_an_outside_person_joins_from_the_name_field(
+    page: VolunteeringPage, app: Application, commission_id: int, settle: Settle
+) -> None:
+    type_participant(page, "Yann Wamytan")
+    QTest.keyClick(page.group.person, Qt.Key.Key_Return)
+    settle()
+
+    assert [seat.person for seat in app.committees.mandates(commission_id)] == ["Yann Wamytan"]
+    assert "Yann Wamytan" not in [row.name for row in app.overview.rows()]
+    app.undo()
+    assert "Yann Wamytan" not in [person.name for person in app.committees.person_choices()]
+
+
+def test_the_undated_seats_of_an_older_file_are_dated_together(
+    page: VolunteeringPage, app: Application, commission_id: int, settle: Settle
+) -> None:
+    starts = (SINCE_ALWAYS, SINCE_ALWAYS, date(2026, 5, 4))
+    for person, day in zip(app.committees.person_choices(), starts, strict=False):
+        app.committees.save_mandate(SaveMandate(body_id=commission_id, person_id=person.person_id, starts_on=day))
+    settle()
+    page.group.undated_button.click()
+    settle()
+    assert page.group.undated.isVisible(), "no date is made up"
+
+    QTest.keyClicks(page.group.undated_since, "03/02/2025")
+    page.group.undated_button.click()
+    settle()
+
+    days = sorted(seat.starts_on for seat in app.committees.mandates(commission_id))
+    assert days == [date(2025, 2, 3), date(2025, 2, 3), date(2026, 5, 4)]
+    assert not page.group.undated.isVisible()

@@ -4,11 +4,13 @@ from __future__ import annotations
 
 from collections.abc import Callable, Sequence
 from dataclasses import replace
+from datetime import date
 from typing import Any
 
 from PySide6.QtCore import QSize
 from PySide6.QtWidgets import QWidget
 
+from secretariat.core.date_parsing import DateTense
 from secretariat.core.i18n import _, pgettext
 from secretariat.core.roles import Permission
 from secretariat.features.committees.commands import NameOfficers
@@ -22,6 +24,7 @@ from secretariat.ui.actions import act
 from secretariat.ui.dialogs.form import FormDialog
 from secretariat.ui.page_base import Page
 from secretariat.ui.permissions import needs
+from secretariat.ui.widgets.date_time_fields import DateEdit
 from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
 from secretariat.ui.widgets.name_picker import NamePicker, Outsiders
 from secretariat.ui.widgets.validated_form_grid import FormWidget
@@ -103,7 +106,9 @@ class OfficersForm(FormWidget):
             for _office, person in self.list_rows(values)
             if not isinstance(person, str)
         }
-        return NameOfficers(officers=officers, organisation_ids=organisation_ids, body_id=body_id)
+        return NameOfficers(
+            officers=officers, organisation_ids=organisation_ids, body_id=body_id, starts_on=values.get("starts_on")
+        )
 
 
 def find_page(widget: QWidget) -> Page:
@@ -128,14 +133,22 @@ def ask_officers(
     *,
     kind: CommitteeKind = CommitteeKind.BUREAU,
     body_id: int | None = None,
+    held_on: date = date.max,
 ) -> None:
-    """Open the form, filled in from the members' custom fields where they name offices; call ``then`` once saved."""
+    """Open the form, filled in from the members' custom fields where they name offices; call ``then`` once saved.
+
+    A commission's form has a start date: today, or ``held_on`` if it is asked for an earlier meeting.
+    """
     service = page.context.opened.committees
     has_offices = kind in (CommitteeKind.BUREAU, CommitteeKind.BOARD)
 
     def show(loaded: tuple[Sequence[CommitteePersonChoice], Sequence[tuple[MandateFunction, int]]]) -> None:
         other_title = "" if kind is CommitteeKind.BUREAU else pgettext("function", "Member")
         form = OfficersForm(*loaded, other_title=other_title, has_offices=has_offices)
+        if not has_offices:
+            form.add("starts_on", _("Since"), DateEdit(DateTense.EITHER, today=page.context.today), 5, required=True)
+            form.initial_values["starts_on"] = min(held_on, page.context.today())
+
         if loaded[1]:
             subtitle = _("These names come from your list of members. Check them, then save.")
         else:

@@ -17,6 +17,7 @@ from secretariat.features.meetings.routes import MeetingStep
 if TYPE_CHECKING:
     from PySide6.QtWidgets import QDialog
 
+    from secretariat.application import Application
     from secretariat.features.meetings.rows import MeetingDetail
     from secretariat.ui.page_base import Page
 
@@ -47,6 +48,8 @@ class MeetingTool:
             the live meeting's links that import votes.
         route: The route that opens it for the meeting shown, or else for the next assembly.
         file_extensions: The kinds of file that open it when they are dropped on the meeting.
+        load_alert: For a ``ROLL`` tool, takes a meeting id and returns its line in « Points à vérifier », or an empty
+            string. It runs outside the GUI thread.
     """
 
     title: str
@@ -55,6 +58,7 @@ class MeetingTool:
     applies_to: Callable[[MeetingDetail], bool]
     open: Callable[[Page, MeetingToolRequest], QDialog]
     file_extensions: tuple[str, ...] = ()
+    load_alert: Callable[[Application, int], str] | None = None
 
 
 MEETING_TOOLS: Hook[MeetingTool] = Hook()

@@ -338,7 +338,10 @@ class ShortMinutesView(Page):
     @needs(Permission.SECRETARIAT)
     def _ask_members(self) -> None:
         assert self.saver is not None
-        ask_officers(self, self.take_focus, kind=self._get_committee_kind(), body_id=self.saver.content.body.id)
+        content = self.saver.content
+        ask_officers(
+            self, self.take_focus, kind=self._get_committee_kind(), body_id=content.body.id, held_on=content.held_on
+        )
 
     @needs(Permission.SECRETARIAT)
     def _start_correction(self) -> None:

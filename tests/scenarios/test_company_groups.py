@@ -1,0 +1,207 @@
+"""Test that a group of companies needs no membership, and that every feature sees the same group."""
+
+from datetime import date
+from pathlib import Path
+
+import pytest
+
+from secretariat.application import Application
+from secretariat.core.clock import FixedClock
+from secretariat.core.errors import UserError
+from secretariat.features.association.rules import MeetingKind
+from secretariat.features.bank.queries.matching_context import load_matching_context
+from secretariat.features.committees.commands import SaveCommittee, SaveMandate
+from secretariat.features.committees.rules import CommitteeKind
+from secretariat.features.members.commands import AddMember, EditMember
+from secretariat.features.merge.commands import MergeRecords
+from secretariat.features.projects.commands import SaveReviewScores
+from secretariat.features.projects.service import ProjectsService
+from secretariat.features.related_members.service import RelatedMembersService
+from tests.helpers.services.import_files import counts, create_association, csv_file
+from tests.helpers.services.meetings_sample import build_assembly
+from tests.helpers.services.projects_sample import GOOD_MARKS, CommitteeSample
+from tests.helpers.services.voting_sample import set_rule
+from tests.helpers.tables import assert_undoable
+
+pytestmark = [pytest.mark.gate, pytest.mark.both_databases]
+
+HEADERS = ("Raison sociale", "Groupe")
+COMPANIES = (
+    HEADERS,
+    ("Cagou", "Groupe Niaouli"),
+    ("Kaori", "GROUPE NIAOULI SAS"),
+    ("Lagon", "Niaouli"),
+    ("Sagaie", "Cagou"),
+    ("Troca", "Aucun"),
+    ("Bénitier", "Aucun"),
+)
+GROUPS = {"Cagou": "Groupe Niaouli", "Kaori": "Groupe Niaouli", "Lagon": "Groupe Niaouli", "Sagaie": "Cagou"}
+
+
+@pytest.fixture
+def ids(app: Application, tmp_path: Path) -> dict[str, int]:
+    create_association(app).imports.import_file(csv_file(tmp_path / "liste.csv", COMPANIES))
+    return read_ids(app)
+
+
+@pytest.fixture
+def committee(app: Application, clock: FixedClock) -> CommitteeSample:
+    return CommitteeSample.create(app, clock)
+
+
+def read_ids(app: Application) -> dict[str, int]:
+    return {row.name: row.id for row in app.overview.rows()}
+
+
+def read_groups(app: Application) -> dict[str, str]:
+    members = map(app.members.member, read_ids(app).values())
+    return {member.name: member.parent for member in members if member.parent}
+
+
+def edit(app: Application, party_id: int, **values: object) -> None:
+    app.members.edit_member(EditMember(party_id=party_id, version=app.members.member(party_id).version, **values))
+
+
+def link(committee: CommitteeSample, **parents: str) -> None:
+    for name, parent in parents.items():
+        edit(committee.app, committee.firms[name], parent_id=committee.firms[parent])
+
+
+def test_an_imported_group_is_counted_by_the_guard_but_not_convened(app: Application, ids: dict[str, int]) -> None:
+    meeting_id = app.meetings.save_meeting(build_assembly())
+
+    findings = app.service(RelatedMembersService).findings(meeting_id)
+    letters = app.meetings.convocation_letters(meeting_id, with_candidates=False)
+
+    assert read_groups(app) == GROUPS
+    assert ([group.votes for group in findings.groups], findings.votes) == ([4], 6)
+    assert {row.name for row in letters.addressees} == set(ids) == {name for name, _group in COMPANIES[1:]}
+
+
+def test_an_import_announces_its_new_groups_and_can_be_undone(app: Application, tmp_path: Path) -> None:
+    create_association(app)
+    file = csv_file(tmp_path / "liste.csv", COMPANIES)
+    notes: list[str] = []
+
+    assert_undoable(app, lambda: notes.extend(app.imports.import_file(file).notes))
+
+    assert sum("Groupe Niaouli" in note for note in notes) == 1
+
+
+def test_the_same_list_and_its_export_change_no_group(app: Application, ids: dict[str, int], tmp_path: Path) -> None:
+    app.overview.export_members(tmp_path / "export.csv")
+
+    for name in ("liste.csv", "export.csv"):
+        assert counts(app.imports.import_file(tmp_path / name)) == {"unchanged": 6}
+    assert read_groups(app) == GROUPS
+
+
+def test_a_group_corrected_by_hand_survives_the_old_list(app: Application, ids: dict[str, int], tmp_path: Path) -> None:
+    edit(app, ids["Kaori"], parent_name="Bureau Veritas")
+
+    app.imports.import_file(csv_file(tmp_path / "encore.csv", COMPANIES[:-1]))
+
+    assert read_groups(app) == GROUPS | {"Kaori": "Bureau Veritas"}
+
+
+def test_an_imported_holding_heads_its_subsidiaries(app: Application, ids: dict[str, int], tmp_path: Path) -> None:
+    file = csv_file(tmp_path / "suite.csv", (HEADERS, ("Notou", "Niaouli"), ("Groupe Niaouli SA", "Groupe Niaouli")))
+
+    assert_undoable(app, lambda: app.imports.import_file(file))
+
+    ids = read_ids(app)
+    assert {app.members.member(ids[name]).parent_id for name in ("Notou", "Kaori")} == {ids["Groupe Niaouli SA"]}
+    assert "Groupe Niaouli SA" not in read_groups(app)
+    assert counts(app.imports.import_file(file)) == {"unchanged": 2}
+
+
+def test_a_holding_added_then_deleted_leaves_the_group(app: Application, ids: dict[str, int]) -> None:
+    holding_id = app.members.add_member(AddMember(name="Groupe Niaouli", category_id=app.members.categories()[0].id))
+    assert app.members.member(ids["Kaori"]).parent_id == holding_id
+
+    assert_undoable(app, lambda: app.members.delete_members([holding_id]))
+
+    assert (read_ids(app), read_groups(app)) == (ids, GROUPS)
+
+
+@pytest.mark.parametrize(("kept", "absorbed"), [("Sagaie", "Cagou"), ("Cagou", "Sagaie"), ("Troca", "Kaori")])
+def test_a_merged_record_stays_in_the_group(app: Application, ids: dict[str, int], kept: str, absorbed: str) -> None:
+    app.merge.merge(MergeRecords(kept_id=ids[kept], absorbed_id=ids[absorbed]))
+
+    assert read_groups(app)[kept] == "Groupe Niaouli"
+
+
+def test_the_bank_knows_the_holding_and_its_whole_chain(app: Application, ids: dict[str, int]) -> None:
+    with app.store.read() as unit:
+        payers = {payer.name: payer for payer in load_matching_context(unit.session, app.today).members}
+
+    holding = payers.pop("Groupe Niaouli")
+    assert not holding.is_member
+    assert {name for name, payer in payers.items() if payer.group_id == holding.id} == set(GROUPS)
+
+
+def test_companies_that_own_each_other_form_one_group(app: Application, committee: CommitteeSample) -> None:
+    link(committee, Joran="Duna", Duna="Joran", Eurus="Duna")
+
+    findings = app.service(RelatedMembersService).findings(app.meetings.save_meeting(build_assembly()))
+
+    declared = [fact for row in findings.groups for fact in row.group.links if fact.kind == "parent"]
+    assert [len(fact.party_ids) for fact in declared] == [3]
+
+
+def test_the_seat_limit_of_a_group_follows_the_whole_chain(app: Application, committee: CommitteeSample) -> None:
+    link(committee, Joran="Duna", Duna="Eurus")
+    set_rule(app, "seats_per_group", 1, MeetingKind.BOARD)
+    board_id = app.committees.save_committee(SaveCommittee(name="Conseil", kind=CommitteeKind.BOARD))
+    first, second = (
+        SaveMandate(
+            body_id=board_id,
+            person_id=committee.people[name],
+            organisation_id=committee.firms[name],
+            starts_on=date(2027, 1, 1),
+        )
+        for name in ("Joran", "Eurus")
+    )
+    app.committees.save_mandate(first)
+
+    with pytest.raises(UserError, match="Eurus"):
+        app.committees.save_mandate(second)
+
+
+def test_a_sister_company_cannot_report_on_a_project(committee: CommitteeSample) -> None:
+    link(committee, Joran="Mistral", Alizé="Mistral")
+
+    with pytest.raises(UserError, match="Joran"):
+        committee.add_reviewed_project(carrier="Joran", marks=())
+
+
+def test_a_rapporteur_found_to_be_in_the_group_gives_no_marks(app: Application, committee: CommitteeSample) -> None:
+    service = app.service(ProjectsService)
+    review = service.project(committee.add_reviewed_project(carrier="Joran", marks=())).reviews[0]
+    link(committee, Joran="Alizé")
+
+    with pytest.raises(UserError, match="Joran"):
+        service.give_marks(SaveReviewScores(review_id=review.id, marks=GOOD_MARKS[0]))
+
+
+def test_a_group_declared_before_or_after_scheduling_does_not_vote(committee: CommitteeSample) -> None:
+    link(committee, Joran="Duna")
+    project_id = committee.schedule(committee.add_reviewed_project(carrier="Joran"))
+    assert len(committee.current_opinion(project_id).recused) == 1
+
+    link(committee, Duna="Eurus")
+
+    assert len(committee.current_opinion(project_id).recused) == 2
+
+
+def test_representatives_with_one_name_are_an_uncertain_link(app: Application, tmp_path: Path) -> None:
+    rows = (
+        ("Raison sociale", "Prénom contact", "Nom contact", "E-mail"),
+        ("Cagou", "Bruno", "Belin", "bruno.belin@cagou.example"),
+        ("Troca", "Bruno", "Belin", "bb@troca.example"),
+    )
+    create_association(app).imports.import_file(csv_file(tmp_path / "liste.csv", rows))
+
+    findings = app.service(RelatedMembersService).findings(app.meetings.save_meeting(build_assembly()))
+
+    assert ([fact.display_text for fact in findings.weak_links], findings.groups) == (["Bruno Belin"], ())
