@@ -70,6 +70,7 @@ class AttendanceSheetContent:
         non_voters: Attendees without a vote, who sign in a separate table and count in no total.
         missing: (label, names) groups of absent people, who get no line to sign.
         leader: Name on a last row, for the leader of a training.
+        running_title: Heading of the pages after the first, which people sign too: it gives the date.
     """
 
     letterhead: Letterhead
@@ -86,6 +87,7 @@ class AttendanceSheetContent:
     non_voters: Sequence[AttendanceSheetRow] = ()
     missing: tuple[tuple[str, tuple[str, ...]], ...] = ()
     leader: str = ""
+    running_title: str = ""
 
 
 def write_attendance_sheet(
@@ -129,7 +131,9 @@ def _write(pdf: PdfWriter, sheet: AttendanceSheetContent, progress: Progress | N
     count = next(
         (candidate for candidate in counts if len(paginate_document(pdf, build_blocks(candidate))) == pages), least
     )
-    return write_block_pages(pdf, sheet.letterhead, sheet.title, build_blocks(count), progress=progress)
+    return write_block_pages(
+        pdf, sheet.letterhead, sheet.running_title or sheet.title, build_blocks(count), progress=progress
+    )
 
 
 def _compute_signature_lefts(count: int) -> tuple[float, ...]:

@@ -36,6 +36,7 @@ from secretariat.features.evoting.rules.voter_list_export import (
 )
 from secretariat.features.meetings.live_meeting.rules import PresenceSnapshot
 from secretariat.features.meetings.models import Meeting
+from secretariat.features.meetings.proxies.mutations import switch_to_names
 from secretariat.features.meetings.queries.meetings import load_roll_record
 from secretariat.features.meetings.rules.states import AssemblyPart
 from secretariat.features.meetings.service.roll import save_frozen_roll
@@ -158,6 +159,7 @@ class EvotingService(ResolutionVotingActions, RoundActions):
         channel = command.answers.counted_as
         with self._store.write("") as unit:
             meeting = self._lock_meeting(unit, command.meeting_id, until_signed=True)
+            switch_to_names(meeting)  # Totals cannot tell who also voted online.
             context = load_vote_import_context(unit.session, meeting, now=unit.now, today=self._today(unit))
             preview = preview_vote_import(context, command.files, command.answers)
             if preview.obstacle is not None:

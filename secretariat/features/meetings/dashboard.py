@@ -369,7 +369,7 @@ def load_assembly_figure(app: Application, today: date) -> KeyFigure:
     needed = quorum.threshold
     if needed is None:
         sentence = ngettext("{count} voter", "{count} voters", figures.voter_count)
-    elif roll.frozen_at is not None and app.live_meeting.detail(assembly.id).movements:
+    elif _is_attendance_counted(app, assembly.id, is_roll_frozen=roll.frozen_at is not None):
         sentence = format_counted_quorum(counted, needed)
     else:
         sentence = format_expected_quorum(counted, needed)
@@ -422,3 +422,11 @@ def _load_statutes_todos(app: Application, _now: datetime) -> Iterable[TodoItem]
 @UPCOMING_DATES.implement(FEATURE, order=10)
 def _load_meeting_dates(app: Application, now: datetime) -> Iterable[UpcomingDate]:
     return iter_meeting_dates(app.meetings.meetings(), now.date())
+
+
+def _is_attendance_counted(app: Application, meeting_id: int, *, is_roll_frozen: bool) -> bool:
+    """Return whether a meeting has check-ins or totals, rather than a forecast."""
+    if not is_roll_frozen:
+        return False
+    detail = app.live_meeting.detail(meeting_id)
+    return bool(detail.movements or detail.meeting.totals)

@@ -1,5 +1,6 @@
 """Define the tables of meetings: agenda, documents, roll, attendance and minutes."""
 
+from dataclasses import asdict
 from datetime import date, datetime, time
 from typing import Any
 
@@ -10,8 +11,9 @@ from secretariat.core.i18n import N_
 from secretariat.core.roles import Permission
 from secretariat.db.column_types import EnumType, Json, NormalizedString, UtcDateTime
 from secretariat.db.model_base import ANNOUNCED, DERIVED, Record
-from secretariat.features.association.rules import MeetingKind
+from secretariat.features.association.rules import BlankProxyPolicy, MeetingKind
 from secretariat.features.meetings.rules.agenda_subjects import AgendaSubject
+from secretariat.features.meetings.rules.attendance_totals import AttendanceTotals
 from secretariat.features.meetings.rules.states import (
     AssemblyPart,
     AttendanceStatus,
@@ -65,6 +67,19 @@ class Meeting(Record):
     quorum_counts_list_only: Mapped[bool] = mapped_column(default=False)
     counts_video: Mapped[bool | None] = mapped_column(default=None)  # the chair's decision, under silent statutes
     went_ahead: Mapped[bool] = mapped_column(default=False)  # stated afterwards, about a missed quorum
+    # The association's practice, asked at the first blank proxy. It applies only under silent statutes.
+    blank_proxies: Mapped[BlankProxyPolicy | None] = mapped_column(EnumType(BlankProxyPolicy), default=None)
+    attendance_totals: Mapped[dict[str, Any] | None] = mapped_column(Json, default=None)  # see ``totals``
+    lists_attendees: Mapped[bool] = mapped_column(default=False)  # an assembly's minutes end with the names
+
+    @property
+    def totals(self) -> AttendanceTotals | None:
+        """Return the totals of the signed attendance sheet, if they were entered instead of names."""
+        return AttendanceTotals(**self.attendance_totals) if self.attendance_totals else None
+
+    @totals.setter
+    def totals(self, totals: AttendanceTotals | None) -> None:
+        self.attendance_totals = None if totals is None else asdict(totals)
 
 
 class MeetingAgendaItem(Record):

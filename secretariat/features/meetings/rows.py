@@ -11,11 +11,12 @@ from secretariat.core.i18n import N_, Reason
 from secretariat.core.locale_formatting import format_list, format_short_date
 from secretariat.core.postal_addresses import PostalAddress
 from secretariat.features.association.rows import AssociationDetail, SignatoryRow
-from secretariat.features.association.rules import ASSEMBLIES, MeetingKind, Statutes
+from secretariat.features.association.rules import ASSEMBLIES, BlankProxyPolicy, MeetingKind, Statutes
 from secretariat.features.mail.rows import Addressee
 from secretariat.features.meetings.live_meeting.rules import QuorumCount
 from secretariat.features.meetings.proxies.rules import EvaluatedProxy
 from secretariat.features.meetings.rules.agenda_subjects import AgendaSubject
+from secretariat.features.meetings.rules.attendance_totals import AttendanceTotals
 from secretariat.features.meetings.rules.convocation import ConvocationDeadline
 from secretariat.features.meetings.rules.electoral_roll import RollEntry
 from secretariat.features.meetings.rules.quorum import QuorumFigures
@@ -243,6 +244,9 @@ class MeetingDetail:
     roll_frozen_at: datetime | None
     presences: Mapping[AttendanceStatus, int]
     gaps: tuple[Reason, ...]
+    totals: AttendanceTotals | None = None
+    lists_attendees: bool = False
+    blank_proxies: BlankProxyPolicy | None = None  # the association's practice, under silent statutes
     latest_on: date | None = None  # last meeting date that the statutes allow
     candidacies_due_on: date | None = None
     first_meeting_id: int | None = None
@@ -263,6 +267,11 @@ class MeetingDetail:
     def shows_quorum(self) -> bool:
         """Return whether to speak of a quorum: at an assembly, or if the statutes set one for this body."""
         return self.kind in ASSEMBLIES or self.statutes.sets_quorum
+
+    @property
+    def prints_attendees(self) -> bool:
+        """Return whether the minutes name those who attended: an assembly's do so only on request."""
+        return self.lists_attendees or self.kind not in ASSEMBLIES
 
     @property
     def shows_remote(self) -> bool:

@@ -15,6 +15,7 @@ down_revision = "0059"
 def upgrade() -> None:
     _drop_recto_setting()
     _add_attendance_totals()
+    _add_blank_proxy_practice()
     _keep_voting_weights()
     _record_postponements()
     _describe_finished_minutes()
@@ -26,8 +27,15 @@ def _drop_recto_setting() -> None:
     op.execute("ALTER TABLE association DROP COLUMN letters_on_recto")
 
 
+def _add_blank_proxy_practice() -> None:
+    op.add_column("meeting", sa.Column("blank_proxies", sa.String(32), nullable=True))
+
+
 def _add_attendance_totals() -> None:
-    pass
+    op.add_column("meeting", sa.Column("attendance_totals", sa.Text(), nullable=True))
+    op.add_column("meeting", sa.Column("lists_attendees", sa.Boolean(), nullable=False, server_default=sa.false()))
+    # Minutes that are begun or finished keep their list of names.
+    op.execute("UPDATE meeting SET lists_attendees = TRUE WHERE minutes_state <> 'none'")
 
 
 def _keep_voting_weights() -> None:

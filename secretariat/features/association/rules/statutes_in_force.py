@@ -147,6 +147,12 @@ class Statutes:
         """Return whether the association recorded any of these rules; only then may documents cite it."""
         return not self.unsaid.issuperset(names)
 
+    def with_blank_proxies(self, practice: BlankProxyPolicy | None) -> Statutes:
+        """Return these rules completed by the association's practice for blank proxies, if they set none."""
+        if practice is None or self.specifies("blank_proxies"):
+            return self
+        return replace(self, blank_proxies=practice, unsaid=self.unsaid - {"blank_proxies"})
+
     @property
     def sets_quorum(self) -> bool:
         return self.quorum is not None

@@ -53,6 +53,7 @@ def build_event_attendance_sheet(
     return AttendanceSheetContent(
         letterhead=build_letterhead(association, logo),
         title=_("Attendance sheet: {meeting}", meeting=event.title),
+        running_title=f"{days} · {event.title}",
         facts=tuple(fact for fact in (f"{days}, {hours}", venue) if fact),
         rows=tuple(
             _build_row(

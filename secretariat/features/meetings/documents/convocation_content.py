@@ -400,7 +400,9 @@ def build_common_values(
         "members_only": statutes.proxies_members_only,
         "proxies_due": format_deadline(due_on, meeting.proxies_due_at) or _("the day of the meeting"),
         "max_proxies": max_proxies,
-        "blank_rule": _format_blank_proxy_rule(statutes, proxies_article, allows_proxies=allows_proxies),
+        "blank_rule": _format_blank_proxy_rule(
+            statutes.with_blank_proxies(meeting.blank_proxies), proxies_article, allows_proxies=allows_proxies
+        ),
         "documents": ", ".join(
             document.title for document in meeting.documents if document.state is DocumentState.ATTACHED
         ),

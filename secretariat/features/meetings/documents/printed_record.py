@@ -45,7 +45,7 @@ def build_minutes_document(draft: MinutesDraft) -> MinutesContent:
         state="" if meeting.minutes_state in LOCKED_MINUTES else _("Draft"),
         facts=_build_facts(draft),
         agenda=tuple(item.title for item in meeting.agenda),
-        attendees=_list_attendees(draft),
+        attendees=_list_attendees(draft) if meeting.prints_attendees else (),
         body=meeting.minutes.body,
         signatories=_build_signatories(draft),
     )
@@ -57,7 +57,7 @@ def build_attendance_document(draft: MinutesDraft) -> AttendanceSheetContent:
     if draft.association.member_kind.has_organisations:
         headings = None
     else:
-        headings = (_("Surname and first name"), _("Votes held"), _("Signature, or represented by"))
+        headings = (_("First name and surname"), _("Votes held"), _("Signature, or represented by"))
     return AttendanceSheetContent(
         letterhead=build_letterhead(draft.association, draft.logo),
         title=_("Attendance sheet {of_meeting}", of_meeting=format_of_meeting(meeting.kind, meeting.title)),
@@ -65,6 +65,7 @@ def build_attendance_document(draft: MinutesDraft) -> AttendanceSheetContent:
             capitalise_first(format_meeting_time(meeting.held_on, meeting.starts)),
             meeting.place or meeting.video_link,
         ),
+        running_title=_("Attendance sheet of {date}", date=format_date(meeting.held_on)),
         rows=(),
         headings=headings,
         spare_line_count=_SPARE_LINES,

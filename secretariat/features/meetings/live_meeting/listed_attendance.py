@@ -25,7 +25,12 @@ MODE_BY_ATTENDANCE = {presence: mode for mode, presence in ATTENDANCE_BY_MODE.it
 
 
 def load_listed_snapshot(session: Session, meeting: Meeting, detail: LiveMeetingDetail) -> PresenceSnapshot:
-    """Compute the attendees, valid proxies and quorum of a meeting from its attendance list."""
+    """Compute the attendees, valid proxies and quorum of a meeting from its attendance list or its totals."""
+    if (totals := meeting.totals) is not None:
+        # Nobody knows which holders came, so the recorded proxies are not judged.
+        nobody = replace(detail, movements=(), proxies=()).snapshot()
+        return replace(nobody, totals=totals, quorum=count_quorum(detail.figures, {}, {}, {}, totals=totals))
+
     rows = load_attendance_records(session, meeting.id)
     # A list has no hours: whatever was entered, and whenever, holds for the whole meeting.
     times = [detail.now]

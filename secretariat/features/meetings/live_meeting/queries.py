@@ -97,7 +97,7 @@ def load_live_meeting_detail(
         closed_at=live_meeting.closed_at if live_meeting else None,
         officers=load_meeting_officers(session, live_meeting) if live_meeting else (MeetingOfficers(),),
         tellers=live_meeting.tellers if live_meeting else "",
-        statutes=statutes,
+        statutes=statutes.with_blank_proxies(meeting.blank_proxies),
         figures=roll.quorum,
         non_voter_ids=roll.non_voter_ids,
         non_voting_giver_ids=roll.non_voting_giver_ids,

@@ -17,6 +17,7 @@ from secretariat.features.meetings.proxies.rules import (
     ReceivedProxy,
     evaluate_proxies,
 )
+from secretariat.features.meetings.rules.attendance_totals import AttendanceTotals
 from secretariat.features.meetings.rules.electoral_roll import RollChange
 from secretariat.features.meetings.rules.quorum import QuorumFigures
 from secretariat.features.meetings.rules.states import AttendanceStatus
@@ -142,6 +143,7 @@ def count_quorum(
     present: Mapping[int, ParticipationMode],
     holders: Mapping[int, int | None],
     advance: Collection[int] = (),
+    totals: AttendanceTotals | None = None,
 ) -> QuorumCount:
     """Count the quorum, for every screen and paper. A holder and their proxies count together or not at all.
 
@@ -149,6 +151,7 @@ def count_quorum(
         votes: The votes of each party on the roll.
         holders: The holder, if known, of each represented party's proxy.
         advance: The parties that count by their advance vote.
+        totals: The figures of the signed sheet, for an assembly that has them instead of names.
     """
 
     def weigh(party_ids: Iterable[int]) -> int:
@@ -161,6 +164,9 @@ def count_quorum(
     in_advance = weigh(advance)
     held_on_video = 0 if figures.counts_proxies_apart else weigh(id_ for id_ in givers if holders[id_] in on_video)
     held_in_room = weigh(givers) - held_on_video
+    if totals is not None:
+        room, held_in_room = _weigh_totals(figures, totals)
+
     certain = room + in_advance + (held_in_room if figures.counts_represented else 0)
     with_video = certain + remote + (held_on_video if figures.counts_represented else 0)
     counted = with_video if figures.counts_remote else certain
@@ -181,13 +187,26 @@ def count_quorum(
     )
 
 
+def _weigh_totals(figures: QuorumFigures, totals: AttendanceTotals) -> tuple[int, int]:
+    """Return the weights in the quorum of those present and of those represented."""
+    if figures.counts_votes:
+        weights = (totals.present_votes, totals.represented_votes)
+    else:
+        weights = (totals.present, totals.represented)
+
+    # A quorum entered after the totals cannot be judged on an incomplete roll. The minutes ask for the membership.
+    if figures.threshold is not None and sum(weights) > figures.base:
+        return 0, 0
+    return weights
+
+
 @dataclass(frozen=True, slots=True, kw_only=True)
 class PresenceSnapshot:
     """Hold the attendees, proxies and quorum of a meeting at one time, keyed by party id.
 
     ``electors`` are all members with a vote, ``present`` those attending in person, ``guests`` the attendees without a
     vote. ``represented`` maps the giver of each valid proxy to its holder. ``all_present`` and ``all_represented`` add
-    the members who count for a quorum without voting.
+    the members who count for a quorum without voting. With ``totals``, no attendee is known by name.
     """
 
     at: datetime
@@ -199,6 +218,7 @@ class PresenceSnapshot:
     guests: Mapping[int, ParticipationMode]
     all_present: Mapping[int, ParticipationMode]
     all_represented: Mapping[int, int]
+    totals: AttendanceTotals | None = None
 
     def voters(self) -> frozenset[int]:
         """Return the ids of the voters who are present or represented."""
@@ -216,6 +236,8 @@ class PresenceSnapshot:
     @property
     def votes(self) -> int:
         """Return the total votes of the members present or represented."""
+        if self.totals is not None:
+            return self.totals.vote_count
         return sum(self.electors[party_id].votes for party_id in self.voters())
 
     def votes_by(self, mode: ParticipationMode) -> int:

@@ -8,7 +8,8 @@ from datetime import date, datetime
 
 from secretariat.core.errors import UserError
 from secretariat.core.field_copying import copy_fields
-from secretariat.core.i18n import N_
+from secretariat.core.i18n import N_, _
+from secretariat.core.questions import ActionQuestion, chooses_alternative
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.meetings.live_meeting.listed_attendance import (
     load_listed_snapshot,
@@ -23,6 +24,7 @@ from secretariat.features.meetings.proxies.queries import (
     load_assignment_records,
     load_proxy_records,
 )
+from secretariat.features.meetings.queries.attendance_totals import load_ticked_members
 from secretariat.features.meetings.queries.meetings import (
     is_short_minutes_started,
     load_attendance_records,
@@ -90,12 +92,31 @@ def changing_attendance(unit: WriteUnit, meeting: Meeting, today: date) -> Itera
         _convert_listed_holders(unit, meeting, today)
     yield
     unit.session.flush()
+    if meeting.totals is not None and load_ticked_members(unit.session, meeting, today):
+        switch_to_names(meeting)
     if is_listed(unit, meeting):
         _mark_represented(unit, meeting, today)
         if meeting.minutes_state is MinutesState.DRAFT:
             from secretariat.features.meetings.minutes.service.vote_recalculation import refresh_typed_up_votes
 
             refresh_typed_up_votes(unit, meeting)
+
+
+def switch_to_names(meeting: Meeting) -> None:
+    """Ask to delete a meeting's totals, if any, before it counts by name. Raises ``UserError`` if they are kept."""
+    if meeting.totals is None:
+        return
+
+    # Keeping them is proposed: one stray tick must not turn a full room into one person.
+    question = ActionQuestion(
+        title=_("Replace the totals with names?"),
+        text=_("The totals of the attendance sheet will be deleted. You will have to tick everybody who came."),
+        proposed=_("Keep the totals"),
+        alternative=_("Tick the names"),
+    )
+    if not chooses_alternative(question):
+        raise UserError(N_("The totals are kept. To count members by name, delete the totals first."))
+    meeting.totals = None
 
 
 def _mark_represented(unit: WriteUnit, meeting: Meeting, today: date) -> None:

@@ -27,7 +27,7 @@ class ProxyStatus(TextChoices):
     GIVER_REFUSED = "giver_refused", N_("given by a member who is not entitled to vote")
     REPLACED = "replaced", N_("replaced by a later one")
     CONTRADICTED = "contradicted", N_("void: two proxies have the same date")
-    BLANK_VOID = "blank_void", N_("void: no holder is named")
+    BLANK_VOID = "blank_void", N_("blank proxies are not counted")
     HOLDER_REFUSED = "holder_refused", N_("the holder is not on the electoral roll")
     HOLDER_ABSENT = "holder_absent", N_("the holder is absent")
     LATE = "late", N_("received after the deadline")

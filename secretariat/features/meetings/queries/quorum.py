@@ -34,12 +34,14 @@ def load_meeting_quorum(
     """
     is_coming = (
         now is not None
+        and meeting.totals is None
         and meeting.held_on >= today
         and meeting.state in (MeetingState.DRAFT, MeetingState.CONVENED)
         and meeting.minutes_state is MinutesState.NONE
     )
     if not (
-        load_live_meeting_record(session, meeting.id)
+        meeting.totals
+        or load_live_meeting_record(session, meeting.id)
         or load_proxy_records(session, meeting.id)
         or load_attendance_records(session, meeting.id)
     ):

@@ -12,6 +12,7 @@ from secretariat.features.association.rules import (
     clamp_quorum,
     compute_quorum_threshold,
 )
+from secretariat.features.meetings.rules.attendance_totals import AttendanceTotals
 from secretariat.features.meetings.rules.electoral_roll import (
     REASONS_OUTSIDE_QUORUM,
     RollEntry,
@@ -48,14 +49,20 @@ class QuorumFigures:
     is_remote_assumed: bool = False
     video_decision: bool | None = None
     counts_proxies_apart: bool = False
+    is_base_stated: bool = False  # typed with the totals of the attendance sheet, and not that of the roll
 
     def weigh(self, party_id: int | None, votes: int) -> int:
         """Return the weight in the quorum of a present or represented party with ``votes``."""
         return votes if self.counts_votes else int(votes > 0 or party_id in self.non_voter_ids)
 
 
-def compute_quorum_figures(roll: Iterable[RollEntry], statutes: Statutes) -> QuorumFigures:
-    """Compute the exact base and threshold of the quorum from the roll (AG-20, AG-21)."""
+def compute_quorum_figures(
+    roll: Iterable[RollEntry], statutes: Statutes, totals: AttendanceTotals | None = None
+) -> QuorumFigures:
+    """Compute the exact base and threshold of the quorum from the roll (AG-20, AG-21).
+
+    A membership stated in ``totals`` replaces that of the roll as the base.
+    """
     entries = tuple(roll)
     voters = [entry for entry in entries if entry.may_vote]
     votes = sum(entry.votes for entry in voters)
@@ -68,6 +75,12 @@ def compute_quorum_figures(roll: Iterable[RollEntry], statutes: Statutes) -> Quo
         and not any(message in REASONS_OUTSIDE_QUORUM for message, _values in entry.reasons)
     ]
     base = votes if statutes.quorum_base is QuorumBase.VOTES else len(voters) + len(non_voter_ids)
+    roll_base = base
+    if totals is not None and statutes.quorum_base is QuorumBase.VOTES:
+        base = totals.count_member_votes(votes)
+    elif totals is not None and totals.members is not None:
+        base = totals.members
+
     fraction = statutes.quorum
     threshold = None
     if fraction is not None:
@@ -84,6 +97,7 @@ def compute_quorum_figures(roll: Iterable[RollEntry], statutes: Statutes) -> Quo
         vote_count=votes,
         without_vote_count=len(entries) - len(voters),
         base=base,
+        is_base_stated=base != roll_base,
         threshold=threshold,
         fraction=fraction,
         is_strict=statutes.quorum_is_strict,

@@ -27,6 +27,7 @@ from secretariat.features.meetings.commands import VENUE_FIELDS, SaveMeeting, Sa
 from secretariat.features.meetings.decisions.mutations import unlink_tasks
 from secretariat.features.meetings.live_meeting.rules import QuorumCount
 from secretariat.features.meetings.models import Meeting, MeetingMinutes
+from secretariat.features.meetings.proxies.blank_proxies import find_usual_blank_policy
 from secretariat.features.meetings.proxies.mutations import changing_attendance, is_listed
 from secretariat.features.meetings.queries.attendance import load_absence_rows, load_absence_warnings
 from secretariat.features.meetings.queries.convening_authority import load_convener_label
@@ -55,6 +56,7 @@ from secretariat.features.meetings.rules.states import (
     format_meeting_reference,
 )
 from secretariat.features.meetings.service.agenda import AgendaActions
+from secretariat.features.meetings.service.attendance_totals import AttendanceTotalsActions
 from secretariat.features.meetings.service.convocations import ConvocationActions, mark_convened, withdraw_convocations
 from secretariat.features.meetings.service.roll import RollActions, ask_whether_video_counts
 from secretariat.features.meetings.service.service_base import (
@@ -119,7 +121,7 @@ class MeetingStateError(UserError):
     """The meeting cannot move from its current state to the requested one."""
 
 
-class MeetingsService(AgendaActions, ConvocationActions, RollActions, DraftMinutesActions):
+class MeetingsService(AgendaActions, ConvocationActions, RollActions, AttendanceTotalsActions, DraftMinutesActions):
     """Manage meetings, with the agenda, convocation, roll and minutes actions of the base classes."""
 
     def meetings(self) -> tuple[MeetingRow, ...]:
@@ -318,6 +320,7 @@ def _ask_whether_held(quorum: QuorumCount) -> bool:
             text=format_quorum_count(quorum),
             proposed=_("It was adjourned"),
             alternative=_("It went ahead"),
+            highlights_alternative=quorum.is_reached,
         )
     )
 
@@ -345,6 +348,7 @@ def add_meeting(unit: WriteUnit, command: SaveMeeting, *, title: str, body_id: i
         body_id=body_id,
         reference=format_meeting_reference(command.kind, year, number),
         time_zone=zone,
+        blank_proxies=find_usual_blank_policy(unit.session, body_id),
         convened_by=collapse_spaces(command.convened_by) or convener,
     )
 

@@ -327,7 +327,9 @@ def format_quorum_summary(figures: QuorumFigures) -> str:
         base = _("{votes} for {members}.", votes=capitalise_first(votes), members=members)
     if figures.threshold is None:
         return base + " " + _("The recorded rules set no quorum.")
-    if figures.base != figures.vote_count:
+    if figures.is_base_stated:
+        base = _("Number used to calculate the quorum: {base}.", base=figures.base)
+    elif figures.base != figures.vote_count:
         base += " " + ngettext(
             "The quorum is based on {count} member.", "The quorum is based on {count} members.", figures.base
         )
@@ -392,6 +394,8 @@ def explain_quorum(figures: QuorumFigures) -> tuple[str, ...]:
         ngettext("{count} of them without a vote.", "{count} of them without a vote.", figures.without_vote_count),
         _("Number used to calculate the quorum: {base}.", base=figures.base),
     ]
+    if figures.is_base_stated:
+        steps = [_("The membership was entered with the totals of the attendance sheet."), steps[-1]]
     if figures.threshold is None or figures.fraction is None:
         return (*steps, _("The recorded rules set no quorum."))
     product = f"{figures.base} × {figures.fraction.numerator} / {figures.fraction.denominator}"
@@ -420,7 +424,7 @@ def explain_quorum(figures: QuorumFigures) -> tuple[str, ...]:
         steps.append(_("Only members present count towards the quorum."))
     if figures.non_voter_ids:
         steps.append(_("Members who are late with their dues count for the quorum, but do not vote."))
-    elif figures.base > figures.voter_count and not figures.counts_votes:
+    elif figures.base > figures.voter_count and not (figures.counts_votes or figures.is_base_stated):
         steps.append(_("Members who cannot vote are included in the total, but are not counted as present."))
     return tuple(steps)
 

@@ -8,7 +8,7 @@ from functools import partial
 
 from PySide6.QtCore import Qt, Signal
 from PySide6.QtGui import QKeyEvent
-from PySide6.QtWidgets import QWidget
+from PySide6.QtWidgets import QCheckBox, QWidget
 
 from secretariat.application import Application
 from secretariat.core.i18n import _, ngettext, pgettext
@@ -22,12 +22,15 @@ from secretariat.features.committees.rules import CommitteeKind
 from secretariat.features.committees.ui.shared.officers_dialog import ask_officers, find_page, format_members_question
 from secretariat.features.meetings.commands import RecordPresence
 from secretariat.features.meetings.live_meeting.rules import QuorumCount
+from secretariat.features.meetings.minutes.rules.attendance_text import format_attendance_totals
 from secretariat.features.meetings.planning.rows import SecondMeetingWindow
 from secretariat.features.meetings.proxies.rules import VOID_STATUSES
+from secretariat.features.meetings.queries.attendance_totals import TotalsFormData
 from secretariat.features.meetings.rows import MeetingAttendanceRow, MeetingDetail
 from secretariat.features.meetings.rules.states import LOCKED_MINUTES, PRESENCE_LABELS, AttendanceStatus, MeetingState
 from secretariat.features.meetings.text.meeting_phrases import format_quorum_count
 from secretariat.features.meetings.ui.meeting_forms import SecondMeetingDialog
+from secretariat.features.meetings.ui.totals_dialog import AttendanceTotalsDialog
 from secretariat.features.meetings.ui.void_proxy_strip import VoidProxyStrip
 from secretariat.ui.accidental_shortcut_guard import TypedNameDetector, make_undo_checkpoint
 from secretariat.ui.actions import act
@@ -151,7 +154,8 @@ class AttendanceView(MeetingSubview, ScanHandler):
         self._app = context.opened
         self._meeting_id = 0
         self.next_button = button(_("Continue to the minutes"), "primary", icon="right")
-        super().__init__(_("Attendance"), self.next_button, parent=parent)
+        self.totals_button = button(_("Enter the totals…"), on=self._edit_totals)
+        super().__init__(_("Attendance"), self.totals_button, self.next_button, parent=parent)
         self.next_button.clicked.connect(self._settle_quorum)
         self._detail: MeetingDetail | None = None
         self._may_admit = False
@@ -184,12 +188,15 @@ class AttendanceView(MeetingSubview, ScanHandler):
         marks.addWidget(self.clear_button)
         self.guest = PersonNameEdit(_("Name of a guest or other person"))
         with_accessible_name(self.guest, self.guest.placeholderText(), width=248)
-        restrict(Permission.SECRETARIAT, self.holder, self.guest)
+        self.lists_names = QCheckBox(_("List the names in the minutes"))
+        self.lists_names.clicked.connect(self._set_names_listed)
+        restrict(Permission.SECRETARIAT, self.holder, self.guest, self.lists_names)
         self.quorum_label = label("", wrap=True)
         guest = row(
             self.guest,
             button(_("Add as present"), icon="plus", on=self._add_guest),
             None,
+            self.lists_names,
             spacing=6,
         )
         self.tick_all = button(
@@ -207,6 +214,9 @@ class AttendanceView(MeetingSubview, ScanHandler):
         self._committee: tuple[CommitteeKind, int] | None = None
         self.members_question = ResultStrip("info", "")
         self.members_question.add_action(button(_("Enter their names"), "primary", compact=True, on=self._ask_members))
+        self.totals_strip = ResultStrip("info", "")
+        self.clear_totals = button(_("Delete the totals"), compact=True, on=self._clear_totals)
+        self.totals_strip.add_action(self.clear_totals)
         self.proxy_strip = VoidProxyStrip(context)
         self.adjourned_strip = ResultStrip("info", "")
         self.second_button = button(_("Call a second meeting…"), compact=True, on=self._call_second_meeting)
@@ -214,6 +224,7 @@ class AttendanceView(MeetingSubview, ScanHandler):
         # The proxy strip comes and goes while people are ticked: below the list, it moves no row.
         fill_layout(
             self.body,
+            self.totals_strip,
             tools,
             self.members_question,
             self.adjourned_strip,
@@ -256,6 +267,51 @@ class AttendanceView(MeetingSubview, ScanHandler):
             return app.meetings.detail(detail.id), app.meetings.attendance(detail.id), app.meetings.quorum(detail.id)
 
         self._live.set_query(load, lambda data: self._show_attendance(*data))
+
+    def offer_totals(self) -> None:
+        """Ask for the totals of the signed sheet, unless this meeting is counted by name."""
+
+        def offer(data: TotalsFormData) -> None:
+            if data.is_offered:
+                self._open_totals(data)
+
+        meeting_id = self._meeting_id
+        act(self._context, lambda _p: self._app.meetings.totals_form(meeting_id), on_done=offer, owner=self)
+
+    @needs(Permission.SECRETARIAT)
+    def _edit_totals(self) -> None:
+        meeting_id = self._meeting_id
+        act(self._context, lambda _p: self._app.meetings.totals_form(meeting_id), on_done=self._open_totals, owner=self)
+
+    def _open_totals(self, data: TotalsFormData) -> None:
+        if data.required.obstacle:
+            self._context.notify(_(data.required.obstacle), kind="refused")
+            return
+        AttendanceTotalsDialog(
+            self._context, self, self._meeting_id, data, on_saved=self._settle_quorum, on_names=self.search.take_focus
+        ).ask()
+
+    @needs(Permission.SECRETARIAT)
+    def _clear_totals(self) -> None:
+        meeting_id = self._meeting_id
+        act(self._context, lambda _p: self._app.meetings.clear_totals(meeting_id), owner=self)
+
+    def _set_names_listed(self, is_listed: bool) -> None:
+        meeting_id = self._meeting_id
+        act(self._context, lambda _p: self._app.meetings.set_attendees_listed(meeting_id, is_listed), owner=self)
+
+    def _show_totals(self, detail: MeetingDetail) -> None:
+        """Show an assembly's totals, and the choices that remain open until its minutes are finished."""
+        is_unfinished = detail.minutes_state not in LOCKED_MINUTES
+        is_to_write = detail.kind in ASSEMBLIES and detail.held_on <= detail.today and is_unfinished
+        self.totals_button.setVisible(is_to_write and not detail.statutes.votes_by_college)
+        self.totals_button.setText(_("Edit the totals…") if detail.totals else _("Enter the totals…"))
+        self.totals_strip.set_result("info", format_attendance_totals(detail.totals) if detail.totals else "")
+        self.clear_totals.setVisible(is_unfinished)
+        self.chips.setVisible(detail.totals is None)
+
+        self.lists_names.setVisible(is_to_write)
+        self.lists_names.setChecked(detail.lists_attendees)
 
     def select_member(self, party_id: int) -> None:
         """Select a member's row once the list is loaded, removing any filter that hides it."""
@@ -462,6 +518,7 @@ class AttendanceView(MeetingSubview, ScanHandler):
         self, detail: MeetingDetail, rows: Sequence[MeetingAttendanceRow], quorum: QuorumCount
     ) -> None:
         self._detail = detail
+        self._show_totals(detail)
         is_adjourned = detail.state is MeetingState.QUORUM_FAILED
         self.adjourned_strip.set_result(
             "info", _("The meeting was adjourned for lack of a quorum.") if is_adjourned else ""
@@ -484,6 +541,8 @@ class AttendanceView(MeetingSubview, ScanHandler):
         self._show_void_proxy()
         self.holder.set_choices(NameChoice(attendee, attendee.name, number=attendee.number) for attendee in rows)
         votes = sum(line.row.votes for line in lines if _is_attending(line))
+        if detail.totals is not None:
+            votes = detail.totals.vote_count
         votes_text = ngettext("{count} vote", "{count} votes", votes)
         self.header.set_subtitle(f"{detail.title} · {votes_text}")
         self.quorum_label.setText(format_quorum_count(quorum) if detail.held_on <= detail.today else "")

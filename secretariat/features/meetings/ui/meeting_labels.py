@@ -177,6 +177,8 @@ def build_meeting_steps(meeting: MeetingDetail, *, is_club: bool = False) -> tup
     is_ready = is_held or (bool(meeting.agenda) and not meeting.gaps)
     voted = sum(item.ballot is not Ballot.NONE for item in meeting.agenda)
     has_proxies = bool(meeting.presences.get(AttendanceStatus.REPRESENTED))
+    if meeting.totals is not None:
+        has_proxies = meeting.totals.represented > 0
     skips_proxies = is_skipped or (is_held and not has_proxies)
     is_written = meeting.minutes_state in LOCKED_MINUTES
     items = ngettext("{count} item", "{count} items", len(meeting.agenda)) if is_ready else _("to complete")
@@ -191,7 +193,7 @@ def build_meeting_steps(meeting: MeetingDetail, *, is_club: bool = False) -> tup
             MeetingStep.ATTEND,
             _("Sign in"),
             _("on {date}", date=format_short_day_month(meeting.held_on)),
-            is_held and any(meeting.presences.values()),
+            meeting.totals is not None or (is_held and any(meeting.presences.values())),
         ),
         (
             MeetingStep.VOTE,
@@ -234,7 +236,7 @@ def is_held_today(meeting: MeetingDetail) -> bool:
     if meeting.state is MeetingState.OPEN:
         return True
     is_over = meeting.state in (MeetingState.CLOSED, MeetingState.QUORUM_FAILED, MeetingState.CANCELLED)
-    return meeting.held_on == meeting.today and not is_over
+    return meeting.held_on == meeting.today and not is_over and meeting.totals is None
 
 
 def _get_step_state(is_done: bool | None, is_current: bool) -> StepState:

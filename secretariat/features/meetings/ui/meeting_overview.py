@@ -144,7 +144,8 @@ class MeetingQuorumCard(CardPanel):
             sentence=_("Quorum: {figure} {caption}. {sentence}", figure=figure, caption=caption, sentence=sentence),
         )
         self.gauge.setVisible(quorum.threshold is not None)
-        self.sentence.setText(sentence if quorum.member_count else capitalise_first(format_vote_count(0)))
+        has_members = quorum.member_count or attending_count
+        self.sentence.setText(sentence if has_members else capitalise_first(format_vote_count(0)))
         self.steps.setText(
             "\n".join(f"{number}. {step}" for number, step in enumerate(explain_quorum(quorum), start=1))
         )
@@ -639,7 +640,7 @@ class MeetingView(QFrame):
         if detail.has_short_minutes and detail.held_on <= detail.today:
             self._main_step = MeetingStep.MINUTES
             text = _("Open the notes")
-        elif is_held or (detail.is_informal and detail.held_on == detail.today):
+        elif is_held or detail.totals or (detail.is_informal and detail.held_on == detail.today):
             is_written = detail.minutes_state in LOCKED_MINUTES
             self._main_step = MeetingStep.MINUTES
             text = _("Read the minutes") if is_written else _("Write the minutes")

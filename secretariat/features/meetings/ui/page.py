@@ -106,13 +106,14 @@ def load_meeting_overview(app: Application, meeting_id: int) -> MeetingOverviewD
 
 
 def _starts_with_attendance(detail: MeetingDetail) -> bool:
-    """Return whether a past assembly, not run live, has neither minutes nor results yet."""
+    """Return whether a past assembly, not run live, has no totals, minutes or results yet."""
     return (
         detail.kind in ASSEMBLIES
         and detail.held_on < detail.today
         and detail.state in (MeetingState.DRAFT, MeetingState.CONVENED)
         and detail.minutes_state is MinutesState.NONE
         and not detail.has_results
+        and detail.totals is None
     )
 
 
@@ -459,6 +460,7 @@ class MeetingsPage(Page, ScanHandler):
             self.context.go_to(DecisionsRoute(meeting_id=detail.id))
         elif _starts_with_attendance(detail) and self.app.store.can_write(Permission.SECRETARIAT):
             self.go_to_step(MeetingStep.ATTEND)
+            self.attendance.offer_totals()
         else:
             self._open_minutes(detail)
 
@@ -703,7 +705,7 @@ class MeetingEditorController(QObject):
         def show(meeting_id: int) -> None:
             page.show_saved(meeting_id)
             if is_past and command.meeting_id is None and command.kind in ASSEMBLIES:
-                page.go_to(MeetingRoute(meeting_id, MeetingStep.ATTEND))
+                page.go_to(MeetingRoute(meeting_id, MeetingStep.MINUTES))  # They begin with the attendance.
 
         page.editor.execute_command(page.context, command, page.app.meetings.save_meeting, show)
 

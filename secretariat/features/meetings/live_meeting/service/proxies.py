@@ -17,6 +17,7 @@ from secretariat.features.meetings.live_meeting.rules import PresenceSnapshot
 from secretariat.features.meetings.live_meeting.service.service_base import LiveMeetingServiceBase, lock_meeting
 from secretariat.features.meetings.models import Meeting
 from secretariat.features.meetings.proxies import queries as proxy_queries
+from secretariat.features.meetings.proxies.blank_proxies import settle_blank_proxies
 from secretariat.features.meetings.proxies.commands import RecordProxy
 from secretariat.features.meetings.proxies.models import Proxy, ProxyAssignment
 from secretariat.features.meetings.proxies.mutations import (
@@ -32,6 +33,7 @@ from secretariat.features.meetings.proxies.rules import (
     VALID_PROXY_STATUSES,
     ProxyStatus,
 )
+from secretariat.features.meetings.queries.meetings import load_meeting_statutes
 from secretariat.features.meetings.rules.states import MeetingState
 from secretariat.features.meetings.service.service_base import check_meeting_editable, check_minutes_not_signed
 from secretariat.features.meetings.voting.vote_times import load_voting_progress
@@ -68,11 +70,21 @@ class ProxiesService(LiveMeetingServiceBase):
             unit.label(N_("Proxy of {name} recorded"), name=giver)
             if meeting.state is MeetingState.OPEN:
                 self._check_after_last_vote(unit, meeting, command.received_at or unit.now)
+
+            statutes = load_meeting_statutes(unit.session, meeting).with_blank_proxies(meeting.blank_proxies)
+            asks_policy = (
+                command.holder_id is None and statutes.proxies_allowed and not statutes.specifies("blank_proxies")
+            )
             with self._changing_proxies(unit, meeting):
+                if asks_policy:
+                    settle_blank_proxies(unit.session, meeting)
                 proxy = add_proxy(unit, meeting, command, self._today(unit))
             row = next(
                 row for row in self._load_proxies_detail(unit, meeting, proxy.received_at).rows if row.id == proxy.id
             )
+
+            if asks_policy and row.standing is ProxyStatus.BLANK_VOID:
+                return row  # A refusal would roll the answer back.
             if row.standing not in _ACCEPTED_STATUSES and not even_if_void:
                 raise InvalidProxyError(
                     N_("The proxy of {name} is not valid: {reason}."),
@@ -80,6 +92,15 @@ class ProxiesService(LiveMeetingServiceBase):
                     reason=_(row.standing.label),
                 )
             return row
+
+    def change_blank_policy(self, meeting_id: int) -> None:
+        """Ask again what becomes of blank proxies under silent statutes. Raises ``InvalidProxyError`` between votes."""
+        with self._store.write(N_("Rule for blank proxies changed")) as unit:
+            meeting = lock_meeting(unit, meeting_id)
+            if meeting.state is MeetingState.OPEN and load_voting_progress(unit.session, meeting_id).decided_at:
+                raise InvalidProxyError(N_("A vote was held under this rule. Correct it after closing the meeting."))
+            with self._changing_proxies(unit, meeting):
+                settle_blank_proxies(unit.session, meeting)
 
     def assign(self, proxy_id: int, holder_id: int, version: int | None = None) -> None:
         """Assign a blank proxy, or one that its holder cannot use, to another holder."""

@@ -16,6 +16,7 @@ from secretariat.features.meetings.live_meeting import queries
 from secretariat.features.meetings.live_meeting.models import LiveMeeting
 from secretariat.features.meetings.live_meeting.rows import LiveMeetingDetail
 from secretariat.features.meetings.models import Meeting
+from secretariat.features.meetings.proxies.mutations import switch_to_names
 from secretariat.features.meetings.queries.applicable_statutes import build_statutes_snapshot
 from secretariat.features.meetings.queries.meetings import load_meeting_statutes, load_roll_record
 from secretariat.features.meetings.rules.states import MeetingState
@@ -45,6 +46,7 @@ class LiveMeetingServiceBase(MeetingsServiceBase):
 
     def _ensure_live_meeting(self, unit: WriteUnit, meeting: Meeting) -> LiveMeeting:
         """Return the live meeting record. On first use, create it and freeze the roll and the statutes."""
+        switch_to_names(meeting)
         live_meeting = queries.load_live_meeting_record(unit.session, meeting.id)
         if live_meeting is None and meeting.statutes != (snapshot := build_statutes_snapshot(unit.session, meeting)):
             meeting.statutes = snapshot

@@ -133,6 +133,9 @@ def build_full_minutes(draft: MinutesDraft, facts: MeetingFacts, *, is_generated
     is_generated = is_generated or is_linked_to_facts(facts, stored) or any(text in body for text in openings)
     if is_generated:
         document = replace(document, facts=(), agenda=(), subtitle=_format_subtitle(draft))
+    elif facts.attendance.is_recorded and (meeting.totals or not meeting.prints_attendees):
+        counts = (_("Attendance"), format_attendance_counts(facts.attendance))
+        document = replace(document, facts=(*document.facts, counts))
     if is_generated and meeting.kind not in ASSEMBLIES:
         document = replace(document, attendees=())
     else:

@@ -62,6 +62,7 @@ from secretariat.features.meetings.minutes.rules.speaker_autocomplete import Spe
 from secretariat.features.meetings.models import Annex, Attendance, Meeting, MeetingAgendaItem, MeetingMinutes
 from secretariat.features.meetings.offices.text import is_office_election_title
 from secretariat.features.meetings.proxies.rules import VOID_STATUSES, WAIVABLE_DEFECTS, ProxyStatus
+from secretariat.features.meetings.queries.attendance_totals import load_totals_requirements
 from secretariat.features.meetings.queries.convocation_send_log import select_current_convocations
 from secretariat.features.meetings.queries.meetings import (
     find_failed_quorum_date,
@@ -152,7 +153,7 @@ def load_meeting_facts(session: Session, meeting: Meeting, *, now: datetime, tod
     closed_at: time | None
     if detail.closed_at:
         closed_at = timeline.to_local_time(detail.closed_at)
-    elif attended:
+    elif attended or meeting.totals:
         closed_at = meeting.ends
     else:
         closed_at = None
@@ -336,8 +337,8 @@ def _build_attendance(
     attending = {*room, *remote, *represented}
     advance = (in_advance & members) - attending
     excused = [party_id for party_id in excused if party_id not in attending | advance]
-    absent = members - attending - advance - set(excused)
-    if detail.figures.counts_votes or detail.non_voter_ids:
+    absent = set() if opening.totals else members - attending - advance - set(excused)
+    if opening.totals or detail.figures.counts_votes or detail.non_voter_ids:
         without_vote = 0
     else:
         without_vote = detail.figures.base - detail.figures.voter_count
@@ -359,6 +360,7 @@ def _build_attendance(
             (names.format_party(giver), _(WAIVABLE_DEFECTS[status])) for giver, status in waived.items()
         ),
         vote_count=opening.votes,
+        totals=opening.totals,
         child_count=len(children.intersection((*room, *remote))),
         lists_names=lists_names,
         without_vote=without_vote,
@@ -577,5 +579,10 @@ def _load_check_context(session: Session, meeting: Meeting, today: date) -> comp
             subjects[resolution.id] = item.subject if item else AgendaSubject.OTHER
     unfit = {id_: _load_ineligible_winners(session, meeting, id_, today) for id_ in committees}
     return completeness_checks.MinutesCheckContext(
-        usual_texts=texts, subjects=subjects, usual_ends=ends, undeclared=undeclared, ineligible=unfit
+        totals_requirements=load_totals_requirements(session, meeting, today) if meeting.totals else None,
+        usual_texts=texts,
+        subjects=subjects,
+        usual_ends=ends,
+        undeclared=undeclared,
+        ineligible=unfit,
     )

@@ -29,8 +29,14 @@ from secretariat.features.meetings.minutes.rules.name_formatting import (
     prefix_with_to,
 )
 from secretariat.features.meetings.minutes.rules.number_spelling import spell_fraction_with_article
+from secretariat.features.meetings.rules.attendance_totals import AttendanceTotals
 from secretariat.features.meetings.rules.convocation import CONVOCATION_WAYS, VERBAL_CONVOCATION
-from secretariat.features.meetings.text.meeting_phrases import format_meeting_kind, format_quorum_bounds, join_clauses
+from secretariat.features.meetings.text.meeting_phrases import (
+    format_meeting_kind,
+    format_quorum_bounds,
+    format_vote_count,
+    join_clauses,
+)
 from secretariat.features.members.rules.members import Gender
 
 
@@ -371,7 +377,7 @@ def build_attendance_blocks(facts: MeetingFacts) -> list[str]:
     if attendance.guests and not attendance.lists_names:
         sentences.append(_("Also attending without a vote: {names}.", names=join_formatted_names(attendance.guests)))
     blocks.append(join_sentences(*sentences))
-    if attendance.pouvoirs:
+    if attendance.pouvoirs and attendance.lists_names:
         held = [
             ngettext(
                 "{holder} holds the proxy {of_names}",
@@ -433,6 +439,10 @@ def _describe_imported_proxies(attendance: AttendanceFact) -> list[str]:
 
 def format_attendance_counts(attendance: AttendanceFact) -> str:
     """State how many members were present, represented, excused and absent; empty if nobody was recorded."""
+    if attendance.totals is not None:
+        excused = ngettext("One member sent apologies.", "{count} members sent apologies.", len(attendance.excused))
+        return join_sentences(format_attendance_totals(attendance.totals), excused if attendance.excused else "")
+
     parts = []
     if attendance.room and not attendance.remote:
         parts.append(ngettext("one member present", "{count} members present", len(attendance.room)))
@@ -460,6 +470,20 @@ def format_attendance_counts(attendance: AttendanceFact) -> str:
             ngettext("one without the right to vote", "{count} without the right to vote", attendance.without_vote)
         )
     return _("Attendance: {figures}.", figures=format_list(parts)) if parts else ""
+
+
+def format_attendance_totals(totals: AttendanceTotals) -> str:
+    """State the totals as those of the signed sheet, with no figure that was not typed."""
+    parts = [ngettext("one member present", "{count} members present", totals.present)]
+    if totals.represented:
+        parts.append(ngettext("one represented", "{count} represented", totals.represented))
+
+    figures = format_list(parts)
+    if totals.members is not None:
+        figures = _("{figures} out of {count}", figures=figures, count=totals.members)
+    if totals.vote_count != totals.attendee_count:
+        figures = _("{figures}, that is {votes}", figures=figures, votes=format_vote_count(totals.vote_count))
+    return _("According to the signed attendance sheet, there are {figures}.", figures=figures)
 
 
 def _format_attendance_names(attendance: AttendanceFact) -> list[str]:
@@ -499,13 +523,21 @@ def format_opening_quorum(quorum: QuorumFact, facts: MeetingFacts) -> str:
     if quorum.threshold is not None:
         return join_sentences(_format_video_decision(quorum), _format_quorum_verdict(quorum, facts))
     attendance = facts.attendance
-    count = len(attendance.room) + len(attendance.remote) + len(attendance.represented)
+    counts = [len(attendance.room), len(attendance.remote), len(attendance.represented)]
+    if attendance.totals is not None:
+        counts = [attendance.totals.present, attendance.totals.represented]
+
+    # A sum of one figure would only repeat it.
+    count = sum(counts)
+    if attendance.lists_names or count == max(counts):
+        return _format_no_quorum_rule(facts)
+
     total = ngettext(
         "In all, {count} member is present or represented.",
         "In all, {count} members are present or represented.",
         count,
     )
-    return join_sentences("" if attendance.lists_names else total, _format_no_quorum_rule(facts))
+    return join_sentences(total, _format_no_quorum_rule(facts))
 
 
 def _format_video_decision(quorum: QuorumFact) -> str:

@@ -41,6 +41,12 @@ from secretariat.features.meetings.rules.agenda_subjects import (
     lacks_amended_statutes,
     omit_standard_text,
 )
+from secretariat.features.meetings.rules.attendance_totals import (
+    AttendanceTotals,
+    TotalsRequirements,
+    find_totals_errors,
+    list_totals_warnings,
+)
 from secretariat.features.meetings.rules.convocation import CONVOCATION_WAYS
 from secretariat.features.meetings.voting.rules.enums import ResolutionState, VoteProcedure
 
@@ -109,6 +115,7 @@ class MinutesCheckContext:
     undeclared: Mapping[int, tuple[tuple[int, str, int], ...]] = field(default_factory=dict)
     ineligible: Mapping[int, tuple[tuple[int, str, str], ...]] = field(default_factory=dict)
     """By election id, (member id, name, reasons) for winners with eligibility warnings."""
+    totals_requirements: TotalsRequirements | None = None
 
 
 def find_missing_content(facts: MeetingFacts, body: str) -> tuple[Reason, ...]:
@@ -132,6 +139,8 @@ def compute_minutes_checks(
     is_linked = is_linked_to_facts(facts, body)
     results = list(_iter_meeting_checks(facts, text))
     results += _iter_rewording_checks(apply_rewordings(body, entries))
+    if context is not None and context.totals_requirements and facts.attendance.totals:
+        results += _iter_totals_checks(facts.attendance.totals, context.totals_requirements)
     if context is not None and facts.notice_warning:
         results.append(_build_notice_check(facts.notice_warning))
     for item in _get_discussed_items(facts):
@@ -223,12 +232,30 @@ def _iter_meeting_checks(facts: MeetingFacts, text: str) -> Iterator[MinutesChec
     yield _build_check(N_("the agenda"), has_agenda, MinutesFixTarget.TEXT, hint=_("to write: “Agenda: …”"))
     yield _build_check(_SIGNING[0], facts.chair, MinutesFixTarget.OPENING, hint=opening)
     yield _build_check(N_("who kept the minutes"), facts.secretary, MinutesFixTarget.OPENING, hint=opening)
-    attendance_hint = _("in the attendance list")
+    attendance_hint = _("totals or names") if facts.kind in ASSEMBLIES else _("in the attendance list")
     yield _build_check(
         N_("the list of attendees"), facts.attendance.is_recorded, MinutesFixTarget.ATTENDANCE, hint=attendance_hint
     )
     if facts.attendance.is_recorded:
         yield from _iter_attendance_checks(facts)
+
+
+def _iter_totals_checks(totals: AttendanceTotals, required: TotalsRequirements) -> Iterator[MinutesCheck]:
+    """Check the totals again, since the statutes, the roll or the agenda may have changed after they were typed."""
+    errors = list(find_totals_errors(totals, required).values())
+    if required.obstacle:
+        errors = [(required.obstacle, {})]
+
+    if reasons := errors or list_totals_warnings(totals, required):
+        yield MinutesCheck(
+            reason=(N_("the totals of the attendance sheet"), {}),
+            is_met=False,
+            is_required=bool(errors),
+            is_omission=False,
+            goal=MinutesFixTarget.ATTENDANCE,
+            key=MinutesEntryKind.ATTENDANCE.value,
+            hint=" ".join(_(message, **values) for message, values in reasons),
+        )
 
 
 def _iter_attendance_checks(facts: MeetingFacts) -> Iterator[MinutesCheck]:

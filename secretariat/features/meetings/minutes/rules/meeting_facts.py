@@ -9,6 +9,7 @@ from fractions import Fraction
 
 from secretariat.features.association.rules import MajorityBase, MeetingKind, TieBreak
 from secretariat.features.meetings.minutes.rules.name_formatting import FormattedName
+from secretariat.features.meetings.rules.attendance_totals import AttendanceTotals
 from secretariat.features.meetings.rules.states import AssemblyPart
 from secretariat.features.meetings.voting.rules.enums import BallotChoice, ResolutionState, VoteProcedure
 from secretariat.features.meetings.voting.rules.for_against_majority import Verdict, VoteTally
@@ -80,10 +81,11 @@ class AttendanceFact:
     imported_voters: tuple[FormattedName, ...] = ()  # Whether or not they also attended.
     imported_proxies: tuple[HeldProxiesFact, ...] = ()  # Proxies used in imported votes.
     roll_changes: tuple[MovementFact, ...] = ()  # Corrections of the roll before the opening.
+    totals: AttendanceTotals | None = None  # Instead of the names of those present, represented and absent.
 
     @property
     def is_recorded(self) -> bool:
-        return bool(self.room or self.remote or self.represented)
+        return bool(self.totals or self.room or self.remote or self.represented)
 
 
 class MovementFactKind(enum.Enum):

@@ -202,7 +202,7 @@ def save_corrected_result(unit: WriteUnit, resolution: Resolution, figures: Vote
 def check_tally_within_votes(resolution: Resolution, tally: VoteTally, votes: int) -> None:
     """Raise ``TooManyVotesError`` if a tally exceeds the votes that could be cast."""
     if tally.total and not votes:
-        raise TooManyVotesError(N_("No voter is ticked as present. Complete the attendance list before the figures."))
+        raise TooManyVotesError(N_("No voter is counted as present. Enter the attendance before the figures."))
     if tally.total > votes:
         raise TooManyVotesError(
             N_(

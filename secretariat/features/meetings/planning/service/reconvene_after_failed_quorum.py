@@ -40,6 +40,7 @@ def create_second_meeting(
             kind=first.kind,
             time_zone=first.time_zone,
             convened_by=first.convened_by,
+            blank_proxies=first.blank_proxies,
             rank=2,
             first_meeting_id=first.id,
             **announced,

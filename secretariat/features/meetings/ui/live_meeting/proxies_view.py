@@ -158,7 +158,8 @@ class ProxiesView(MeetingSubview, ScanHandler):
         self._refused: RecordProxy | None = None
         self._detail: MeetingDetail | None = None
         self.share = button(_("Share out blank proxies"), icon="split", on=self._distribute)
-        super().__init__(_("Proxies"), self.share, parent=parent)
+        self.blank_rule = button(_("Blank proxies…"), "quiet", on=self._change_blank_policy)
+        super().__init__(_("Proxies"), self.blank_rule, self.share, parent=parent)
         self.giver = VoterPicker(_("Given by (name, number or scanned form)"), _("Answers"))
         self.giver.accepts_proxy_forms = True
         self.holder = VoterPicker(_("Given to (empty for a blank proxy)"), _("Answers"))
@@ -291,6 +292,9 @@ class ProxiesView(MeetingSubview, ScanHandler):
             }
         )
         self.header.set_texts(_("Proxies"), self._format_subtitle(proxies, data.live_detail))
+        meeting = data.live_detail.meeting
+        has_come_up = meeting.blank_proxies is not None or any(not proxy.holder for proxy in proxies.rows)
+        self.blank_rule.setVisible(has_come_up and not meeting.statutes.specifies("blank_proxies"))
         self.share.setEnabled(bool(proxies.open_count) and has_attendees)
         self.share.setToolTip(
             "" if has_attendees else _("You can share out blank proxies once people have checked in.")
@@ -426,6 +430,11 @@ class ProxiesView(MeetingSubview, ScanHandler):
         self.holder.show_message(_("Choose the holder from the list, or clear this field if the proxy is blank."))
         self.holder.field.setFocus()
         self.holder.field.selectAll()
+
+    @needs(Permission.SECRETARIAT)
+    def _change_blank_policy(self) -> None:
+        if (detail := self._detail) is not None:
+            act(self._context, lambda _p: self._app.proxies.change_blank_policy(detail.id), owner=self)
 
     @needs(Permission.SECRETARIAT)
     def _record_anyway(self) -> None:

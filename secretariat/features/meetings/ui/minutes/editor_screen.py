@@ -488,12 +488,10 @@ class MissingItemNavigator(QObject):
                 view.actions_.open_fix(check)
         elif check.goal is MinutesFixTarget.ASSOCIATION:  # opens a dialog over the page
             self._context.go_to(IdentitySettingsRoute())
+        elif check.goal is MinutesFixTarget.ATTENDANCE:
+            view.actions_.correct_attendance(partial(self._show_attendance_list, check))
         else:
-            if check.goal is MinutesFixTarget.ATTENDANCE:
-                view.step_requested.emit(MeetingStep.ATTEND)
-                if check.subject_id:
-                    view.attendee_requested.emit(check.subject_id)
-            elif check.person_id is not None:
+            if check.person_id is not None:
                 self._context.go_to(OfficerDetailsRoute(check.subject_id, check.person_id))
             else:
                 if check.goal is MinutesFixTarget.PERSON:
@@ -501,6 +499,12 @@ class MissingItemNavigator(QObject):
                 else:
                     self._context.go_to(LiveMeetingRoute(detail.id))
             self._show_return_bar(check)
+
+    def _show_attendance_list(self, check: MinutesCheck) -> None:
+        self._view.step_requested.emit(MeetingStep.ATTEND)
+        if check.subject_id:
+            self._view.attendee_requested.emit(check.subject_id)
+        self._show_return_bar(check)
 
     @needs(Permission.SECRETARIAT)
     def _apply_default(self, check: MinutesCheck) -> None:

@@ -11,6 +11,7 @@ from PySide6.QtCore import QObject
 
 from secretariat.core.i18n import N_, _
 from secretariat.core.roles import Permission
+from secretariat.features.association.rules import ASSEMBLIES
 from secretariat.features.meetings.minutes.commands import WriteResolution
 from secretariat.features.meetings.minutes.rows import MinutesEditorData
 from secretariat.features.meetings.minutes.rules.completeness_checks import (
@@ -32,6 +33,7 @@ from secretariat.features.meetings.minutes.rules.meeting_facts import (
     PauseFact,
     ResolutionFact,
 )
+from secretariat.features.meetings.queries.attendance_totals import TotalsFormData
 from secretariat.features.meetings.routes import LiveMeetingRoute, MeetingRoute, MeetingStep
 from secretariat.features.meetings.rules.agenda_subjects import get_standard_resolution_text
 from secretariat.features.meetings.rules.states import MeetingState
@@ -42,6 +44,7 @@ from secretariat.features.meetings.ui.minutes import vote_dialogs as votes
 from secretariat.features.meetings.ui.minutes.autocomplete_popups import MinutesCompleter, MinutesSuggestion
 from secretariat.features.meetings.ui.minutes.editor_fact_cards import is_result_missing
 from secretariat.features.meetings.ui.minutes.text_edit import MinutesTextEdit
+from secretariat.features.meetings.ui.totals_dialog import AttendanceTotalsDialog
 from secretariat.features.meetings.voting.rules.enums import ResolutionState
 from secretariat.ui.actions import act
 from secretariat.ui.context import UiContext
@@ -289,8 +292,8 @@ class MinutesFactActions(QObject):
             return [("", partial(votes.open_election_dialog, election_id=fact.id))]
         if entry.kind is MinutesEntryKind.DECISIONS:
             return [("", partial(self._go_to_step, MeetingStep.DECISIONS))]
-        if entry.kind is MinutesEntryKind.ATTENDANCE and page.live_meeting.opened_at is None:
-            return [("", partial(self._go_to_step, MeetingStep.ATTEND))]
+        if entry.kind is MinutesEntryKind.ATTENDANCE:
+            return self._list_attendance_corrections(page)
         if isinstance(fact, ResolutionFact):
             corrections: list[tuple[str, Callable[[facts.MinutesLocation], object]]] = [
                 (_("Text of the resolution"), partial(votes.open_resolution_text_dialog, fact=fact))
@@ -328,13 +331,49 @@ class MinutesFactActions(QObject):
             return [("", partial(facts.open_pause_dialog, pause_id=fact.id))]
         if entry.kind is MinutesEntryKind.MOVEMENT:
             return [("", partial(facts.open_movement_dialog, movement_id=int(entry.key.split()[1])))]
-        if entry.kind is MinutesEntryKind.ATTENDANCE and page.live_meeting.closed_at is not None:
-            return [
-                (_("Arrival or departure"), facts.open_missed_checkin_dialog),
-                (_("Observer"), facts.open_observer_dialog),
-                (_("Proxies"), partial(self._go_to_step, MeetingStep.PROXIES)),
-            ]
         return []
+
+    def _list_attendance_corrections(
+        self, page: MinutesEditorData
+    ) -> list[tuple[str, Callable[[facts.MinutesLocation], object]]]:
+        show_list = partial(self._go_to_step, MeetingStep.ATTEND)
+        if page.live_meeting.opened_at is None:
+            return [("", lambda location: self.correct_attendance(partial(show_list, location)))]
+        if page.live_meeting.closed_at is None:
+            return []
+
+        corrections: list[tuple[str, Callable[[facts.MinutesLocation], object]]] = [
+            (_("Arrival or departure"), facts.open_missed_checkin_dialog),
+            (_("Observer"), facts.open_observer_dialog),
+            (_("Proxies"), partial(self._go_to_step, MeetingStep.PROXIES)),
+        ]
+        if page.facts.kind in ASSEMBLIES:
+            corrections.append((_("List the names in the minutes"), show_list))
+        return corrections
+
+    def correct_attendance(self, show_list: Callable[[], object]) -> None:
+        """Open the totals of the signed sheet, or call ``show_list`` for a meeting that is counted by name."""
+        assert self.page is not None
+        context = self._context
+        meetings = context.opened.meetings
+        meeting_id = self.page.live_meeting.meeting.id
+
+        def offer_second_meeting(is_adjourned: bool) -> None:
+            if is_adjourned:
+                show_list()
+
+        def settle_quorum() -> None:
+            act(context, lambda _p: meetings.settle_quorum(meeting_id), on_done=offer_second_meeting, owner=self)
+
+        def show(data: TotalsFormData) -> None:
+            if data.is_offered:
+                AttendanceTotalsDialog(
+                    context, self._text, meeting_id, data, on_saved=settle_quorum, on_names=show_list
+                ).ask()
+            else:
+                show_list()
+
+        act(context, lambda _p: meetings.totals_form(meeting_id), on_done=show, owner=self)
 
     def _go_to_step(self, step: MeetingStep, location: facts.MinutesLocation) -> None:
         self._context.go_to(MeetingRoute(location.meeting_id, step))

@@ -79,6 +79,8 @@ _MOVEMENTS = (
 def open_movement_sentence_dialog(location: MinutesLocation, insert: Callable[[str], None]) -> FactDialog:
     """Ask who arrived, left or took over in a meeting that was not run live, and ``insert`` the sentence."""
     subtitle = _("A sentence is added to the text. Also tick this person in the attendance list.")
+    if location.page.facts.attendance.totals is not None:
+        subtitle = _("A sentence is added to the text. The totals do not change.")
     dialog = location.build_dialog(_("Arrival or departure"), subtitle, 410)
     options = [(index, _(label)) for index, (label, _sentence) in enumerate(_MOVEMENTS)]
     dialog.form.add("who", _("Who"), location.build_person_field(), required=True)

@@ -335,7 +335,7 @@ def load_rule_at(session: Session, resolution: Resolution, voters: Electorate, a
     """Load a resolution's majority rule at an instant: a non-voting chair has no casting vote (CA-8)."""
     rule = get_resolution_rule(resolution)
     chair_id = live_meeting_queries.find_chair_at(session, resolution.meeting_id, at)
-    if chair_id is None or voters.channels.get(chair_id, VoteChannel.PROXY) is not VoteChannel.PROXY:
+    if chair_id is None or voters.totals or voters.channels.get(chair_id, VoteChannel.PROXY) is not VoteChannel.PROXY:
         return rule
     return replace(rule, has_casting_vote=False)
 

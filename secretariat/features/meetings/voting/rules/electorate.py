@@ -7,6 +7,7 @@ from dataclasses import dataclass
 
 from secretariat.features.association.rules import Statutes
 from secretariat.features.meetings.live_meeting.rules import Elector, ParticipationMode, PresenceSnapshot
+from secretariat.features.meetings.rules.attendance_totals import AttendanceTotals
 from secretariat.features.meetings.voting.rules.enums import VoteChannel
 from secretariat.features.meetings.voting.rules.for_against_majority import MajorityBaseTotals
 
@@ -34,14 +35,21 @@ class Electorate:
     roll_votes: int
     cast: frozenset[int] = frozenset()
     """Ids of the parties that already voted, and so remain voters if they leave."""
+    totals: AttendanceTotals | None = None
+    """The figures of the signed sheet, which stand for ``channels`` when no voter is known by name."""
 
     @property
     def votes(self) -> int:
         """Return the total number of votes that may be cast."""
+        if self.totals is not None:
+            return self.totals.vote_count
         return sum(self.electors[party_id].votes for party_id in self.channels)
 
     def count_channel_votes(self, channel: VoteChannel) -> int:
         """Sum the votes held by the voters who take part through this channel."""
+        if self.totals is not None:
+            votes = {VoteChannel.ROOM: self.totals.present_votes, VoteChannel.PROXY: self.totals.represented_votes}
+            return votes.get(channel, 0)
         return sum(
             self.electors[party_id].votes
             for party_id, voter_channel in self.channels.items()
@@ -49,6 +57,8 @@ class Electorate:
         )
 
     def count_channel_voters(self, channel: VoteChannel) -> int:
+        if self.totals is not None:
+            return {VoteChannel.ROOM: self.totals.present, VoteChannel.PROXY: self.totals.represented}.get(channel, 0)
         return sum(voter_channel is channel for voter_channel in self.channels.values())
 
     def count_college_votes(self, college: str) -> int:
@@ -99,10 +109,16 @@ def build_electorate(
     channels.update(dict.fromkeys(holders, VoteChannel.PROXY))
     channels.update(voted)
     channels = {party_id: channel for party_id, channel in channels.items() if party_id not in recused}
+
+    roll_votes = sum(elector.votes for elector in moment.electors.values())
+    if moment.totals is not None:
+        roll_votes = moment.totals.count_member_votes(roll_votes)
+    recused_votes = sum(elector.votes for party_id, elector in moment.electors.items() if party_id in recused)
     return Electorate(
         electors=moment.electors,
         channels=channels,
         holders=holders,
         cast=frozenset(voted),
-        roll_votes=sum(elector.votes for party_id, elector in moment.electors.items() if party_id not in recused),
+        roll_votes=roll_votes - recused_votes,
+        totals=moment.totals,
     )

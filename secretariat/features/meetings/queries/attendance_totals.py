@@ -1,0 +1,106 @@
+"""Load what is needed to enter and check the totals of a signed attendance sheet."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+from datetime import date
+
+from sqlalchemy.orm import Session
+
+from secretariat.core.i18n import N_
+from secretariat.features.association.rules import ASSEMBLIES, MajorityBase, QuorumBase, Statutes
+from secretariat.features.meetings.live_meeting.queries import find_last_movement_time, load_live_meeting_record
+from secretariat.features.meetings.models import Attendance, Meeting
+from secretariat.features.meetings.proxies.rules import ASSIGNABLE_STATUSES, VALID_PROXY_STATUSES
+from secretariat.features.meetings.queries.applicable_statutes import list_vote_statutes
+from secretariat.features.meetings.queries.electoral_roll import load_roll_detail
+from secretariat.features.meetings.queries.meetings import load_attendance_records, load_meeting_statutes
+from secretariat.features.meetings.queries.quorum import load_counting_detail, load_opening_snapshot
+from secretariat.features.meetings.rules.attendance_totals import AttendanceTotals, TotalsRequirements
+from secretariat.features.meetings.rules.states import AttendanceStatus, MeetingState
+from secretariat.features.meetings.voting.queries.resolutions import load_advance_voter_ids, load_resolutions
+
+_ATTENDING = (AttendanceStatus.PRESENT, AttendanceStatus.REMOTE, AttendanceStatus.REPRESENTED)
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class TotalsFormData:
+    """Hold an assembly's ``saved`` totals, if any, and the counts of ticks and proxies that prefill new ones."""
+
+    saved: AttendanceTotals | None
+    ticked_count: int
+    proxy_count: int
+    required: TotalsRequirements
+
+    @property
+    def is_offered(self) -> bool:
+        """Return whether the attendance opens on the totals: they are allowed, and nobody is ticked."""
+        return not (self.required.obstacle or self.ticked_count)
+
+
+def load_totals_form(session: Session, meeting: Meeting, today: date) -> TotalsFormData:
+    """Load the initial values of the form of totals, and what decides which fields it shows."""
+    opening = load_opening_snapshot(session, meeting, load_counting_detail(session, meeting, today))
+    usable = VALID_PROXY_STATUSES | ASSIGNABLE_STATUSES
+    return TotalsFormData(
+        saved=meeting.totals,
+        ticked_count=len(opening.all_present),
+        proxy_count=sum(proxy.standing in usable for proxy in opening.evaluated_proxies),
+        required=load_totals_requirements(session, meeting, today),
+    )
+
+
+def load_totals_requirements(session: Session, meeting: Meeting, today: date) -> TotalsRequirements:
+    """Load what the roll, and the rules of the opening and of every vote, require of a meeting's totals."""
+    statutes = load_meeting_statutes(session, meeting)
+    roll = load_roll_detail(session, meeting, statutes, today)
+    votes = sorted((entry.votes for entry in roll.entries if entry.may_vote), reverse=True)
+
+    all_rules = [statutes, *list_vote_statutes(session, meeting)]
+    quorums = [rules for rules in all_rules if rules.sets_quorum]
+    vote_quorums = [rules for rules in quorums if rules.quorum_base is QuorumBase.VOTES]
+    has_quorum_of_present_votes = any(not rules.quorum_counts_represented for rules in vote_quorums)
+    bases = {rules.majority_base for rules in all_rules}
+    bases.update(resolution.base for resolution in load_resolutions(session, meeting.id))
+
+    is_everybody_capped = statutes.president_is_capped and statutes.proxies_members_only
+    return TotalsRequirements(
+        obstacle=_find_obstacle(session, meeting, statutes, today),
+        roll_members=len(votes) + len(roll.non_voter_ids),
+        roll_votes=tuple(votes),
+        needs_members=bool(quorums) or MajorityBase.ROLL in bases,
+        needs_member_votes=bool(vote_quorums) or MajorityBase.ROLL in bases,
+        needs_proxy_votes=has_quorum_of_present_votes or MajorityBase.PRESENT in bases,
+        allows_proxies=statutes.proxies_allowed,
+        max_proxies=statutes.max_proxies if is_everybody_capped else None,
+    )
+
+
+def _find_obstacle(session: Session, meeting: Meeting, statutes: Statutes, today: date) -> str:
+    if meeting.kind not in ASSEMBLIES:
+        return N_("Only a general assembly can have totals. Tick the names of those present.")
+    if meeting.held_on > today or meeting.state is MeetingState.CANCELLED:
+        return N_("This assembly has not taken place. Check its date.")
+    if statutes.votes_by_college:
+        return N_("Votes are counted by college. Tick the names of those present.")
+
+    sitting = load_live_meeting_record(session, meeting.id)
+    if (sitting is not None and sitting.opened_at is not None) or find_last_movement_time(session, meeting.id):
+        return N_(
+            "Attendance was recorded during the sitting. "
+            "To correct it, open the minutes and choose “Arrival or departure”."
+        )
+    if load_advance_voter_ids(session, meeting.id):
+        return N_("Some members voted online or by post. Tick the names, so that nobody is counted twice.")
+    return ""
+
+
+def load_ticked_members(session: Session, meeting: Meeting, today: date) -> list[Attendance]:
+    """Load the members marked as present or represented. Guests and apologies may stand beside totals."""
+    rows = [row for row in load_attendance_records(session, meeting.id) if row.party_id and row.presence in _ATTENDING]
+    if not rows:
+        return []
+
+    roll = load_roll_detail(session, meeting, load_meeting_statutes(session, meeting), today)
+    member_ids = {entry.party_id for entry in roll.entries}
+    return [row for row in rows if row.party_id in member_ids]

@@ -1,0 +1,318 @@
+"""Type up an assembly from the totals of its signed sheet, in a file that holds only ten of its members."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+from datetime import UTC, datetime, time, timedelta
+from io import BytesIO
+from typing import Any
+
+import pypdfium2
+import pytest
+
+from secretariat.application import Application
+from secretariat.core.errors import UserError, ValidationError
+from secretariat.core.locale_formatting import format_date
+from secretariat.core.questions import answering
+from secretariat.features.association.rules import MeetingKind
+from secretariat.features.meetings.commands import RecordPresence, SaveAgendaItem, SaveMeeting
+from secretariat.features.meetings.live_meeting.commands import MeetingCheckIn
+from secretariat.features.meetings.minutes.commands import CorrectOpening, CorrectVote
+from secretariat.features.meetings.planning.commands import CallSecondMeeting
+from secretariat.features.meetings.proxies.commands import RecordProxy
+from secretariat.features.meetings.rules.attendance_totals import (
+    AttendanceTotals,
+    TotalsRequirements,
+    find_totals_errors,
+)
+from secretariat.features.meetings.rules.states import AttendanceStatus
+from secretariat.features.meetings.service.service_base import MinutesLockedError
+from secretariat.features.meetings.voting.rules.enums import ResolutionState
+from secretariat.features.meetings.voting.rules.for_against_majority import VoteTally
+from secretariat.features.meetings.voting.rules.result_snapshots import GroupTally
+from secretariat.features.meetings.voting.rules.stated_result import StatedResult
+from tests.helpers.club import create_club
+from tests.helpers.families import add_person
+from tests.helpers.services.voting_sample import set_rule
+from tests.helpers.setup_cache import cached_setup
+
+
+def read_pages(pdf: BytesIO) -> list[str]:
+    return [" ".join(page.get_textpage().get_text_range().split()) for page in pypdfium2.PdfDocument(pdf.getvalue())]
+
+
+class Assembly:
+    """Drive an assembly held forty days ago, with one vote on its agenda."""
+
+    def __init__(self, app: Application, people: list[int]) -> None:
+        self.app = app
+        self.people = people
+        self.held_on = app.today - timedelta(days=40)
+        self.id = app.meetings.save_meeting(SaveMeeting(kind=MeetingKind.ORDINARY, held_on=self.held_on, starts=None))
+        item = SaveAgendaItem(meeting_id=self.id, title="Budget", details="Le budget est adopté.")
+        self.item_id = app.meetings.save_agenda_item(item)
+        app.minutes.begin_minutes(self.id)
+        app.minutes.correct_opening(CorrectOpening(meeting_id=self.id, chaired_by="Anne Aubert", secretary=""))
+
+    def set_rules(self, **rules: Any) -> None:
+        for name, value in rules.items():
+            set_rule(self.app, name, value, MeetingKind.ORDINARY)
+
+    def count(self, present: int, represented: int = 0, **more: int) -> None:
+        self.app.meetings.record_totals(self.id, AttendanceTotals(present=present, represented=represented, **more))
+
+    def tick(self, count: int) -> None:
+        command = RecordPresence(meeting_id=self.id, presence=AttendanceStatus.PRESENT, party_id=self.people[0])
+        self.app.meetings.record_presences(self.people[:count], command)
+
+    def give_proxy(self) -> None:
+        self.app.proxies.record(RecordProxy(meeting_id=self.id, giver_id=self.people[-1], holder_id=self.people[0]))
+
+    def vote(self, for_count: int = 0, against_count: int = 0) -> None:
+        """Type up the vote; without figures, as unanimous."""
+        command = CorrectVote(
+            meeting_id=self.id,
+            agenda_item_id=self.item_id,
+            at=datetime.combine(self.held_on, time(12), UTC),
+            counts=(GroupTally(tally=VoteTally(for_count=for_count, against_count=against_count)),),
+            stated=StatedResult(is_unanimous=not for_count),
+        )
+        self.app.minutes.correct_vote(command)
+
+    def is_adopted(self) -> bool:
+        return self.app.minutes.facts(self.id).resolutions[0].state is ResolutionState.ADOPTED
+
+    def list_blocking(self) -> list[str]:
+        return [check.text for check in self.app.minutes.checks(self.id) if check.is_required and not check.is_met]
+
+    def read_minutes(self) -> str:
+        pdf = BytesIO()
+        self.app.minute_book.print_minutes(self.id, pdf)
+        return " ".join(read_pages(pdf))
+
+    def read_extract(self) -> str:
+        pdf = BytesIO()
+        self.app.minute_book.print_extract(self.id, (1,), pdf)
+        return " ".join(read_pages(pdf))
+
+
+@cached_setup
+def _add_members(app: Application) -> list[int]:
+    create_club(app)
+    return [add_person(app, f"Anne {letter}ubert") for letter in "ABCDFGHJLM"]
+
+
+@pytest.fixture
+def assembly(app: Application) -> Assembly:
+    return Assembly(app, _add_members(app))
+
+
+@pytest.mark.both_databases
+def test_minutes_are_finished_from_totals_in_a_file_without_members(app: Application) -> None:
+    create_club(app)
+    assembly = Assembly(app, [])
+    assembly.count(141, 96)
+    assembly.vote(230, 7)
+    app.minute_book.finish(assembly.id)
+
+    for text in (assembly.read_minutes(), assembly.read_extract()):
+        assert "D’après la feuille de présence signée, on compte 141 membres présents et 96 représentés." in text
+        assert "230 voix pour" in text
+        assert not [word for word in ("absent", "pouvoir", "quorum") if word in text]
+
+
+def test_a_quorum_is_not_judged_on_a_roll_smaller_than_the_attendance(assembly: Assembly) -> None:
+    assembly.set_rules(quorum="1/2")
+    with pytest.raises(ValidationError, match="nombre total de membres"):
+        assembly.count(141, 96)
+
+    assembly.count(141, 96, members=474)
+    assert "atteint : 237 présents ou représentés sur 474, pour 237 requis" in assembly.read_minutes()
+    assembly.count(141, 96, members=475)
+    assert "Le quorum n’est pas atteint" in assembly.read_minutes()
+
+
+def test_a_quorum_entered_after_the_totals_asks_for_the_membership(assembly: Assembly) -> None:
+    assembly.count(141, 96)
+    assembly.vote()
+    assembly.set_rules(quorum="1/2")
+    assert assembly.list_blocking() == ["Les totaux de la feuille de présence"]
+    assert "quorum" not in assembly.read_minutes()
+
+
+@pytest.mark.parametrize("counts_proxies", [True, False])
+def test_totals_replace_ticks_and_give_the_same_quorum(
+    app: Application, assembly: Assembly, counts_proxies: bool
+) -> None:
+    assembly.set_rules(quorum="1/2", quorum_counts_represented=counts_proxies)
+    assembly.give_proxy()
+    assert app.meetings.totals_form(assembly.id).proxy_count == 1
+    assembly.tick(4)
+    ticked = app.meetings.quorum(assembly.id)
+    with answering(lambda _question: True), pytest.raises(UserError, match="noms cochés sont conservés"):
+        assembly.count(4, 1)
+
+    assembly.count(4, 1)
+    assert app.meetings.quorum(assembly.id) == ticked
+    assert ticked.is_reached is counts_proxies
+    assert not [row for row in app.meetings.attendance(assembly.id) if row.presence]
+
+
+def test_a_tick_or_a_check_in_replaces_totals_only_on_request(app: Application, assembly: Assembly) -> None:
+    assembly.count(8)
+    with pytest.raises(UserError, match="totaux sont conservés"):
+        assembly.tick(1)
+    with pytest.raises(UserError, match="totaux sont conservés"):
+        app.live_meeting.check_in(MeetingCheckIn(meeting_id=assembly.id, party_id=assembly.people[0]))
+
+    with answering(lambda _question: True):
+        assembly.tick(1)
+    assert app.meetings.quorum(assembly.id).counted == 1
+
+
+def test_guests_and_apologies_stand_beside_totals(app: Application, assembly: Assembly) -> None:
+    assembly.count(8)
+    guest = RecordPresence(meeting_id=assembly.id, presence=AttendanceStatus.PRESENT, name="Paul Maire")
+    app.meetings.record_presence(guest)
+    app.meetings.record_presence(
+        replace(guest, name="", party_id=assembly.people[3], presence=AttendanceStatus.EXCUSED)
+    )
+    text = assembly.read_minutes()
+    assert "on compte 8 membres présents. Un membre est excusé." in text
+    assert "Paul Maire" in text
+
+
+def test_votes_cannot_exceed_the_totals_whichever_is_typed_first(app: Application, assembly: Assembly) -> None:
+    assembly.count(15, 13)
+    with pytest.raises(UserError, match="28"):
+        assembly.vote(25, 4)
+
+    assembly.vote(25, 3)
+    assembly.count(15, 12)
+    assert assembly.list_blocking() == ["Le résultat de la résolution 1"]
+    app.meetings.clear_totals(assembly.id)
+    assert "La liste des présents" in assembly.list_blocking()
+
+
+def test_corrected_totals_decide_the_votes_again(assembly: Assembly) -> None:
+    assembly.set_rules(majority="1/2", majority_base="present_and_represented")
+    assembly.count(15, 13)
+    assembly.vote(15, 5)
+    assert assembly.is_adopted()
+    assembly.count(15, 31)
+    assert not assembly.is_adopted()
+
+
+def test_a_unanimous_vote_is_checked_again_against_a_majority_of_all_members(assembly: Assembly) -> None:
+    assembly.set_rules(majority="1/2", majority_base="roll")
+    assembly.count(51, members=100)
+    assembly.vote()
+    assert assembly.list_blocking() == []
+    assembly.count(15, members=100)
+    assert assembly.list_blocking() == ["Le résultat de la résolution 1"]
+
+
+def test_weighted_votes_count_for_the_quorum_and_the_majority(assembly: Assembly) -> None:
+    assembly.set_rules(quorum="1/2", quorum_base="votes")
+    assembly.count(22, 31, votes=140, members=150, member_votes=280)
+    assembly.vote(100, 40)
+    text = assembly.read_minutes()
+    assert "soit 140 voix" in text
+    assert "atteint : 140 voix présentes ou représentées sur 280" in text
+
+
+def test_finished_totals_change_only_in_a_new_version(app: Application, assembly: Assembly) -> None:
+    assembly.count(6)
+    assembly.vote()
+    app.minute_book.finish(assembly.id)
+    with pytest.raises(MinutesLockedError):
+        assembly.count(9)
+
+    app.minute_book.correct(assembly.id)
+    assembly.count(7)
+    app.minute_book.discard_correction(assembly.id)
+    assert app.meetings.quorum(assembly.id).counted == 6
+
+    app.minute_book.correct(assembly.id)
+    assembly.count(9)
+    app.minute_book.finish(assembly.id)
+    assert "9 membres présents" in assembly.read_minutes()
+    assert "9 membres présents" in assembly.read_extract()
+    assert app.minute_book.verify() is None
+
+
+def test_totals_freeze_the_roll(app: Application, assembly: Assembly) -> None:
+    assembly.count(6)
+    add_person(app, "Zoé Tardive")
+    assert app.meetings.quorum(assembly.id).base == 10
+
+
+def test_a_second_convocation_has_its_own_totals(app: Application, assembly: Assembly) -> None:
+    assembly.set_rules(quorum="1/2", second_without_quorum=True)
+    assembly.count(20, 5, members=100)
+    assert app.meetings.settle_quorum(assembly.id)
+    assert "25 présents ou représentés sur 100" in assembly.read_minutes()
+
+    call = CallSecondMeeting(meeting_id=assembly.id, held_on=app.today - timedelta(days=1), starts=time(20))
+    assembly.id = app.planning.call_second_meeting(call)
+    assert app.meetings.detail(assembly.id).totals is None
+    assembly.count(12)
+    assert not app.meetings.settle_quorum(assembly.id)
+
+
+def test_colleges_need_names(assembly: Assembly) -> None:
+    assembly.set_rules(votes_by_college=True)
+    with pytest.raises(UserError, match="par collège"):
+        assembly.count(8)
+
+
+def test_an_assembly_names_its_members_once_and_only_on_request(app: Application, assembly: Assembly) -> None:
+    assembly.tick(4)
+    assembly.give_proxy()
+    assert "Mubert" not in assembly.read_minutes()
+
+    app.meetings.set_attendees_listed(assembly.id, True)
+    text = assembly.read_minutes()
+    assert (text.count("Bubert"), text.count("Mubert")) == (1, 1)
+
+
+def test_without_a_proxy_the_count_is_given_once(assembly: Assembly) -> None:
+    assembly.tick(4)
+    assert assembly.read_minutes().count("4 membres") == 1
+
+
+def test_every_page_of_the_attendance_sheet_is_dated(app: Application, assembly: Assembly) -> None:
+    pdf = BytesIO()
+    app.minute_book.print_attendance(assembly.id, pdf)
+    first, second = read_pages(pdf)
+    assert " ".join(format_date(assembly.held_on).split()) in second
+    assert "Prénom et nom" in first
+
+
+@pytest.mark.parametrize(
+    ("changes", "fields"),
+    [
+        ({}, []),
+        ({"present": 0}, ["present"]),
+        ({"votes": None}, ["votes"]),
+        ({"votes": 10}, ["votes"]),
+        ({"proxy_votes": None}, ["proxy_votes"]),
+        ({"proxy_votes": 9}, ["proxy_votes"]),
+        ({"members": 2}, ["members"]),
+        ({"members": 50}, ["member_votes"]),
+        ({"members": 50, "member_votes": 8}, ["member_votes"]),
+    ],
+)
+def test_impossible_or_insufficient_totals_name_their_field(changes: dict[str, Any], fields: list[str]) -> None:
+    required = TotalsRequirements(
+        obstacle="",
+        roll_members=4,
+        roll_votes=(5, 3, 1, 1),
+        needs_members=True,
+        needs_member_votes=True,
+        needs_proxy_votes=True,
+        allows_proxies=True,
+        max_proxies=None,
+    )
+    totals = AttendanceTotals(present=2, represented=1, votes=9, proxy_votes=3)
+    assert list(find_totals_errors(replace(totals, **changes), required)) == fields
