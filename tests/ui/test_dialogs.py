@@ -69,6 +69,7 @@ from secretariat.features.meetings.ui.minutes.finishing import ApproveDialog, Fi
 from secretariat.features.meetings.ui.minutes.generic_fact_dialog import FactDialog
 from secretariat.features.meetings.ui.print_dialogs import ExtractDialog, PrefecturePackDialog
 from secretariat.features.meetings.ui.statutes.questionnaire_dialog import StatutesDialog
+from secretariat.features.meetings.ui.totals_dialog import AttendanceTotalsDialog
 from secretariat.features.member_import.ui.shared.import_wizard import MemberImportWizard
 from secretariat.features.members.rules.members import Channel
 from secretariat.features.members_tab.ui.address_labels_dialog import AddressLabelsDialog
@@ -342,6 +343,11 @@ OPENERS: dict[type[QDialog], Callable[[MainWindow], None]] = {
     ),
     NewsletterReadersDialog: on_letter(lambda parts: parts._list_without_domains()),
     FactDialog: a_vote,
+    AttendanceTotalsDialog: on_meeting(
+        lambda page, detail: AttendanceTotalsDialog(
+            page.context, page, detail.id, page.app.meetings.totals_form(detail.id), on_saved=print, on_names=print
+        ).ask()
+    ),
     BadgesDialog: on_event(lambda page, detail: open_badges(page, page.context, detail)),
     EventAttendanceDialog: on_event(lambda page, detail: open_attendance(page, page.context, detail)),
     HalfDaysDialog: on_event(open_half_days),

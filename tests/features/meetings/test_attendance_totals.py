@@ -230,10 +230,9 @@ def test_finished_totals_change_only_in_a_new_version(app: Application, assembly
 
     app.minute_book.correct(assembly.id)
     assembly.count(7)
-    app.minute_book.discard_correction(assembly.id)
-    assert app.meetings.quorum(assembly.id).counted == 6
+    with pytest.raises(UserError, match="ont été modifiées"):  # The seal covers the totals.
+        app.minute_book.discard_correction(assembly.id)
 
-    app.minute_book.correct(assembly.id)
     assembly.count(9)
     app.minute_book.finish(assembly.id)
     assert "9 membres présents" in assembly.read_minutes()
@@ -283,7 +282,7 @@ def test_without_a_proxy_the_count_is_given_once(assembly: Assembly) -> None:
 
 def test_every_page_of_the_attendance_sheet_is_dated(app: Application, assembly: Assembly) -> None:
     pdf = BytesIO()
-    app.minute_book.print_attendance(assembly.id, pdf)
+    app.minutes.print_attendance_sheet(assembly.id, pdf)
     first, second = read_pages(pdf)
     assert " ".join(format_date(assembly.held_on).split()) in second
     assert "Prénom et nom" in first

@@ -36,8 +36,8 @@ def _ask_for_policy() -> BlankProxyPolicy:
     whether = ActionQuestion(
         title=_("Does your association count blank proxies?"),
         text=_("A blank proxy names no holder. Your answer will be printed on the next proxy forms."),
-        proposed=_("Do not count them"),
-        alternative=_("Count them"),
+        proposed=_("Do not count these proxies"),
+        alternative=_("Count these proxies"),
         needs_consent=True,
     )
     if not chooses_alternative(whether):

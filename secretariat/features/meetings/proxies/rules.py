@@ -200,8 +200,9 @@ def _compute_initial_statuses(
             continue
         holder = holders[proxy.id]
         if holder is None:
-            shared = context.statutes.blank_proxies is BlankProxyPolicy.SHARED
-            statuses[proxy.id] = ProxyStatus.IN_POT if shared else ProxyStatus.BLANK_VOID
+            # One meant for the president also waits for a holder, as long as no president is known.
+            is_void = context.statutes.blank_proxies is BlankProxyPolicy.VOID
+            statuses[proxy.id] = ProxyStatus.BLANK_VOID if is_void else ProxyStatus.IN_POT
         elif holder == proxy.giver_id or (context.statutes.proxies_members_only and holder not in context.voter_ids):
             statuses[proxy.id] = ProxyStatus.HOLDER_REFUSED
         elif context.due_at is not None and proxy.received_at > context.due_at and not proxy.is_given_in_session:

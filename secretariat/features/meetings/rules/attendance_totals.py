@@ -90,8 +90,10 @@ def find_totals_errors(totals: AttendanceTotals, required: TotalsRequirements) -
     if totals.represented and not required.allows_proxies:
         return {"represented": (N_("Your statutes allow no proxies. Leave this field empty."), {})}
 
+    if reason := _check_votes(totals, required):
+        return {"votes": reason}
+
     errors = {
-        "votes": _check_votes(totals, required),
         "proxy_votes": _check_proxy_votes(totals, required),
         "members": _check_members(totals, required),
     }

@@ -24,6 +24,7 @@ from secretariat.features.meetings.ui.minutes.editor_screen import MinutesView
 from secretariat.features.meetings.ui.minutes.finishing import FinishDialog
 from secretariat.features.meetings.ui.minutes.generic_fact_dialog import FactDialog
 from secretariat.features.meetings.ui.page import MeetingsPage
+from secretariat.features.meetings.ui.totals_dialog import AttendanceTotalsDialog
 from secretariat.startup.ui.main_window import MainWindow
 from secretariat.ui.widgets.validated_form_grid import set_control_value
 from tests.helpers.club import create_club
@@ -81,6 +82,9 @@ def create_past_assembly(club: MainWindow, title: str = "") -> MeetingsPage:
         set_control_value(page.editor.form.fields[key].control, value)
     set_control_value(page.editor.form.fields["title"].control, title)
     page.editor.record.click()
+    settle(club)
+    dialog(AttendanceTotalsDialog).names_button.click()
+    club.activateWindow()
     settle(club)
     return page
 

@@ -51,6 +51,7 @@ from secretariat.features.meetings.voting.queries.imported_ballots import (
 from secretariat.features.meetings.voting.queries.resolutions import (
     add_advance_voters,
     find_late_resolution_ids,
+    find_unanimity_shortfall,
     load_named_votes,
     load_resolutions,
 )
@@ -275,6 +276,9 @@ class VoteFactsLoader:
         if record.figures is None and record.state in _VOTED:
             quorum = self._quorums.load_special_quorum(record, self._resolve_stated_time(stated))
             fact = replace(fact, quorum=quorum, has_new_quorum=bool(quorum), has_new_quorum_rule=bool(quorum))
+        if self._is_typed_up and record.figures is None and record.state is ResolutionState.ADOPTED:
+            shortfall = find_unanimity_shortfall(self._session, self._meeting, record, self._detail.now)
+            fact = replace(fact, count_problem=_(shortfall[0], **shortfall[1]) if shortfall else "")
         has_uncounted = fact.tally is not None and fact.tally.total != fact.vote_count
         return replace(
             fact,

@@ -384,6 +384,8 @@ def _iter_resolution_checks(
         yield from _iter_wording_warnings(fact, item, context, replace(base_check, is_met=False, is_required=False))
     if fact.is_missing:
         yield replace(base_check, goal=MinutesFixTarget.RESULT)
+    elif fact.count_problem:
+        yield replace(base_check, is_met=False, hint=fact.count_problem)
     elif fact.has_excess_votes:
         yield replace(base_check, is_met=False, hint=_("There are more votes than voters. Correct the figures."))
     else:

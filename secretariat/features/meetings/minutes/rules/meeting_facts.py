@@ -192,6 +192,7 @@ class ResolutionFact:
     is_typed_up: bool = False
     is_unanimous: bool = False  # The user stated it, with or without figures.
     has_excess_votes: bool = False  # the attendance was reduced after the figures were typed
+    count_problem: str = ""  # Why a result without figures does not fit the attendance, which was corrected since.
     is_partial: bool = False  # Empty boxes hide some votes: print the counts above zero, and deduce no unanimity.
     empty_boxes: tuple[BallotChoice, ...] = ()
     is_missing: bool = False  # Nobody entered the result: do not say that the vote did not take place.

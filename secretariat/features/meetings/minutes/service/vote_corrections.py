@@ -10,7 +10,6 @@ from secretariat.core.i18n import N_
 from secretariat.core.text_normalization import collapse_spaces
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.db.version_conflicts import check_value_unchanged
-from secretariat.features.association.rules import MajorityBase
 from secretariat.features.meetings.live_meeting import queries as live_meeting_queries
 from secretariat.features.meetings.minutes.commands import (
     CorrectRollCall,
@@ -39,6 +38,7 @@ from secretariat.features.meetings.voting.commands import RecordRound
 from secretariat.features.meetings.voting.models import Election, ElectionRound, Resolution
 from secretariat.features.meetings.voting.queries import elections as election_queries
 from secretariat.features.meetings.voting.queries.resolutions import (
+    find_unanimity_shortfall,
     load_attendance_at,
     load_counts,
     load_electorate,
@@ -250,8 +250,9 @@ def _save_stated_vote(
     elif outcome is None:
         raise VoteStateError(N_("Type the votes, tick “Unanimously”, or choose the result."))
     else:
-        if outcome is ResolutionState.ADOPTED and resolution.base is MajorityBase.ROLL:
-            vote_recalculation.check_unanimity_suffices(unit, meeting, resolution, command.at)
+        shortfall = find_unanimity_shortfall(unit.session, meeting, resolution, command.at)
+        if outcome is ResolutionState.ADOPTED and shortfall is not None:
+            raise VoteStateError(shortfall[0], **shortfall[1])
         unit.label(N_("Result of “{title}” recorded"), title=resolution.title)
         resolution.state = outcome
         resolution.figures = None

@@ -17,7 +17,6 @@ from secretariat.features.meetings.rules.states import AssemblyPart
 from secretariat.features.meetings.voting.models import Election, Resolution
 from secretariat.features.meetings.voting.queries import elections as election_queries
 from secretariat.features.meetings.voting.queries.resolutions import (
-    get_resolution_rule,
     load_attendance_at,
     load_counts,
     load_electorate,
@@ -30,7 +29,6 @@ from secretariat.features.meetings.voting.rules.for_against_majority import (
     Verdict,
     VoteTally,
     compute_votes_needed,
-    decide_by_majority,
 )
 from secretariat.features.meetings.voting.rules.result_snapshots import (
     QuorumSnapshot,
@@ -171,18 +169,6 @@ def apply_stated_outcome(figures: VoteFigures, stated: StatedResult, outcome: Re
         verdict = Verdict.REACHED if is_adopted else Verdict.NOT_REACHED
         figures = replace(figures, is_adopted=is_adopted, verdict=verdict, needed=0)
     return replace(figures, is_unanimous=stated.is_unanimous or (figures.is_unanimous and not is_partial))
-
-
-def check_unanimity_suffices(unit: WriteUnit, meeting: Meeting, resolution: Resolution, at: datetime) -> None:
-    """Raise ``VoteStateError`` if all the votes present fall short of a majority of the whole membership."""
-    voters, _quorum = _load_voters_and_quorum(unit, meeting, resolution, at)
-    best = decide_by_majority(VoteTally(for_count=voters.votes), get_resolution_rule(resolution), voters.bases)
-    if voters.votes and not best.is_adopted:
-        raise VoteStateError(
-            N_("This resolution needs {needed} votes, but those present have only {present}. Check the attendance."),
-            needed=best.needed,
-            present=voters.votes,
-        )
 
 
 def save_corrected_result(unit: WriteUnit, resolution: Resolution, figures: VoteFigures) -> None:

@@ -72,6 +72,10 @@ class FactDialog(ModalDialog):
         set_prop(self.submit_button, kind="secondary")
         self.submit_button.setIcon(QIcon())
 
+        # The keyboard does what the main button does.
+        self.form.submitted.disconnect(self.submit)
+        self.form.submitted.connect(self.follow_up_button.click)
+
     def widen(self) -> None:
         """Make room for five buttons in the footer."""
         self.set_preferred_size(QSize(self._context.theme.px(800), self._height))

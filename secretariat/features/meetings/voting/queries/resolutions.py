@@ -11,8 +11,16 @@ from sqlalchemy import select
 from sqlalchemy.orm import Session
 
 from secretariat.core.field_copying import copy_fields
+from secretariat.core.i18n import N_, Reason
 from secretariat.db.statement_cache import load_records_by
-from secretariat.features.association.rules import ASSEMBLIES, PARAMETERS, MeetingKind, StatuteRuleGroup, Statutes
+from secretariat.features.association.rules import (
+    ASSEMBLIES,
+    PARAMETERS,
+    MajorityBase,
+    MeetingKind,
+    StatuteRuleGroup,
+    Statutes,
+)
 from secretariat.features.meetings.live_meeting import queries as live_meeting_queries
 from secretariat.features.meetings.live_meeting.listed_attendance import load_listed_snapshot
 from secretariat.features.meetings.live_meeting.rows import LiveMeetingDetail
@@ -44,6 +52,7 @@ from secretariat.features.meetings.voting.rules.enums import BallotChoice, Resol
 from secretariat.features.meetings.voting.rules.for_against_majority import (
     MajorityRule,
     VoteTally,
+    decide_by_majority,
     deserialize_fraction,
 )
 from secretariat.features.meetings.voting.rules.resolution_outcome import CountingRules, decide_resolution
@@ -345,3 +354,20 @@ def find_chair_choice(session: Session, meeting_id: int, resolution_id: int, at:
     chair_id = live_meeting_queries.find_chair_at(session, meeting_id, at)
     vote = load_named_votes(session, resolution_id).get(chair_id) if chair_id is not None else None
     return None if vote is None else vote.choice
+
+
+def find_unanimity_shortfall(session: Session, meeting: Meeting, resolution: Resolution, at: datetime) -> Reason | None:
+    """Return a message if all the votes present fall short of a resolution's majority of the whole membership."""
+    if resolution.base is not MajorityBase.ROLL:
+        return None
+
+    moment = load_attendance_at(
+        session, meeting, resolution.part, at, meeting.held_on, resolution.agenda_item_id, from_list=True
+    )
+    voters = load_electorate(session, meeting, moment, resolution_id=resolution.id)
+    best = decide_by_majority(VoteTally(for_count=voters.votes), get_resolution_rule(resolution), voters.bases)
+    if best.is_adopted or not voters.votes:
+        return None
+
+    message = N_("This resolution needs {needed} votes, but those present have only {present}. Check the attendance.")
+    return message, {"needed": best.needed, "present": voters.votes}
