@@ -29,6 +29,7 @@ ADDRESS_WIDTH = 80.0
 ADDRESS_INK_TOP = 55.0
 ADDRESS_INK_BOTTOM = 79.0
 _ADDRESS_FIRST_BASELINE = 58.0
+_MAX_WRAPPED_LINES = 6  # the postal standard
 _SENDER_WIDTH = 65.0
 _SAFETY_MARGIN = 0.08
 
@@ -92,11 +93,14 @@ def draw_address(canvas: PdfCanvas, lines: Sequence[str]) -> None:
     """Draw the recipient's address within x 110–190 and y 55–79 mm.
 
     Baselines start at y 58, 4 mm apart (3.5 mm for seven lines), or closer if tall glyphs require it. Lines are 10 pt
-    (9 pt for seven lines), then 9 pt, then condensed to 80 mm. The first is semi-bold.
+    (9 pt for seven lines), then 9 pt, then wrapped if there is room, else condensed. The name is semi-bold.
     """
     lines = [line for line in lines if line.strip()]
     if not lines:
         return
+    wrapped = _wrap_address(lines)
+    lines = [text for _face, text in wrapped]
+
     size = 10.0 if len(lines) < 7 else 9.0
     above = measure_ascent(lines[0], Face.SEMIBOLD, size) / MM
     below = measure_descent(lines[-1], Face.REGULAR, size) / MM
@@ -104,12 +108,27 @@ def draw_address(canvas: PdfCanvas, lines: Sequence[str]) -> None:
     first = max(_ADDRESS_FIRST_BASELINE, highest) if len(lines) < 7 else highest
     last = ADDRESS_INK_BOTTOM - below - _SAFETY_MARGIN
     pitch = min(4.0 if len(lines) < 7 else 3.5, (last - first) / max(1, len(lines) - 1))
-    for rank, text in enumerate(lines):
+    for rank, (face, text) in enumerate(wrapped):
         canvas.tag(PARAGRAPH)
-        face = Face.REGULAR if rank else Face.SEMIBOLD
         # The last glyph's side bearing keeps it inside the zone even when the advance fills the width.
         fitted = fit_line(text, face, (size, 9.0), ADDRESS_WIDTH)
         canvas.draw_spans(ADDRESS_X, first + rank * pitch, fitted.lines[0], size=fitted.size, scale=fitted.scale)
+
+
+def _wrap_address(lines: Sequence[str]) -> list[tuple[Face, str]]:
+    """Split the lines that are too wide for the window, as long as it has room for more lines."""
+    spare_count = _MAX_WRAPPED_LINES - len(lines)
+    wrapped = []
+    for rank, text in enumerate(lines):
+        face = Face.REGULAR if rank else Face.SEMIBOLD
+        parts = [text]
+        if measure_text(text, face, 9.0) / MM > ADDRESS_WIDTH:
+            broken = break_lines(text, 10.0, ADDRESS_WIDTH, face)
+            if len(broken) - 1 <= spare_count:
+                parts = ["".join(span for _face, span in line) for line in broken]
+                spare_count -= len(parts) - 1
+        wrapped += [(face, part) for part in parts]
+    return wrapped
 
 
 def draw_fold_marks(canvas: PdfCanvas) -> None:

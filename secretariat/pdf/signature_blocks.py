@@ -9,6 +9,7 @@ from secretariat.core.i18n import _
 from secretariat.pdf.accessibility_tags import PARAGRAPH
 from secretariat.pdf.block_layout import PlacedPicture, PlacedText, Strip, gap
 from secretariat.pdf.fonts import Face
+from secretariat.pdf.letterhead import ADDRESS_WIDTH, ADDRESS_X
 from secretariat.pdf.styles import MARGIN, TEXT_WIDTH
 from secretariat.pdf.text_wrapping import break_lines
 from secretariat.pdf.writer import PdfWriter
@@ -38,7 +39,12 @@ def build_signature_strips(
     strips: list[Strip] = []
     for start in range(0, len(people), _PER_ROW):
         row = people[start : start + _PER_ROW]
-        left, wide = (120.0, 70.0) if len(people) == 1 else (MARGIN, TEXT_WIDTH / min(_PER_ROW, len(people)))
+        if len(people) == 1:
+            left = ADDRESS_X
+            wide = ADDRESS_WIDTH
+        else:
+            left = MARGIN
+            wide = TEXT_WIDTH / min(_PER_ROW, len(people))
         texts: list[PlacedText] = []
         pictures: list[PlacedPicture] = []
         deepest = 0.0

@@ -37,9 +37,8 @@ from secretariat.features.evoting.rules.voter_list_export import (
 from secretariat.features.meetings.live_meeting.rules import PresenceSnapshot
 from secretariat.features.meetings.models import Meeting
 from secretariat.features.meetings.proxies.mutations import switch_to_names
-from secretariat.features.meetings.queries.meetings import load_roll_record
 from secretariat.features.meetings.rules.states import AssemblyPart
-from secretariat.features.meetings.service.roll import save_frozen_roll
+from secretariat.features.meetings.service.roll import ensure_frozen_roll
 from secretariat.features.meetings.voting.models import (
     BallotMark,
     Candidate,
@@ -174,8 +173,7 @@ class EvotingService(ResolutionVotingActions, RoundActions):
                 unit.label(N_("Totals of the vote recorded"))
             else:
                 unit.label(N_("List of those who voted recorded: {count}"), count=preview.voter_count)
-            if load_roll_record(unit.session, meeting.id) is None:
-                save_frozen_roll(unit, meeting, self._load_roll(unit, meeting))
+            ensure_frozen_roll(unit, meeting, self._today(unit))
             for box in preview.replacing_boxes:
                 _remove_earlier_import(unit, preview, box, channel)
             file = _save_import_record(unit, preview, context, channel)

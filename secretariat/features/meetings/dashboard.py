@@ -200,7 +200,9 @@ def iter_minutes_todos(meetings: Iterable[MeetingRow], today: date) -> Iterator[
     }
     oldest = today - timedelta(days=365)
     for meeting in meetings:
-        is_over = meeting.state is MeetingState.CLOSED or (meeting.is_past and meeting.state is MeetingState.CONVENED)
+        is_moved = meeting.is_postponed and meeting.state is MeetingState.DRAFT
+        was_convened = is_moved or meeting.state is MeetingState.CONVENED
+        is_over = meeting.state is MeetingState.CLOSED or (meeting.is_past and was_convened)
         if not is_over or meeting.minutes_state not in steps or meeting.held_on < oldest:
             continue
         title, reason, verb = steps[meeting.minutes_state]

@@ -82,6 +82,19 @@ class Meeting(Record):
         self.attendance_totals = None if totals is None else asdict(totals)
 
 
+class Postponement(Record):
+    """Store a date that was announced for a meeting and then given up, with the convocation that announced it."""
+
+    __tablename__ = "postponement"
+
+    meeting_id: Mapped[int] = mapped_column(ForeignKey("meeting.id"), index=True)
+    planned_on: Mapped[date]
+    convened_on: Mapped[date | None] = mapped_column(default=None)
+    convened_way: Mapped[str] = mapped_column(default="")
+    # The meeting's convocations up to this mailing no longer count. Not a foreign key: mail can be deleted.
+    last_mailing_id: Mapped[int | None] = mapped_column(default=None)
+
+
 class MeetingAgendaItem(Record):
     __tablename__ = "agenda_item"
 
@@ -143,6 +156,8 @@ class RollLine(Record):
     college: Mapped[str] = mapped_column(default="")
     votes: Mapped[int] = mapped_column(default=1)
     may_vote: Mapped[bool] = mapped_column(default=True)
+    weight: Mapped[int] = mapped_column(default=1)  # the votes of the member's rate, even without the right to vote
+    is_admitted: Mapped[bool] = mapped_column(default=False)  # the right to vote was given by hand
     reasons: Mapped[list[Any]] = mapped_column(Json, default=list)
     correction: Mapped[str] = mapped_column(Text, default="")  # why the line was changed after freezing
     history: Mapped[list[Any] | None] = mapped_column(Json, default=None)  # ``RollChange.to_json``, oldest first

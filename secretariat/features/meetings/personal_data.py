@@ -30,6 +30,7 @@ from secretariat.features.meetings.models import (
     MeetingAgendaItem,
     MeetingDocument,
     MeetingMinutes,
+    Postponement,
     Roll,
     RollLine,
 )
@@ -54,7 +55,7 @@ _meeting_spec = partial(PersonalDataSpec, law=LegalRetention.MEETING)
 
 PERSONAL_DATA_SPECS = (
     *ownerless_tables(
-        N_("Meetings"), Meeting, MeetingAgendaItem, Roll, Election, Resolution, law=LegalRetention.MEETING
+        N_("Meetings"), Meeting, MeetingAgendaItem, Postponement, Roll, Election, Resolution, law=LegalRetention.MEETING
     ),
     PersonalDataSpec(MeetingMinutes, N_("Minutes"), law=LegalRetention.MEETING),
     *ownerless_tables("", SignedDocument, Seal, law=LegalRetention.MEETING),

@@ -17,7 +17,7 @@ from secretariat.features.meetings.live_meeting.rules import QuorumCount
 from secretariat.features.meetings.proxies.rules import EvaluatedProxy
 from secretariat.features.meetings.rules.agenda_subjects import AgendaSubject
 from secretariat.features.meetings.rules.attendance_totals import AttendanceTotals
-from secretariat.features.meetings.rules.convocation import ConvocationDeadline
+from secretariat.features.meetings.rules.convocation import ConvocationDeadline, PostponementRow
 from secretariat.features.meetings.rules.electoral_roll import RollEntry
 from secretariat.features.meetings.rules.quorum import QuorumFigures
 from secretariat.features.meetings.rules.states import (
@@ -60,6 +60,7 @@ class MeetingRow:
     to_send_count: int = 0
     is_sending: bool = False
     unconvened_count: int = 0
+    is_postponed: bool = False
     shows_deadline: bool = True
     is_informal: bool = False
     has_short_minutes: bool = False
@@ -235,6 +236,7 @@ class MeetingDetail:
     minutes_state: MinutesState
     convened_on: date | None
     convened_way: str = ""
+    postponements: tuple[PostponementRow, ...] = ()  # oldest first; the other fields are about the final date
     statutes: Statutes
     agenda: tuple[AgendaRow, ...]
     documents: tuple[DocumentRow, ...]
@@ -262,6 +264,11 @@ class MeetingDetail:
     def is_typed_up(self) -> bool:
         """Return whether the meeting is past and was neither convened nor opened in the program."""
         return self.state is MeetingState.DRAFT and self.held_on < self.today
+
+    @property
+    def has_unannounced_date(self) -> bool:
+        """Return whether the meeting was moved to a coming date for which it is not convened yet."""
+        return bool(self.postponements) and self.state is MeetingState.DRAFT and self.held_on >= self.today
 
     @property
     def shows_quorum(self) -> bool:

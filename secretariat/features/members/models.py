@@ -47,6 +47,15 @@ class Category(Record):
     is_honorary: Mapped[bool] = mapped_column(default=False)
     votes: Mapped[int] = mapped_column(default=1)
     is_per_household: Mapped[bool] = mapped_column(default=False)  # its dues are owed once by a household
+    # ``(ISO day of a change, is_voting, votes)`` with the values that it replaced, oldest first
+    former_votes: Mapped[list[Any] | None] = mapped_column(Json, default=None)
+
+    def get_voting_right(self, day: date) -> tuple[bool, int]:
+        """Return ``(is_voting, votes)`` as they were on a day."""
+        for changed_on, is_voting, votes in self.former_votes or ():
+            if day < date.fromisoformat(changed_on):
+                return is_voting, votes
+        return self.is_voting, self.votes
 
 
 class College(Record):

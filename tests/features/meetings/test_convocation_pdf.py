@@ -58,7 +58,7 @@ def test_the_ink_of_the_address_shows_through_the_window(lines: tuple[str, ...])
     assert right <= 190.1
     assert bottom <= 79.05
     for line in lines:
-        assert line in texts(data)[0]
+        assert line in texts(data)[0].replace("\n", " ")  # A long line is wrapped.
 
 
 def test_the_zone_of_the_address_is_otherwise_empty() -> None:

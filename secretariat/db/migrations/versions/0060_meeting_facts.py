@@ -2,6 +2,9 @@
 
 import json
 import re
+import zlib
+from datetime import date
+from typing import Any
 
 import sqlalchemy as sa
 from alembic import op
@@ -39,11 +42,99 @@ def _add_attendance_totals() -> None:
 
 
 def _keep_voting_weights() -> None:
-    pass
+    op.add_column("category", sa.Column("former_votes", sa.Text(), nullable=True))
+    op.add_column("roll_line", sa.Column("weight", sa.Integer(), nullable=False, server_default="1"))
+    op.add_column("roll_line", sa.Column("is_admitted", sa.Boolean(), nullable=False, server_default=sa.false()))
+    op.execute("UPDATE roll_line SET weight = votes WHERE votes > 1")
+    op.execute(
+        "UPDATE roll_line SET is_admitted = may_vote"
+        " WHERE correction IN ('Droit de vote confirmé', 'Right to vote confirmed')"
+    )
+
+    # A barred member's votes were not stored. Take her category's, on the rolls that are known to be weighted.
+    op.execute(
+        "UPDATE roll_line SET weight = COALESCE((SELECT c.votes FROM membership m"
+        " JOIN category c ON c.id = m.category_id WHERE m.id = roll_line.membership_id AND c.votes > 1), 1)"
+        " WHERE votes = 0 AND roll_id IN (SELECT roll_id FROM roll_line WHERE votes > 1)"
+    )
 
 
 def _record_postponements() -> None:
-    pass
+    identifier = sa.BigInteger().with_variant(sa.Integer(), "sqlite")
+    table = op.create_table(
+        "postponement",
+        sa.Column("id", identifier, primary_key=True),
+        sa.Column("version", sa.Integer(), nullable=False),
+        sa.Column("meeting_id", identifier, sa.ForeignKey("meeting.id"), nullable=False, index=True),
+        sa.Column("planned_on", sa.Date(), nullable=False),
+        sa.Column("convened_on", sa.Date(), nullable=True),
+        sa.Column("convened_way", sa.String(), nullable=False),
+        sa.Column("last_mailing_id", sa.Integer(), nullable=True),
+        sqlite_autoincrement=True,
+    )
+
+    # Minutes that were ever finished keep the convocation that they quote.
+    query = sa.text(
+        "SELECT id, held_on, state FROM meeting WHERE minutes_state IN ('none', 'draft') AND state <> 'cancelled'"
+        " AND id NOT IN (SELECT meeting_id FROM signed_paper) AND id NOT IN (SELECT meeting_id FROM seal)"
+    )
+    for meeting in op.get_bind().execute(query.columns(held_on=sa.Date())).all():
+        _recover_postponements(table, meeting.id, meeting.held_on, meeting.state)
+
+
+def _recover_postponements(table: sa.Table, meeting_id: int, held_on: date, state: str) -> None:
+    """Record the former dates that the outbox announced for a meeting, and date its final convocation."""
+    connection = op.get_bind()
+    query = sa.text(
+        "SELECT g.id, MAX(m.sent_on) AS sent_on, COUNT(*) - COUNT(m.sent_on) AS unsent_count"
+        " FROM mailing g JOIN message m ON m.mailing_id = g.id WHERE g.kind = 'convocation'"
+        " AND g.about_table = 'meeting' AND g.about_id = :id AND m.state <> 'withdrawn' GROUP BY g.id ORDER BY g.id"
+    )
+
+    # Consecutive mailings that gave the same date are one convocation.
+    convocations: list[tuple[date, list[sa.Row[Any]]]] = []
+    for mailing in connection.execute(query.columns(sent_on=sa.Date()), {"id": meeting_id}).all():
+        planned_on = _find_announced_date(meeting_id, mailing.id) or held_on
+        if convocations and convocations[-1][0] == planned_on:
+            convocations[-1][1].append(mailing)
+        elif mailing.sent_on is not None or planned_on == held_on:
+            convocations.append((planned_on, [mailing]))
+
+    final = None
+    if convocations and convocations[-1][0] == held_on:
+        _planned_on, (final, *_later) = convocations.pop()
+    if not convocations:
+        return
+
+    for planned_on, mailings in convocations:
+        values = {"planned_on": planned_on, "convened_on": mailings[0].sent_on, "last_mailing_id": mailings[-1].id}
+        connection.execute(table.insert().values(version=1, meeting_id=meeting_id, convened_way="", **values))
+
+    convened_on = None
+    if final is not None:
+        # It was sent as a correction, but it is the convocation from which notice runs.
+        connection.execute(sa.text("UPDATE mailing SET is_erratum = :no WHERE id = :id"), {"no": False, "id": final.id})
+        convened_on = None if final.unsent_count else final.sent_on
+    if convened_on is None and state == "convened":
+        state = "draft"
+
+    update = sa.text("UPDATE meeting SET convened_on = :day, state = :state WHERE id = :id")
+    connection.execute(update.bindparams(sa.bindparam("day", convened_on, sa.Date()), state=state, id=meeting_id))
+
+
+def _find_announced_date(meeting_id: int, mailing_id: int) -> date | None:
+    """Find in the journal the date that a meeting had when a mailing was written; None if it has not moved since."""
+    query = sa.text(
+        'SELECT c."before" FROM journal_change c JOIN journal_entry e ON e.id = c.entry_id'
+        " WHERE c.table_name = 'meeting' AND c.first_id = :meeting AND c.operation = 'update'"
+        " AND e.at > (SELECT created_at FROM mailing WHERE id = :mailing) ORDER BY c.id"
+    )
+    for stored in op.get_bind().scalars(query, {"meeting": meeting_id, "mailing": mailing_id}).all():
+        packed = bytes(stored or b"j{}")
+        before = json.loads(zlib.decompress(packed[1:]) if packed[:1] == b"z" else packed[1:])
+        if before.get("held_on"):
+            return date.fromisoformat(before["held_on"])
+    return None
 
 
 def _describe_finished_minutes() -> None:

@@ -20,7 +20,7 @@ from secretariat.core.locale_formatting import (
 )
 from secretariat.core.postal_addresses import PostalAddress
 from secretariat.core.signed_qr_codes import build_proxy_code
-from secretariat.core.text_normalization import capitalise_first
+from secretariat.core.text_normalization import capitalise_first, normalize
 from secretariat.features.association.letterhead_data import build_letterhead
 from secretariat.features.association.rules import ASSEMBLIES, BlankProxyPolicy, MeetingKind, QuorumBase, Statutes
 from secretariat.features.mail.family_letters import format_children_note
@@ -36,7 +36,7 @@ from secretariat.features.meetings.rows import AgendaRow, ConvocationDraft, Meet
 from secretariat.features.meetings.rules.agenda_subjects import AgendaSubject, guess_subject, omit_standard_text
 from secretariat.features.meetings.rules.convocation import compute_proxy_due_date
 from secretariat.features.meetings.rules.electoral_roll import find_guardian_note, is_too_young_to_vote
-from secretariat.features.meetings.rules.states import AssemblyPart, DocumentState
+from secretariat.features.meetings.rules.states import AssemblyPart, Ballot, DocumentState
 from secretariat.features.meetings.text.letter_templates import PROXY, get_convocation_template
 from secretariat.features.meetings.text.meeting_phrases import (
     TO_MEETING,
@@ -52,6 +52,7 @@ from secretariat.features.meetings.text.meeting_phrases import (
     format_vote_count,
     spell_out_number,
 )
+from secretariat.features.meetings.text.postponement import format_postponement_announcement
 from secretariat.features.members.rules.family_mail import FamilyMail
 from secretariat.pdf.attendance_sheet import AttendanceSheetContent, AttendanceSheetRow
 from secretariat.pdf.convocation_reply_options import ParticipationOption, ReplyChoice, ReplyPageContent
@@ -179,16 +180,19 @@ class ConvocationBuilder:
         subtitle = rank if is_assembly else meeting.title
         if self._is_erratum:
             subtitle = _("Corrected convocation, which replaces the previous one · {subtitle}", subtitle=subtitle)
+        title = _("Convocation {to_meeting}", to_meeting=_(TO_MEETING[meeting.kind]))
+        if meeting.postponements:
+            title = _("New date: {subject}", subject=title)
         content = Convocation(
             letterhead=build_letterhead(draft.association, draft.logo),
-            title=_("Convocation {to_meeting}", to_meeting=_(TO_MEETING[meeting.kind])),
+            title=title,
             subtitle=subtitle,
             place_and_date=_("{city}, {date}", city=draft.association.city, date=format_date(draft.issued_on)),
             case_line=_("Handled by {name}", name=draft.actor) if draft.actor else "",
             agenda=tuple(
                 LetterListItem(
                     title=item.title,
-                    details=tuple(filter(None, omit_standard_text(item.details).split("\n"))),
+                    details=_format_item_details(item),
                     heading=_format_part_heading(meeting.agenda, rank),
                 )
                 for rank, item in enumerate(meeting.agenda)
@@ -229,6 +233,11 @@ class ConvocationBuilder:
         opening = self._letter.render_part("opening", values)
         if not self._by_email and (children_note := format_children_note(row.family)):
             opening = (*opening[:1], children_note, *opening[1:])
+        if announcement := format_postponement_announcement(self.draft.meeting):
+            replacement = _("This convocation replaces the previous one.")
+            # It follows the greeting, unless the template has none.
+            index = int(bool(opening) and opening[0].rstrip().endswith(","))
+            opening = (*opening[:index], f"<b>{announcement}</b> {replacement}", *opening[index:])
         closing = self._letter.render_part("closing", values)
         values = {**values, "e": format_gender_ending([row.civility])}  # the member signs the proxy form
         if (note := find_guardian_note(row.reasons)) is not None:
@@ -459,6 +468,16 @@ def _format_blank_proxy_rule(statutes: Statutes, article: str, *, allows_proxies
     if statutes.proxies_allowed:
         return ""
     return _("Proxies are not allowed{article}.", article=f"{NO_BREAK}({article})" if article else "")
+
+
+def _format_item_details(item: AgendaRow) -> tuple[str, ...]:
+    """Return the paragraphs under an agenda item. A text to be voted on is marked as a draft."""
+    text = omit_standard_text(item.details).strip()
+    is_resolution = item.ballot is not Ballot.NONE and item.subject is not AgendaSubject.ELECTION
+    prefix = _("Draft resolution: {text}", text="").partition(":")[0]
+    if text and is_resolution and not normalize(text).startswith(normalize(prefix).strip()):
+        text = _("Draft resolution: {text}", text=text)
+    return tuple(filter(None, text.split("\n")))
 
 
 def _format_part_heading(agenda: Sequence[AgendaRow], index: int) -> str:

@@ -178,6 +178,8 @@ class ConvocationLetters(Correspondence):
         opening, *others = letter.parts
         if self.is_erratum:
             subject = _("Corrected: {subject}", subject=subject)
+        elif meeting.postponements:
+            subject = _("New date: {subject}", subject=subject)
         sender_lines = (shared.letterhead.name, *shared.letterhead.address_lines)
         return replace(letter, subject=subject, parts=(opening, *link, *others), sender_lines=sender_lines)
 
@@ -298,6 +300,8 @@ def build_convocation_letters(
     template = get_convocation_template(is_informal=meeting.is_informal)
     if is_erratum:
         title = _("Send a corrected convocation {to_meeting}", to_meeting=to_meeting)
+    elif meeting.has_unannounced_date:
+        title = _("Announce the new date")
     else:
         title = _("Convene {to_meeting}", to_meeting=to_meeting)
     when = format_meeting_time(meeting.held_on, meeting.starts)

@@ -22,6 +22,7 @@ from secretariat.features.meetings.text.meeting_phrases import (
     format_quorum_share,
     join_clauses,
 )
+from secretariat.features.meetings.text.postponement import format_postponement_history
 from secretariat.pdf.attendance_sheet import AttendanceSheetContent
 from secretariat.pdf.signature_blocks import DocumentSignatory
 
@@ -130,8 +131,10 @@ def _format_times(meeting: MeetingDetail) -> str:
 
 def _format_convocation(draft: MinutesDraft) -> str:
     meeting = draft.meeting
+    if meeting.postponements:
+        return format_postponement_history(meeting.postponements, meeting.held_on, meeting.convened_on)
     if meeting.convened_on is None:
-        return ""
+        return _(CONVOCATION_WAYS[meeting.convened_way]) if meeting.convened_way else ""
     when = format_date(meeting.convened_on)
     sent = _("sent on {date} by e-mail", date=when) if draft.is_by_email else _("sent on {date}", date=when)
     if meeting.convened_way and not draft.is_by_email:

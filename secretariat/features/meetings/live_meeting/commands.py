@@ -67,13 +67,13 @@ class CorrectRoll:
     party_id: int
     may_vote: bool
     reason: str
-    votes: int = 1
+    votes: int | None = None  # by default, those of the member's rate
 
     def __post_init__(self) -> None:
         check = FieldValidator(self)
         if not self.reason.strip():
             check.add_error("reason", N_("Enter the reason for correcting the roll."))
-        if self.may_vote and self.votes < 1:
+        if self.may_vote and self.votes is not None and self.votes < 1:
             check.add_error("votes", N_("A voter must have at least one vote."))
         check.finish()
 

@@ -164,6 +164,7 @@ def build_electors(roll: RollDetail) -> tuple[Elector, ...]:
             may_vote=entry.may_vote,
             reasons=entry.reasons,
             changes=entry.changes,
+            weight=entry.weight,
         )
         for entry in roll.entries
     )

@@ -55,6 +55,7 @@ class Elector:
     may_vote: bool
     reasons: tuple[Reason, ...] = field(default=(), hash=False)
     changes: tuple[RollChange, ...] = field(default=(), hash=False)
+    weight: int = 1  # the votes to give with the right to vote
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

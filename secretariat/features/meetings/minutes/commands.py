@@ -13,6 +13,7 @@ from secretariat.core.text_normalization import name_key
 from secretariat.features.committees.rules import CommitteeKind, MandateFunction
 from secretariat.features.meetings.live_meeting.rules import MovementKind, ParticipationMode
 from secretariat.features.meetings.minutes.rules.fact_placeholders import MinutesPosition
+from secretariat.features.meetings.rules.convocation import PostponementRow
 from secretariat.features.meetings.voting.rules.enums import BallotChoice, ResolutionState
 from secretariat.features.meetings.voting.rules.for_against_majority import VoteTally
 from secretariat.features.meetings.voting.rules.result_snapshots import GroupTally
@@ -213,11 +214,12 @@ class CorrectRollCall:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class RecordExternalConvocation:
-    """Record the date and channel of a convocation made outside the program; None means verbally."""
+    """Record the date and channel of a convocation made outside the program."""
 
     meeting_id: int
-    sent_on: date
-    channel: Channel | None
+    sent_on: date | None  # None: unknown
+    channel: Channel | None  # None: verbally
+    postponements: tuple[PostponementRow, ...] | None = None  # oldest first; None keeps those recorded
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -25,6 +25,8 @@ def build_meetings_notices(unit: WriteUnit) -> Iterator[str]:
         for id_, (before, _after) in unit.find_changed_rows(Meeting, *Meeting.list_announced_columns()).items()
         if before
     }
+    # A new date is either a postponement, which has its own notice, or the date that was announced.
+    moved_ids = unit.find_changed_rows(Meeting, "held_on").keys()
     changed_ids |= {
         id_
         for id_, (_before, after) in unit.find_changed_rows(Meeting, "state").items()
@@ -32,7 +34,7 @@ def build_meetings_notices(unit: WriteUnit) -> Iterator[str]:
     }
     if any(
         unit.get(Meeting, meeting_id).convened_on is not None or _has_sent_convocations(unit, meeting_id)
-        for meeting_id in changed_ids
+        for meeting_id in changed_ids - moved_ids
     ):
         yield _("The convocations already sent do not show this change. Tell the people who received them.")
     if unit.find_changed_rows(Message, "state") and changed_ids:

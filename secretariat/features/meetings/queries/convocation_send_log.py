@@ -10,7 +10,7 @@ from sqlalchemy.orm import Session
 from secretariat.db.statement_cache import Query, alias, cache_statement
 from secretariat.features.mail.models import Mailing, Message
 from secretariat.features.mail.rules.message_states import MessageState
-from secretariat.features.meetings.models import Meeting
+from secretariat.features.meetings.models import Meeting, Postponement
 
 CONVOCATION = "convocation"
 """The mailing kind of convocations."""
@@ -27,7 +27,7 @@ def select_all_convocations(meeting_id: int | None, *columns: Any) -> Select[Any
 
 
 def select_current_convocations(meeting_id: int | None, *columns: Any) -> Select[Any]:
-    """Build a query for the convocations that were neither withdrawn nor superseded while unsent."""
+    """Build a query for the convocations to the final date, neither withdrawn nor superseded while unsent."""
     return select_all_convocations(meeting_id, *columns).where(_is_current())
 
 
@@ -44,7 +44,12 @@ def _is_current() -> ColumnElement[bool]:
         later_mailing.about_table == Mailing.about_table,
         later_mailing.about_id == Mailing.about_id,
     )
-    return (Message.state != MessageState.WITHDRAWN) & (Message.sent_on.is_not(None) | ~is_followed)
+    gives_former_date = exists().where(
+        Postponement.meeting_id == Mailing.about_id, Postponement.last_mailing_id >= Mailing.id
+    )
+    return (
+        (Message.state != MessageState.WITHDRAWN) & ~gives_former_date & (Message.sent_on.is_not(None) | ~is_followed)
+    )
 
 
 def load_unsent_convocations(session: Session, meeting_id: int) -> list[Message]:

@@ -36,6 +36,7 @@ from secretariat.features.meetings.models import (
     MeetingAgendaItem,
     MeetingDocument,
     MeetingMinutes,
+    Postponement,
     Roll,
 )
 from secretariat.features.meetings.queries.convocation_send_log import (
@@ -54,7 +55,11 @@ from secretariat.features.meetings.rows import (
     MinutesRow,
 )
 from secretariat.features.meetings.rules.agenda_subjects import SPECIAL_RULE_SUBJECTS, adapt_opening_quorum
-from secretariat.features.meetings.rules.convocation import compute_convocation_deadline, find_convocation_gaps
+from secretariat.features.meetings.rules.convocation import (
+    PostponementRow,
+    compute_convocation_deadline,
+    find_convocation_gaps,
+)
 from secretariat.features.meetings.rules.states import MeetingState
 from secretariat.features.meetings.voting.models import Election, Resolution
 from secretariat.features.meetings.voting.rules.enums import ResolutionState
@@ -76,6 +81,7 @@ def load_meeting_rows(session: Session, today: date) -> tuple[MeetingRow, ...]:
             return Statutes.from_json(meeting.statutes)
         return resolve_statutes(rules, meeting.kind, meeting.held_on)
 
+    postponed_ids = set(session.scalars(select(Postponement.meeting_id)))
     short_ids = set(session.scalars(_select_short_meeting_ids()))
     rows = [
         copy_fields(
@@ -90,6 +96,7 @@ def load_meeting_rows(session: Session, today: date) -> tuple[MeetingRow, ...]:
             to_send_count=to_send,
             has_short_minutes=meeting.id in short_ids,
             is_sending=bool(sending),
+            is_postponed=meeting.id in postponed_ids,
             shows_deadline=meeting.kind in ASSEMBLIES or get_statutes(meeting).sets_notice,
             is_informal=meeting.kind not in ASSEMBLIES and get_statutes(meeting).leaves_informal(meeting.kind),
             unconvened_count=len(load_unconvened_names(session, meeting, today)),
@@ -245,6 +252,7 @@ def load_meeting_detail(session: Session, meeting: Meeting, today: date) -> Meet
             default=None,
         ),
         unconvened=missing,
+        postponements=load_postponement_rows(session, meeting),
         has_results=(meeting.held_on < today or meeting.state is MeetingState.CLOSED)
         and _has_results(session, meeting.id),
         has_short_minutes=has_short_minutes(session, meeting),
@@ -334,10 +342,22 @@ def compute_convocation_digest(detail: MeetingDetail) -> str:
         detail.roll_on,
         detail.statutes.to_json(),
         detail.candidacies_due_on,
+        detail.postponements,
         tuple((item.title, item.details, item.ballot.value, item.part.value) for item in detail.agenda),
         tuple((document.title, document.state.value) for document in detail.documents),
     )
     return hashlib.sha256(repr(content).encode()).hexdigest()
+
+
+def load_postponement_records(session: Session, meeting_id: int) -> list[Postponement]:
+    """Load the postponements of a meeting, oldest first."""
+    return load_records_by(session, Postponement.meeting_id, meeting_id, Postponement.id)
+
+
+def load_postponement_rows(session: Session, meeting: Meeting) -> tuple[PostponementRow, ...]:
+    """Load the dates that were announced for a meeting before its final one, oldest first."""
+    records = load_postponement_records(session, meeting.id)
+    return tuple(PostponementRow(planned_on=row.planned_on, convened_on=row.convened_on) for row in records)
 
 
 def load_roll_record(session: Session, meeting_id: int) -> Roll | None:
@@ -361,7 +381,8 @@ def find_meeting_by_reference(session: Session, reference: str) -> Meeting | Non
 def has_dependent_records(session: Session, meeting_id: int) -> bool:
     """Return whether a meeting has convocations, a roll, minutes or attendance, which bar deletion."""
     record_queries = (
-        select(model.id).where(model.meeting_id == meeting_id) for model in (Roll, MeetingMinutes, Attendance)
+        select(model.id).where(model.meeting_id == meeting_id)
+        for model in (Postponement, Roll, MeetingMinutes, Attendance)
     )
     return any(
         session.scalar(query.limit(1)) is not None

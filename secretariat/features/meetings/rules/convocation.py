@@ -27,6 +27,14 @@ CONVOCATION_WAYS: Mapping[str, str] = {
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
+class PostponementRow:
+    """Describe a date that was announced for a meeting and then given up; ``convened_on`` is None if unknown."""
+
+    planned_on: date
+    convened_on: date | None = None
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
 class ConvocationDeadline:
     """Hold the last date for sending convocations and the notice actually given, in days (AG-8).
 

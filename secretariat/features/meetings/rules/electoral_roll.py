@@ -36,6 +36,7 @@ class Voter:
     representative: str = ""
     college: str = ""
     joined_on: date | None = None
+    entered_later_on: date | None = None  # set if entered after the meeting, without a joining date
     is_suspended: bool = False
     unpaid: Reason | None = None
     is_admission_decided: bool = True
@@ -77,6 +78,7 @@ class RollEntry:
     """Describe a member on the roll, with their votes or the reasons for having none.
 
     ``reasons`` also says, even for a voter, that the guardian casts the vote: see :func:`find_guardian_note`.
+    ``weight`` is the number of votes that the member gets if admitted to vote by hand.
     """
 
     membership_id: int
@@ -90,6 +92,13 @@ class RollEntry:
     may_vote: bool
     reasons: tuple[Reason, ...] = ()
     changes: tuple[RollChange, ...] = ()
+    weight: int = 1
+    is_admitted: bool = False
+
+    def admit(self) -> RollEntry:
+        """Return the entry with the right to vote given by hand, and the votes of the member's rate."""
+        note = find_guardian_note(self.reasons)
+        return replace(self, may_vote=True, votes=self.weight, reasons=(note,) if note else (), is_admitted=True)
 
     def before(self, at: datetime) -> RollEntry | None:
         """Return the entry without the corrections made at ``at`` or later; None if it was not on the roll."""
@@ -101,13 +110,50 @@ class RollEntry:
         return replace(self, votes=change.former_votes, may_vote=change.former_votes > 0, reasons=change.former_reasons)
 
     @property
+    def is_outside_quorum(self) -> bool:
+        """Return whether the member counts in no quorum, whatever the statutes say of unpaid dues."""
+        return any(message in REASONS_OUTSIDE_QUORUM for message, _values in self.reasons)
+
+    @property
     def awaits_admission(self) -> bool:
         """Return whether the board has yet to decide on the member's admission."""
         return any(message == _NOT_ADMITTED for message, _values in self.reasons)
 
 
+@dataclass(frozen=True, slots=True, kw_only=True)
+class RollDifference:
+    """Describe a member whose line would change if a roll were updated; None means not on the roll."""
+
+    name: str
+    before: RollEntry | None
+    after: RollEntry | None
+
+    @property
+    def affects_counts(self) -> bool:
+        """Return whether the member has a vote, or may count in a quorum, on either roll."""
+        return any(entry is not None and not entry.is_outside_quorum for entry in (self.before, self.after))
+
+
+def compare_rolls(frozen: Iterable[RollEntry], current: Iterable[RollEntry]) -> tuple[RollDifference, ...]:
+    """List the members who are on one roll only, or whose votes, college or place in the quorum differ."""
+
+    def get_rights(entry: RollEntry) -> tuple[int, str, bool]:
+        return entry.votes, entry.college, entry.is_outside_quorum
+
+    remaining = {entry.party_id: entry for entry in frozen}
+    differences = []
+    for after in current:
+        before = remaining.pop(after.party_id, None)
+        if before is None or get_rights(before) != get_rights(after):
+            differences.append(RollDifference(name=after.name, before=before, after=after))
+
+    differences += [RollDifference(name=entry.name, before=entry, after=None) for entry in remaining.values()]
+    return tuple(differences)
+
+
 _CONSULTATIVE = N_("category “{category}” without a vote")
 _TOO_RECENT = N_("member only since {date}")
+_ENTERED_LATER = N_("record added on {date}, without a joining date")
 _SUSPENDED = N_("membership suspended")
 _NOT_ADMITTED = N_("admission not decided by the board")
 _NOT_SENIOR = N_("member for less than the {months} months that the statutes ask for")
@@ -120,6 +166,7 @@ REASONS_OUTSIDE_QUORUM = frozenset(
     (
         _CONSULTATIVE,
         _TOO_RECENT,
+        _ENTERED_LATER,
         _SUSPENDED,
         _NOT_ADMITTED,
         _NOT_SENIOR,
@@ -192,6 +239,8 @@ def _build_entry(
         reasons.append((_CONSULTATIVE, {"category": voter.category}))
     if voter.joined_on is not None and voter.joined_on > reference_on:
         reasons.append((_TOO_RECENT, {"date": voter.joined_on.strftime("%d/%m/%Y")}))
+    elif voter.entered_later_on is not None:
+        reasons.append((_ENTERED_LATER, {"date": voter.entered_later_on.strftime("%d/%m/%Y")}))
     elif seniority_months and voter.joined_on and add_months(voter.joined_on, seniority_months) > reference_on:
         reasons.append((_NOT_SENIOR, {"months": seniority_months}))
     if admissions_by_board and not voter.is_admission_decided:
@@ -214,6 +263,7 @@ def _build_entry(
         representative="" if is_too_young_to_vote(reasons) else voter.representative,
         college=voter.college,
         votes=voter.votes if may_vote else 0,
+        weight=max(1, voter.votes),
         may_vote=may_vote,
         reasons=tuple(reasons),
     )

@@ -14,7 +14,6 @@ from secretariat.features.association.rules import (
 )
 from secretariat.features.meetings.rules.attendance_totals import AttendanceTotals
 from secretariat.features.meetings.rules.electoral_roll import (
-    REASONS_OUTSIDE_QUORUM,
     RollEntry,
 )
 
@@ -70,9 +69,7 @@ def compute_quorum_figures(
     non_voter_ids = [
         entry.party_id
         for entry in entries
-        if statutes.quorum_base is QuorumBase.ROLL
-        and not entry.may_vote
-        and not any(message in REASONS_OUTSIDE_QUORUM for message, _values in entry.reasons)
+        if statutes.quorum_base is QuorumBase.ROLL and not entry.may_vote and not entry.is_outside_quorum
     ]
     base = votes if statutes.quorum_base is QuorumBase.VOTES else len(voters) + len(non_voter_ids)
     roll_base = base

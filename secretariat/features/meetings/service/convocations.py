@@ -15,6 +15,7 @@ from secretariat.core.file_names import guess_media_type, safe_file_name
 from secretariat.core.i18n import N_, Reason, _, document_language
 from secretariat.db.attachments import load_attachment_content
 from secretariat.db.change_journal import load_insertion_times
+from secretariat.db.statement_cache import load_records_by
 from secretariat.db.unit_of_work import ReadUnit, WriteUnit
 from secretariat.features.association import queries as association_queries
 from secretariat.features.association.rules import ASSEMBLIES, MeetingKind
@@ -32,6 +33,7 @@ from secretariat.features.meetings.queries.convocation_recipients import (
 from secretariat.features.meetings.queries.convocation_send_log import (
     CONVOCATION,
     load_unsent_convocations,
+    select_all_convocations,
     select_current_convocations,
 )
 from secretariat.features.meetings.queries.meetings import (
@@ -39,6 +41,7 @@ from secretariat.features.meetings.queries.meetings import (
     find_failed_quorum_date,
     load_agenda_records,
     load_meeting_detail,
+    load_postponement_records,
 )
 from secretariat.features.meetings.queries.members_to_convene import count_remaining_recipients
 from secretariat.features.meetings.rows import ConvocationDraft
@@ -47,6 +50,7 @@ from secretariat.features.meetings.rules.states import ENDED_MEETING_STATES, LOC
 from secretariat.features.meetings.service.service_base import MeetingsServiceBase, check_meeting_editable
 from secretariat.features.meetings.text.letter_templates import CANCELLATION, PROXY, get_convocation_template
 from secretariat.features.meetings.text.meeting_phrases import format_convocation_gaps
+from secretariat.features.meetings.voting.models import Resolution
 from secretariat.features.members.rows import MemberAddressee
 
 if TYPE_CHECKING:
@@ -130,6 +134,8 @@ class ConvocationActions(MeetingsServiceBase, LetterServiceBase):
             if (meeting := unit.get(Meeting, meeting_id)).state is MeetingState.CANCELLED:
                 return self._build_cancellation_letters(unit, meeting)
         draft = self.convocation_draft(meeting_id, with_candidates=with_candidates)
+        if draft.meeting.postponements and not draft.meeting.issued_count:
+            is_erratum = False  # The first letter to give the new date is the one from which notice runs.
         template = get_convocation_template(is_informal=draft.meeting.is_informal)
         with self._store.read() as unit:
             subject = association_queries.load_template_subject(unit.session, template.name)
@@ -158,7 +164,10 @@ class ConvocationActions(MeetingsServiceBase, LetterServiceBase):
         rows = load_convocation_recipients(
             session, meeting, self._load_roll(unit, meeting), today=detail.today, with_candidates=True
         )
-        convened = [row for row in rows if row.sent_on is not None] or [row for row in rows if not row.is_candidate]
+        # Those who were convened for a former date are told too.
+        sent_query = select_all_convocations(meeting.id, Message.party_id).where(Message.sent_on.is_not(None))
+        reached_ids = set(session.scalars(sent_query))
+        convened = [row for row in rows if row.id in reached_ids] or [row for row in rows if not row.is_candidate]
         readers = [copy_fields(MemberAddressee, row, party_id=row.id) for row in convened]
         about = (Meeting.__tablename__, meeting.id)
         sent_messages = load_previous_messages(session, CANCELLATION.name, *about, detail.today)
@@ -200,13 +209,16 @@ _STATE_QUERY = select(_MEETING.state, _MEETING.held_on).where(_MEETING.id == bin
 
 
 def is_convocation_stale(outgoing: PendingMessage) -> bool:
-    """Return whether a message convenes to a meeting that is over, or cancels one that is maintained."""
+    """Return whether a message convenes to a meeting that is over or moved, or cancels one that is maintained."""
     if (
         meeting := outgoing.session.connection().execute(_STATE_QUERY, {"id": outgoing.mailing.about_id}).first()
     ) is None:
         return False
     if outgoing.mailing.kind == CANCELLATION.name:
         return meeting.state is not MeetingState.CANCELLED
+    for postponement in load_postponement_records(outgoing.session, outgoing.mailing.about_id or 0):
+        if outgoing.mailing.id <= (postponement.last_mailing_id or 0):
+            return True
     return meeting.state in ENDED_MEETING_STATES or meeting.held_on < outgoing.at.date()
 
 
@@ -240,14 +252,27 @@ def on_convocations_sent(unit: WriteUnit, mailing: Mailing) -> None:
 
 def mark_convened(unit: WriteUnit, meeting: Meeting, on: date, *, issued_at: datetime) -> None:
     """Mark a meeting as convened, freeze its statutes and flag items added after ``issued_at`` (AG-10)."""
+    if load_postponement_records(unit.session, meeting.id):
+        # The convocation to the new date announces everything that was added since the first one.
+        for item in load_agenda_records(unit.session, meeting.id):
+            item.is_late = False
+        for resolution in load_records_by(unit.session, Resolution.meeting_id, meeting.id):
+            if resolution.agenda_item_id is not None:
+                resolution.is_late = False
+    flag_late_items(unit, meeting, issued_at)
+
+    meeting.statutes = build_statutes_snapshot(unit.session, meeting)
+    meeting.state = MeetingState.CONVENED
+    meeting.convened_on = on
+
+
+def flag_late_items(unit: WriteUnit, meeting: Meeting, issued_at: datetime) -> None:
+    """Flag the agenda items that were added after the convocations were written."""
     items = load_agenda_records(unit.session, meeting.id)
     created_at = load_insertion_times(unit.session, MeetingAgendaItem.__tablename__, [item.id for item in items])
     for item in items:
         if item.id in created_at and created_at[item.id] > issued_at:
             item.is_late = True
-    meeting.statutes = build_statutes_snapshot(unit.session, meeting)
-    meeting.state = MeetingState.CONVENED
-    meeting.convened_on = on
 
 
 class LazyGapsText:

@@ -31,7 +31,7 @@ from secretariat.features.meetings.proxies.blank_proxies import find_usual_blank
 from secretariat.features.meetings.proxies.mutations import changing_attendance, is_listed
 from secretariat.features.meetings.queries.attendance import load_absence_rows, load_absence_warnings
 from secretariat.features.meetings.queries.convening_authority import load_convener_label
-from secretariat.features.meetings.queries.electoral_roll import load_children, load_join_dates
+from secretariat.features.meetings.queries.electoral_roll import can_replace_roll, load_children, load_join_dates
 from secretariat.features.meetings.queries.meetings import (
     find_meeting_by_reference,
     has_dependent_records,
@@ -58,7 +58,13 @@ from secretariat.features.meetings.rules.states import (
 from secretariat.features.meetings.service.agenda import AgendaActions
 from secretariat.features.meetings.service.attendance_totals import AttendanceTotalsActions
 from secretariat.features.meetings.service.convocations import ConvocationActions, mark_convened, withdraw_convocations
-from secretariat.features.meetings.service.roll import RollActions, ask_whether_video_counts
+from secretariat.features.meetings.service.postponement import record_date_change
+from secretariat.features.meetings.service.roll import (
+    RollActions,
+    ask_whether_video_counts,
+    delete_frozen_roll,
+    refresh_roll,
+)
 from secretariat.features.meetings.service.service_base import (
     MeetingsServiceBase,
     check_meeting_editable,
@@ -246,7 +252,7 @@ class MeetingsService(AgendaActions, ConvocationActions, RollActions, Attendance
         """Add or change a meeting and return its id.
 
         A new meeting gets the next reference of its kind and year and, by default, the convening authority set by the
-        statutes.
+        statutes. Changing a date that was announced records a postponement.
         """
         from secretariat.features.meetings.planning.service.planning import create_default_agenda
 
@@ -256,15 +262,27 @@ class MeetingsService(AgendaActions, ConvocationActions, RollActions, Attendance
         with self._store.write(message, title=title) as unit:
             body_id = command.body_id or ensure_committee_id(unit, command.kind)
             if command.meeting_id is not None:
-                check_meeting_editable(unit.get(Meeting, command.meeting_id))
-                meeting = unit.save(Meeting, command.meeting_id, command, title=title, body_id=body_id)
-                if unit.find_changed_rows(Meeting, *Meeting.list_announced_columns()):
-                    withdraw_convocations(unit, meeting, QUEUED_STATES)
-                return meeting.id
+                self._change_meeting(unit, unit.get(Meeting, command.meeting_id), command, title, body_id)
+                return command.meeting_id
             meeting = add_meeting(unit, command, title=title, body_id=body_id)
             if command.with_typical_agenda:
                 create_default_agenda(unit, meeting, self._today(unit))
             return meeting.id
+
+    def _change_meeting(
+        self, unit: WriteUnit, meeting: Meeting, command: SaveMeeting, title: str, body_id: int
+    ) -> None:
+        check_meeting_editable(meeting)
+        former_on = meeting.held_on
+        changes_roll = (command.held_on, command.roll_on, command.kind) != (former_on, meeting.roll_on, meeting.kind)
+        unit.save(Meeting, meeting.id, command, title=title, body_id=body_id)
+
+        if unit.find_changed_rows(Meeting, *Meeting.list_announced_columns()):
+            withdraw_convocations(unit, meeting, QUEUED_STATES)
+        if meeting.held_on != former_on:
+            record_date_change(unit, meeting, former_on, self._today(unit))
+        if changes_roll:
+            refresh_roll(unit, meeting, self._today(unit))
 
     def remove_meeting(self, meeting_id: int, version: int | None = None) -> None:
         """Delete a draft meeting. Raises ``MeetingInUseError`` if it has dependent records."""
@@ -273,6 +291,8 @@ class MeetingsService(AgendaActions, ConvocationActions, RollActions, Attendance
         with self._store.write("") as unit:
             meeting = unit.load(Meeting, meeting_id, version)
             unit.label(N_("{title} removed"), title=meeting.title)
+            if meeting.held_on <= self._today(unit) and can_replace_roll(unit.session, meeting):
+                delete_frozen_roll(unit, meeting)  # A tick that was taken back leaves its roll behind.
             if meeting.state is not MeetingState.DRAFT or has_dependent_records(unit.session, meeting_id):
                 raise MeetingInUseError(
                     N_(

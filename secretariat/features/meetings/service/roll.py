@@ -27,8 +27,9 @@ from secretariat.features.meetings.proxies.mutations import (
 )
 from secretariat.features.meetings.queries.attendance import load_attendance_rows
 from secretariat.features.meetings.queries.electoral_roll import (
-    load_category_votes,
+    can_replace_roll,
     load_college_weights,
+    load_frozen_entries,
     load_roll_detail,
     serialize_reasons,
 )
@@ -39,12 +40,13 @@ from secretariat.features.meetings.queries.meetings import (
     load_roll_record,
 )
 from secretariat.features.meetings.queries.members_to_convene import load_unrenewed_names
+from secretariat.features.meetings.queries.roll_update import load_roll_differences, load_updated_roll
 from secretariat.features.meetings.rows import MeetingAttendanceRow, RollDetail
-from secretariat.features.meetings.rules.electoral_roll import RollEntry, find_guardian_note
+from secretariat.features.meetings.rules.electoral_roll import RollDifference, RollEntry, find_guardian_note
 from secretariat.features.meetings.rules.states import AttendanceStatus
 from secretariat.features.meetings.service.service_base import MeetingsServiceBase, check_minutes_not_signed
+from secretariat.features.meetings.text.roll_update import build_admissions_question, build_update_question
 from secretariat.features.members.models import Guardianship, Party
-from secretariat.features.members.queries.duplicates import load_merge_survivors
 from secretariat.features.members.rules.name_parsing import build_name_sort_key
 
 
@@ -83,26 +85,32 @@ class RollActions(MeetingsServiceBase):
                     N_("Only a general assembly has an electoral roll. At this meeting, the committee’s members vote.")
                 )
             check_minutes_not_signed(meeting)
-            detail = self._load_roll(unit, meeting)
-            if detail.frozen_at is not None:
+            if load_roll_record(unit.session, meeting_id) is not None:
                 raise RollFrozenError(N_("The roll of “{title}” is already frozen."), title=meeting.title)
-            save_frozen_roll(unit, meeting, detail)
+            ensure_frozen_roll(unit, meeting, self._today(unit))
+
+    def roll_differences(self, meeting_id: int) -> tuple[RollDifference, ...]:
+        """List what ``update_roll`` would change; empty if the roll cannot be updated."""
+        with self._store.read() as unit:
+            return load_roll_differences(unit.session, unit.get(Meeting, meeting_id), self._today(unit))
 
     def update_roll(self, meeting_id: int) -> None:
-        """Draw up the roll of a typed-up meeting again from the present records, to correct its minutes."""
+        """Draw up the roll of a typed-up meeting again for its reference date, after showing what would change."""
         with self._store.write(N_("Electoral roll updated")) as unit:
             meeting = unit.get(Meeting, meeting_id)
             today = self._today(unit)
-            with changing_attendance(unit, meeting, today):
-                if not self._load_roll(unit, meeting).can_be_updated:
-                    raise RollFrozenError(N_("Only the roll of a meeting typed up afterwards can be updated."))
-                delete_frozen_roll(unit, meeting)
-                detail = _draw_up_past_roll(unit, meeting, today)
-                save_frozen_roll(unit, meeting, detail, _("Electoral roll updated"))
-                votes = {entry.party_id: entry.votes for entry in detail.entries}
-                for row in load_attendance_records(unit.session, meeting_id):
-                    if row.party_id is not None:
-                        row.votes = votes.get(row.party_id, 0)
+            check_minutes_not_signed(meeting)
+            frozen = self._load_roll(unit, meeting)
+            if not frozen.can_be_updated:
+                raise RollFrozenError(N_("Only the roll of a meeting typed up afterwards can be updated."))
+
+            updated = load_updated_roll(unit.session, meeting, today)
+            admitted = [entry.name for entry in updated.entries if entry.is_admitted]
+            if admitted and chooses_alternative(build_admissions_question(admitted)):
+                updated = load_updated_roll(unit.session, meeting, today, keeps_admissions=False)
+
+            if not chooses_alternative(build_update_question(frozen, updated)):
+                _replace_roll(unit, meeting, updated, today)
 
     def attendance(self, meeting_id: int) -> tuple[MeetingAttendanceRow, ...]:
         """Return the attendance of everyone expected at a meeting, followed by the guests."""
@@ -124,6 +132,7 @@ class RollActions(MeetingsServiceBase):
                 attendance.title = command.title.strip() or attendance.title
                 unit.add(attendance)
                 if attendance.party_id is not None:
+                    self._freeze_at_first_tick(unit, meeting, command.presence)
                     self._record_proxies(unit, meeting, [attendance.party_id], command)
             return attendance.id
 
@@ -133,6 +142,8 @@ class RollActions(MeetingsServiceBase):
             meeting = unit.get(Meeting, command.meeting_id)
             check_minutes_not_signed(meeting)
             self._check_against_check_ins(unit, meeting.id, party_ids, command.presence)
+            if party_ids:
+                self._freeze_at_first_tick(unit, meeting, command.presence)
             expected = {entry.party_id: entry for entry in self._load_roll(unit, meeting).entries}
             remaining_ids = dict.fromkeys(party_ids)
             if command.presence in MODE_BY_ATTENDANCE:
@@ -200,24 +211,28 @@ class RollActions(MeetingsServiceBase):
             meeting = unit.get(Meeting, meeting_id)
             check_minutes_not_signed(meeting)
             self._check_against_check_ins(unit, meeting_id, party_ids, AttendanceStatus.PRESENT)
-            if (detail := self._load_roll(unit, meeting)).frozen_at is None:
-                save_frozen_roll(unit, meeting, detail)
+            ensure_frozen_roll(unit, meeting, self._today(unit))
             roll = load_roll_record(unit.session, meeting_id)
             assert roll is not None
 
-            statutes = load_meeting_statutes(unit.session, meeting)
-            votes = load_category_votes(unit.session, statutes, party_ids, meeting.held_on)
-            attendance = {row.party_id: row for row in load_attendance_records(unit.session, meeting_id)}
+            entries = {entry.party_id: entry for entry in load_frozen_entries(unit.session, roll.id)}
             with changing_attendance(unit, meeting, self._today(unit)):
                 for line in load_records_by(unit.session, RollLine.roll_id, roll.id):
                     if line.party_id in party_ids and not line.may_vote:
-                        note = find_guardian_note(line.reasons)
+                        entry = entries[line.party_id].admit()
+                        entries[line.party_id] = entry
                         line.may_vote = True
-                        line.votes = 1 if line.membership_id is None else votes.get(line.party_id, 1)
-                        line.reasons = [] if note is None else [list(note)]
+                        line.is_admitted = True
+                        line.votes = entry.votes
+                        line.reasons = serialize_reasons(entry.reasons)
                         line.correction = _("Right to vote confirmed")
-                        if line.party_id in attendance:
-                            attendance[line.party_id].votes = line.votes
+                _copy_votes_to_attendance(unit, meeting, entries.values())
+
+    def _freeze_at_first_tick(self, unit: WriteUnit, meeting: Meeting, presence: AttendanceStatus) -> None:
+        """Freeze an assembly's roll once somebody has attended. Replies noted in advance leave it a forecast."""
+        today = self._today(unit)
+        if meeting.kind in ASSEMBLIES and meeting.held_on <= today and presence in MODE_BY_ATTENDANCE:
+            ensure_frozen_roll(unit, meeting, today)
 
     def _check_against_check_ins(
         self, unit: WriteUnit, meeting_id: int, party_ids: Sequence[int | None], presence: AttendanceStatus | None
@@ -308,7 +323,7 @@ def freeze_final_roll(unit: WriteUnit, meeting: Meeting, today: date) -> None:
 
 def restore_roll(unit: WriteUnit, meeting: Meeting, today: date) -> None:
     """Freeze a roll for minutes finished without one. Those listed with a vote keep it, whatever changed since."""
-    detail = _draw_up_past_roll(unit, meeting, today)
+    detail = load_updated_roll(unit.session, meeting, today)
     entries = {entry.party_id: entry for entry in detail.entries}
     for row in load_attendance_records(unit.session, meeting.id):
         if row.party_id is None or not row.votes:
@@ -331,18 +346,45 @@ def restore_roll(unit: WriteUnit, meeting: Meeting, today: date) -> None:
     save_frozen_roll(unit, meeting, replace(detail, entries=tuple(entries.values())))
 
 
-def _draw_up_past_roll(unit: WriteUnit, meeting: Meeting, today: date) -> RollDetail:
-    """Compute a roll on which the members merged since the meeting have the same id as on its attendance list."""
-    session = unit.session
-    detail = load_roll_detail(session, meeting, load_meeting_statutes(session, meeting), today)
-    listed_ids = {row.party_id for row in load_attendance_records(session, meeting.id)}
-    former_ids = {
-        kept_id: absorbed_id
-        for absorbed_id, kept_id in load_merge_survivors(session).items()
-        if absorbed_id in listed_ids and kept_id not in listed_ids
-    }
-    entries = tuple(replace(entry, party_id=former_ids.get(entry.party_id, entry.party_id)) for entry in detail.entries)
-    return replace(detail, entries=entries)
+def ensure_frozen_roll(unit: WriteUnit, meeting: Meeting, today: date) -> None:
+    """Freeze the roll of a meeting as of its reference date, unless it is frozen already."""
+    if load_roll_record(unit.session, meeting.id) is not None:
+        return
+
+    detail = load_roll_detail(unit.session, meeting, load_meeting_statutes(unit.session, meeting), today)
+    save_frozen_roll(unit, meeting, detail)
+    if meeting.kind in ASSEMBLIES:
+        # Replies noted in advance carry the votes of an earlier forecast.
+        _copy_votes_to_attendance(unit, meeting, detail.entries)
+
+
+def refresh_roll(unit: WriteUnit, meeting: Meeting, today: date) -> None:
+    """Make a frozen roll follow a change of the meeting's dates or statutes, unless something final rests on it.
+
+    The roll of a meeting that is still to come becomes a forecast again.
+    """
+    unit.session.flush()
+    if load_roll_record(unit.session, meeting.id) is None or not can_replace_roll(unit.session, meeting):
+        return
+
+    if meeting.held_on > today:
+        delete_frozen_roll(unit, meeting)
+    else:
+        _replace_roll(unit, meeting, load_updated_roll(unit.session, meeting, today), today)
+
+
+def _replace_roll(unit: WriteUnit, meeting: Meeting, detail: RollDetail, today: date) -> None:
+    with changing_attendance(unit, meeting, today):
+        delete_frozen_roll(unit, meeting)
+        save_frozen_roll(unit, meeting, detail, _("Electoral roll updated"))
+        _copy_votes_to_attendance(unit, meeting, detail.entries)
+
+
+def _copy_votes_to_attendance(unit: WriteUnit, meeting: Meeting, entries: Iterable[RollEntry]) -> None:
+    votes = {entry.party_id: entry.votes for entry in entries}
+    for row in load_attendance_records(unit.session, meeting.id):
+        if row.party_id is not None:
+            row.votes = votes.get(row.party_id, 0)
 
 
 def delete_frozen_roll(unit: WriteUnit, meeting: Meeting) -> None:

@@ -22,7 +22,9 @@ from secretariat.features.association.rules import (
 from secretariat.features.association.rules.statutes_in_force import SINCE_ALWAYS, DatedParameter
 from secretariat.features.committees.queries.mandates import find_committee_by_kind, load_mandates_in_office
 from secretariat.features.committees.rules import CommitteeKind
-from secretariat.features.meetings.models import Meeting, MeetingAgendaItem, Roll
+from secretariat.features.meetings.live_meeting.models import LiveMeeting
+from secretariat.features.meetings.minute_book.models import SignedDocument
+from secretariat.features.meetings.models import Meeting, MeetingAgendaItem
 from secretariat.features.meetings.queries.applicable_statutes import load_statutes_for_part
 from secretariat.features.meetings.queries.electoral_roll import load_roll_detail
 from secretariat.features.meetings.queries.meetings import load_meeting_statutes
@@ -120,11 +122,12 @@ def load_meetings_before_statutes(session: Session, first_on: date) -> list[Meet
     A meeting that was opened, or whose minutes are signed, keeps its figures.
     """
     recorded = association_queries.load_statute_rows(session)
-    has_roll = select(Roll.id).where(Roll.meeting_id == Meeting.id).exists()
+    was_opened = Meeting.id.in_(select(LiveMeeting.meeting_id).where(LiveMeeting.opened_at.is_not(None)))
+    was_finished = Meeting.id.in_(select(SignedDocument.meeting_id))
     query = select(Meeting).where(
         Meeting.minutes_state.not_in(LOCKED_MINUTES),
         Meeting.state.in_((MeetingState.DRAFT, MeetingState.CONVENED))
-        | ((Meeting.state == MeetingState.CLOSED) & ~has_roll),
+        | ((Meeting.state == MeetingState.CLOSED) & ~was_opened & ~was_finished),
     )
 
     def ignores_statutes(meeting: Meeting) -> bool:

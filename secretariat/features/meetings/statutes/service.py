@@ -16,12 +16,15 @@ from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association import queries as association_queries
 from secretariat.features.association.base_service import BaseService, query_method
 from secretariat.features.association.models import StatuteParameter, StatuteText
+from secretariat.features.association.queries import load_today
 from secretariat.features.association.rules.statutes_in_force import SINCE_ALWAYS, select_rules_in_force
 from secretariat.features.association.save_statute_rules import save_statute_rules
 from secretariat.features.committees.officer_changes import get_or_create_committee
 from secretariat.features.committees.rules import CommitteeKind
 from secretariat.features.meetings.models import Meeting
 from secretariat.features.meetings.queries.applicable_statutes import build_statutes_snapshot, load_statutes_for_part
+from secretariat.features.meetings.queries.meetings import load_meeting_statutes
+from secretariat.features.meetings.service.roll import refresh_roll
 from secretariat.features.meetings.statutes import queries
 from secretariat.features.meetings.statutes.commands import AnswerQuestion
 from secretariat.features.meetings.statutes.rows import StatuteEffectsPreview, StatutesInterview
@@ -182,7 +185,7 @@ def _find_statute_text(unit: WriteUnit, effective_on: date) -> StatuteText | Non
 
 @contextmanager
 def sync_resolution_rules(unit: WriteUnit, convened: Sequence[Meeting] = ()) -> Iterator[None]:
-    """Apply the block's changes of the statutes to the majority rules of pending resolutions.
+    """Apply the block's changes of the statutes to the majority rules of pending resolutions, and to typed-up rolls.
 
     Convened meetings, except those given, and resolutions with a custom rule are left alone.
     """
@@ -198,9 +201,19 @@ def sync_resolution_rules(unit: WriteUnit, convened: Sequence[Meeting] = ()) -> 
             if resolution.state is ResolutionState.PENDING
         }
 
+    today = load_today(unit)
+    past_statutes = {
+        meeting: load_meeting_statutes(unit.session, meeting)
+        for meeting in (*queries.load_unfrozen_meetings(unit.session), *convened)
+        if meeting.held_on <= today
+    }
     before = load_default_rules()
     yield
     unit.session.flush()
     for resolution, rule in load_default_rules().items():
         if get_resolution_rule(resolution) == before[resolution] != rule:
             set_majority_rule(resolution, rule)
+
+    for meeting, statutes in past_statutes.items():
+        if load_meeting_statutes(unit.session, meeting) != statutes:
+            refresh_roll(unit, meeting, today)

@@ -30,6 +30,7 @@ from secretariat.features.meetings.rows import MeetingAttendanceRow, MeetingDeta
 from secretariat.features.meetings.rules.states import LOCKED_MINUTES, PRESENCE_LABELS, AttendanceStatus, MeetingState
 from secretariat.features.meetings.text.meeting_phrases import format_quorum_count
 from secretariat.features.meetings.ui.meeting_forms import SecondMeetingDialog
+from secretariat.features.meetings.ui.outdated_roll_strip import OutdatedRollStrip
 from secretariat.features.meetings.ui.totals_dialog import AttendanceTotalsDialog
 from secretariat.features.meetings.ui.void_proxy_strip import VoidProxyStrip
 from secretariat.ui.accidental_shortcut_guard import TypedNameDetector, make_undo_checkpoint
@@ -217,6 +218,7 @@ class AttendanceView(MeetingSubview, ScanHandler):
         self.totals_strip = ResultStrip("info", "")
         self.clear_totals = button(_("Delete the totals"), compact=True, on=self._clear_totals)
         self.totals_strip.add_action(self.clear_totals)
+        self.roll_strip = OutdatedRollStrip(context, self)
         self.proxy_strip = VoidProxyStrip(context)
         self.adjourned_strip = ResultStrip("info", "")
         self.second_button = button(_("Call a second meeting…"), compact=True, on=self._call_second_meeting)
@@ -228,6 +230,7 @@ class AttendanceView(MeetingSubview, ScanHandler):
             tools,
             self.members_question,
             self.adjourned_strip,
+            self.roll_strip,
             self.no_vote_strip,
             (card, 1),
             self.quorum_label,
@@ -255,6 +258,7 @@ class AttendanceView(MeetingSubview, ScanHandler):
             self.holder.clear()
             self.guest.clear()
         self._meeting_id = detail.id
+        self.roll_strip.open_meeting(detail.id)
         is_to_write = detail.held_on <= detail.today and detail.minutes_state not in LOCKED_MINUTES
         self._may_admit = is_to_write and detail.state is not MeetingState.OPEN
         self.next_button.setVisible(is_to_write)

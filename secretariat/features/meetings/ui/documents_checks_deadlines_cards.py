@@ -32,6 +32,7 @@ from secretariat.features.meetings.text.meeting_phrases import (
     format_sending_title,
     format_voting_age_rule,
 )
+from secretariat.features.meetings.text.postponement import format_postponement_history
 from secretariat.features.meetings.ui.meeting_labels import (
     format_sending_progress,
     format_to_convene_count,
@@ -223,6 +224,12 @@ def _evaluate_rules(detail: MeetingDetail, plan: MeetingPlan | None) -> list[tup
         explanation = _("Some convocations remain to be sent.") if detail.state is MeetingState.DRAFT else ""
         checks.append(("send", "warn", format_sending_progress(detail.sending_progress), explanation))
     is_coming = detail.held_on >= detail.today
+    if detail.postponements:
+        history = format_postponement_history(detail.postponements, detail.held_on, detail.convened_on)
+        if detail.convened_on is None:
+            checks.append(("alert", "warn", _("No convocation gives the new date"), history))
+        else:
+            checks.append(("info", "text2", _("The date was changed"), history))
     if detail.shows_deadline:
         checks += _evaluate_notice(detail)
     if detail.unconvened:

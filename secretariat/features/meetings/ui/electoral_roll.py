@@ -133,7 +133,7 @@ class ElectoralRollView(MeetingSubview):
         self.update_button = button(
             _("Update the roll"),
             on=self._update_roll,
-            tip=_("Count the voters again from the present records. The quorum and the results may change."),
+            tip=_("See what has changed in the records, then update the roll"),
         )
         super().__init__(_("Electoral roll"), self.update_button, self.newcomers, self.freeze, parent=parent)
         self.pill = Pill()
@@ -179,7 +179,7 @@ class ElectoralRollView(MeetingSubview):
         self.header.set_texts(_("Electoral roll"), subtitle)
         self.freeze.setVisible(roll.frozen_at is None and detail.kind in ASSEMBLIES)
         is_coming = detail.kind in ASSEMBLIES and detail.state not in ENDED_MEETING_STATES
-        self.newcomers.setVisible(roll.frozen_at is not None and is_coming)
+        self.newcomers.setVisible(roll.frozen_at is not None and is_coming and not roll.can_be_updated)
         self.update_button.setVisible(roll.can_be_updated)
         voting = sum(entry.may_vote for entry in roll.entries)
         self.chips.set_counts({"all": len(roll.entries), "voting": voting, "silent": len(roll.entries) - voting})

@@ -67,7 +67,7 @@ def build_list_pill(row: MeetingRow, today: date) -> PillSpec | None:
             return PillSpec(text=_("Under way"), tone="info")
         if row.to_send_count:
             return PillSpec(text=_("To send"), tone="warn")
-        if not row.shows_deadline:
+        if not (row.shows_deadline or row.is_postponed):
             return None
         if row.unconvened_count:
             return PillSpec(text=_("To convene"), tone="warn")
@@ -96,6 +96,8 @@ def build_meeting_state_pill(meeting: MeetingDetail) -> PillSpec:
     if meeting.to_send_count and meeting.held_on >= meeting.today:
         text = ngettext("To send to {count} member", "To send to {count} members", meeting.to_send_count)
         return PillSpec(text=text, tone="bad" if is_urgent else "warn", sign="act")
+    if meeting.has_unannounced_date:
+        return PillSpec(text=_("To convene"), tone="bad" if is_urgent else "warn", sign="act")
     is_to_convene = meeting.state is MeetingState.DRAFT and meeting.held_on >= meeting.today
     if is_to_convene and not meeting.shows_deadline:
         return PillSpec(text=pgettext("meeting", "Planned"), tone="neutral", sign="none")

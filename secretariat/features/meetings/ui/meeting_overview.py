@@ -622,7 +622,7 @@ class MeetingView(QFrame):
         if detail.state is MeetingState.CANCELLED:
             self._main_step = MeetingStep.CONVENE
             self.main.setText(_("Notify the recipients"))
-            was_announced = detail.convened_on is not None or detail.issued_count > 0
+            was_announced = detail.convened_on is not None or detail.issued_count > 0 or bool(detail.postponements)
             self.main.setVisible(was_announced and detail.held_on >= detail.today)
             return
         second = self.plan.second if self.plan is not None else None
@@ -655,7 +655,7 @@ class MeetingView(QFrame):
             self._main_step = MeetingStep.CONVENE
         elif detail.state is MeetingState.DRAFT:
             self._main_step = MeetingStep.CONVENE
-            text = _("Convene")
+            text = _("Announce the new date") if detail.postponements else _("Convene")
         elif detail.unconvened:
             count = len(detail.unconvened)
             self._main_step = MeetingStep.CONVENE

@@ -5,7 +5,7 @@ from __future__ import annotations
 from datetime import UTC, date, datetime, time, timedelta
 from zoneinfo import ZoneInfo
 
-from sqlalchemy import select
+from sqlalchemy import func, select
 from sqlalchemy.orm import Session
 
 from secretariat.db.change_journal import journal_change, journal_entry
@@ -42,3 +42,16 @@ def precedes_member_list(session: Session, day: date) -> bool:
     """Return whether a day is older than the first member's entry. Joining dates may then be mere dates of entry."""
     next_day = datetime.combine(day + timedelta(days=1), time(12), UTC)
     return day < load_member_coverage(session, next_day).entered_on
+
+
+def load_undated_entries_after(session: Session, day: date) -> dict[int, date]:
+    """Load by id the day of entry of the memberships that have no joining date and were entered after a day."""
+    entered_on = func.min(MembershipState.since)
+    query = (
+        select(MembershipState.membership_id, entered_on.label("entered_on"))
+        .join(Membership)
+        .where(Membership.joined_on.is_(None), MembershipState.state == State.ACTIVE)
+        .group_by(MembershipState.membership_id)
+        .having(entered_on > day)
+    )
+    return {row.membership_id: row.entered_on for row in session.execute(query)}

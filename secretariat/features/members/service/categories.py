@@ -2,16 +2,23 @@
 
 from __future__ import annotations
 
+from datetime import date, timedelta
 from fractions import Fraction
+from typing import Any
 
-from secretariat.core.i18n import N_
+from secretariat.core.i18n import N_, _
+from secretariat.core.questions import ActionQuestion, chooses_alternative
 from secretariat.core.text_normalization import normalize
+from secretariat.db.change_journal import load_insertion_times
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.base_service import BaseService
 from secretariat.features.members.commands import SaveCategory, SaveCollege
 from secretariat.features.members.models import Category, College
 from secretariat.features.members.rules.errors import CollegeWeightsExceededError, NameTakenError
 from secretariat.features.members.service.deletion import check_row_unreferenced
+
+# A category this recent is still being set up, so a change is more likely to be a correction.
+_SETUP_PERIOD = timedelta(days=30)
 
 
 class CategoryAndCollegeActions(BaseService):
@@ -21,7 +28,10 @@ class CategoryAndCollegeActions(BaseService):
         """Add or change a category and return its id. Raises ``NameTakenError``."""
         with self._store.write(N_("Category {name} recorded"), name=command.name) as unit:
             _check_name_free(unit, Category, command.name, command.id)
-            return unit.save(Category, command.id, command).id
+            if command.id is not None:
+                former_votes = _date_voting_change(unit, unit.get(Category, command.id), command, self._today(unit))
+                return unit.save(Category, command.id, command, former_votes=former_votes).id
+            return unit.save(Category, None, command).id
 
     def remove_category(self, category_id: int) -> None:
         """Remove an unused category. Raises ``InUseError`` if it is in use."""
@@ -45,6 +55,28 @@ class CategoryAndCollegeActions(BaseService):
             unit.label(N_("College {name} removed"), name=row.name)
             check_row_unreferenced(unit, College, row.id, row.name)
             unit.delete(row)
+
+
+def _date_voting_change(unit: WriteUnit, category: Category, command: SaveCategory, today: date) -> list[Any] | None:
+    """Return a category's ``former_votes`` after a command, asking whether a change also holds for the past."""
+    if (command.is_voting, command.votes) == (category.is_voting, category.votes):
+        return category.former_votes
+
+    created_at = load_insertion_times(unit.session, Category.__tablename__, [category.id]).get(category.id)
+    age = timedelta.max if created_at is None else unit.now - created_at
+    if age < timedelta(days=1):
+        return None
+
+    question = ActionQuestion(
+        title=_("Since when does this right to vote apply?"),
+        text=_("If it applies from today, past assemblies keep the former votes of “{name}”.", name=category.name),
+        proposed=_("From today"),
+        alternative=_("Since always"),
+        highlights_alternative=age < _SETUP_PERIOD,
+    )
+    if chooses_alternative(question):
+        return None
+    return [*(category.former_votes or ()), [today.isoformat(), category.is_voting, category.votes]]
 
 
 def _check_weights(unit: WriteUnit, command: SaveCollege) -> None:

@@ -178,12 +178,13 @@ class MeetingCheckInActions(LiveMeetingServiceBase):
             change = RollChange(
                 at=unit.now,
                 reason=command.reason.strip(),
-                votes=command.votes if command.may_vote else 0,
+                votes=(command.votes or line.weight) if command.may_vote else 0,
                 former_votes=line.votes if line.may_vote else 0,
                 former_reasons=tuple((message, values) for message, values in line.reasons),
             )
             line.history = [*(line.history or ()), change.to_json()]
             line.may_vote = command.may_vote
+            line.is_admitted = command.may_vote
             line.votes = change.votes
             note = find_guardian_note(line.reasons)
             reasons = [] if command.may_vote else [[command.reason.strip(), {}]]

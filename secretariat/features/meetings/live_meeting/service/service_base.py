@@ -18,9 +18,9 @@ from secretariat.features.meetings.live_meeting.rows import LiveMeetingDetail
 from secretariat.features.meetings.models import Meeting
 from secretariat.features.meetings.proxies.mutations import switch_to_names
 from secretariat.features.meetings.queries.applicable_statutes import build_statutes_snapshot
-from secretariat.features.meetings.queries.meetings import load_meeting_statutes, load_roll_record
+from secretariat.features.meetings.queries.meetings import load_meeting_statutes
 from secretariat.features.meetings.rules.states import MeetingState
-from secretariat.features.meetings.service.roll import ask_whether_video_counts, save_frozen_roll
+from secretariat.features.meetings.service.roll import ask_whether_video_counts, ensure_frozen_roll
 from secretariat.features.meetings.service.service_base import MeetingsServiceBase
 from secretariat.features.meetings.voting.vote_times import load_voting_progress
 
@@ -50,8 +50,7 @@ class LiveMeetingServiceBase(MeetingsServiceBase):
         live_meeting = queries.load_live_meeting_record(unit.session, meeting.id)
         if live_meeting is None and meeting.statutes != (snapshot := build_statutes_snapshot(unit.session, meeting)):
             meeting.statutes = snapshot
-        if load_roll_record(unit.session, meeting.id) is None:
-            save_frozen_roll(unit, meeting, self._load_roll(unit, meeting))
+        ensure_frozen_roll(unit, meeting, self._today(unit))
         if live_meeting is not None:
             return live_meeting
         return unit.add(

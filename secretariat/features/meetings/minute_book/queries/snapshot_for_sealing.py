@@ -31,6 +31,7 @@ from secretariat.features.meetings.models import (
     Meeting,
     MeetingAgendaItem,
     MeetingMinutes,
+    Postponement,
     Roll,
     RollLine,
 )
@@ -54,6 +55,7 @@ from secretariat.pdf.archive_metadata import ANNEX_RELATION, EmbeddedFile
 # (model, foreign key column, parent model); the parent is None if the key refers to the meeting.
 MEETING_TABLES: tuple[tuple[type[Record], str, type[Record] | None], ...] = (
     (MeetingAgendaItem, "meeting_id", None),
+    (Postponement, "meeting_id", None),
     (Annex, "meeting_id", None),
     (Attendance, "meeting_id", None),
     (Roll, "meeting_id", None),

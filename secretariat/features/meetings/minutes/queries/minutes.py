@@ -71,6 +71,7 @@ from secretariat.features.meetings.queries.meetings import (
     load_minutes_row,
 )
 from secretariat.features.meetings.queries.quorum import load_opening_snapshot, rewind_to_opening
+from secretariat.features.meetings.queries.roll_update import load_roll_differences
 from secretariat.features.meetings.rows import AgendaRow
 from secretariat.features.meetings.rules.agenda_subjects import AgendaSubject, get_standard_resolution_text
 from secretariat.features.meetings.rules.convocation import VERBAL_CONVOCATION
@@ -168,6 +169,7 @@ def load_meeting_facts(session: Session, meeting: Meeting, *, now: datetime, tod
         is_remote_possible=bool(meeting.video_link),
         failed_on=find_failed_quorum_date(session, meeting),
         convened_on=days,
+        postponements=detail.meeting.postponements,
         notice_warning=format_notice_warning(detail.meeting),
         channels=channels,
         is_convened_verbally=not channels and meeting.convened_way == VERBAL_CONVOCATION,
@@ -432,8 +434,9 @@ def _load_convocation_dates(session: Session, meeting: Meeting) -> tuple[tuple[d
     )
     rows = list(session.execute(query))
     days = sorted({sent_on for sent_on, _channel in rows})
-    if not days and meeting.convened_on is not None:
-        return (meeting.convened_on,), tuple(channel for channel in Channel if channel.value == meeting.convened_way)
+    if not days:
+        entered = () if meeting.convened_on is None else (meeting.convened_on,)
+        return entered, tuple(channel for channel in Channel if channel.value == meeting.convened_way)
     used = {channel for _sent_on, channel in rows}
     return tuple(days), tuple(channel for channel in Channel if channel in used)
 
@@ -585,4 +588,5 @@ def _load_check_context(session: Session, meeting: Meeting, today: date) -> comp
         usual_ends=ends,
         undeclared=undeclared,
         ineligible=unfit,
+        is_roll_outdated=any(change.affects_counts for change in load_roll_differences(session, meeting, today)),
     )

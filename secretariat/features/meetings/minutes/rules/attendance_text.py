@@ -37,6 +37,7 @@ from secretariat.features.meetings.text.meeting_phrases import (
     format_vote_count,
     join_clauses,
 )
+from secretariat.features.meetings.text.postponement import format_postponement_history
 from secretariat.features.members.rules.members import Gender
 
 
@@ -301,11 +302,18 @@ def build_convocation_blocks(facts: MeetingFacts) -> list[str]:
         sentences.append(
             _("The quorum was not reached at the first meeting, on {date}.", date=format_date(facts.failed_on))
         )
-    if facts.convened_on:
-        ways = [VERBAL_CONVOCATION] if facts.is_convened_verbally else [channel.value for channel in facts.channels]
+
+    days = facts.convened_on
+    if facts.postponements:
+        sentences.append(format_postponement_history(facts.postponements, facts.held_on, min(days, default=None)))
+        if len(days) == 1:
+            days = ()  # That sentence gives it.
+
+    ways = [VERBAL_CONVOCATION] if facts.is_convened_verbally else [channel.value for channel in facts.channels]
+    if days or ways or (facts.convened_on and facts.convened_by):
         details = join_sentences(
             prefix_with_of(facts.convened_by) if facts.convened_by else "",
-            _format_sending_dates(facts.convened_on),
+            _format_sending_dates(days) if days else "",
             format_list([_(CONVOCATION_WAYS[way]) for way in ways]),
         )
         if facts.rank == 2:

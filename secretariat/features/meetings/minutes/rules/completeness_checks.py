@@ -116,6 +116,7 @@ class MinutesCheckContext:
     ineligible: Mapping[int, tuple[tuple[int, str, str], ...]] = field(default_factory=dict)
     """By election id, (member id, name, reasons) for winners with eligibility warnings."""
     totals_requirements: TotalsRequirements | None = None
+    is_roll_outdated: bool = False
 
 
 def find_missing_content(facts: MeetingFacts, body: str) -> tuple[Reason, ...]:
@@ -143,6 +144,8 @@ def compute_minutes_checks(
         results += _iter_totals_checks(facts.attendance.totals, context.totals_requirements)
     if context is not None and facts.notice_warning:
         results.append(_build_notice_check(facts.notice_warning))
+    if context is not None and context.is_roll_outdated:
+        results.append(_build_outdated_roll_check())
     for item in _get_discussed_items(facts):
         if _has_unannounced_vote(item, facts):
             results.append(_build_unannounced_check(item))
@@ -219,7 +222,8 @@ def _iter_meeting_checks(facts: MeetingFacts, text: str) -> Iterator[MinutesChec
         N_("the place of the meeting"), facts.place or facts.is_remote_possible, MinutesFixTarget.OPENING, hint=opening
     )
     # The user may have typed the convocation's day and way as text.
-    is_dated = facts.convened_on or _CONVENED_ON.search(text)
+    # After a postponement, the text already has the date of a convocation that no longer counts.
+    is_dated = facts.convened_on or (not facts.postponements and _CONVENED_ON.search(text))
     yield _build_check(N_("the date the convocation was sent"), is_dated, MinutesFixTarget.CONVOCATION, hint=opening)
     has_channel = (
         facts.channels
@@ -334,6 +338,13 @@ def _build_rewording_check(entry: MinutesEntry) -> MinutesCheck:
 def _build_notice_check(warning: str) -> MinutesCheck:
     """Warn about a late convocation. It may be true, so it does not block finishing."""
     check = _build_check(N_("sufficient notice of the meeting"), False, MinutesFixTarget.TEXT, hint=warning)
+    return replace(check, is_required=False)
+
+
+def _build_outdated_roll_check() -> MinutesCheck:
+    """Warn that the records now give other votes than the frozen roll, which may still be the right one."""
+    hint = _("Records have changed since this list was drawn up.")
+    check = _build_check(N_("an up-to-date list of voters"), False, MinutesFixTarget.ATTENDANCE, hint=hint)
     return replace(check, is_required=False)
 
 

@@ -10,6 +10,7 @@ from fractions import Fraction
 from secretariat.features.association.rules import MajorityBase, MeetingKind, TieBreak
 from secretariat.features.meetings.minutes.rules.name_formatting import FormattedName
 from secretariat.features.meetings.rules.attendance_totals import AttendanceTotals
+from secretariat.features.meetings.rules.convocation import PostponementRow
 from secretariat.features.meetings.rules.states import AssemblyPart
 from secretariat.features.meetings.voting.rules.enums import BallotChoice, ResolutionState, VoteProcedure
 from secretariat.features.meetings.voting.rules.for_against_majority import Verdict, VoteTally
@@ -372,6 +373,7 @@ class MeetingFacts:
     is_remote_possible: bool = False
     convened_by: str = ""
     convened_on: tuple[date, ...] = ()
+    postponements: tuple[PostponementRow, ...] = ()
     channels: tuple[Channel, ...] = ()
     is_convened_verbally: bool = False
     documents: tuple[str, ...] = ()

@@ -12,6 +12,7 @@ from secretariat.core.text_normalization import collapse_spaces
 from secretariat.db.attachments import store_attachment
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.db.version_conflicts import check_value_unchanged
+from secretariat.features.association.rules import VotingRightsCutoff
 from secretariat.features.meetings.live_meeting.service.service_base import lock_meeting
 from secretariat.features.meetings.minutes.commands import AddAnnex, RecordExternalConvocation
 from secretariat.features.meetings.minutes.queries.minutes import load_annexes, load_meeting_facts
@@ -26,10 +27,16 @@ from secretariat.features.meetings.minutes.rules.fact_placeholders import (
 )
 from secretariat.features.meetings.minutes.rules.minutes_generator import build_minutes_entries, is_linked_to_facts
 from secretariat.features.meetings.models import Annex, Meeting, MeetingMinutes
-from secretariat.features.meetings.queries.meetings import load_minutes_record
+from secretariat.features.meetings.queries.meetings import (
+    load_meeting_statutes,
+    load_minutes_record,
+    load_postponement_rows,
+)
 from secretariat.features.meetings.rules.convocation import VERBAL_CONVOCATION
 from secretariat.features.meetings.rules.states import MeetingState, MinutesState
 from secretariat.features.meetings.service.convocations import mark_convened
+from secretariat.features.meetings.service.postponement import replace_postponements
+from secretariat.features.meetings.service.roll import refresh_roll
 from secretariat.features.meetings.service.service_base import MeetingsServiceBase, check_minutes_not_signed
 
 # Earlier versions recorded a convocation by adding this sentence to the draft, where it would state a second day.
@@ -80,20 +87,23 @@ class MinutesTextActions(MeetingsServiceBase):
             meeting = lock_unsigned_meeting(unit, command.meeting_id)
             today = self._today(unit)
             unit.label(N_("{title} convened"), title=meeting.title)
-            if command.sent_on > meeting.held_on:
-                raise ValidationError(
-                    {"sent_on": UserError(N_("The convocation must be sent before the meeting. Correct the date."))}
-                )
-            if command.sent_on > today:
-                raise ValidationError(
-                    {"sent_on": UserError(N_("This date is in the future. Enter the date it was sent."))}
-                )
+            _check_sending_date(command.sent_on, meeting.held_on, today)
+            postponements = command.postponements
+            if postponements is None:
+                postponements = load_postponement_rows(unit.session, meeting)
+            replace_postponements(unit, meeting, postponements, command.sent_on, today)
+
+            is_new_date = command.sent_on != meeting.convened_on
             # The agenda of a past meeting is typed afterwards, which does not make its items late.
-            if meeting.state is MeetingState.DRAFT and meeting.held_on >= today:
+            if command.sent_on and meeting.state is MeetingState.DRAFT and meeting.held_on >= today:
                 mark_convened(unit, meeting, command.sent_on, issued_at=unit.now)
             meeting.convened_on = command.sent_on
             meeting.convened_way = command.channel.value if command.channel else VERBAL_CONVOCATION
-            if (minutes := load_minutes_record(unit.session, meeting.id)) is not None:
+
+            cutoff = load_meeting_statutes(unit.session, meeting).reference_day
+            if is_new_date and cutoff is VotingRightsCutoff.CONVOCATION and meeting.held_on <= today:
+                refresh_roll(unit, meeting, today)
+            if command.sent_on and (minutes := load_minutes_record(unit.session, meeting.id)) is not None:
                 minutes.body = _FORMER_CONVOCATION_SENTENCE.sub("", minutes.body)
 
     def add_annex(self, command: AddAnnex) -> int:
@@ -140,6 +150,18 @@ class MinutesTextActions(MeetingsServiceBase):
         if spot is not None:
             place_fact(unit, meeting, key, spot, self._today(unit))
         unit.touch(minutes)
+
+
+def _check_sending_date(sent_on: date | None, held_on: date, today: date) -> None:
+    if sent_on is None and held_on > today:
+        message = N_("Enter this date, so that the notice period can be checked.")
+    elif sent_on is not None and sent_on > held_on:
+        message = N_("The convocation must be sent before the meeting. Correct the date.")
+    elif sent_on is not None and sent_on > today:
+        message = N_("This date is in the future. Enter the date it was sent.")
+    else:
+        return
+    raise ValidationError({"sent_on": UserError(message)})
 
 
 def place_fact(unit: WriteUnit, meeting: Meeting, key: str, spot: MinutesPosition, today: date) -> None:

@@ -77,10 +77,10 @@ class RollCorrectionPanel(QWidget):
         """Open the form for the reason and the number of votes."""
         if self._elector is not None:
             self.explanation.setText(_("{name}: remember to record the payment under “Dues”.", name=self._elector.name))
+            self.votes.setText(str(self._elector.weight))
         self.start_button.hide()
         self._form.show()
         self.reason.setText(for_document(_("Dues paid at the door")))
-        self.votes.setText("1")
         self.begun.emit()
         self.reason.setFocus()
         self.reason.selectAll()

@@ -37,6 +37,7 @@ from secretariat.features.meetings.rows import MeetingDetail
 from secretariat.features.meetings.rules.convocation import CONVOCATION_WAYS, VERBAL_CONVOCATION
 from secretariat.features.meetings.rules.states import HELD_MEETING_STATES, AttendanceStatus
 from secretariat.features.meetings.ui.minutes.generic_fact_dialog import FactDialog
+from secretariat.features.meetings.ui.minutes.postponement_fields import PostponementFields
 from secretariat.features.members.rules.members import Channel
 from secretariat.ui.actions import act
 from secretariat.ui.context import UiContext
@@ -265,26 +266,32 @@ def open_opening_dialog(location: MinutesLocation, focus_key: str = "") -> FactD
 
 def open_convocation_dialog(context: UiContext, parent: QWidget, meeting: MeetingDetail) -> FactDialog:
     """Open a dialog to record or correct when and how a meeting was convened outside this program."""
-    dialog = FactDialog(context, parent, _("Convocation"), meeting.title, height=270)
+    dialog = FactDialog(context, parent, _("Convocation"), meeting.title, height=380)
     options = [(way, _(text)) for way, text in CONVOCATION_WAYS.items()]
-    dialog.form.add(
-        "sent_on", _("Convocation sent on"), DateEdit(DateTense.PAST, today=context.today), 6, required=True
-    )
+    sent_on = DateEdit(DateTense.PAST, today=context.today)
+    dialog.form.add("sent_on", _("Convocation sent on"), sent_on, 6, required=meeting.held_on > meeting.today)
     dialog.form.add("way", _("Sending method"), ComboField([(None, _("To be chosen")), *options]), 6)
+    former_dates = PostponementFields(dialog.form, meeting)
 
     def build_command(values: dict[str, Any]) -> RecordExternalConvocation:
         if values["way"] is None:
             raise ValidationError({"way": UserError(N_("Choose how the convocation was sent."))})
-        channel = None if values["way"] == VERBAL_CONVOCATION else Channel(values["way"])
-        return RecordExternalConvocation(meeting_id=meeting.id, sent_on=values["sent_on"], channel=channel)
+        return RecordExternalConvocation(
+            meeting_id=meeting.id,
+            sent_on=values["sent_on"],
+            channel=None if values["way"] == VERBAL_CONVOCATION else Channel(values["way"]),
+            postponements=former_dates.read_rows(values),
+        )
 
-    return dialog.open_with(
+    dialog.open_with(
         f"fact:{meeting.id}:convocation:0",
-        {"sent_on": meeting.convened_on, "way": meeting.convened_way or None},
+        {"sent_on": meeting.convened_on, "way": meeting.convened_way or None, **former_dates.initial_values},
         build_command,
         context.opened.minutes.record_external_convocation,
         "way" if meeting.convened_on and not meeting.convened_way else "sent_on",
     )
+    former_dates.show_filled()
+    return dialog
 
 
 def correct_convocation(location: MinutesLocation) -> FactDialog:

@@ -1,0 +1,149 @@
+"""Record that a meeting was moved after its date was announced (decision 028)."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from datetime import date
+
+from sqlalchemy import func
+
+from secretariat.core.errors import UserError
+from secretariat.core.i18n import N_, _
+from secretariat.core.locale_formatting import format_date
+from secretariat.core.questions import ActionQuestion, chooses_alternative
+from secretariat.db.change_journal import load_insertion_times
+from secretariat.db.unit_of_work import WriteUnit
+from secretariat.features.mail.models import Mailing, Message
+from secretariat.features.mail.rules.message_states import MANUAL_SEND_STATES, QUEUED_STATES, UNSENT_STATES
+from secretariat.features.meetings.models import Meeting, Postponement
+from secretariat.features.meetings.queries.applicable_statutes import build_statutes_snapshot
+from secretariat.features.meetings.queries.convocation_send_log import (
+    load_unsent_convocations,
+    select_all_convocations,
+    select_current_convocations,
+)
+from secretariat.features.meetings.queries.meetings import load_postponement_records, load_postponement_rows
+from secretariat.features.meetings.rules.convocation import PostponementRow
+from secretariat.features.meetings.rules.states import MeetingState
+from secretariat.features.meetings.service.convocations import flag_late_items, withdraw_convocations
+
+
+def record_date_change(unit: WriteUnit, meeting: Meeting, former_on: date, today: date) -> None:
+    """Record a postponement if the members were told ``former_on``. The meeting is then to be convened again.
+
+    Returning to the last announced date before anything else was sent cancels that postponement instead.
+    """
+    if meeting.state not in (MeetingState.DRAFT, MeetingState.CONVENED):
+        return
+
+    session = unit.session
+    last_sent_on = session.scalar(select_current_convocations(meeting.id, func.max(Message.sent_on)))
+    unsent_states = {message.state for message in load_unsent_convocations(session, meeting.id)}
+    may_have_left = meeting.convened_on is not None or bool(unsent_states.difference(QUEUED_STATES))
+    was_announced = last_sent_on is not None or (may_have_left and _ask_whether_announced(meeting, former_on, today))
+
+    # Marking these as sent later would convene the meeting with letters that give another day.
+    withdraw_convocations(unit, meeting, UNSENT_STATES)
+    if unsent_states & MANUAL_SEND_STATES:
+        unit.notices.append(
+            _("The convocations already printed or saved as drafts do not show this change. Create them again.")
+        )
+
+    if was_announced:
+        _postpone(unit, meeting, former_on, meeting.convened_on or last_sent_on, today)
+    else:
+        cancel_reverted_postponement(unit, meeting)
+
+
+def _ask_whether_announced(meeting: Meeting, former_on: date, today: date) -> bool:
+    """Ask what the outbox cannot tell: whether a convocation gave the former date."""
+    title = _("Were the members convened for {date}?", date=format_date(former_on))
+    text = _("If so, the meeting needs a convocation for its new date, and the minutes give both dates.")
+    moved = _("Yes, the meeting is moved")
+    mistaken = _("No, only correct the date")
+
+    if meeting.convened_on is not None and meeting.held_on >= today:
+        return not chooses_alternative(ActionQuestion(title=title, text=text, proposed=moved, alternative=mistaken))
+    return chooses_alternative(ActionQuestion(title=title, text=text, proposed=mistaken, alternative=moved))
+
+
+def _postpone(unit: WriteUnit, meeting: Meeting, former_on: date, convened_on: date | None, today: date) -> None:
+    unit.add(
+        Postponement(
+            meeting_id=meeting.id,
+            planned_on=former_on,
+            convened_on=convened_on,
+            convened_way=meeting.convened_way,
+            last_mailing_id=unit.session.scalar(select_all_convocations(meeting.id, func.max(Mailing.id))),
+        )
+    )
+    meeting.state = MeetingState.DRAFT
+    meeting.convened_on = None
+    meeting.convened_way = ""
+
+    if meeting.held_on >= today:
+        unit.notices.append(_("The members have not been told the new date yet."))
+        if meeting.proxies_due_on or meeting.candidacies_due_on:
+            unit.notices.append(_("Check the deadlines for proxies and candidacies."))
+
+
+def cancel_reverted_postponement(unit: WriteUnit, meeting: Meeting) -> None:
+    """Delete the last postponement if the meeting is back on the date given up, whose convocation counts again."""
+    records = load_postponement_records(unit.session, meeting.id)
+    if not records or records[-1].planned_on != meeting.held_on:
+        return
+
+    last = records[-1]
+    meeting.convened_on = last.convened_on
+    meeting.convened_way = last.convened_way
+    if meeting.state is MeetingState.DRAFT and last.convened_on is not None:
+        meeting.state = MeetingState.CONVENED
+        meeting.statutes = build_statutes_snapshot(unit.session, meeting)
+        recorded_at = load_insertion_times(unit.session, Postponement.__tablename__, [last.id])
+        flag_late_items(unit, meeting, recorded_at.get(last.id, unit.now))
+    unit.delete(last)
+
+
+def replace_postponements(
+    unit: WriteUnit, meeting: Meeting, rows: Sequence[PostponementRow], sent_on: date | None, today: date
+) -> None:
+    """Store the former dates of a meeting as typed afterwards; ``sent_on`` is the day of the final convocation.
+
+    Raises ``UserError`` if the dates contradict each other or the outbox.
+    """
+    _check_dates(rows, meeting.held_on, sent_on or today)
+    if tuple(rows) == load_postponement_rows(unit.session, meeting):
+        return
+
+    former = load_postponement_records(unit.session, meeting.id)
+    for row in rows:
+        record = Postponement(meeting_id=meeting.id, planned_on=row.planned_on, convened_on=row.convened_on)
+        if same := next((other for other in former if other.planned_on == row.planned_on), None):
+            record.convened_way = same.convened_way
+            record.last_mailing_id = same.last_mailing_id
+            former.remove(same)
+            unit.delete(same)
+        unit.add(record)
+
+    for record in former:
+        if record.last_mailing_id is not None:
+            raise UserError(
+                N_("Convocations were sent for {date}. Keep this date among the former dates."),
+                date=format_date(record.planned_on),
+            )
+        unit.delete(record)
+
+
+def _check_dates(rows: Sequence[PostponementRow], held_on: date, last_sent_on: date) -> None:
+    next_planned_on = held_on
+    next_sent_on = last_sent_on
+    for row in reversed(rows):
+        if row.planned_on == next_planned_on:
+            raise UserError(N_("The former date is the same as the new one. Correct it, or leave it empty."))
+        if row.convened_on is not None and row.convened_on > min(row.planned_on, next_sent_on):
+            raise UserError(
+                N_("The convocation for {date} must precede that day and the next convocation. Check the dates."),
+                date=format_date(row.planned_on),
+            )
+        next_planned_on = row.planned_on
+        next_sent_on = row.convened_on or next_sent_on

@@ -1,0 +1,205 @@
+"""Test the letters, notice and minutes of a meeting whose date changes."""
+
+from datetime import UTC, date, datetime, time, timedelta
+from pathlib import Path
+from typing import Any
+
+import pytest
+
+from secretariat.application import Application
+from secretariat.core.clock import FixedClock
+from secretariat.core.errors import UserError
+from secretariat.core.field_copying import copy_fields
+from secretariat.core.questions import answering
+from secretariat.features.meetings.commands import SaveAgendaItem, SaveMeeting
+from secretariat.features.meetings.minutes.commands import RecordExternalConvocation
+from secretariat.features.meetings.rows import MeetingDetail
+from secretariat.features.meetings.rules.convocation import PostponementRow
+from secretariat.features.meetings.rules.states import Ballot, MeetingState
+from secretariat.features.meetings.text.meeting_phrases import format_notice_warning
+from secretariat.features.members.rules.members import Channel
+from tests.helpers.meetings import generate_minutes
+from tests.helpers.services.convening import board
+from tests.helpers.services.convocations import text_of
+from tests.helpers.services.meetings_sample import convoke, mark_convocations_sent, prepare
+
+
+def june(day: int) -> date:
+    return date(2027, 6, day)
+
+
+class Assembly:
+    """Drive the sample assembly, planned for 17 June 2027."""
+
+    def __init__(self, app: Application, clock: FixedClock, folder: Path) -> None:
+        self.app = app
+        self.clock = clock
+        self.file = folder / "letters.pdf"
+        self.sample = prepare(app)
+        self.id = self.sample.meeting_id
+
+    @property
+    def detail(self) -> MeetingDetail:
+        return self.app.meetings.detail(self.id)
+
+    def go_to(self, day: int) -> None:
+        self.clock.instant = datetime(2027, 6, day, 18, tzinfo=UTC)
+
+    def change(self, **values: Any) -> None:
+        self.clock.instant += timedelta(minutes=1)
+        self.app.meetings.save_meeting(copy_fields(SaveMeeting, self.detail, meeting_id=self.id, **values))
+
+    def send(self, day: int, *, is_erratum: bool = False) -> None:
+        self.go_to(day)
+        convoke(self.app, self.id, self.file, is_erratum=is_erratum)
+        mark_convocations_sent(self.app, self.id)
+
+    def record(self, sent_on: date | None, **values: Any) -> None:
+        command = RecordExternalConvocation(meeting_id=self.id, sent_on=sent_on, channel=Channel.PAPER, **values)
+        self.app.minutes.record_external_convocation(command)
+
+    def read_letters(self) -> str:
+        return " ".join(text_of(self.file).split())
+
+    def read_minutes(self) -> str:
+        return " ".join(generate_minutes(self.app, self.id).split())
+
+
+@pytest.fixture
+def assembly(app: Application, clock: FixedClock, tmp_path: Path) -> Assembly:
+    return Assembly(app, clock, tmp_path)
+
+
+HISTORY = "Convoquée le 2 juin pour le 17 juin, reportée au 24 juin par convocation du 15 juin 2027."
+
+
+@pytest.mark.both_databases
+@pytest.mark.parametrize("is_erratum", [False, True])
+def test_papers_give_both_dates_and_notice_runs_from_the_last_letter(assembly: Assembly, is_erratum: bool) -> None:
+    assembly.send(2)
+    assembly.change(held_on=june(24))
+    assembly.send(15, is_erratum=is_erratum)
+
+    assert HISTORY in assembly.read_minutes()
+    assert "L’assemblée du 17 juin est reportée au 24 juin 2027." in assembly.read_letters()
+    assert "15 juin" in " ".join(format_notice_warning(assembly.detail).split())
+
+
+def test_the_email_announces_the_new_date_to_those_already_convened(assembly: Assembly) -> None:
+    assembly.send(2)
+    assembly.change(held_on=june(16))
+
+    letters = assembly.app.meetings.convocation_letters(assembly.id)
+    reader = next(row for row in letters.addressees if row.party_id == assembly.sample.members["Abeille"])
+    email = letters.build_letter(reader, by_email=True)
+    assert reader.exclusion_reason is None
+    assert email.subject.startswith("Nouvelle date")
+    assert "est avancée au 16" in str(email.parts[0])
+
+
+def test_minutes_give_every_announced_date_and_no_other(assembly: Assembly) -> None:
+    assembly.send(2)
+    assembly.change(held_on=june(23))
+    assembly.change(held_on=june(24))
+    assembly.send(5)
+    assembly.change(held_on=june(17))
+    assembly.send(8)
+    assert (
+        "Convoquée le 2 juin pour le 17 juin, reportée au 24 juin par convocation du 5 juin, "
+        "avancée au 17 juin par convocation du 8 juin 2027."
+    ) in assembly.read_minutes()
+
+
+@pytest.mark.parametrize("by_undo", [False, True])
+def test_moving_back_before_writing_restores_the_first_convocation(assembly: Assembly, by_undo: bool) -> None:
+    assembly.send(2)
+    minutes = assembly.read_minutes()
+    assembly.change(held_on=june(24))
+    assert assembly.detail.state is MeetingState.DRAFT
+
+    if by_undo:
+        assembly.app.undo()
+    else:
+        assembly.change(held_on=june(17))
+    assert assembly.app.meetings.detail(assembly.id).state is MeetingState.CONVENED
+    assert assembly.read_minutes() == minutes
+
+
+def test_a_date_fixed_before_sending_and_a_new_hour_are_not_postponements(assembly: Assembly) -> None:
+    assembly.change(held_on=june(24))
+    assembly.send(2)
+    assembly.change(starts=time(20), room="Mairie")
+    assembly.send(15, is_erratum=True)
+    assert "report" not in assembly.read_minutes()
+    assert assembly.detail.convened_on == june(2)
+
+
+def test_letters_printed_for_another_date_cannot_convene(assembly: Assembly) -> None:
+    convoke(assembly.app, assembly.id, assembly.file)
+    assembly.change(held_on=june(24))
+    assert mark_convocations_sent(assembly.app, assembly.id) == 0
+    assert assembly.detail.postponements == ()
+
+
+@pytest.mark.parametrize("is_typo", [False, True])
+def test_moving_a_meeting_convened_elsewhere_asks_whether_it_was_announced(assembly: Assembly, is_typo: bool) -> None:
+    assembly.go_to(15)
+    assembly.record(june(2))
+    with answering(lambda _question: is_typo):
+        assembly.change(held_on=june(24))
+    assembly.record(june(15))
+    assert (HISTORY in assembly.read_minutes()) is not is_typo
+
+
+def test_a_postponement_can_be_typed_up_and_removed(assembly: Assembly) -> None:
+    assembly.change(held_on=june(24))
+    assembly.go_to(30)
+    former = (PostponementRow(planned_on=june(17), convened_on=june(2)),)
+    with pytest.raises(UserError, match="Vérifiez les dates"):
+        assembly.record(june(1), postponements=former)
+    with pytest.raises(UserError, match="identique"):
+        assembly.record(june(15), postponements=(PostponementRow(planned_on=june(24)),))
+
+    assembly.record(june(15), postponements=former)
+    assert HISTORY in assembly.read_minutes()
+    assembly.record(june(15), postponements=())
+    assert "reportée" not in assembly.read_minutes()
+
+
+def test_minutes_ask_for_the_convocation_to_the_new_date(assembly: Assembly) -> None:
+    assembly.send(2)
+    assembly.change(held_on=june(24))
+    assembly.go_to(30)
+    assert ("the date the convocation was sent", {}) in assembly.app.minutes.missing_content(assembly.id)
+    with pytest.raises(UserError, match="Gardez ce jour"):
+        assembly.record(june(15), postponements=())
+
+
+def test_the_new_convocation_announces_items_added_since_the_first(assembly: Assembly) -> None:
+    assembly.send(2)
+    assembly.go_to(3)
+    item = SaveAgendaItem(meeting_id=assembly.id, title="Local", details="L’assemblée loue.", ballot=Ballot.OPEN)
+    assembly.app.meetings.save_agenda_item(item)
+    assembly.change(held_on=june(30))
+    assembly.send(4)
+    assert "Projet de résolution : L’assemblée loue." in assembly.read_letters()
+    assert not any(row.is_late for row in assembly.detail.agenda)
+
+
+def test_a_board_meeting_is_postponed_likewise(assembly: Assembly) -> None:
+    assembly.id = board(assembly.app, assembly.sample)
+    assembly.change(held_on=june(17))
+    assembly.send(2)
+    assembly.change(held_on=june(24))
+    assembly.send(15)
+    assert "La réunion du 17 juin est reportée au 24 juin 2027." in assembly.read_letters()
+    assert HISTORY in assembly.read_minutes()
+
+
+def test_the_way_of_convening_needs_no_date_once_the_meeting_is_past(assembly: Assembly) -> None:
+    with pytest.raises(UserError):
+        assembly.record(None)
+    assembly.go_to(30)
+    assembly.record(None)
+    assert "par courrier." in assembly.read_minutes()
+    assert "envoyée le" not in assembly.read_minutes()
