@@ -110,6 +110,7 @@ class MeetingAgendaItem(Record):
     carried_from_id: Mapped[int | None] = mapped_column(ForeignKey("agenda_item.id"), default=None)
     subject: Mapped[AgendaSubject] = mapped_column(EnumType(AgendaSubject), default=AgendaSubject.OTHER)
     about: Mapped[str] = mapped_column(default="")  # key of the accepted agenda suggestion, if any
+    is_dropped: Mapped[bool] = mapped_column(default=False)  # its text was announced, but not voted or dealt with
 
 
 class MeetingDocument(Record):

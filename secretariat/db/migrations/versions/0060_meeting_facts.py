@@ -21,7 +21,7 @@ def upgrade() -> None:
     _add_blank_proxy_practice()
     _keep_voting_weights()
     _record_postponements()
-    _describe_finished_minutes()
+    _describe_voted_texts()
     _unify_term_limit()
     _name_company_groups()
 
@@ -137,8 +137,15 @@ def _find_announced_date(meeting_id: int, mailing_id: int) -> date | None:
     return None
 
 
-def _describe_finished_minutes() -> None:
-    pass
+def _describe_voted_texts() -> None:
+    op.add_column("resolution", sa.Column("own_subject", sa.String(32), nullable=True))
+    op.add_column("agenda_item", sa.Column("is_dropped", sa.Boolean(), nullable=False, server_default=sa.false()))
+
+    # Minutes now print the text of an item without a vote, which must not pass a mere proposal off as a decision.
+    op.execute(
+        "UPDATE agenda_item SET is_dropped = TRUE WHERE ballot = 'none' AND (details LIKE 'L_assemblée %' "
+        "OR id IN (SELECT agenda_item_id FROM sitting_note WHERE text = 'Ce point n’a pas été traité.'))"
+    )
 
 
 def _unify_term_limit() -> None:

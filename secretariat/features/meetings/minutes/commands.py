@@ -224,7 +224,7 @@ class RecordExternalConvocation:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class CorrectOpening:
-    """Correct a meeting's opening officers, title, place, and opening and closing times; None keeps a value.
+    """Correct a meeting's opening officers, date, title, place, and opening and closing times; None keeps a value.
 
     A meeting that was not run live stores only ``hours``, its optional start and end.
     """
@@ -233,6 +233,7 @@ class CorrectOpening:
     chaired_by: str
     secretary: str
     tellers: str = ""
+    held_on: date | None = None
     title: str | None = field(default=None, metadata=TITLE_OR_PLACE)
     room: str | None = field(default=None, metadata=TITLE_OR_PLACE)
     street: str | None = field(default=None, metadata=TITLE_OR_PLACE)

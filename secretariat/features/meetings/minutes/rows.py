@@ -11,6 +11,8 @@ from secretariat.features.meetings.minutes.rules.completeness_checks import Minu
 from secretariat.features.meetings.minutes.rules.fact_placeholders import MinutesEntry
 from secretariat.features.meetings.minutes.rules.meeting_facts import MeetingFacts
 from secretariat.features.meetings.minutes.rules.speaker_autocomplete import SpeakerIndex
+from secretariat.features.meetings.rows import MeetingDetail
+from secretariat.features.meetings.rules.states import HELD_MEETING_STATES, MeetingState
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -35,7 +37,15 @@ def get_opening_values(facts: MeetingFacts, detail: LiveMeetingDetail) -> dict[s
         "chaired_by": officers.chaired_by or (facts.chair.text if facts.chair else ""),
         "secretary": officers.secretary or (facts.secretary.text if facts.secretary else ""),
         "tellers": detail.tellers,
+        "held_on": facts.held_on,
         **{name: getattr(detail.meeting, name) for name in TITLE_AND_PLACE_FIELDS},
         "opened_at": facts.opened_at or detail.meeting.starts,
         "closed_at": facts.closed_at or detail.meeting.ends,
     }
+
+
+def can_correct_date(meeting: MeetingDetail) -> bool:
+    """Return whether the minutes may change the date. Changing an announced date beforehand is a postponement."""
+    if meeting.state in HELD_MEETING_STATES:
+        return True
+    return meeting.state is not MeetingState.OPEN and not meeting.issued_count

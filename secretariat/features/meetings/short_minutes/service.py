@@ -44,12 +44,11 @@ from secretariat.features.meetings.queries.meetings import (
     load_minutes_record,
 )
 from secretariat.features.meetings.rules.states import (
-    SERIES,
     AttendanceStatus,
     MeetingState,
     MinutesState,
-    format_meeting_reference,
 )
+from secretariat.features.meetings.service.date_change import propagate_date_change, update_reference
 from secretariat.features.meetings.service.meetings import add_meeting, ensure_committee_id
 from secretariat.features.meetings.service.roll import delete_frozen_roll, save_frozen_roll
 from secretariat.features.meetings.short_minutes import queries
@@ -147,6 +146,7 @@ class ShortMinutesService(MinutesOutputActions):
             meeting.minutes_state = MinutesState.SEALED
             if page.versions and facts == load_last_content(session, meeting_id)["facts"]:
                 return
+            update_reference(unit, meeting)
             get_or_create_minutes(unit, meeting).signed_on = today
             meeting.statutes = load_meeting_statutes(session, meeting).to_json()
             _replace_roll(unit, meeting, page.content, today)
@@ -275,18 +275,17 @@ def _store_content(unit: WriteUnit, meeting: Meeting, old: ShortMinutes, new: Sh
         meeting.kind = new.body.kind
         meeting.body_id, meeting.title = _resolve_body(unit, new.body)
         meeting.statutes = None
+    former_on = meeting.held_on
     meeting.held_on = new.held_on
+    propagate_date_change(unit, meeting, former_on)
     meeting.starts = new.starts
     if new.place != queries.format_place(meeting):
         meeting.room = new.place
         meeting.street = ""
         meeting.postcode = ""
         meeting.city = ""
-    series = f"{new.held_on.year}-{SERIES[meeting.kind]}"
-    if not meeting.reference.startswith(series) and not load_signed_records(unit.session, meeting.id):
-        meeting.reference = format_meeting_reference(
-            meeting.kind, new.held_on.year, unit.take_number(f"meeting-{series}")
-        )
+    if not load_signed_records(unit.session, meeting.id):  # A correction may still be discarded.
+        update_reference(unit, meeting)
     meeting.state = MeetingState.CLOSED
     meeting.minutes_state = MinutesState.DRAFT
     minutes = get_or_create_minutes(unit, meeting)

@@ -12,6 +12,7 @@ from secretariat.db.model_base import Record
 from secretariat.features.association.rules import MajorityBase, TieBreak
 from secretariat.features.committees.rules import MandateFunction
 from secretariat.features.meetings.models import MeetingAgendaItem
+from secretariat.features.meetings.rules.agenda_subjects import AgendaSubject
 from secretariat.features.meetings.rules.states import AssemblyPart
 from secretariat.features.meetings.voting.rules.enums import (
     BallotChoice,
@@ -64,8 +65,17 @@ class Resolution(Record):
     amended_by: Mapped[str] = mapped_column(default="")
     # A serialised ``StatedResult`` if the result was typed up after the meeting.
     stated: Mapped[dict[str, Any] | None] = mapped_column(Json, default=None)
+    # The answer given when the text suggested another subject: ``OTHER`` keeps the item's. None if nobody was asked.
+    own_subject: Mapped[AgendaSubject | None] = mapped_column(EnumType(AgendaSubject), default=None)
 
     item: Mapped[MeetingAgendaItem | None] = relationship(lazy="joined", viewonly=True)
+
+    @property
+    def subject(self) -> AgendaSubject:
+        """Return the subject that sets the majority, the quorum and what is declared."""
+        if self.own_subject is not None and self.own_subject is not AgendaSubject.OTHER:
+            return self.own_subject
+        return self.item.subject if self.item else AgendaSubject.OTHER
 
     @property
     def is_recorded_live(self) -> bool:

@@ -28,6 +28,7 @@ from secretariat.features.meetings.minute_book.rules import (
     format_signed_name,
 )
 from secretariat.features.meetings.models import Meeting
+from secretariat.features.meetings.rules.states import LOCKED_MINUTES
 
 SERIES = "register"
 # The content holds the whole record of a meeting, so it is loaded only for verification.
@@ -75,16 +76,15 @@ def load_signed_document_rows(session: Session, meeting: Meeting) -> tuple[Signe
     Documents sealed in the legacy format carry the fingerprint of their seal.
     """
     seals = {seal.pdf_digest: seal for seal in load_seal_rows(session, meeting.id)}
-    signed = [
-        copy_fields(
-            SignedDocumentRow,
-            record,
-            reference=meeting.reference,
-            name=format_signed_name(record.kind, meeting.reference, record.signed_on),
-            number=seals.pop(record.pdf_digest).number if record.pdf_digest in seals else None,
-        )
-        for record in load_signed_records(session, meeting.id)
-    ]
+    records = load_signed_records(session, meeting.id)
+    signed = []
+    for record in records:
+        reference = _read_reference(record, meeting, is_last=record is records[-1])
+        seal = seals.pop(record.pdf_digest, None)
+        name = format_signed_name(record.kind, reference, record.signed_on)
+        number = seal.number if seal else None
+        signed.append(copy_fields(SignedDocumentRow, record, reference=reference, name=name, number=number))
+
     legacy = [
         copy_fields(
             SignedDocumentRow,
@@ -96,6 +96,14 @@ def load_signed_document_rows(session: Session, meeting: Meeting) -> tuple[Signe
     ]
     rows = [*legacy, *signed]
     return tuple(replace(row, version_number=len(select_versions(rows[:end]))) for end, row in enumerate(rows, start=1))
+
+
+def _read_reference(record: SignedDocument, meeting: Meeting, *, is_last: bool) -> str:
+    """Return the reference that a document bears. A corrected year gives its meeting another one."""
+    if not is_last or meeting.minutes_state not in LOCKED_MINUTES:
+        with suppress(ValueError, KeyError):  # Verification reports a damaged content.
+            return str(json.loads(record.content)["reference"])
+    return meeting.reference
 
 
 def _read_legacy_date(seal: Seal) -> date:
@@ -115,7 +123,7 @@ def find_latest_fingerprint(session: Session) -> FingerprintEvidence | None:
     seal = find_last_seal(session)
     signed = find_last_signed_document(session)
     if signed is not None and signed.after_seal == (seal.number if seal else 0):
-        reference = session.scalar(select(Meeting.reference).where(Meeting.id == signed.meeting_id)) or ""
+        reference = _read_reference(signed, session.get_one(Meeting, signed.meeting_id), is_last=True)
         return copy_fields(
             FingerprintEvidence, signed, about=format_signed_name(signed.kind, reference, signed.signed_on)
         )

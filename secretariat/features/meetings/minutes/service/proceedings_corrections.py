@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from datetime import datetime
+from datetime import date, datetime
 
 from sqlalchemy import select
 
@@ -31,6 +31,7 @@ from secretariat.features.meetings.minutes.commands import CorrectMovement, Corr
 from secretariat.features.meetings.minutes.queries.minutes import load_meeting_facts
 from secretariat.features.meetings.minutes.rows import TITLE_AND_PLACE_FIELDS, get_opening_values
 from secretariat.features.meetings.minutes.rules.fact_placeholders import MinutesEntryKind, build_entry_key
+from secretariat.features.meetings.minutes.service.date_correction import correct_meeting_date
 from secretariat.features.meetings.minutes.service.drafting import (
     MinutesTextActions,
     get_or_create_minutes,
@@ -171,7 +172,7 @@ class ProceedingsCorrectionActions(MinutesTextActions):
             self._touch_minutes(unit, meeting)
 
     def correct_opening(self, command: CorrectOpening) -> None:
-        """Correct a meeting's chair, secretary, tellers, title, place, and opening and closing times."""
+        """Correct a meeting's chair, secretary, tellers, date, title, place, and opening and closing times."""
         with self._store.write("") as unit:
             meeting = lock_unsigned_meeting(unit, command.meeting_id)
             unit.label(N_("Officers of meeting “{title}” recorded"), title=meeting.title)
@@ -210,6 +211,19 @@ class ProceedingsCorrectionActions(MinutesTextActions):
                 )
             elif command.hours is not None:
                 meeting.starts, meeting.ends = command.hours
+
+            # The times above were given on the former date, so they move with it.
+            if command.held_on is not None and command.held_on != meeting.held_on:
+                correct_meeting_date(unit, meeting, command.held_on, self._today(unit))
+                unit.label(N_("Date of “{title}” corrected"), title=meeting.title)
+            self._touch_minutes(unit, meeting)
+
+    def correct_date(self, meeting_id: int, held_on: date) -> None:
+        """Correct the day on which a meeting took place. Raises ``ValidationError``."""
+        with self._store.write("") as unit:
+            meeting = lock_unsigned_meeting(unit, meeting_id)
+            correct_meeting_date(unit, meeting, held_on, self._today(unit))
+            unit.label(N_("Date of “{title}” corrected"), title=meeting.title)
             self._touch_minutes(unit, meeting)
 
     def _correct_times(

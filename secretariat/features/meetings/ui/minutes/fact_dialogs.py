@@ -30,7 +30,12 @@ from secretariat.features.meetings.minutes.commands import (
     CorrectPause,
     RecordExternalConvocation,
 )
-from secretariat.features.meetings.minutes.rows import TITLE_AND_PLACE_FIELDS, MinutesEditorData, get_opening_values
+from secretariat.features.meetings.minutes.rows import (
+    TITLE_AND_PLACE_FIELDS,
+    MinutesEditorData,
+    can_correct_date,
+    get_opening_values,
+)
 from secretariat.features.meetings.minutes.rules.fact_placeholders import MinutesPosition
 from secretariat.features.meetings.minutes.rules.meeting_facts import AnnexFact
 from secretariat.features.meetings.rows import MeetingDetail
@@ -221,11 +226,16 @@ def open_opening_dialog(location: MinutesLocation, focus_key: str = "") -> FactD
     is_closed = detail.closed_at is not None
     # Until the meeting is held, its own form changes what the convocation announces.
     is_held = detail.meeting.state in HELD_MEETING_STATES
-    dialog = location.build_dialog(_("Officers, place and times"), height=540 if is_held else 400)
+    has_date = can_correct_date(detail.meeting)
+    hint = "" if has_date else _("To change the date, choose “Edit the meeting” on the meeting’s page.")
+    dialog = location.build_dialog(_("Officers, place and times"), hint, height=540 if is_held else 420)
     form = dialog.form
     form.add("chaired_by", _("Chair of the meeting"), location.build_person_field(), 6)
     form.add("secretary", _("Secretary of the meeting"), location.build_person_field(), 6)
-    form.add_text("tellers", _("Tellers"))
+    form.add_text("tellers", _("Tellers"), span=6 if has_date else 12)
+    if has_date:
+        day = DateEdit(DateTense.PAST, today=location.context.today)
+        form.add("held_on", _("Date of the meeting"), day, 6, required=True)
     form.add_text("room", _("Room"), span=6)
     if is_closed or (detail.opened_at is None and (is_held or not detail.meeting.issued_count)):
         form.add_time("opened_at", _("Opened at"), span=3, required=is_closed)
@@ -247,6 +257,7 @@ def open_opening_dialog(location: MinutesLocation, focus_key: str = "") -> FactD
             **{name: values.get(name) for name in TITLE_AND_PLACE_FIELDS},
             chaired_by=location.resolve_full_name("chaired_by", values["chaired_by"]),
             secretary=location.resolve_full_name("secretary", values["secretary"]),
+            held_on=values.get("held_on"),
             hours=hours,
             opened_at=location.to_instant(values["opened_at"], detail.opened_at) if is_closed else None,
             closed_at=location.to_instant(values["closed_at"], detail.closed_at) if is_closed else None,

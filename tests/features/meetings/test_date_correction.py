@@ -1,0 +1,65 @@
+"""Correct the date of a meeting whose minutes were finished."""
+
+from datetime import date, timedelta
+
+import pytest
+
+from secretariat.application import Application
+from secretariat.core.errors import ValidationError
+from secretariat.features.meetings.decisions.commands import SaveDecision
+from secretariat.features.meetings.minutes.commands import RecordExternalConvocation
+from secretariat.features.meetings.voting.models import Resolution
+from tests.helpers.services.paper_assembly import read_pack, type_up_assembly
+
+pytestmark = pytest.mark.gate
+
+
+def test_everything_that_is_dated_follows_a_corrected_date(app: Application) -> None:
+    meeting_id = type_up_assembly(app).id
+    app.decisions.save_decision(SaveDecision(meeting_id=meeting_id, text="Repeindre la salle"))
+    app.minute_book.finish(meeting_id)
+    day = date(2025, 11, 20)
+
+    app.minute_book.correct(meeting_id)
+    app.minutes.correct_date(meeting_id, day)
+    app.minute_book.finish(meeting_id)
+
+    detail = app.meetings.detail(meeting_id)
+    assert (detail.title, detail.reference) == ("Assemblée générale ordinaire 2025", "2025-AGO-01")
+    assert [row.reference for row in app.decisions.decisions()] == ["2025-AGO-11-01"]
+    assert app.meetings.roll(meeting_id).reference_on == day
+    assert [row.last_name for row in app.committees.officers(day)] == ["Bubert"]
+    with app.store.read() as unit:
+        assert [row.closed_at.date() for row in unit.session.query(Resolution) if row.closed_at] == [day]
+
+    guide, minutes, extract, officers = read_pack(app, meeting_id)
+    assert "février 2026" in guide
+    assert "20 novembre 2026" in extract
+    for text in (minutes, extract, officers):
+        assert "20 novembre 2025" in text
+        assert "12 mars" not in text
+    assert [row.reference for row in app.minute_book.approval(meeting_id).documents] == ["2026-AGO-01", "2025-AGO-01"]
+    assert app.minute_book.verify() is None
+
+
+def test_a_date_in_the_future_or_before_the_convocation_is_refused(app: Application) -> None:
+    meeting_id = type_up_assembly(app).id
+    convocation = RecordExternalConvocation(meeting_id=meeting_id, sent_on=date(2026, 2, 1), channel=None)
+    app.minutes.record_external_convocation(convocation)
+
+    with pytest.raises(ValidationError, match="futur"):
+        app.minutes.correct_date(meeting_id, app.today + timedelta(days=1))
+    with pytest.raises(ValidationError, match="convocation"):
+        app.minutes.correct_date(meeting_id, date(2026, 1, 31))
+
+
+def test_an_undone_date_lets_the_correction_be_discarded(app: Application) -> None:
+    meeting_id = type_up_assembly(app).id
+    app.minute_book.finish(meeting_id)
+    app.minute_book.correct(meeting_id)
+    app.minutes.correct_date(meeting_id, date(2025, 11, 20))
+
+    app.undo()
+    app.minute_book.discard_correction(meeting_id)
+
+    assert app.minute_book.verify() is None
