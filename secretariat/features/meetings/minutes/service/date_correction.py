@@ -27,6 +27,8 @@ from secretariat.features.meetings.queries.meetings import (
 from secretariat.features.meetings.rules.agenda_subjects import AgendaSubject
 from secretariat.features.meetings.service.date_change import propagate_date_change, update_reference
 from secretariat.features.meetings.service.meetings import format_default_meeting_title
+from secretariat.features.meetings.service.postponement import cancel_reverted_postponement
+from secretariat.features.meetings.service.roll import refresh_roll
 from secretariat.features.meetings.voting.models import Resolution
 from secretariat.features.meetings.voting.queries.resolutions import (
     build_majority_rule,
@@ -54,6 +56,7 @@ def correct_meeting_date(unit: WriteUnit, meeting: Meeting, held_on: date, today
     # On leaving this block, the proxies and the typed-up votes are judged again.
     with changing_attendance(unit, meeting, today):
         meeting.held_on = held_on
+        cancel_reverted_postponement(unit, meeting)
         _update_title(meeting, former_on)
         _move_deadlines(meeting, former_on)
         update_reference(unit, meeting)
@@ -74,6 +77,7 @@ def correct_meeting_date(unit: WriteUnit, meeting: Meeting, held_on: date, today
         roll = load_roll_record(session, meeting.id)
         if roll is not None and roll.reference_on == former_on:
             roll.reference_on = held_on
+        refresh_roll(unit, meeting, today)
 
 
 def _find_date_error(unit: WriteUnit, meeting: Meeting, held_on: date, today: date) -> UserError | None:
