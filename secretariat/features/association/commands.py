@@ -32,6 +32,7 @@ from secretariat.features.association.rules import (
     StatuteParameterSpec,
     Territory,
 )
+from secretariat.features.association.rules.statute_parameters import get_storage_kind
 from secretariat.features.association.rules.statutes_in_force import SINCE_ALWAYS
 
 
@@ -174,6 +175,7 @@ class SetStatute:
             except UserError as error:
                 check.add_error("value", error.message, **error.values)
         check.finish()
+        object.__setattr__(self, "meeting_kind", get_storage_kind(self.meeting_kind, self.name))
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

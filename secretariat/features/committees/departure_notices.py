@@ -18,11 +18,16 @@ def build_mandate_notices(unit: WriteUnit) -> Iterator[str]:
     departures = find_departures(unit)
     if departures is None:
         return
+
+    from secretariat.features.association.queries import load_today
+    from secretariat.features.committees.queries.mandates import load_unended_mandate_ids
+
     query = (
         select(Committee.name)
         .join(Mandate, Mandate.body_id == Committee.id)
         .where(
             Mandate.ended_on.is_(None),
+            Mandate.id.in_(load_unended_mandate_ids(unit.session, load_today(unit))),
             or_(
                 Mandate.organisation_id.in_(departures.members),
                 Mandate.person_id.in_(departures.members),

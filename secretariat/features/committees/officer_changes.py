@@ -22,16 +22,20 @@ from secretariat.features.committees.queries.mandates import (
     find_committee_by_kind,
     find_committee_by_name,
     load_committee_mandates,
+    load_mandate_rows,
 )
+from secretariat.features.committees.rows import MandateRow
 from secretariat.features.committees.rules import (
     GOVERNING_KINDS,
-    MAX_GAP,
     PRESIDENCY,
     PROTOCOL_ORDER,
+    SINGLE_OFFICES,
     CommitteeKind,
     MandateFunction,
+    MandateOrigin,
     SignaturePower,
     compute_planned_end,
+    expand_presidency,
     format_offices_title,
     get_mandate_end,
     guess_office,
@@ -49,7 +53,6 @@ _EXCLUSIVE_OFFICES = (
     {MandateFunction.TREASURER, MandateFunction.DEPUTY_TREASURER},
     {MandateFunction.SECRETARY, MandateFunction.DEPUTY_SECRETARY},
 )
-_SINGLE_OFFICES = {MandateFunction.PRESIDENT, MandateFunction.TREASURER, MandateFunction.SECRETARY}
 
 
 class CommitteeNameTakenError(UserError):
@@ -69,6 +72,7 @@ class ElectedPerson:
     organisation_id: int | None = None
     replaces_offices: bool = False
     is_newcomer: bool = False
+    is_reelected: bool = False
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -130,7 +134,7 @@ def resolve_officers(
 
 def find_successor_start(unit: WriteUnit, mandate: Mandate, after: date) -> date | None:
     """Return the first date after ``after`` on which the person's next mandate starts, or another takes the office."""
-    offices = expand_presidency(_get_offices(mandate) & _SINGLE_OFFICES)
+    offices = expand_presidency(_get_offices(mandate) & SINGLE_OFFICES)
     return min(
         (
             other.starts_on
@@ -150,9 +154,12 @@ def seat_officers(unit: WriteUnit, renewal: CommitteeRenewal) -> dict[str, Any]:
     :func:`unseat_officers`.
     """
     seating = _Seating(unit, renewal)
+    seating.carry_over_offices()
+    seating.end_expired_seats()
     seating.end_seats()
     seating.change_mandates()
     seating.keep_seats()
+    seating.mark_reelections()
     seating.replace_signatories()
     unit.session.flush()
     return seating.changes
@@ -179,7 +186,7 @@ def unseat_officers(unit: WriteUnit, changes: Mapping[str, Any]) -> None:
         mandate.ended_on = None
         reopened.append(mandate)
     for mandate in reopened:
-        _end_at_successor(unit, mandate, day - timedelta(days=1))
+        end_at_successor(unit, mandate, day - timedelta(days=1))
     added = [session.get(AssociationSignatory, signatory_id) for signatory_id in changes["added_signatories"]]
     for signatory in filter(None, added):
         unit.delete(signatory)
@@ -236,10 +243,12 @@ class _Seating:
         )
         self._filled = expand_presidency({office for offices in self._elected.values() for office in offices})
         self._filled.discard(MandateFunction.MEMBER)
+        self._rows = self._load_rows()
+        self._held_before = [row for row in self._mandates if row.starts_on < day and self._rows[row.id].is_sitting]
         self._former_mandates = {
             (mandate.person_id, frozenset(_get_offices(mandate))): mandate
             for mandate in self._mandates
-            if mandate.starts_on <= day <= (mandate.ended_on or day)
+            if self._rows[mandate.id].is_sitting
         }
         self.changes: dict[str, Any] = {
             "day": day.isoformat(),
@@ -249,6 +258,47 @@ class _Seating:
             "added_signatories": [],
             "removed_signatories": [],
         }
+
+    def _load_rows(self) -> dict[int, MandateRow]:
+        return {row.id: row for row in load_mandate_rows(self._unit.session, self._day)}
+
+    def carry_over_offices(self) -> None:
+        """Give each renewed seat the office and the power of signature of the seat that it follows."""
+        body_id = self._renewal.body.id
+        former_seats = {mandate.person_id: mandate for mandate in self._held_before if mandate.body_id == body_id}
+        for seat in self._mandates:
+            is_won = seat.body_id == body_id and seat.starts_on == self._day and seat.person_id in self._renewal.elected
+            former = former_seats.get(seat.person_id)
+            if is_won and former and body_id != self._bureau_id and not (_get_offices(seat) or seat.title):
+                signature = seat.signature or former.signature
+                self._update(seat, function=former.function, title=former.title, signature=signature)
+
+    def end_expired_seats(self) -> None:
+        """End the expired seats that were awaiting this election of the board, however few people it elects."""
+        body = self._renewal.body
+        if body.kind is not CommitteeKind.BOARD or not self._renewal.elected:
+            return
+
+        for mandate in self._held_before:
+            is_expired = mandate.ended_on is None and (mandate.planned_end_on or date.max) <= self._day
+            if mandate.body_id == body.id and is_expired and self._is_running(mandate):
+                self._update(mandate, ended_on=self._day)
+        self._rows = self._load_rows()
+
+    def mark_reelections(self) -> None:
+        """Mark the new mandates of those who are said to be re-elected, but whose former mandate is unknown."""
+        known = self._held_before
+        if self._renewal.body.kind is CommitteeKind.BUREAU:
+            known = [mandate for mandate in known if mandate.body_id == self._bureau_id or _get_offices(mandate)]
+        known_ids = {mandate.person_id for mandate in known}
+
+        for person_id, person in self._renewal.elected.items():
+            if not person.is_reelected or person_id in known_ids:
+                continue
+            for mandate in load_records_by(self._unit.session, Mandate.person_id, person_id):
+                is_won = mandate.body_id == self._renewal.body.id or mandate.id in self.changes["added"]
+                if is_won and mandate.starts_on == self._day and mandate.replaces_id is None:
+                    self._update(mandate, origin=MandateOrigin.REELECTED)
 
     def end_seats(self) -> None:
         body = self._renewal.body
@@ -298,12 +348,10 @@ class _Seating:
                 self._add(seat, set())
 
     def _is_running(self, mandate: Mandate) -> bool:
-        """Return whether a mandate runs past the election. An officer elected again has served until then."""
-        end = get_mandate_end(mandate.planned_end_on, mandate.ended_on)
-        if mandate.body_id == self._bureau_id and mandate.person_id in self._elected and mandate.ended_on is None:
-            is_last = (find_successor_start(self._unit, mandate, mandate.starts_on) or date.max) > self._day
-            end = end and end + MAX_GAP if is_last else end
-        return mandate.starts_on <= self._day and (end is None or end > self._day)
+        """Return whether a mandate runs past the election, given the changes made so far."""
+        if mandate.ended_on is not None:
+            return mandate.starts_on <= self._day < mandate.ended_on
+        return mandate.id in self.changes["added"] or self._rows[mandate.id].is_in_office_after(self._day)
 
     def _compute_offices(self, person: ElectedPerson, held: set[MandateFunction]) -> set[MandateFunction]:
         won = set(person.offices) - {MandateFunction.MEMBER}
@@ -381,9 +429,11 @@ class _Seating:
 
     def _add(self, mandate: Mandate, offices: set[MandateFunction]) -> None:
         mandate.starts_on = self._day
+        if mandate.planned_end_on is not None:  # The seat that it continues may already await its renewal.
+            mandate.planned_end_on = max(mandate.planned_end_on, self._day)
         for field, value in self._build_office_values(mandate, offices).items():
             setattr(mandate, field, value)
-        _end_at_successor(self._unit, mandate, self._day)
+        end_at_successor(self._unit, mandate, self._day)
         self.changes["added"].append(self._unit.add(mandate).id)
 
     def _update(self, mandate: Mandate, **values: Any) -> None:
@@ -423,7 +473,8 @@ class _Seating:
                 self.changes["added_signatories"].append(added.id)
 
 
-def _end_at_successor(unit: WriteUnit, mandate: Mandate, after: date) -> None:
+def end_at_successor(unit: WriteUnit, mandate: Mandate, after: date) -> None:
+    """End a mandate where a successor starts within its term, as when elections are typed out of order."""
     start = find_successor_start(unit, mandate, after)
     if start is not None and start < (get_mandate_end(mandate.planned_end_on, mandate.ended_on) or date.max):
         mandate.ended_on = start
@@ -433,11 +484,6 @@ def _get_offices(mandate: Mandate) -> set[MandateFunction]:
     return set(list_held_offices(mandate.function, mandate.title))
 
 
-def expand_presidency(offices: set[MandateFunction]) -> set[MandateFunction]:
-    """Count president and co-president as one office."""
-    return offices | PRESIDENCY if offices & PRESIDENCY else offices
-
-
 def _to_json(value: Any) -> Any:
     return value.isoformat() if isinstance(value, date) else getattr(value, "value", value)
 
@@ -445,4 +491,5 @@ def _to_json(value: Any) -> Any:
 def _from_json(field: str, value: Any) -> Any:
     if value is None or field == "title":
         return value
-    return {"function": MandateFunction, "signature": SignaturePower}.get(field, date.fromisoformat)(value)
+    enums = {"function": MandateFunction, "signature": SignaturePower, "origin": MandateOrigin}
+    return enums.get(field, date.fromisoformat)(value)

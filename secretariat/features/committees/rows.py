@@ -39,8 +39,9 @@ class CommitteeRow:
 class MandateRow:
     """Describe a mandate; ``title`` is as printed and ``given_title`` as entered.
 
-    ``is_sitting`` means active on the queried date. ``replaces`` names the seat's previous holder. A co-option is
-    pending until ``ratified_on`` is set.
+    ``in_office_until`` is the last day in office, None if open-ended. It may follow the planned end (CA-9); with
+    ``awaits_renewal``, no renewal is known and it is only an upper bound. ``is_sitting`` means in office on ``as_of``.
+    ``replaces`` names the seat's previous holder. A co-option is pending until ``ratified_on`` is set.
     """
 
     id: int
@@ -60,7 +61,9 @@ class MandateRow:
     ended_on: date | None
     origin: MandateOrigin
     lot: int | None
-    is_sitting: bool
+    as_of: date
+    in_office_until: date | None
+    awaits_renewal: bool = False
     body_kind: CommitteeKind = CommitteeKind.BOARD
     replaces_id: int | None = None
     replaces: str = ""
@@ -71,8 +74,25 @@ class MandateRow:
 
     @property
     def last_on(self) -> date | None:
-        """Return the actual end date, otherwise the planned one."""
-        return self.ended_on or self.planned_end_on
+        """Return the end date to show: the actual one if it is known, otherwise the planned one."""
+        return self.planned_end_on if self.awaits_renewal else self.in_office_until
+
+    @property
+    def is_sitting(self) -> bool:
+        return self.is_in_office(self.as_of)
+
+    @property
+    def is_overdue(self) -> bool:
+        """Return whether the holder is still in office on ``as_of``, although the term has run out."""
+        return self.is_in_office_after(self.as_of) and (self.planned_end_on or date.max) < self.as_of
+
+    def is_in_office(self, on: date) -> bool:
+        """Return whether the mandate is held at some time of a date, its first and last dates included."""
+        return self.starts_on <= on <= (self.in_office_until or date.max)
+
+    def is_in_office_after(self, on: date) -> bool:
+        """Return whether the mandate is held at the end of a date, which excludes its last date."""
+        return self.is_in_office(on) and on != self.in_office_until
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

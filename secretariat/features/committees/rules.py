@@ -43,6 +43,7 @@ class MandateFunction(TextChoices):
 
 class MandateOrigin(TextChoices):
     ELECTED = "elected", N_("Election")
+    REELECTED = "reelected", N_("Re-election")  # renews a mandate that was never entered
     CO_OPTED = "co_opted", N_("Co-opted")
     BY_RIGHT = "by_right", N_("Ex officio")
 
@@ -59,6 +60,8 @@ GOVERNING_KINDS = frozenset({CommitteeKind.BOARD, CommitteeKind.BUREAU})
 # Committees that members join, freely or by admission, rather than being elected.
 JOINABLE_KINDS = frozenset({CommitteeKind.COMMISSION, CommitteeKind.CLUB, CommitteeKind.COMMITTEE})
 PRESIDENCY = frozenset({MandateFunction.PRESIDENT, MandateFunction.CO_PRESIDENT})
+SINGLE_OFFICES = frozenset({MandateFunction.PRESIDENT, MandateFunction.TREASURER, MandateFunction.SECRETARY})
+ELECTED_ORIGINS = frozenset({MandateOrigin.ELECTED, MandateOrigin.REELECTED})
 JOINING_LABELS = {False: N_("Open to every member"), True: N_("Subject to approval")}
 FUNCTION_LABELS = get_choice_labels(MandateFunction)
 ORIGIN_LABELS = get_choice_labels(MandateOrigin)
@@ -138,15 +141,17 @@ def list_held_offices(function: MandateFunction, title: str) -> tuple[MandateFun
     return (function, *(office for office in others if office not in (None, MandateFunction.MEMBER) and office))
 
 
+def expand_presidency(offices: set[MandateFunction]) -> set[MandateFunction]:
+    """Count president and co-president as one office."""
+    return offices | PRESIDENCY if offices & PRESIDENCY else offices
+
+
 def get_mandate_end(planned_end_on: date | None, ended_on: date | None) -> date | None:
-    """Return a mandate's actual end date, otherwise its planned one; None if open-ended."""
+    """Return a mandate's actual end date, otherwise its planned one; None if open-ended.
+
+    This is for comparing entered periods. ``MandateRow.is_in_office`` says who is in office.
+    """
     return ended_on or planned_end_on
-
-
-def is_mandate_active(on: date, starts_on: date, planned_end_on: date | None, ended_on: date | None) -> bool:
-    """Return whether a mandate is active on a date, its first and last dates included."""
-    last = get_mandate_end(planned_end_on, ended_on)
-    return starts_on <= on and (last is None or on <= last)
 
 
 def select_in_office(mandates: Iterable[M], on: date, *, before_renewal: bool = False) -> list[M]:
@@ -155,16 +160,8 @@ def select_in_office(mandates: Iterable[M], on: date, *, before_renewal: bool = 
     On a renewal date, incoming mandates replace outgoing ones, unless ``before_renewal`` is set. If no mandate starts
     that day, outgoing ones count until its end.
     """
-    running = [
-        mandate
-        for mandate in mandates
-        if is_mandate_active(on, mandate.starts_on, mandate.planned_end_on, mandate.ended_on)
-    ]
-    outgoing = [
-        mandate
-        for mandate in running
-        if mandate.starts_on < on == get_mandate_end(mandate.planned_end_on, mandate.ended_on)
-    ]
+    running = [mandate for mandate in mandates if mandate.is_in_office(on)]
+    outgoing = [mandate for mandate in running if mandate.starts_on < on == mandate.in_office_until]
     entering = [mandate for mandate in running if mandate.starts_on == on]
     if before_renewal:
         # a new committee has no former members
@@ -209,14 +206,12 @@ class MandateTerm:
 
 
 def count_successive_terms(terms: Iterable[MandateTerm], on: date) -> int:
-    """Count a person's consecutive terms up to the one active on a date; 0 if none is (CA-4, CA-5)."""
+    """Count a person's consecutive terms up to a date; 0 if the last one ended long before (CA-4, CA-5)."""
     started = sorted((term for term in terms if term.starts_on <= on), key=lambda term: term.starts_on, reverse=True)
     count = 0
-    next_start: date | None = None
+    next_start = on
     for term in started:
-        if next_start is None and term.ends_on is not None and term.ends_on < on:
-            return 0
-        if next_start is not None and (term.ends_on is None or term.ends_on + MAX_GAP < next_start):
+        if term.ends_on is not None and next_start - term.ends_on > MAX_GAP:
             break
         count += term.counts
         next_start = term.starts_on

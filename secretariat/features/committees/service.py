@@ -215,6 +215,8 @@ def _add_commission_members(unit: WriteUnit, body: Committee, command: NameOffic
                 planned_end_on=end_on,
             )
         )
+def _find_next_assembly_date(session: Session, today: date) -> date | None:
+    return min((day for load in ASSEMBLY_DATES.all() for day in load(session, today)), default=None)
 
 
 class CommitteeInUseError(UserError):
@@ -234,6 +236,8 @@ class CommitteesService(BaseService):
 
     person_choices = today_query_method(load_person_choices)
     proposed_officers = query_method(propose_officers)
+    former_signatories = today_query_method(officers.load_former_signatories)
+    next_assembly_date = today_query_method(_find_next_assembly_date)
     officers_change = query_method(officers.load_officers_change)
 
     def committees(self, on: date | None = None) -> tuple[CommitteeRow, ...]:
@@ -413,7 +417,7 @@ class CommitteesService(BaseService):
         with self._store.read() as unit:
             session = unit.session
             today = self._today(unit)
-            assembly_on = min((day for load in ASSEMBLY_DATES.all() for day in load(session, today)), default=None)
+            assembly_on = _find_next_assembly_date(session, today)
             warnings = defaultdict(list)
             for load_warnings in COMMITTEE_WARNINGS.all():
                 for body_id, warning in load_warnings(session, today):
@@ -458,7 +462,7 @@ class CommitteesService(BaseService):
         with self._store.read() as unit:
             association = association_queries.load_association_detail(unit.session)
             logo = association_queries.load_logo(unit.session)
-            signatories = association_queries.load_signatories(unit.session)
+            signatories = officers.load_signatories_on(unit.session, changed_on)
             change = officers.load_officers_change(unit.session, changed_on - timedelta(days=1), changed_on)
         document = documents.build_officers_list(association, logo, change, signatories)
         return write_officers(target, document, progress=progress, invariant=invariant)

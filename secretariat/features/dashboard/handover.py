@@ -209,6 +209,8 @@ def _iter_officers(app: Application, today: date) -> Iterator[str]:
         for title in officer.functions:
             if mandate := offices.get((officer.person_id, title)):
                 end = _("until {date}", date=format_short_date(mandate.last_on)) if mandate.last_on else ""
+                if mandate.is_overdue:
+                    end = _("in office until the next election")
                 yield join_details(mandate.person, title, end)
 
 

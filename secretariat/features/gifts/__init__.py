@@ -6,7 +6,7 @@ from secretariat.core.roles import Permission
 
 FEATURE = Feature(
     package=__name__,
-    depends_on=("association", "dues", "ledger", "mail", "members", "members_tab", "privacy"),
+    depends_on=("association", "committees", "dues", "ledger", "mail", "members", "members_tab", "privacy"),
     permission=Permission.MONEY,
     is_optional=True,
     is_off_by_default=True,

@@ -96,7 +96,7 @@ class GiftsService(LetterServiceBase):
             "signature", read_attachment_file(command.signature) if command.signature else None
         )
         with self._store.write(N_("Settings of tax receipts saved")) as unit:
-            if queries.load_entitlement(unit.session) is None:
+            if queries.load_entitlement(unit.session, load_today(unit)) is None:
                 raise TaxReceiptError(NOT_IN_NEW_CALEDONIA)
             stored_id = unit.session.scalar(select(TaxEntitlement.id))
             if stored_id is not None and command.version is None:
@@ -225,7 +225,7 @@ def _load_and_hold_issuer(unit: WriteUnit) -> ReceiptIssuer:
     """Load what receipts say about the association, and keep other workstations from issuing until the commit."""
     unit.session.execute(select(TaxEntitlement.id).with_for_update())
     association = load_association_detail(unit.session)
-    entitlement = queries.load_entitlement(unit.session)
+    entitlement = queries.load_entitlement(unit.session, load_today(unit))
     if entitlement is None:
         raise TaxReceiptError(NOT_IN_NEW_CALEDONIA)
     if not entitlement.is_confirmed or entitlement.quality is None:

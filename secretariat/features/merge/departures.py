@@ -24,6 +24,7 @@ from secretariat.features.association.queries import load_currency, load_time_zo
 from secretariat.features.association.rules import ASSEMBLIES, MeetingKind
 from secretariat.features.association.rules.statutes_in_force import SINCE_ALWAYS
 from secretariat.features.committees.models import Committee, Mandate
+from secretariat.features.committees.queries.mandates import load_unended_mandate_ids
 from secretariat.features.committees.rules import JOINABLE_KINDS, JOINING_LABELS, format_mandate_title
 from secretariat.features.events.models import Event, Registration
 from secretariat.features.events.rules.events import EXPECTED, EventState, RegistrationState, local_time_to_utc
@@ -132,15 +133,13 @@ def load_current_mandates(
     session: Session, on: date, *conditions: ColumnElement[bool]
 ) -> list[tuple[Mandate, Committee]]:
     """Load (mandate, committee) pairs that meet the conditions and have not ended before ``on``."""
-    last = func.coalesce(Mandate.ended_on, Mandate.planned_end_on)
+    is_current = Mandate.id.in_(load_unended_mandate_ids(session, on))
     query = (
         select(Mandate, Committee)
         .join(Committee, Committee.id == Mandate.body_id)
         .order_by(Committee.position, Mandate.id)
     )
-    return [
-        (mandate, body) for mandate, body in session.execute(query.where(*conditions, last.is_(None) | (last >= on)))
-    ]
+    return [(mandate, body) for mandate, body in session.execute(query.where(*conditions, is_current))]
 
 
 def iter_upcoming_registrations(

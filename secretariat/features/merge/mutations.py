@@ -26,6 +26,7 @@ from secretariat.db.partial_revert import (
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.queries import load_first_unlocked_date
 from secretariat.features.committees.models import Mandate
+from secretariat.features.committees.queries.mandates import load_unended_mandate_ids
 from secretariat.features.committees.rules import get_mandate_end
 from secretariat.features.dues.models import Due
 from secretariat.features.dues.service.enrolment_upkeep import merge_enrolments, repair_dues, repair_enrolments
@@ -129,7 +130,9 @@ def deduplicate_moved_rows(unit: WriteUnit, kept_id: int, moved: Collection[Reco
     for kept_row, moved_row in iter_duplicates(Attendance, lambda row: row.meeting_id):
         attending = (AttendanceStatus.PRESENT, AttendanceStatus.REMOTE)
         unit.delete(kept_row if moved_row.presence in attending and kept_row.presence not in attending else moved_row)
-    for mandates in iter_duplicates(Mandate, lambda row: _get_end_date(row) >= on and (row.body_id, row.person_id)):
+
+    current_ids = load_unended_mandate_ids(unit.session, on)
+    for mandates in iter_duplicates(Mandate, lambda row: row.id in current_ids and (row.body_id, row.person_id)):
         for mandate, other in (mandates, mandates[::-1]):
             is_within = mandate.starts_on <= other.starts_on and _get_end_date(other) <= _get_end_date(mandate)
             if is_within and mandate.function is other.function and not _is_referenced(unit, other):

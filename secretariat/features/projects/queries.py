@@ -14,6 +14,7 @@ from secretariat.core.field_copying import copy_fields
 from secretariat.features.association.queries import load_territory
 from secretariat.features.association.rules import MeetingKind
 from secretariat.features.committees.models import Committee, Mandate
+from secretariat.features.committees.queries.mandates import load_unended_mandate_ids
 from secretariat.features.mail.queries import load_messages_by_document
 from secretariat.features.meetings.models import Meeting
 from secretariat.features.meetings.rules.states import ENDED_MEETING_STATES
@@ -59,9 +60,8 @@ def load_company_people(session: Session, company_ids: set[int], on: date) -> se
     working = select(Contact.person_id).where(
         Contact.organisation_id.in_(company_ids), Contact.until.is_(None) | (Contact.until >= on)
     )
-    is_running = Mandate.ended_on.is_(None) & (Mandate.planned_end_on.is_(None) | (Mandate.planned_end_on >= on))
     seated = select(Mandate.person_id).where(
-        Mandate.organisation_id.in_(company_ids), is_running | (Mandate.ended_on >= on)
+        Mandate.organisation_id.in_(company_ids), Mandate.id.in_(load_unended_mandate_ids(session, on))
     )
     return {*company_ids, *session.scalars(working.union(seated))}
 

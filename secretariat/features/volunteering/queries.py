@@ -24,8 +24,10 @@ from secretariat.features.association.queries import (
 )
 from secretariat.features.association.rules import ASSEMBLIES, MembershipPeriod
 from secretariat.features.closing.rows import VolunteerPeriodRow
-from secretariat.features.committees.models import Committee, Mandate
-from secretariat.features.committees.rules import CommitteeKind, MandateFunction, is_mandate_active
+from secretariat.features.committees.models import Committee
+from secretariat.features.committees.queries.mandates import load_mandate_rows
+from secretariat.features.committees.rows import MandateRow
+from secretariat.features.committees.rules import CommitteeKind, MandateFunction
 from secretariat.features.events.models import Event, Registration
 from secretariat.features.events.rules.events import NOT_COUNTED, RegistrationState
 from secretariat.features.meetings.models import Attendance, Meeting
@@ -174,7 +176,7 @@ def load_unrecorded_occasions(
     for line in session.scalars(query):
         lines[line.event_id or (line.body_id, line.given_on)].append(line)
     mandates = defaultdict(list)
-    for mandate in session.scalars(select(Mandate)):
+    for mandate in load_mandate_rows(session, period.ends_on):
         mandates[mandate.body_id, mandate.person_id].append(mandate)
     unrecorded = []
     for occasion in (
@@ -188,12 +190,8 @@ def load_unrecorded_occasions(
     return tuple(sorted(unrecorded, key=lambda occasion: (occasion.on, occasion.key)))
 
 
-def _filter_in_office(mandates: list[Mandate], on: date) -> list[Mandate]:
-    return [
-        mandate
-        for mandate in mandates
-        if is_mandate_active(on, mandate.starts_on, mandate.planned_end_on, mandate.ended_on)
-    ]
+def _filter_in_office(mandates: list[MandateRow], on: date) -> list[MandateRow]:
+    return [mandate for mandate in mandates if mandate.is_in_office(on)]
 
 
 def _to_rounded_minutes(length: timedelta) -> int:
@@ -204,7 +202,7 @@ def _to_rounded_minutes(length: timedelta) -> int:
 def _iter_meeting_occasions(
     session: Session,
     period: MembershipPeriod,
-    mandates: dict[tuple[int, int], list[Mandate]],
+    mandates: dict[tuple[int, int], list[MandateRow]],
     durations: Mapping[int, timedelta],
 ) -> Iterator[VolunteerOccasion]:
     merged_into = {merge.absorbed_id: merge.kept_id for merge in session.scalars(select(PartyMerge))}
@@ -248,7 +246,7 @@ def _iter_meeting_occasions(
 
 
 def _iter_event_occasions(
-    session: Session, period: MembershipPeriod, now: datetime, mandates: dict[tuple[int, int], list[Mandate]]
+    session: Session, period: MembershipPeriod, now: datetime, mandates: dict[tuple[int, int], list[MandateRow]]
 ) -> Iterator[VolunteerOccasion]:
     zone = ZoneInfo(load_time_zone(session))
     first, after = (datetime.combine(day, time(), zone) for day in (period.starts_on, period.ends_on + timedelta(1)))

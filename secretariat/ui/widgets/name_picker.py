@@ -9,7 +9,7 @@ from typing import Generic, TypeVar
 
 from PySide6.QtCore import QEvent, QModelIndex, QObject, Qt, Signal
 from PySide6.QtGui import QFocusEvent, QKeyEvent, QMouseEvent
-from PySide6.QtWidgets import QCompleter, QLineEdit
+from PySide6.QtWidgets import QAbstractButton, QCompleter, QLineEdit
 
 from secretariat.core.errors import UserError
 from secretariat.core.fuzzy import find_similar_names
@@ -247,6 +247,7 @@ class NamePicker(QLineEdit, Generic[T]):
         if self.suggestions.rowCount() and self.isVisible():
             area = self.rect()
             area.setWidth(max(self.width(), self._popup.sizeHintForColumn(0) + _LIST_PADDING))
+            self._popup.setAttribute(Qt.WidgetAttribute.WA_NoMouseReplay, False)
             self._completer.complete(area)
         else:
             self._popup.hide()
@@ -277,8 +278,27 @@ class NamePicker(QLineEdit, Generic[T]):
             return
         self.returnPressed.emit()
 
+    def _click_button_outside(self, event: QMouseEvent) -> bool:
+        """Click the button under a press outside the open list, which Qt would only close. Return whether one was."""
+        position = event.globalPosition().toPoint()
+        if event.button() != Qt.MouseButton.LeftButton or self._popup.geometry().contains(position):
+            return False
+        target = self.window().childAt(self.window().mapFromGlobal(position))
+        if not isinstance(target, QAbstractButton) or not target.isEnabled():
+            return False
+
+        # Some platforms replay the press that closes a popup, which would click twice.
+        self._popup.setAttribute(Qt.WidgetAttribute.WA_NoMouseReplay)
+        self._popup.hide()
+        if target.focusPolicy() & Qt.FocusPolicy.ClickFocus:
+            target.setFocus(Qt.FocusReason.MouseFocusReason)
+        target.click()
+        return True
+
     def eventFilter(self, watched: QObject, event: QEvent) -> bool:
-        """Take the highlighted line on Tab in the open list, and go to the next field."""
+        """Let a click reach a button beside the open list. On Tab, take the highlighted line and move on."""
+        if isinstance(event, QMouseEvent) and event.type() == QEvent.Type.MouseButtonPress:
+            return self._click_button_outside(event)
         if not isinstance(event, QKeyEvent) or event.type() != QEvent.Type.KeyPress or event.key() != Qt.Key.Key_Tab:
             return False
         if self._get_highlighted() is None and self._resolve() is None and self.text() and self._offered:

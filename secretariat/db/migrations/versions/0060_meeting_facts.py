@@ -149,7 +149,18 @@ def _describe_voted_texts() -> None:
 
 
 def _unify_term_limit() -> None:
-    pass
+    """Keep one limit of consecutive terms, under the board: its own if it has one, or else that of the assembly."""
+    connection = op.get_bind()
+    rules = sa.table(
+        "statute_parameter", sa.column("meeting_kind"), sa.column("name"), sa.column("is_silent", sa.Boolean)
+    )
+    kinds = ("board", "ordinary", "mixed", "extraordinary", "bureau")
+    is_limit = (rules.c.name == "max_successive_mandates") & rules.c.meeting_kind.in_(kinds)
+
+    stated_kinds = set(connection.scalars(sa.select(rules.c.meeting_kind).where(is_limit, ~rules.c.is_silent)))
+    kept_kind = next((kind for kind in kinds if kind in stated_kinds), "board")
+    connection.execute(rules.delete().where(is_limit, rules.c.meeting_kind != kept_kind))
+    connection.execute(rules.update().where(is_limit).values(meeting_kind="board"))
 
 
 _GROUP_TITLES = ("Groupe d’appartenance", "Group it belongs to")

@@ -318,3 +318,13 @@ PARAMETERS: tuple[StatuteParameterSpec, ...] = (
     ),
 )
 PARAMETERS_BY_NAME: Mapping[str, StatuteParameterSpec] = {parameter.name: parameter for parameter in PARAMETERS}
+
+
+def get_storage_kind(kind: MeetingKind, name: str) -> MeetingKind:
+    """Return the kind of meeting under which a rule is stored.
+
+    The limit of terms is one rule for the board, the bureau and the assemblies that elect them (CA-5).
+    """
+    if name == "max_successive_mandates" and kind != MeetingKind.COMMISSION:
+        return MeetingKind.BOARD
+    return kind

@@ -27,7 +27,7 @@ from secretariat.features.association.rules.enums import (
     VotingRightsCutoff,
 )
 from secretariat.features.association.rules.quorum_threshold import compute_quorum_threshold
-from secretariat.features.association.rules.statute_parameters import PARAMETERS, PARAMETERS_BY_NAME
+from secretariat.features.association.rules.statute_parameters import PARAMETERS, PARAMETERS_BY_NAME, get_storage_kind
 
 SINCE_ALWAYS = date(1901, 7, 1)
 """The start of the first statutes and first mandates: only a change has a real date. It is never shown."""
@@ -317,7 +317,11 @@ _Dated = TypeVar("_Dated", bound=DatedParameter)
 
 def select_rules_in_force(parameters: Iterable[_Dated], kind: MeetingKind, on: date) -> dict[str, _Dated]:
     """Return, by name, the latest rule effective on a date for a meeting kind, silent rules included."""
-    applicable = (rule for rule in parameters if rule.meeting_kind == kind and rule.effective_on <= on)
+    applicable = (
+        rule
+        for rule in parameters
+        if rule.meeting_kind == get_storage_kind(kind, rule.name) and rule.effective_on <= on
+    )
     return {rule.name: rule for rule in sorted(applicable, key=lambda rule: rule.effective_on)}
 
 

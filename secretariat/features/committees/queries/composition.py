@@ -26,11 +26,10 @@ from secretariat.features.committees.rules import (
     GOVERNING_KINDS,
     CommitteeKind,
     MandateOrigin,
-    MandateTerm,
     SignaturePower,
-    count_successive_terms,
     select_in_office,
 )
+from secretariat.features.committees.terms import count_successive_mandates
 from secretariat.features.dues.queries import load_dues_statuses
 from secretariat.features.members.queries.company_groups import CompanyGroup, load_company_groups
 
@@ -134,7 +133,8 @@ def _check_end_dates(
     for mandate in mandates:
         end = mandate.planned_end_on
         is_last = mandate.id not in replaced and latest[mandate.person_id] == mandate.starts_on
-        if mandate.ended_on is None and end is not None and end < on and is_last and (on - end).days <= _RECENT_DAYS:
+        is_unsettled = mandate.awaits_renewal or (body.kind not in GOVERNING_KINDS and mandate.ended_on is None)
+        if is_unsettled and end is not None and end < on and is_last and (on - end).days <= _RECENT_DAYS:
             yield CommitteeWarning(
                 kind=CommitteeWarningKind.OVER,
                 message=N_("The mandate of {name} was due to end on {date}. Renew it or enter its end date."),
@@ -146,7 +146,7 @@ def _check_end_dates(
         if mandate.last_on is None and body.term_months is not None:
             if mandate.origin is not MandateOrigin.BY_RIGHT and mandate.starts_on != SINCE_ALWAYS:
                 endless.append(mandate)
-        elif mandate.last_on is not None and assembly_on is not None and mandate.last_on < assembly_on:
+        elif mandate.last_on is not None and assembly_on is not None and on <= mandate.last_on < assembly_on:
             yield CommitteeWarning(
                 kind=CommitteeWarningKind.BEFORE_ASSEMBLY,
                 message=N_("{name}: the mandate ends on {date}, before the assembly of {assembly}."),
@@ -193,23 +193,6 @@ def _check_holders(
                 values={"name": mandate.person, "payer": mandate.organisation or mandate.person},
                 mandate_id=mandate.id,
             )
-
-
-def count_successive_mandates(mandates: Iterable[MandateRow], person_id: int, on: date) -> int:
-    """Count a person's successive mandates in a committee, excluding co-options."""
-    return count_successive_terms(
-        (
-            MandateTerm(
-                starts_on=mandate.starts_on,
-                ends_on=mandate.last_on,
-                # A seat that goes on under another office is not a further term.
-                counts=mandate.origin is not MandateOrigin.CO_OPTED and not mandate.is_continuation,
-            )
-            for mandate in mandates
-            if mandate.person_id == person_id
-        ),
-        on,
-    )
 
 
 MEETING_KIND_BY_COMMITTEE = {CommitteeKind.BOARD: MeetingKind.BOARD, CommitteeKind.BUREAU: MeetingKind.BUREAU}

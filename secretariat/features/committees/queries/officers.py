@@ -2,7 +2,8 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Sequence
+from dataclasses import replace
 from datetime import date, timedelta
 
 from sqlalchemy import select
@@ -12,9 +13,12 @@ from secretariat.core.date_parsing import add_months
 from secretariat.core.field_copying import copy_fields
 from secretariat.core.i18n import _
 from secretariat.core.locale_formatting import format_list
+from secretariat.core.text_normalization import is_same_name
 from secretariat.db.statement_cache import find_record_by
+from secretariat.features.association.queries import load_signatories
+from secretariat.features.association.rows import SignatoryRow
 from secretariat.features.association.rules import Territory
-from secretariat.features.committees.models import Declaration, Mandate
+from secretariat.features.committees.models import Declaration
 from secretariat.features.committees.queries.mandates import load_mandate_rows
 from secretariat.features.committees.rows import DeclarationRow, MandateRow, OfficerRow, OfficersDiff
 from secretariat.features.committees.rules import (
@@ -22,9 +26,14 @@ from secretariat.features.committees.rules import (
     PROTOCOL_ORDER,
     CommitteeKind,
     MandateFunction,
+    MandateOrigin,
     SignaturePower,
     compute_declaration_deadline,
     compute_precedence,
+    expand_presidency,
+    format_offices_title,
+    guess_office,
+    list_held_offices,
 )
 from secretariat.features.members.models import Party
 
@@ -34,14 +43,16 @@ _LOOKBACK_MONTHS = 12
 
 def load_officers(session: Session, on: date) -> tuple[OfficerRow, ...]:
     """Load the board and bureau members at the end of a date, each person once, in order of rank."""
-    return _build_officer_rows(session, _load_officer_mandates(session, on), on)
+    return _build_officer_rows(session, _select_held(_load_officer_mandates(session, on), on))
 
 
 def load_officers_change(session: Session, since: date, on: date) -> OfficersDiff:
     """Compare the officers at the end of ``since`` with those at the end of ``on``."""
     mandates = _load_officer_mandates(session, on)
-    before = {officer.person_id: officer for officer in _build_officer_rows(session, mandates, since)}
-    after = {officer.person_id: officer for officer in _build_officer_rows(session, mandates, on)}
+    held_before = _select_held_before(mandates, since, on)
+    before = {officer.person_id: officer for officer in _build_officer_rows(session, held_before)}
+    after = {officer.person_id: officer for officer in _build_officer_rows(session, _select_held(mandates, on))}
+
     stayed = [officer for officer in after.values() if officer.person_id in before]
     return OfficersDiff(
         changed_on=on,
@@ -52,17 +63,65 @@ def load_officers_change(session: Session, since: date, on: date) -> OfficersDif
     )
 
 
+def load_signatories_on(session: Session, on: date) -> list[SignatoryRow]:
+    """Load the default signatories, replacing each officer who did not hold that office at the end of a date."""
+    signatories: dict[str, SignatoryRow] = {}
+    for signatory in load_signatories(session):
+        if not signatory.is_default:
+            continue
+        holders = find_other_holders(session, signatory.name, signatory.title, on)
+        if holders is None:
+            signatories[signatory.name] = signatory
+            continue
+        for name, title in holders.items():
+            signatories.setdefault(name, replace(signatory, name=name, title=title, signature=None))
+    return list(signatories.values())
+
+
+def load_former_signatories(session: Session, on: date) -> list[SignatoryRow]:
+    """Load the default signatories whose title is an office that they no longer hold at the end of a date."""
+    return [
+        signatory
+        for signatory in load_signatories(session)
+        if signatory.is_default and find_other_holders(session, signatory.name, signatory.title, on) is not None
+    ]
+
+
+def find_other_holders(session: Session, name: str, title: str, on: date) -> dict[str, str] | None:
+    """Find who holds a signatory's office in her place at the end of a date, and return their titles by name.
+
+    Returns None if she holds it then or if no mandate ever gave it to her, and an empty result if it is vacant.
+    """
+    office = guess_office(title)
+    if office is None:
+        return None
+
+    offices = expand_presidency({office})
+    mandates = [
+        row
+        for row in _load_officer_mandates(session, on)
+        if offices.intersection(list_held_offices(row.function, row.given_title))
+    ]
+    own = [row for row in mandates if is_same_name(row.person, name)]
+    if not own or _select_held(own, on):
+        return None
+
+    titles = {}
+    for row in _select_held(mandates, on):
+        held = [other for other in list_held_offices(row.function, row.given_title) if other in offices]
+        titles[row.person] = format_offices_title(held, session.get_one(Party, row.person_id).civility)
+    return titles
+
+
 def build_remaining_bureau_notices(session: Session, day: date) -> list[str]:
     """Return a notice for each person who leaves the board on a date but keeps a bureau mandate.
 
     Such a person stays on the list sent to the prefecture.
     """
-    if not (find_record_by(session, Mandate.ended_on, day) or find_record_by(session, Mandate.planned_end_on, day)):
-        return []
     rows = [mandate for mandate in _load_officer_mandates(session, day) if mandate.starts_on <= day]
     board = [mandate for mandate in rows if mandate.body_kind is CommitteeKind.BOARD]
-    staying = {mandate.person_id for mandate in board if _is_active_at_day_end(mandate, day)}
-    departing_ids = {mandate.person_id for mandate in board if mandate.last_on == day} - staying
+    staying = {mandate.person_id for mandate in board if mandate.is_in_office_after(day)}
+    departing_ids = {mandate.person_id for mandate in board if mandate.in_office_until == day} - staying
     return [
         _(
             "{name} is leaving the board but is still “{title}”. End that mandate too if necessary.",
@@ -72,19 +131,20 @@ def build_remaining_bureau_notices(session: Session, day: date) -> list[str]:
         for mandate in rows
         if mandate.body_kind is CommitteeKind.BUREAU
         and mandate.person_id in departing_ids
-        and _is_active_at_day_end(mandate, day)
+        and mandate.is_in_office_after(day)
     ]
 
 
 def build_vacant_office_notices(session: Session, day: date) -> list[str]:
     """Return a notice if there are officers at the end of a date but no president or no treasurer."""
-    held = {mandate.function for mandate in _load_officer_mandates(session, day) if _is_active_at_day_end(mandate, day)}
+    mandates = _select_held(_load_officer_mandates(session, day), day)
+    held = {office for row in mandates for office in list_held_offices(row.function, row.given_title)}
     offices = (
         (_("the presidency"), {MandateFunction.PRESIDENT, MandateFunction.CO_PRESIDENT}),
         (_("the treasurer’s office"), {MandateFunction.TREASURER}),
     )
     empty = [name for name, functions in offices if not held & functions]
-    if not held or not empty:
+    if not mandates or not empty:
         return []
     return [
         _(
@@ -98,15 +158,14 @@ def build_vacant_office_notices(session: Session, day: date) -> list[str]:
 def load_officer_change_dates(session: Session, on: date) -> tuple[date, ...]:
     """Load the dates in the last twelve months on which the officers changed, latest first."""
     mandates = _load_officer_mandates(session, on)
-    days = {mandate.starts_on for mandate in mandates} | {
-        mandate.ended_on for mandate in mandates if mandate.ended_on is not None
-    }
+    days = {mandate.starts_on for mandate in mandates}
+    days |= {mandate.last_on for mandate in mandates if mandate.last_on is not None}
     recent = add_months(on, -_LOOKBACK_MONTHS)
+
     change_dates = []
-    for day in sorted(days, reverse=True):
-        if recent < day <= on and _get_held_offices(mandates, day) != _get_held_offices(
-            mandates, day - timedelta(days=1)
-        ):
+    for day in sorted((day for day in days if recent < day <= on), reverse=True):
+        before = _select_held_before(mandates, day - timedelta(days=1), day)
+        if _list_titles_by_person(before) != _list_titles_by_person(_select_held(mandates, day)):
             change_dates.append(day)
     return tuple(change_dates)
 
@@ -144,28 +203,49 @@ def _load_officer_mandates(session: Session, on: date) -> list[MandateRow]:
     return [mandate for mandate in load_mandate_rows(session, on) if mandate.body_kind in GOVERNING_KINDS]
 
 
-def _is_active_at_day_end(mandate: MandateRow, on: date) -> bool:
-    """Return whether a mandate is active at the end of a date; it is not on its last date."""
-    return mandate.starts_on <= on and (mandate.last_on is None or mandate.last_on > on)
+def _select_held(mandates: Iterable[MandateRow], on: date) -> list[MandateRow]:
+    return [mandate for mandate in mandates if mandate.is_in_office_after(on)]
 
 
-def _get_held_offices(mandates: Iterable[MandateRow], on: date) -> set[tuple[int, MandateFunction, str]]:
-    """Return who holds which office, on whichever committee. An officer's plain seat adds nothing."""
-    held = {(row.person_id, row.function, row.title) for row in mandates if _is_active_at_day_end(row, on)}
-    officer_ids = {person_id for person_id, function, _title in held if function is not MandateFunction.MEMBER}
-    return {seat for seat in held if seat[1] is not MandateFunction.MEMBER or seat[0] not in officer_ids}
+def _select_held_before(mandates: Sequence[MandateRow], since: date, on: date) -> list[MandateRow]:
+    """Select the mandates held at the end of ``since``, with those known only from a re-election up to ``on``."""
+    held = _select_held(mandates, since)
+    bureau_ids = {row.person_id for row in _select_held(mandates, on) if row.body_kind is CommitteeKind.BUREAU}
 
-
-def _build_officer_rows(session: Session, mandates: Iterable[MandateRow], on: date) -> tuple[OfficerRow, ...]:
-    held: dict[int, list[MandateRow]] = {}
     for mandate in mandates:
-        if _is_active_at_day_end(mandate, on):
-            held.setdefault(mandate.person_id, []).append(mandate)
+        if mandate.origin is not MandateOrigin.REELECTED or mandate.is_continuation:
+            continue
+        if not since < mandate.starts_on <= on:
+            continue
+        if mandate.body_kind is CommitteeKind.BOARD and mandate.person_id in bureau_ids:
+            # Only the seat is known to be renewed. The mandate in the bureau says whether the office is.
+            held.append(replace(mandate, function=MandateFunction.MEMBER, title=""))
+        else:
+            held.append(mandate)
+    return held
+
+
+def _group_by_person(mandates: Iterable[MandateRow]) -> dict[int, list[MandateRow]]:
+    """Group mandates by person id, the highest office first."""
+    held: dict[int, list[MandateRow]] = {}
+    for row in sorted(mandates, key=lambda row: (PROTOCOL_ORDER[row.function], row.body_kind is CommitteeKind.BOARD)):
+        held.setdefault(row.person_id, []).append(row)
+    return held
+
+
+def _list_titles(mandates: Sequence[MandateRow]) -> tuple[str, ...]:
+    """List one person's titles, each once. An officer's plain seat adds nothing."""
+    offices = [mandate for mandate in mandates if mandate.function is not MandateFunction.MEMBER]
+    return tuple(dict.fromkeys(mandate.title for mandate in offices or mandates[:1]))
+
+
+def _list_titles_by_person(mandates: Iterable[MandateRow]) -> dict[int, tuple[str, ...]]:
+    return {person_id: _list_titles(held) for person_id, held in _group_by_person(mandates).items()}
+
+
+def _build_officer_rows(session: Session, mandates: Iterable[MandateRow]) -> tuple[OfficerRow, ...]:
+    held = _group_by_person(mandates)
     people = {row.id: row for row in session.scalars(select(Party).where(Party.id.in_(held)))} if held else {}
-    for person_mandates in held.values():
-        person_mandates.sort(
-            key=lambda mandate: (PROTOCOL_ORDER[mandate.function], mandate.body_kind is CommitteeKind.BOARD)
-        )
     order = sorted(
         held,
         key=lambda id_: (*compute_precedence(held[id_][0].function, held[id_][0].title), people[id_].sort_key, id_),
@@ -174,10 +254,6 @@ def _build_officer_rows(session: Session, mandates: Iterable[MandateRow], on: da
 
 
 def _build_officer_row(person: Party, mandates: list[MandateRow]) -> OfficerRow:
-    # Prefer specific functions to plain membership; each title is listed once.
-    listed_mandates = [mandate for mandate in mandates if mandate.function is not MandateFunction.MEMBER] or mandates[
-        :1
-    ]
     town = f"{person.postcode} {person.city}".strip()
     return copy_fields(
         OfficerRow,
@@ -185,7 +261,7 @@ def _build_officer_row(person: Party, mandates: list[MandateRow]) -> OfficerRow:
         person_id=person.id,
         last_name=person.last_name or person.name,
         domicile=", ".join(part for part in (person.street, person.locality, town) if part),
-        functions=tuple(dict.fromkeys(mandate.title for mandate in listed_mandates)),
+        functions=_list_titles(mandates),
         organisation=next((mandate.organisation for mandate in mandates if mandate.organisation), ""),
         # The power to sign alone in any committee takes precedence.
         signature=next(

@@ -265,6 +265,8 @@ def _format_term(seat: MandateRow) -> str:
     else:
         text = _("from {start} to {end}", start=format_short_date(seat.starts_on), end=format_short_date(end))
     parts = [text] if text else []
+    if seat.is_overdue:
+        parts.append(_("in office until the next election"))
     if seat.lot is not None:
         parts.append(_("renewal group {number}", number=seat.lot))
     if seat.signature is not None:

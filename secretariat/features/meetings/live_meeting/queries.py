@@ -14,7 +14,7 @@ from secretariat.core.signed_qr_codes import ScannedCodeVerifier
 from secretariat.db.statement_cache import Query, cache_statement, find_record_by, load_records_by
 from secretariat.features.association.rules import ASSEMBLIES
 from secretariat.features.committees.queries.mandates import load_mandate_rows
-from secretariat.features.committees.rules import MandateFunction
+from secretariat.features.committees.rules import GOVERNING_KINDS, MandateFunction, select_in_office
 from secretariat.features.meetings.live_meeting.models import (
     AttendeeMovement,
     LiveMeeting,
@@ -214,6 +214,9 @@ def find_president_id(session: Session, meeting: Meeting, live_meeting: LiveMeet
         row for row in load_mandate_rows(session, meeting.held_on) if row.is_sitting and row.function in chairs
     ]
     if meeting.kind in ASSEMBLIES:
+        # The proxies were given before this assembly elected anybody.
+        presidents = [row for row in presidents if row.body_kind in GOVERNING_KINDS]
+        presidents = select_in_office(presidents, meeting.held_on, before_renewal=True)
         return next((row.organisation_id or row.person_id for row in presidents), None)
     if len(presidents) > 1:  # On a renewal date both are in office: prefer the one on this committee.
         seated = {seat.person_id for seat in load_meeting_mandates(session, meeting)}

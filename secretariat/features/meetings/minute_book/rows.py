@@ -122,6 +122,7 @@ class PostMeetingTasks:
     sent_count: int
     has_votes: bool
     mandate_count: int
+    lacks_offices: bool  # some of the elected have no office, and a main office is vacant
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

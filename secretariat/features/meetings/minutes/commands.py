@@ -117,6 +117,7 @@ class StatedCandidate:
     title: str = ""
     replaces_offices: bool = False
     is_newcomer: bool = False
+    is_reelected: bool = False  # read only for somebody who is not known to be in office
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -22,6 +22,7 @@ from secretariat.features.committees.models import Committee, Mandate
 from secretariat.features.committees.officer_changes import (
     CommitteeRenewal,
     ElectedPerson,
+    end_at_successor,
     seat_officers,
     unseat_officers,
 )
@@ -56,18 +57,26 @@ def reapply_elections(unit: WriteUnit, since: date) -> Iterator[None]:
     query = (
         select(Election, Meeting)
         .join(Meeting, Meeting.id == Election.meeting_id)
+        .join(Committee, Committee.id == Election.body_id)
         .where(Election.is_closed, Meeting.held_on >= since)
-        .order_by(Meeting.held_on, Election.id)
+        # On the same day, the bureau is chosen from the new board.
+        .order_by(Meeting.held_on, Committee.kind == CommitteeKind.BUREAU, Election.id)
     )
     finished = unit.session.scalars(query.where(Meeting.minutes_state.in_(LOCKED_MINUTES))).all()
     kept_ids = [row.id for row in finished if since == SINCE_ALWAYS or not _has_all_its_mandates(unit, row)]
     query = query.where(Election.id.not_in(kept_ids))
-    applied = [(row.mandate_changes["day"], row.id, row) for row in unit.session.scalars(query) if row.mandate_changes]
-    edits = {election_id: _reverse(unit, election) for _day, election_id, election in sorted(applied, reverse=True)}
+
+    applied = [row for row in unit.session.scalars(query) if row.mandate_changes]
+    edits = {row.id: _reverse(unit, row) for row in sorted(applied, key=_get_applied_order, reverse=True)}
     yield
     for election, meeting in unit.session.execute(query.where(Meeting.state != MeetingState.CANCELLED)).all():
         _apply(unit, meeting, election, edits.get(election.id, {}))
     unit.session.flush()
+
+
+def _get_applied_order(election: Election) -> tuple[str, bool, int]:
+    changes = election.mandate_changes or {}
+    return changes["day"], changes.get("is_bureau", False), election.id
 
 
 def _has_all_its_mandates(unit: WriteUnit, election: Election) -> bool:
@@ -134,7 +143,7 @@ def _apply(unit: WriteUnit, meeting: Meeting, election: Election, edits: _LaterE
         leaving_ids=[resolve(person_id) for person_id in election.leaving_ids or ()],
         staying_ids=[resolve(person_id) for person_id in election.staying_ids or ()],
     )
-    changes = seat_officers(unit, renewal) | {"granted": {}}
+    changes = seat_officers(unit, renewal) | {"granted": {}, "is_bureau": body.kind is CommitteeKind.BUREAU}
     for mandate_id in changes["added"]:
         mandate = unit.get(Mandate, mandate_id)
         granted = {name: str(value or "") for name, value in _read_editable_values(mandate).items()}
@@ -151,18 +160,14 @@ def _apply(unit: WriteUnit, meeting: Meeting, election: Election, edits: _LaterE
 
 
 def _grant_seats(unit: WriteUnit, meeting: Meeting, election: Election, winners: Mapping[int, Candidate]) -> None:
-    """Seat the winners who have no mandate from this election yet. A re-election renews the mandate and its office."""
+    """Seat the winners who have no mandate from this election yet. A re-election ends the former mandate."""
     body = unit.get(Committee, election.body_id)
     waiting = {person_id: candidate for person_id, candidate in winners.items() if candidate.mandate_id is None}
-    renewed = {}
-    for mandate in load_committee_mandates(unit.session, body.id):
-        if mandate.person_id in waiting and election_queries.is_outgoing(mandate, meeting.held_on):
+    mandates = load_committee_mandates(unit.session, body.id)
+    for mandate in mandates:
+        if mandate.person_id in waiting and election_queries.is_outgoing(mandate, meeting.held_on, mandates):
             mandate.ended_on = meeting.held_on
-            renewed[mandate.person_id] = {
-                "function": mandate.function,
-                "title": mandate.title,
-                "signature": mandate.signature,
-            }
+
     for person_id, candidate in waiting.items():
         mandate = Mandate(
             body_id=body.id,
@@ -171,9 +176,9 @@ def _grant_seats(unit: WriteUnit, meeting: Meeting, election: Election, winners:
             starts_on=meeting.held_on,
             planned_end_on=election_queries.compute_mandate_end(election, meeting, body),
             lot=election.lot,
-            **renewed.get(person_id, {}),
         )
         candidate.mandate_id = unit.add(mandate).id
+        end_at_successor(unit, mandate, meeting.held_on)
 
 
 def check_seats_allowed(unit: WriteUnit, meeting: Meeting, election: Election) -> None:

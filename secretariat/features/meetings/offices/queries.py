@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
-from dataclasses import replace
 from datetime import date, timedelta
 
 from sqlalchemy import select
@@ -23,7 +22,6 @@ from secretariat.features.committees.queries.mandates import (
 )
 from secretariat.features.committees.rules import (
     GOVERNING_KINDS,
-    MAX_GAP,
     PROTOCOL_ORDER,
     CommitteeKind,
     MandateFunction,
@@ -55,16 +53,7 @@ from secretariat.features.members.models import Party
 def load_sitting_members(session: Session, body: Committee, day: date) -> tuple[SittingMember, ...]:
     """Load who sat on a committee on the eve of a date, including those whose term ran out while awaiting it."""
     eve = day - timedelta(days=1)
-    mandates = [row for row in load_mandate_rows(session, eve) if row.starts_on < day]
-    latest = {(row.body_id, row.person_id): row.id for row in sorted(mandates, key=lambda row: row.starts_on)}
-    ends = {row.id: row.planned_end_on or date.max for row in mandates}
-    running = [
-        replace(row, planned_end_on=None)
-        for row in mandates
-        if latest[row.body_id, row.person_id] == row.id
-        and (row.ended_on or day) >= day
-        and ends[row.id] >= day - MAX_GAP
-    ]
+    running = [row for row in load_mandate_rows(session, eve) if row.is_in_office_after(eve)]
     officers = {
         row.person_id: row
         for row in running
@@ -82,7 +71,7 @@ def load_sitting_members(session: Session, body: Committee, day: date) -> tuple[
                 offices=offices,
                 title=held.title if offices else held.given_title,
                 is_undated=held.starts_on == SINCE_ALWAYS,
-                is_expired=ends[seat.id] <= day,
+                is_expired=(seat.planned_end_on or date.max) <= day,
             )
         )
     return tuple(members)
@@ -114,19 +103,22 @@ def load_election_choices(
         committees.sort(key=lambda body: body.id != election.body_id)
     statutes = load_meeting_statutes(session, meeting)
     candidate_ids = [row.person_id for row in election.candidates if row.person_id] if election else []
+    mandates = load_mandate_rows(session, meeting.held_on)
+    dated_ids = {row.body_id for row in mandates if SINCE_ALWAYS < row.starts_on < meeting.held_on}
     return ElectionChoices(
         meeting_id=meeting_id,
         item_id=item_id,
         title=election.title if election else title,
         is_assembly=meeting.kind in ASSEMBLIES,
         has_board=has_board,
-        board_elects_officers=meeting.kind in ASSEMBLIES and _was_bureau_elected_by_board(session, meeting.held_on),
+        elects_board_with_offices=_were_offices_won_with_board_seats(session, meeting.held_on),
         election=election,
         bodies=tuple(
             ElectableBody(
                 key=body.id or body.kind,
                 kind=body.kind,
                 name=body.name,
+                has_history=body.id in dated_ids,
                 members=load_sitting_members(session, body, meeting.held_on) if body.kind in GOVERNING_KINDS else (),
             )
             for body in committees
@@ -137,17 +129,19 @@ def load_election_choices(
     )
 
 
-def _was_bureau_elected_by_board(session: Session, day: date) -> bool:
-    """Return whether the board held the last election of the bureau before a date."""
+def _were_offices_won_with_board_seats(session: Session, day: date) -> bool:
+    """Return whether the last election of the board before a date also gave the offices."""
     query = (
-        select(Election.is_by_board, Meeting.kind)
+        select(Election.id)
         .join(Meeting, Meeting.id == Election.meeting_id)
         .join(Committee, Committee.id == Election.body_id)
-        .where(Election.is_closed, Committee.kind == CommitteeKind.BUREAU, Meeting.held_on < day)
+        .where(Election.is_closed, Committee.kind == CommitteeKind.BOARD, Meeting.held_on < day)
         .order_by(Meeting.held_on.desc(), Election.id.desc())
     )
-    latest = session.execute(query).first()
-    return latest is not None and (latest.is_by_board or latest.kind is MeetingKind.BOARD)
+    election_id = session.scalar(query.limit(1))
+    if election_id is None:
+        return False
+    return any(row.offices for row in election_queries.load_candidates(session, election_id))
 
 
 def build_election_key(election: Election) -> str:

@@ -19,7 +19,6 @@ from secretariat.features.association.rules import ASSEMBLIES, MeetingKind
 from secretariat.features.committees.models import Committee
 from secretariat.features.committees.officer_changes import (
     add_person_by_name,
-    expand_presidency,
     get_or_create_committee,
 )
 from secretariat.features.committees.rules import (
@@ -28,6 +27,7 @@ from secretariat.features.committees.rules import (
     PROTOCOL_ORDER,
     CommitteeKind,
     MandateFunction,
+    expand_presidency,
 )
 from secretariat.features.meetings.minutes.commands import StatedBallots, StatedCandidate, TypeUpElection
 from secretariat.features.meetings.models import Meeting, MeetingAgendaItem
@@ -419,7 +419,7 @@ def _save_offices(
         member = None if record.person_id is None else sitting.get(record.person_id)
         won = set(typed.offices) - {MandateFunction.MEMBER}
         is_same = member is not None and won <= set(member.offices) and record.title in ("", member.title)
-        record.is_reelected = is_same and not typed.is_newcomer
+        record.is_reelected = typed.is_reelected if member is None else is_same and not typed.is_newcomer
     filled = [office for record in records if keeps_seat(record) for office in record.offices]
     if MandateFunction.PRESIDENT in filled and sum(office in PRESIDENCY for office in filled) > 1:
         raise UserError(N_("Several people share the presidency. Choose “Co-president” for each of them."))

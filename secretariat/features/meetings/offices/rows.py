@@ -30,6 +30,7 @@ class ElectableBody:
     kind: CommitteeKind
     name: str
     members: tuple[SittingMember, ...]
+    has_history: bool  # false: the outgoing members may never have been entered
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -41,7 +42,7 @@ class ElectionChoices:
     title: str
     is_assembly: bool
     has_board: bool
-    board_elects_officers: bool
+    elects_board_with_offices: bool
     election: ElectionRow | None
     bodies: tuple[ElectableBody, ...]
     people: tuple[CommitteePersonChoice, ...]

@@ -10,7 +10,7 @@ from sqlalchemy.orm import Session
 from secretariat.core.i18n import _, pgettext
 from secretariat.features.association.rules import ConveningOrgan, Statutes
 from secretariat.features.committees.queries.mandates import load_mandate_rows
-from secretariat.features.committees.rules import MandateFunction
+from secretariat.features.committees.rules import GOVERNING_KINDS, MandateFunction, select_in_office
 from secretariat.features.members.models import Party
 from secretariat.features.members.rules.members import Gender, infer_gender
 
@@ -27,7 +27,9 @@ def load_convener_label(session: Session, statutes: Statutes, on: date) -> str:
             ConveningOrgan.BOARD: _("the board of directors"),
             ConveningOrgan.MEMBERS: _("the members who asked for it"),
         }[statutes.convening_organ]
-    in_office = [row for row in load_mandate_rows(session, on) if row.is_sitting]
+
+    mandates = [row for row in load_mandate_rows(session, on) if row.body_kind in GOVERNING_KINDS]
+    in_office = select_in_office(mandates, on, before_renewal=True)
     presidents = {row.person_id for row in in_office if row.function is MandateFunction.PRESIDENT}
     chairs = presidents or {row.person_id for row in in_office if row.function is MandateFunction.CO_PRESIDENT}
     if not chairs:

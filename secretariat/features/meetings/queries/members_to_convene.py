@@ -57,9 +57,7 @@ def _ignore_own_election(
     added = {mandate_id for changes in applied for mandate_id in changes["added"]}
     ended = {update[0] for changes in applied for update in changes["updated"] if update[1] == "ended_on"}
     return tuple(
-        replace(row, ended_on=None, planned_end_on=None) if row.id in ended else row
-        for row in mandates
-        if row.id not in added
+        replace(row, in_office_until=None) if row.id in ended else row for row in mandates if row.id not in added
     )
 
 

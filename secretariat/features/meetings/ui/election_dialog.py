@@ -31,7 +31,7 @@ from secretariat.features.committees.ui.shared.person_choices import (
 from secretariat.features.meetings.minutes.commands import StatedBallots, StatedCandidate, TypeUpElection
 from secretariat.features.meetings.minutes.rules.fact_placeholders import MinutesPosition
 from secretariat.features.meetings.offices.rows import ElectableBody, ElectionChoices, SittingMember
-from secretariat.features.meetings.ui.election_fields import EnterKeyFilter, OfficeField, SegmentedField
+from secretariat.features.meetings.ui.election_fields import OfficeField, SegmentedField
 from secretariat.features.meetings.ui.minutes.generic_fact_dialog import FactDialog
 from secretariat.features.meetings.voting.rows import ElectionRow
 from secretariat.features.meetings.voting.rules.election_winners import keeps_seat
@@ -44,6 +44,7 @@ from secretariat.features.members.rules.members import Gender
 from secretariat.ui.actions import act
 from secretariat.ui.widgets.basic_controls import button
 from secretariat.ui.widgets.date_time_fields import DateEdit
+from secretariat.ui.widgets.enter_key_filter import EnterKeyFilter
 from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
 from secretariat.ui.widgets.name_picker import NamePicker, Outsiders
 from secretariat.ui.widgets.validated_form_grid import FormWidget, set_control_value
@@ -65,6 +66,7 @@ _COPIED_KEYS = (*_COUNT_KEYS, *(spec.name for spec in fields(TypeUpElection) if 
 class _Result(enum.StrEnum):
     STAYS = "stays"
     ELECTED = "elected"
+    REELECTED = "reelected"  # of a candidate who is not listed as in office
     NEWCOMER = "newcomer"
     NOT_ELECTED = "not_elected"
     LEAVES = "leaves"
@@ -119,6 +121,8 @@ class _ElectionForm:
         self._candidates = [row for row in candidates if keeps_seat(row) or not self.is_counted]
         self._members = {f"of_{row.person_id}": row for body in reversed(choices.bodies) for row in body.members}
         self._people: dict[str, NamePicker[CommitteePersonChoice]] = {}
+        self._offices: dict[str, OfficeField] = {}
+        self._results: dict[str, SegmentedField] = {}
         self._shown_body = choices.bodies[0]
         self.initial_values: dict[str, Any] = {"body_id": self._shown_body.key}
         self._add_body_fields()
@@ -158,7 +162,7 @@ class _ElectionForm:
         return [(str(index), _(office.label)) for index, office in enumerate(_MAIN_OFFICES)]
 
     def _leaves_offices_to_board(self, body: ElectableBody) -> bool:
-        return body.kind is CommitteeKind.BOARD and self._choices.board_elects_officers
+        return body.kind is CommitteeKind.BOARD and not self._choices.elects_board_with_offices
 
     def _propose_title(self, member: SittingMember, body: ElectableBody) -> str:
         """Return the office held, unless the minutes would then wrongly have the assembly give it."""
@@ -239,13 +243,18 @@ class _ElectionForm:
         self._people[line] = field
         self._form.add(f"person_{line}", _("Candidate"), field, 3, check=announce_new_person)
         self._move_down_on_enter(line, "person_{}")
-        self._add_result_fields(
-            line, [(_Result.ELECTED, pgettext("candidate", "Elected")), (_Result.NOT_ELECTED, _("Not elected"))]
-        )
+        results = [
+            (_Result.ELECTED, pgettext("candidate", "Elected")),
+            (_Result.REELECTED, _("Re-elected")),
+            (_Result.NOT_ELECTED, _("Not elected")),
+        ]
+        self._add_result_fields(line, results)
 
     def _add_result_fields(self, line: str, results: list[tuple[_Result, str]]) -> None:
-        self._form.add(f"office_{line}", pgettext("mandate", "Position"), OfficeField(), 3)
-        self._form.add(f"result_{line}", _("Result"), SegmentedField(results), 4)
+        self._offices[line] = OfficeField()
+        self._results[line] = SegmentedField(results)
+        self._form.add(f"office_{line}", pgettext("mandate", "Position"), self._offices[line], 3)
+        self._form.add(f"result_{line}", _("Result"), self._results[line], 4)
         self._move_down_on_enter(line, "office_{}")
         for round_, text in zip(_ROUNDS, (_("Votes"), _("2nd round")), strict=True):
             self._form.add(f"votes_{line}_{round_}", text, QLineEdit(), 1)
@@ -305,12 +314,17 @@ class _ElectionForm:
                     person = people.get((person_id, candidate.organisation_id)) or by_id.get(person_id)
                 values[f"person_{line}"] = person or candidate.name
                 values[f"result_{line}"] = _Result.ELECTED if is_elected else _Result.NOT_ELECTED
+                if is_elected and candidate.is_reelected:
+                    values[f"result_{line}"] = _Result.REELECTED
             if candidate.offices and not candidate.title:
                 values[f"office_{line}"] = format_offices_title(
                     candidate.offices, "Mme" if candidate.gender is Gender.WOMAN else ""
                 )
-            elif candidate.title or candidate.replaces_offices:
+            elif candidate.title:
                 values[f"office_{line}"] = candidate.title
+            elif candidate.replaces_offices and line in self._members and self._members[line].title:
+                # An empty field could mean that the office is kept.
+                values[f"office_{line}"] = format_offices_title([MandateFunction.MEMBER], "")
             if not self.is_counted:
                 for round_ in election.round_rows:
                     values[f"votes_{line}_{round_.number - 1}"] = round_.votes.get(candidate.id)
@@ -364,7 +378,7 @@ class _ElectionForm:
         body = self._get_body()
         self._shown_body = body
         count = max(filled + 1, len(self._propose_offices(body)))
-        shown = {"is_accepted", "shows_more", *self._list_vote_keys()}
+        shown = {"body_id", "is_accepted", "shows_more", *self._list_vote_keys()}
         for lines in (self._list_member_lines(), list(self._people)[:count]):
             for line in lines:
                 keys = [f"person_{line}", f"office_{line}", f"result_{line}"]
@@ -375,18 +389,23 @@ class _ElectionForm:
                     form.fields[key].title.setVisible(line == lines[0])
         self._reelect_button.setVisible(len(body.members) > 1 and not self.is_counted)
         if form.value("shows_more"):
-            shown.update(self._rare_keys, ["body_id"])
-        if self._choices.has_board or body.kind is not CommitteeKind.BUREAU or not body.members:
-            shown.add("body_id")
+            shown.update(self._rare_keys)
         if not has_second:
             shown -= {f"{key}_1" for key in _BALLOT_LABELS}
-        if self._choices.is_assembly and not self.is_counted:
+        asks_voters = self._must_ask_voters(body) or form.value("is_by_board") or form.value("shows_more")
+        if asks_voters and self._choices.is_assembly and not self.is_counted:
             shown.add("is_by_board")
         if self.is_counted:
             shown -= {"body_id", "shows_more", *self._rare_keys}
             shown |= {"ends_on", "ends_at_next_assembly"}
         for key, field in form.fields.items():
             field.setVisible(key in shown)
+
+        for line in self._people:
+            self._results[line].offer(_Result.REELECTED, is_offered=not body.has_history)
+        for line, member in self._members.items():
+            keeps_office = self._leaves_offices_to_board(body) and self._results[line].value() is not _Result.LEAVES
+            self._offices[line].show_kept_office(member.title if keeps_office else "")
 
     def build_command(self, spot: MinutesPosition | None, typed: dict[str, Any]) -> TypeUpElection:
         rounds = _ROUNDS if typed["has_second_round"] else _ROUNDS[:1]
@@ -446,7 +465,8 @@ class _ElectionForm:
         candidate = StatedCandidate(
             person=person,
             votes=votes,
-            is_elected=result in (_Result.ELECTED, _Result.NEWCOMER),
+            is_elected=result in (_Result.ELECTED, _Result.REELECTED, _Result.NEWCOMER),
+            is_reelected=result is _Result.REELECTED,
             offices=offices,
             title=title,
             replaces_offices=member is not None and not keeps_office,

@@ -2,17 +2,15 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Sequence
+from collections.abc import Sequence
 from typing import Any
 
-from PySide6.QtCore import QEvent, QObject, Qt, Signal
-from PySide6.QtGui import QKeyEvent
-from PySide6.QtWidgets import QComboBox, QWidget
+from PySide6.QtCore import Qt, Signal
+from PySide6.QtWidgets import QComboBox
 
+from secretariat.core.i18n import _
 from secretariat.features.committees.rules import PROTOCOL_ORDER, MandateFunction, format_offices_title
 from secretariat.ui.widgets.filter_chips import SegmentedControl
-from secretariat.ui.widgets.form_to_command import is_submit_key
-from secretariat.ui.widgets.name_picker import NamePicker
 
 
 class OfficeField(QComboBox):
@@ -32,6 +30,12 @@ class OfficeField(QComboBox):
 
     def set_value(self, value: str | None) -> None:
         self.setEditText(value or "")
+
+    def show_kept_office(self, title: str) -> None:
+        """Recall, while the field is empty, the office that the election leaves as it is."""
+        edit = self.lineEdit()
+        assert edit is not None
+        edit.setPlaceholderText(_("{title} (unchanged)", title=title) if title else "")
 
     def wheelEvent(self, event: Any) -> None:
         event.ignore()  # The wheel scrolls the form.
@@ -57,24 +61,6 @@ class SegmentedField(SegmentedControl):
         if part := self._buttons.get(str(value)):
             part.setChecked(True)
 
-
-class EnterKeyFilter(QObject):
-    """Call ``on_enter`` when Enter is pressed in a field, after accepting its suggestion if it shows one."""
-
-    def __init__(self, field: QWidget, on_enter: Callable[[], None]) -> None:
-        super().__init__(field)
-        self._on_enter = on_enter
-        field.installEventFilter(self)
-        if isinstance(field, NamePicker):
-            field.returnPressed.connect(on_enter)
-
-    def eventFilter(self, watched: QObject, event: QEvent) -> bool:
-        if not isinstance(event, QKeyEvent) or event.type() != QEvent.Type.KeyPress:
-            return False
-        if event.key() not in (Qt.Key.Key_Return, Qt.Key.Key_Enter) or is_submit_key(event) or event.isAutoRepeat():
-            return False
-        if isinstance(watched, NamePicker):
-            watched.keyPressEvent(event)
-        else:
-            self._on_enter()
-        return True
+    def offer(self, value: object, *, is_offered: bool) -> None:
+        """Show or hide an option. The chosen one stays in view."""
+        self._buttons[str(value)].setVisible(is_offered or self.value() == value)

@@ -193,6 +193,7 @@ class CandidateRow:
     title: str = ""
     replaces_offices: bool = False
     is_newcomer: bool = False
+    is_reelected: bool = False
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

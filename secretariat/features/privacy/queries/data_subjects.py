@@ -22,7 +22,8 @@ from secretariat.db.change_journal import load_insertion_times
 from secretariat.db.journal_reading import chunk_ids, load_deleted_rows
 from secretariat.features.association.queries import load_time_zone
 from secretariat.features.committees.models import Committee, Mandate
-from secretariat.features.committees.rules import CommitteeKind, get_mandate_end
+from secretariat.features.committees.queries.mandates import load_mandate_rows
+from secretariat.features.committees.rules import CommitteeKind
 from secretariat.features.dues.models import Due
 from secretariat.features.dues.queries.due_balances import load_unpaid_dues
 from secretariat.features.events.models import Event, Registration
@@ -238,10 +239,12 @@ class _DataSubjectLoader:
                 self._by_party[party_id].add_past_role(RetentionCategory.CONTACT, last_day)
 
     def _collect_mandates(self) -> None:
-        query = select(Mandate.person_id, Mandate.planned_end_on, Mandate.ended_on, Committee.kind, Committee.name)
+        mandates = {row.id: row for row in load_mandate_rows(self._session, self._today)}
+        query = select(Mandate.person_id, Mandate.id, Committee.kind, Committee.name)
         for person, row in self._iter_person_rows(query.join(Committee, Committee.id == Mandate.body_id)):
             person.is_officer = person.is_officer or row.kind in _GOVERNING_KINDS
-            if (last := get_mandate_end(row.planned_end_on, row.ended_on)) is None or last > self._today:
+            last = mandates[row.id].last_on
+            if last is None or last > self._today or mandates[row.id].is_in_office_after(self._today):
                 message = N_("{name} is still a member of “{body}”. End this mandate first.")
                 person.add_active_role(N_("Holds a mandate"), message, body=row.name)
             else:

@@ -58,6 +58,8 @@ def _get_status_pill(mandate: MandateRow, today: date) -> tuple[str, Tone, str]:
         return _("To come"), "info", "wait"
     if not mandate.is_sitting:
         return _("Ended"), "neutral", "none"
+    if mandate.is_overdue:
+        return _("To renew"), "warn", "act"
     end = mandate.planned_end_on
     if end is not None and (end - today).days <= _SOON_DAYS:
         return _("Ends soon"), "warn", "act"
@@ -89,7 +91,7 @@ def build_mandate_columns(on: Callable[[], date]) -> tuple[TableColumn, ...]:
             title=lambda: _("Until"),
             text=_format_end_date,
             width=96,
-            sort=lambda row: row.ended_on or row.planned_end_on or date.max,
+            sort=lambda row: row.last_on or date.max,
         ),
         TableColumn(key="origin", title=lambda: _("Origin"), text=_format_origin, width=150, kind="muted"),
         TableColumn(
@@ -105,7 +107,7 @@ def build_mandate_columns(on: Callable[[], date]) -> tuple[TableColumn, ...]:
 
 
 def _format_end_date(row: MandateRow) -> str:
-    end = row.ended_on or row.planned_end_on
+    end = row.last_on
     return format_short_date(end) if end is not None else "—"
 
 

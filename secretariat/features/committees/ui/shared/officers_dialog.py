@@ -25,6 +25,7 @@ from secretariat.ui.dialogs.form import FormDialog
 from secretariat.ui.page_base import Page
 from secretariat.ui.permissions import needs
 from secretariat.ui.widgets.date_time_fields import DateEdit
+from secretariat.ui.widgets.enter_key_filter import EnterKeyFilter
 from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
 from secretariat.ui.widgets.name_picker import NamePicker, Outsiders
 from secretariat.ui.widgets.validated_form_grid import FormWidget
@@ -74,6 +75,17 @@ class OfficersForm(FormWidget):
         self.add(key, title, field, span, check=announce_new_person)
         for signal in (field.textChanged, field.value_changed):
             signal.connect(lambda: self._announce_new_person(key))
+        EnterKeyFilter(field, lambda: self._focus_next_name(key))
+
+    def _focus_next_name(self, key: str) -> None:
+        if not self.validate(key):
+            return
+
+        keys = [other for other in self.person_fields if not self.fields[other].isHidden()]
+        if key == keys[-1]:
+            self.person_fields[key].focusNextChild()
+        else:
+            self.focus(keys[keys.index(key) + 1])
 
     def _announce_new_person(self, key: str) -> None:
         """Say at once that the name is new, so that no message moves the form under a click."""

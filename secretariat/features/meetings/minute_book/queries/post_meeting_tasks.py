@@ -11,7 +11,7 @@ from sqlalchemy.orm import Session
 from secretariat.features.association import queries as association_queries
 from secretariat.features.association.rules import ASSEMBLIES
 from secretariat.features.committees.models import Declaration
-from secretariat.features.committees.queries.officers import load_officers_change
+from secretariat.features.committees.queries.officers import build_vacant_office_notices, load_officers_change
 from secretariat.features.committees.rules import compute_declaration_deadline
 from secretariat.features.mail.models import Mailing
 from secretariat.features.mail.queries import load_previous_messages
@@ -89,7 +89,9 @@ def load_post_meeting_tasks(session: Session, meeting: Meeting, *, now: datetime
         or not change.is_empty
     )
     declared_on = select(func.min(Declaration.declared_on)).where(Declaration.changed_on >= day)
-    mandates = select(func.count(Candidate.mandate_id)).join(Election).where(Election.meeting_id == meeting.id)
+    candidates = select(Candidate).join(Election).where(Election.meeting_id == meeting.id)
+    elected = session.scalars(candidates.where(Candidate.mandate_id.is_not(None))).all()
+    has_plain_seats = any(not (row.offices or row.title) for row in elected)
     deadline = None
     if must_declare:
         deadline = compute_declaration_deadline(day, association_queries.load_association_detail(session).territory)
@@ -104,7 +106,8 @@ def load_post_meeting_tasks(session: Session, meeting: Meeting, *, now: datetime
         reader_count=len(load_minutes_recipients(session, meeting, today)),
         sent_count=len(load_sent_minutes(session, meeting, today)),
         has_votes=any(item.resolutions or item.elections for item in facts.all_items),
-        mandate_count=session.scalar(mandates) or 0,
+        mandate_count=len(elected),
+        lacks_offices=has_plain_seats and bool(build_vacant_office_notices(session, today)),
     )
 
 

@@ -25,6 +25,7 @@ from secretariat.features.committees.queries.officers import (
     build_remaining_bureau_notices,
     build_vacant_office_notices,
     load_officers_change,
+    load_signatories_on,
 )
 from secretariat.features.committees.rows import OfficersDiff
 from secretariat.features.committees.rules import CommitteeKind
@@ -172,7 +173,7 @@ class MinutesOutputActions(MeetingsServiceBase, LetterServiceBase):
                 *_list_missing_officer_details(change),
             ]
             if change.incoming or change.changed or change.unchanged:
-                officers = build_officers_list(draft.association, draft.logo, change, draft.signatories)
+                officers = build_officers_list(draft.association, draft.logo, change, load_signatories_on(session, day))
                 files.append((f"{officers.title}.pdf", _write_to_bytes(lambda file: write_officers(file, officers))))
             statutes = association_queries.load_statute_text(session, max(day, today) if tasks.amending else day)
             has_statutes = statutes is not None and not (tasks.amending and statutes.effective_on < day)

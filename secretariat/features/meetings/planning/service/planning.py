@@ -226,8 +226,7 @@ def _suggest_ratifications(session: Session, meeting: Meeting) -> list[AgendaSug
         if row.origin is MandateOrigin.CO_OPTED
         and row.ratified_on is None
         and row.body_kind is CommitteeKind.BOARD
-        and row.starts_on <= meeting.held_on
-        and (row.ended_on is None or row.ended_on >= meeting.held_on)
+        and row.is_sitting
     ]
 
 

@@ -63,13 +63,14 @@ def _load_approval(app: Application, meeting_id: int) -> tuple[ApprovalRow, Post
 class FinishedMinutesPanel(Panel):
     """List the tasks that follow finished minutes. ``buttons`` maps action keys to their buttons."""
 
-    def __init__(self, context: UiContext, workflow: MinutesWorkflow) -> None:
+    def __init__(self, context: UiContext, workflow: MinutesWorkflow, *, offers_sending: bool = True) -> None:
         super().__init__("surface", margins=(0,), spacing=0)
         self._context = context
         self._app = context.opened
         self._detail: MeetingDetail | None = None
         self._loaded: object = None
         self.workflow = workflow
+        self._offers_sending = offers_sending
         self._print_actions = MeetingPrintActions(context, self)
         self._live = LiveQuery(self, context)
         self.buttons: dict[str, QPushButton] = {}
@@ -135,7 +136,7 @@ class FinishedMinutesPanel(Panel):
     def _show_declaration(self, meeting: MeetingDetail, approval: ApprovalRow, follow_up: PostMeetingTasks) -> None:
         is_recent = meeting.today < add_months(meeting.held_on, 12)  # older meetings are no longer flagged
         is_due = follow_up.deadline is not None and follow_up.declared_on is None and is_recent
-        if follow_up.deadline is not None or meeting.kind in ASSEMBLIES:
+        if follow_up.deadline is not None or follow_up.mandate_count or meeting.kind in ASSEMBLIES:
             kind: ButtonKind = "primary" if is_due else "secondary"
             ask = partial(open_prefecture_pack_dialog, self._context, self, meeting)
             buttons = [self._build_button("pack", _("Prepare the folder"), ask, "folder", kind)]
@@ -164,7 +165,7 @@ class FinishedMinutesPanel(Panel):
             self._add_task("bank", tone, title, detail, *buttons)
 
     def _show_sending(self, meeting: MeetingDetail, follow_up: PostMeetingTasks) -> None:
-        if follow_up.reader_count:
+        if follow_up.reader_count and self._offers_sending:
             title = _("Send the minutes to the members") if meeting.kind in ASSEMBLIES else _("Send the minutes")
             detail = ngettext("{count} recipient", "{count} recipients", follow_up.reader_count)
             if follow_up.sent_count:
@@ -192,7 +193,8 @@ class FinishedMinutesPanel(Panel):
         if follow_up.mandate_count:
             title = ngettext("{count} mandate has begun", "{count} mandates have begun", follow_up.mandate_count)
             see = self._build_link("mandates", _("See the members elected"), CommitteesRoute())
-            self._add_task("people", "plum", title, _("enter their offices on the board’s page"), see)
+            detail = _("enter their offices on the board’s page") if follow_up.lacks_offices else ""
+            self._add_task("people", "plum", title, detail, see)
 
     def _show_approval(self, meeting: MeetingDetail, approval: ApprovalRow) -> None:
         later = approval.approving
@@ -261,7 +263,10 @@ def _is_corrected_since(approval: ApprovalRow, day: date) -> bool:
 
 
 def _build_text_column(title: str, detail: str) -> QVBoxLayout:
-    return column(label(title, "medium", wrap=True), label(detail, "small", wrap=True), spacing=0)
+    texts = column(label(title, "medium", wrap=True), spacing=0)
+    if detail:
+        texts.addWidget(label(detail, "small", wrap=True))
+    return texts
 
 
 def _format_declaration_title(follow_up: PostMeetingTasks) -> str:

@@ -23,6 +23,7 @@ from secretariat.features.association.rules import (
     StatuteParameterSpec,
     resolve_statutes,
 )
+from secretariat.features.association.rules.statute_parameters import get_storage_kind
 from secretariat.features.association.rules.statutes_in_force import SINCE_ALWAYS, select_rules_in_force
 from secretariat.features.meetings.statutes.rules.questions import list_other_rules
 from secretariat.features.meetings.ui.meeting_labels import list_meeting_kinds
@@ -105,7 +106,8 @@ class StatutesSection(SettingsSection):
         for group, parameters in groupby(self._list_rules(), lambda parameter: parameter.group):
             form.add_section(_(group.label))
             for parameter in parameters:
-                others = [rule for rule in self._rows if (rule.meeting_kind, rule.name) != (kind, parameter.name)]
+                key = (get_storage_kind(kind, parameter.name), parameter.name)
+                others = [rule for rule in self._rows if (rule.meeting_kind, rule.name) != key]
                 default = getattr(resolve_statutes(others, kind, date.max), parameter.name)
                 values |= self._add_rule(form, parameter, default)
         form.set_values(values)

@@ -1,0 +1,124 @@
+"""Decide until when each mandate is held (CA-9), and count consecutive terms (CA-5)."""
+
+from __future__ import annotations
+
+from collections import Counter, defaultdict
+from collections.abc import Iterable, Iterator, Sequence
+from dataclasses import replace
+from datetime import date, timedelta
+
+from secretariat.features.committees.rows import MandateRow
+from secretariat.features.committees.rules import (
+    ELECTED_ORIGINS,
+    GOVERNING_KINDS,
+    MAX_GAP,
+    SINGLE_OFFICES,
+    CommitteeKind,
+    MandateOrigin,
+    MandateTerm,
+    count_successive_terms,
+)
+
+# One assembly is skipped and the next is late. An older term is history whose sequel nobody entered.
+MAX_EXTENSION = timedelta(days=365) + MAX_GAP
+
+
+def extend_until_renewal(mandates: Sequence[MandateRow]) -> list[MandateRow]:
+    """Keep the board and the bureau in office past their planned end, until their seats are renewed.
+
+    ``mandates`` are all those of the association, past and future. Returns them in the same order, with
+    ``in_office_until`` and ``awaits_renewal`` set. An actual end date, such as a resignation, is never extended.
+    """
+    by_committee = defaultdict(list)
+    for mandate in mandates:
+        by_committee[mandate.body_id].append(mandate)
+
+    extended = {}
+    board_seats: dict[int, list[MandateRow]] = defaultdict(list)
+    # The board comes first, because an officer who leaves it does not await the election of the bureau.
+    for mandate in sorted(mandates, key=lambda row: (row.body_kind is not CommitteeKind.BOARD, row.starts_on)):
+        extended[mandate.id] = _extend(mandate, by_committee[mandate.body_id], board_seats[mandate.person_id])
+        if mandate.body_kind is CommitteeKind.BOARD:
+            board_seats[mandate.person_id].append(extended[mandate.id])
+
+    return [extended[mandate.id] for mandate in mandates]
+
+
+def _extend(mandate: MandateRow, committee: Sequence[MandateRow], board_seats: Sequence[MandateRow]) -> MandateRow:
+    planned_end = mandate.planned_end_on
+    is_renewable = mandate.body_kind in GOVERNING_KINDS and mandate.origin is not MandateOrigin.BY_RIGHT
+    if planned_end is None or mandate.ended_on is not None or not is_renewable:
+        return mandate
+
+    ends = [*_iter_successions(mandate, planned_end, committee), *_iter_renewals(mandate, planned_end, committee)]
+    if mandate.body_kind is CommitteeKind.BUREAU:
+        ends.append(_find_board_departure(mandate, board_seats))
+
+    end = min(ends, default=date.max)
+    if end - planned_end > MAX_EXTENSION:
+        return replace(mandate, in_office_until=planned_end + MAX_EXTENSION, awaits_renewal=True)
+    return replace(mandate, in_office_until=max(end, planned_end))
+
+
+def _iter_successions(mandate: MandateRow, planned_end: date, committee: Iterable[MandateRow]) -> Iterator[date]:
+    """Yield the dates on which the holder starts another mandate, or somebody takes the seat or the office."""
+    for other in committee:
+        is_next_mandate = other.person_id == mandate.person_id and other.starts_on > mandate.starts_on
+        has_same_office = other.function is mandate.function and mandate.function in SINGLE_OFFICES
+        takes_office = has_same_office and (other.last_on or date.max) > planned_end
+        if is_next_mandate or takes_office or other.replaces_id == mandate.id:
+            yield other.starts_on
+
+
+def _iter_renewals(mandate: MandateRow, planned_end: date, committee: Sequence[MandateRow]) -> Iterator[date]:
+    """Yield the dates of the elections that renew the seats expiring with this one."""
+    elected_counts = Counter(
+        other.starts_on
+        for other in committee
+        if other.starts_on > mandate.starts_on and -MAX_GAP <= other.starts_on - planned_end <= MAX_EXTENSION
+        if other.origin in ELECTED_ORIGINS and not other.is_continuation
+    )
+    expiring = [row for row in committee if row.planned_end_on and abs(row.planned_end_on - planned_end) <= MAX_GAP]
+
+    for day, elected_count in elected_counts.items():
+        holder_ids = {row.person_id for row in expiring if row.starts_on < day <= (row.ended_on or day)}
+        # Replacing the treasurer alone does not put the rest of the bureau out of office.
+        if day == planned_end or 2 * elected_count > len(holder_ids):
+            yield day
+
+
+def _find_board_departure(office: MandateRow, board_seats: Iterable[MandateRow]) -> date:
+    """Return when an officer leaves the board, given her seats in date order; ``date.max`` if she does not."""
+    last_seat = None
+    day = office.starts_on
+    for seat in board_seats:
+        until = seat.in_office_until or date.max
+        if seat.starts_on <= day < until:
+            last_seat = seat
+            day = until
+
+    if last_seat is None or last_seat.awaits_renewal:
+        return date.max
+    return day
+
+
+def count_successive_mandates(mandates: Iterable[MandateRow], person_id: int, on: date) -> int:
+    """Count the consecutive terms that a person has begun by a date, given the mandates of one committee.
+
+    Neither a co-option nor a change of office during a term is a term of its own.
+    """
+    terms = []
+    previous = None
+    for mandate in sorted((row for row in mandates if row.person_id == person_id), key=lambda row: row.starts_on):
+        counts = mandate.origin is not MandateOrigin.CO_OPTED and not _is_change_of_office(previous, mandate)
+        terms.append(MandateTerm(starts_on=mandate.starts_on, ends_on=mandate.in_office_until, counts=counts))
+        previous = mandate
+    return count_successive_terms(terms, on)
+
+
+def _is_change_of_office(previous: MandateRow | None, mandate: MandateRow) -> bool:
+    if mandate.is_continuation:
+        return True
+    if previous is None or previous.planned_end_on is None or previous.function is mandate.function:
+        return False
+    return previous.planned_end_on - mandate.starts_on > MAX_GAP and previous.ended_on == mandate.starts_on

@@ -1,0 +1,221 @@
+"""Test that every screen and paper agrees on who is in office, whenever the assembly is held or typed up."""
+
+from datetime import timedelta
+
+import pytest
+
+from secretariat.core.errors import UserError
+from secretariat.features.association.commands import SetStatute
+from secretariat.features.association.rules import MeetingKind
+from secretariat.features.committees.commands import EndMandate, SaveMandate
+from secretariat.features.committees.rules import CommitteeKind
+from secretariat.features.committees.rules import MandateFunction as Office
+from secretariat.features.gifts.queries import load_entitlement
+from secretariat.features.meetings.commands import SaveMeeting
+from secretariat.features.meetings.minutes.commands import StatedCandidate
+from secretariat.features.meetings.short_minutes.rows import MinutesBody
+from secretariat.features.meetings.voting.commands import SaveCandidate, SaveElection
+from secretariat.hookspecs.dashboard import TODO_ITEMS
+from tests.helpers.families import add_person
+from tests.helpers.pdf.pdf_samples import flat, texts
+from tests.helpers.services.gifts import confirm_entitlement
+from tests.helpers.services.office_elections import Club, finish_minutes
+
+YEAR = timedelta(days=365)
+FIRST_BOARD = {"Alice": "Présidente", "Bruno": "Trésorier", "Étienne": "Secrétaire", "Denise": "Administratrice"}
+RENEWAL = {"outgoing": {"Bruno"}, "incoming": {"Camille"}, "changed": {"Denise"}, "unchanged": {"Alice", "Étienne"}}
+
+
+@pytest.fixture
+def club(app):
+    return Club(app)
+
+
+def elect(club, offices, **fields):
+    """Elect a board, given each person's office or None."""
+    candidates = tuple(
+        StatedCandidate(person=person, offices=(office,) if office else ()) for person, office in offices.items()
+    )
+    return club.elect(**{"body_id": CommitteeKind.BOARD, "candidates": candidates} | fields)
+
+
+def elect_first_board(club, days_late=12, **fields):
+    """Elect four people for a year, which ends some days before the club's assembly. Return the meeting's id."""
+    ends_on = club.day - timedelta(days=days_late)
+    meeting_id = club.add_meeting(ends_on - YEAR)
+    offices = {club.alice: Office.PRESIDENT, club.bruno: Office.TREASURER, club.etienne: Office.SECRETARY}
+    elect(club, offices | {club.denise: None}, meeting_id=meeting_id, ends_on=ends_on, **fields)
+    return meeting_id
+
+
+def renew(club, **fields):
+    offices = {club.alice: Office.PRESIDENT, club.denise: Office.TREASURER, club.etienne: Office.SECRETARY}
+    leaving_ids = frozenset({club.bruno})
+    return elect(club, offices | {club.camille: None}, leaving_ids=leaving_ids, ends_on=club.day + YEAR, **fields)
+
+
+def read_change(club, day=None):
+    day = day or club.day
+    change = club.app.committees.officers_change(day - timedelta(days=1), day)
+    return {part: {row.first_name for row in getattr(change, part)} for part in RENEWAL if getattr(change, part)}
+
+
+def read_todos(app):
+    return {item.title: item.detail for load in TODO_ITEMS.all() for item in load(app, app.store.clock.now())}
+
+
+def resign(club, person_id, day):
+    for mandate in club.app.committees.mandates():
+        if mandate.person_id == person_id:
+            club.app.committees.end_mandate(EndMandate(mandate_id=mandate.id, ended_on=day))
+
+
+@pytest.mark.parametrize("kind", [CommitteeKind.BOARD, CommitteeKind.BUREAU])
+@pytest.mark.parametrize("is_in_order", [True, False])
+@pytest.mark.parametrize("days_late", [-2, 0, 12, 300])
+def test_a_renewal_declares_the_same_change_early_or_late(club, days_late, is_in_order, kind):
+    if is_in_order:
+        elect_first_board(club, days_late, body_id=kind)
+    election_id = renew(club, body_id=kind)
+    if not is_in_order:
+        elect_first_board(club, days_late, body_id=kind)
+
+    assert read_change(club) == RENEWAL
+    assert club.seats(kind) == ["Alice", "Camille", "Denise", "Étienne"]
+
+    club.remove(election_id)
+    assert club.seats(kind) == ["Alice", "Bruno", "Denise", "Étienne"]
+
+
+@pytest.mark.both_databases
+def test_the_change_follows_an_assembly_moved_across_the_end_of_the_terms(club):
+    elect_first_board(club)
+    renew(club)
+    for day in (club.day - timedelta(days=20), club.day):
+        moved = SaveMeeting(meeting_id=club.meeting_id, kind=MeetingKind.ORDINARY, held_on=day, starts=None)
+        club.app.meetings.save_meeting(moved)
+        assert read_change(club, day) == RENEWAL
+
+
+def test_a_board_that_awaits_the_assembly_is_in_office_and_on_the_home_page(club):
+    elect_first_board(club)
+
+    assert club.officers() == FIRST_BOARD
+    assert len(club.app.short_minutes.propose(MinutesBody(MeetingKind.BOARD, None)).content.people) == 4
+    detail = read_todos(club.app)["Renouveler le conseil"]
+    assert detail == "4 mandats sont arrivés à leur terme · aucune assemblée générale n’est prévue"
+
+    renew(club)
+    assert "Renouveler le conseil" not in read_todos(club.app)
+
+
+def test_a_resignation_is_not_extended_and_asks_for_another_signatory(club):
+    elect_first_board(club)
+    day = club.day - timedelta(days=5)
+    resign(club, club.alice, day)
+
+    assert read_change(club, day) == {"outgoing": {"Alice"}, "unchanged": {"Bruno", "Denise", "Étienne"}}
+    assert "Alice Zola" in read_todos(club.app)["Changer le signataire des courriers"]
+
+
+def test_replacing_the_treasurer_while_awaiting_the_assembly_leaves_the_others_in_office(club):
+    elect_first_board(club)
+    board_meeting_id = club.add_meeting(club.day - timedelta(days=5), MeetingKind.BOARD)
+    club.elect((Office.TREASURER, club.denise), meeting_id=board_meeting_id)
+
+    assert club.officers() == FIRST_BOARD | {"Bruno": "Administrateur", "Denise": "Trésorière"}
+    renew(club)
+    assert read_change(club) == {
+        "outgoing": {"Bruno"},
+        "incoming": {"Camille"},
+        "unchanged": {"Alice", "Denise", "Étienne"},
+    }
+
+
+@pytest.mark.parametrize("days_late", [0, 12])
+def test_expired_members_who_are_not_re_elected_leave_with_their_offices(club, days_late):
+    elect_first_board(club, days_late)
+    club.elect_board(club.alice)
+    assert read_change(club) == {"outgoing": {"Bruno", "Denise", "Étienne"}, "unchanged": {"Alice"}}
+
+
+def test_the_bureau_may_be_typed_before_the_board_of_the_same_day(club):
+    elect_first_board(club)
+    club.elect((Office.PRESIDENT, club.alice), (Office.TREASURER, club.denise), (Office.SECRETARY, club.etienne))
+    club.elect_board(club.alice, club.denise, club.etienne, club.camille)
+
+    assert read_change(club) == RENEWAL
+    assert club.seats() == ["Alice", "Camille", "Denise", "Étienne"]
+
+
+def test_last_years_list_is_unchanged_by_the_election_of_another_president(club):
+    meeting_id = elect_first_board(club)
+    finish_minutes(club, meeting_id)
+
+    def read_list():
+        files = club.app.minute_book.build_filing_pack(meeting_id).files
+        return next(texts(content) for name, content in files if "Liste" in name)
+
+    before = read_list()
+    elect(club, {club.denise: Office.PRESIDENT, club.camille: Office.TREASURER})
+    assert read_list() == before
+
+
+def test_tax_receipts_are_signed_by_the_new_president(club):
+    club.name_first_officers()
+    confirm_entitlement(club.app, signatory_name="Alice Zola", signatory_title="Présidente")
+    club.elect((Office.PRESIDENT, club.etienne))
+
+    with club.app.store.read() as unit:
+        entitlement = load_entitlement(unit.session, club.app.today)
+    assert (entitlement.signatory_name, entitlement.signatory_title) == ("Étienne Abeille", "Président")
+
+
+def test_a_renewed_board_of_six_is_listed_and_signed_on_one_page(club, tmp_path):
+    elect_first_board(club)
+    board_id = next(body.id for body in club.app.committees.committees() if body.kind is CommitteeKind.BOARD)
+    for name in ("Paul Huet", "Anne Faucher"):
+        seat = SaveMandate(body_id=board_id, person_id=add_person(club.app, name), starts_on=club.day - YEAR)
+        club.app.committees.save_mandate(seat)
+    renew(club)
+
+    club.app.committees.print_officers(tmp_path / "list.pdf", club.day)
+    (page,) = texts((tmp_path / "list.pdf").read_bytes())
+    assert "CARON" in flat(page).partition("Dirigeants sortants")[2]
+
+
+@pytest.mark.parametrize("kind", [MeetingKind.BOARD, MeetingKind.ORDINARY])
+@pytest.mark.parametrize("body_kind", [CommitteeKind.BOARD, CommitteeKind.BUREAU])
+def test_a_change_of_office_is_not_a_term_wherever_the_limit_was_entered(club, kind, body_kind):
+    app = club.app
+    older_id = club.add_meeting(club.day - 3 * YEAR)
+    elect(club, {club.alice: Office.PRESIDENT}, meeting_id=older_id, ends_on=club.day - 2 * YEAR)
+    elect_first_board(club, days_late=90)
+    club.elect((Office.TREASURER, club.etienne), meeting_id=club.add_meeting(club.day - YEAR, MeetingKind.BOARD))
+    app.association.set_statute(SetStatute(meeting_kind=kind, name="max_successive_mandates", value=2))
+
+    body_id = next(body.id for body in app.committees.committees() if body.kind is body_kind)
+    election_id = app.voting.save_election(SaveElection(meeting_id=club.meeting_id, body_id=body_id, seats=2))
+    for person_id in (club.alice, club.etienne):
+        app.voting.save_candidate(SaveCandidate(election_id=election_id, person_id=person_id))
+
+    candidates = app.voting.election(election_id).candidates
+    assert [row.name for row in candidates if any("held" in values for _text, values in row.warnings)] == ["Alice Zola"]
+
+
+def test_a_correction_of_notes_cannot_be_discarded_while_its_election_differs(club):
+    app = club.app
+    club.name_first_officers()
+    content = app.short_minutes.propose().content
+    meeting_id = app.short_minutes.save(None, content, content).meeting_id
+    election_id = club.elect((Office.TREASURER, club.denise), meeting_id=meeting_id)
+    app.short_minutes.finish(meeting_id)
+    app.minute_book.correct(meeting_id)
+    club.elect((Office.TREASURER, club.etienne), meeting_id=meeting_id, election_id=election_id)
+
+    with pytest.raises(UserError):
+        app.short_minutes.discard(meeting_id)
+
+    app.undo()
+    app.short_minutes.discard(meeting_id)
+    assert club.officers()["Denise"] == "Trésorière"
