@@ -37,3 +37,22 @@ def test_the_sealed_rows_of_an_election_of_officers_survive(tmp_path: Path, monk
     assert (facts["election"], facts["candidate"]) == ([], [])
     assert [{key: row[key] for key in ELECTION} for row in facts["office_election"]] == [ELECTION]
     assert [{key: row[key] for key in OFFICERS[0]} for row in facts["elected_officer"]] == OFFICERS
+
+
+def test_a_limit_of_terms_entered_for_the_assembly_becomes_the_only_one(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    file = tmp_path / "old.secretariat"
+    create_at_revision("0059", file, tmp_path, monkeypatch)
+    monkeypatch.undo()
+    with raw_connection(file, mode="rw") as connection:
+        rule = {"name": "max_successive_mandates", "value": "2"}
+        _insert(connection, "statute_parameter", meeting_kind="ordinary", is_silent=False, **rule)
+        _insert(connection, "statute_parameter", meeting_kind="board", is_silent=True, **rule)
+        connection.commit()
+
+    Store.open(file).close()
+
+    with raw_connection(file, mode="rw") as connection:
+        query = "SELECT meeting_kind, is_silent FROM statute_parameter WHERE name = 'max_successive_mandates'"
+        assert connection.execute(query).fetchall() == [("board", 0)]

@@ -8,7 +8,8 @@ from typing import TYPE_CHECKING
 
 from secretariat.core.i18n import _, ngettext
 from secretariat.core.locale_formatting import format_date, format_short_day_month, join_details
-from secretariat.core.routes import CommitteesRoute, SignatoriesRoute
+from secretariat.core.routes import CommitteesRoute
+from secretariat.features.association.routes import SignatoriesRoute
 from secretariat.features.committees import FEATURE
 from secretariat.features.committees.rules import CommitteeKind
 from secretariat.hookspecs.dashboard import TODO_ITEMS, TodoItem, Urgency

@@ -12,7 +12,6 @@ from secretariat.features.association.letterhead_data import build_letterhead, f
 from secretariat.features.association.rows import AssociationDetail, SignatoryRow
 from secretariat.features.committees.rows import OfficerRow, OfficersDiff
 from secretariat.features.committees.rules import compute_declaration_deadline
-from secretariat.pdf.accessibility_tags import CHAPTER
 from secretariat.pdf.atomic_file_output import Target
 from secretariat.pdf.block_layout import Block, Strip, gap, keep_last_lines_with_next, paragraph
 from secretariat.pdf.fonts import Face
@@ -21,9 +20,12 @@ from secretariat.pdf.multipage_document import build_heading_strips, write_block
 from secretariat.pdf.signature_blocks import DocumentSignatory, build_signature_strips
 from secretariat.pdf.styles import MARGIN, PANEL
 from secretariat.pdf.table_layout import PdfColumn, PdfTableLayout, add_background
+from secretariat.pdf.text_wrapping import break_lines
 from secretariat.pdf.writer import create_pdf
 
 __all__ = ["PdfColumn", "OfficersList", "OfficersSection", "write_officers"]
+
+_TABLE_FONT_SIZE = 8.5
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -59,22 +61,29 @@ def write_officers(
     with create_pdf(target, title=document.title, author=head.name, invariant=invariant, is_landscape=True) as pdf:
         page = pdf.new_canvas()
         wide = page.width - 2 * MARGIN
-        shape = PdfTableLayout(document.columns, wide=wide, tallest=page.height - 80)
-        header = add_background(shape.build_header(document.columns), left=MARGIN, wide=wide, fill=PANEL)
+        columns = (PdfColumn(title=_("Situation"), width=2.5), *document.columns)
+        shape = PdfTableLayout(columns, wide=wide, size=_TABLE_FONT_SIZE, tallest=page.height - 80)
+        header = add_background(shape.build_header(columns), left=MARGIN, wide=wide, fill=PANEL)
         blocks = [Block(tuple(build_heading_strips(document.title, document.facts, wide=wide)))]
+
+        # One table for all the sections, so that a usual board fits on the page that is signed.
+        rows: list[Strip] = []
         for part in document.parts:
-            title = paragraph(part.title, wide=wide, size=10.5, face=Face.SEMIBOLD, keeps_with_next=True, mark=CHAPTER)
-            blocks.append(Block((gap(3.0), *title, gap(1.0))))
-            if part.rows:
-                rows = tuple(strip for cells in part.rows for strip in shape.build_row(cells))
-                blocks.append(Block(rows, header=header))
-            else:
-                blocks.append(Block(tuple(paragraph(part.empty, wide=wide, size=9.5))))
-        ending: list[Strip] = [gap(4.0)]
+            for index, cells in enumerate(part.rows):
+                title = break_lines(part.title if index == 0 else "", _TABLE_FONT_SIZE, wide, Face.SEMIBOLD)
+                rows += shape.build_row((title, *cells))
+        if rows:
+            blocks.append(Block(tuple(rows), header=header))
+        for part in document.parts:
+            if not part.rows:
+                blocks.append(Block((gap(2.0), *paragraph(part.empty, wide=wide, size=9.5))))
+
+        ending: list[Strip] = [gap(3.0)]
         for text in document.closing:
             ending += paragraph(text, wide=wide, size=9.5, keeps_with_next=True)
-        ending += build_signature_strips(pdf, document.signatories, signing_height=18.0)
-        blocks = [*keep_last_lines_with_next(blocks, 2), Block(tuple(ending))]
+        ending += build_signature_strips(pdf, document.signatories, signing_height=16.0)
+        # The page that is signed always carries names.
+        blocks = [*keep_last_lines_with_next(blocks, 3), Block(tuple(ending))]
         return write_block_pages(pdf, head, document.title, blocks, progress=progress)
 
 
@@ -131,10 +140,10 @@ def build_officers_list(
         ),
         columns=(
             PdfColumn(title=_("Family name and first names"), width=2.4),
-            PdfColumn(title=_("Position in the association"), width=2.1),
+            PdfColumn(title=_("Position in the association"), width=1.9),
             PdfColumn(title=_("Profession"), width=1.8),
-            PdfColumn(title=_("Nationality"), width=1.2),
-            PdfColumn(title=_("Born on"), width=1.0),
+            PdfColumn(title=_("Nationality"), width=1.3),
+            PdfColumn(title=_("Born on"), width=1.3),
             PdfColumn(title=_("Domicile"), width=3.0),
         ),
         parts=(*(part for part in present if part.rows), gone),

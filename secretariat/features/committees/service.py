@@ -215,6 +215,8 @@ def _add_commission_members(unit: WriteUnit, body: Committee, command: NameOffic
                 planned_end_on=end_on,
             )
         )
+
+
 def _find_next_assembly_date(session: Session, today: date) -> date | None:
     return min((day for load in ASSEMBLY_DATES.all() for day in load(session, today)), default=None)
 

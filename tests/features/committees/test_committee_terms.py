@@ -134,7 +134,7 @@ def test_the_board_page_says_what_to_look_at(app: Application) -> None:
         CommitteeWarningKind.BEFORE_ASSEMBLY,
         CommitteeWarningKind.SUCCESSIVE,
     }
-    assert by[CommitteeWarningKind.BELOW_MINIMUM].values == {"count": 1, "least": 3}
+    assert by[CommitteeWarningKind.BELOW_MINIMUM].values == {"count": 2, "least": 3}
     assert by[CommitteeWarningKind.SUCCESSIVE].values == {"name": "Ali Zeller", "count": 2, "limit": 1}
 
 

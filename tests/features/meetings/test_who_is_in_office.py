@@ -7,10 +7,10 @@ import pytest
 from secretariat.core.errors import UserError
 from secretariat.features.association.commands import SetStatute
 from secretariat.features.association.rules import MeetingKind
-from secretariat.features.committees.commands import EndMandate, SaveMandate
+from secretariat.features.committees.commands import EndMandate, NameOfficers, SaveMandate
 from secretariat.features.committees.rules import CommitteeKind
 from secretariat.features.committees.rules import MandateFunction as Office
-from secretariat.features.gifts.queries import load_entitlement
+from secretariat.features.gifts.service import GiftsService
 from secretariat.features.meetings.commands import SaveMeeting
 from secretariat.features.meetings.minutes.commands import StatedCandidate
 from secretariat.features.meetings.short_minutes.rows import MinutesBody
@@ -162,12 +162,11 @@ def test_last_years_list_is_unchanged_by_the_election_of_another_president(club)
 
 
 def test_tax_receipts_are_signed_by_the_new_president(club):
-    club.name_first_officers()
-    confirm_entitlement(club.app, signatory_name="Alice Zola", signatory_title="Présidente")
+    club.app.committees.name_officers(NameOfficers(officers=((Office.PRESIDENT, "Claire Aubert"),)))
+    confirm_entitlement(club.app)
     club.elect((Office.PRESIDENT, club.etienne))
 
-    with club.app.store.read() as unit:
-        entitlement = load_entitlement(unit.session, club.app.today)
+    entitlement = club.app.service(GiftsService).book().entitlement
     assert (entitlement.signatory_name, entitlement.signatory_title) == ("Étienne Abeille", "Président")
 
 

@@ -59,6 +59,8 @@ def build_short_minutes_document(
             and person.party_id is not None
             and page.offices.get(person.party_id) in _SIGNING_OFFICES
         ]
+        if not signers:
+            signers = [DocumentSignatory(role=_("Name and position of the signatory:"), name="", must_sign=True)]
     return MinutesContent(
         letterhead=build_letterhead(association, logo),
         title=format_document_title(page),

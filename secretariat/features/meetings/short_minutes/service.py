@@ -144,14 +144,15 @@ class ShortMinutesService(MinutesOutputActions):
             _store_content(unit, meeting, page.content, page.content)
             facts = queries.build_signed_facts(session, meeting)
             meeting.minutes_state = MinutesState.SEALED
-            if page.versions and facts == load_last_content(session, meeting_id)["facts"]:
+            last = load_last_content(session, meeting_id)
+            if page.versions and facts == last["facts"] and list(page.elections) == last.get("elections", []):
                 return
             update_reference(unit, meeting)
             get_or_create_minutes(unit, meeting).signed_on = today
             meeting.statutes = load_meeting_statutes(session, meeting).to_json()
             _replace_roll(unit, meeting, page.content, today)
             party_ids = [row.party_id for row in load_attendance_records(session, meeting_id)]
-            values = {"facts": facts, "party_ids": party_ids}
+            values = {"facts": facts, "party_ids": party_ids, "elections": list(page.elections)}
             document = queries.load_short_minutes_document(session, page, today)
             add_version(unit, meeting, SealKind.SHORT, values, document, dated=today, today=today)
         record_latest_fingerprint(self._store)
@@ -166,6 +167,12 @@ class ShortMinutesService(MinutesOutputActions):
             if page.versions:
                 unit.label(N_("Correction of “{title}” discarded"), title=meeting.title)
                 unit.is_undoable = False
+                # Older versions did not keep the result of their elections.
+                elections = load_last_content(unit.session, meeting_id).get("elections", page.elections)
+                if tuple(elections) != page.elections:
+                    raise ShortMinutesError(
+                        N_("The meeting’s records were changed. Undo these changes, or finish the correction.")
+                    )
                 _restore_last_version(unit, meeting, page.content)
                 meeting.minutes_state = MinutesState.SEALED
                 return

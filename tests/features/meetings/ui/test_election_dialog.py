@@ -5,7 +5,7 @@ from pathlib import Path
 
 from PySide6.QtCore import Qt
 from PySide6.QtTest import QTest
-from PySide6.QtWidgets import QApplication, QPushButton
+from PySide6.QtWidgets import QAbstractButton, QApplication, QPushButton, QWidget
 
 from secretariat import bootstrap
 from secretariat.core.workstation_settings import Settings
@@ -13,17 +13,21 @@ from secretariat.features.association.commands import SetStatute
 from secretariat.features.association.rules import MeetingKind
 from secretariat.features.committees.commands import NameOfficers, SaveCommittee
 from secretariat.features.committees.rules import CommitteeKind, MandateFunction
+from secretariat.features.committees.ui.shared.officers_dialog import OfficersForm, ask_officers
 from secretariat.features.meetings.commands import RecordPresence, SaveAgendaItem, SaveMeeting
 from secretariat.features.meetings.routes import MeetingRoute, MeetingStep
 from secretariat.features.meetings.rules.states import AttendanceStatus
 from secretariat.features.meetings.ui.election_dialog import open_election_dialog
+from secretariat.features.meetings.ui.election_setup_dialog import ElectionSetupDialog
 from secretariat.features.meetings.ui.minutes.generic_fact_dialog import FactDialog
 from secretariat.features.meetings.ui.page import MeetingsPage
 from secretariat.features.members.models import College, Membership
 from secretariat.startup.ui.main_window import MainWindow
 from tests.helpers.club import create_club
 from tests.helpers.families import add_person
+from tests.helpers.services.office_elections import Club
 from tests.helpers.ui.minutes_editor_steps import editor_text, submit_fact_dialog
+from tests.helpers.ui.simulated_user import SimulatedUser
 from tests.helpers.ui.windows import open_on_blank_page, settle
 
 
@@ -53,7 +57,7 @@ def test_an_agenda_item_waits_for_its_officers_and_the_minutes_then_name_them(wi
     settle(window)
     (dialog,) = (child for child in window.findChildren(FactDialog) if child.isVisible())
     fields = dialog.form.fields
-    assert not fields["body_id"].isVisible()
+    assert fields["body_id"].isVisible()
     president = fields["person_0"].control
     president.setText("Anne")
     dialog.submit()
@@ -164,3 +168,85 @@ def test_the_bureau_follows_a_renamed_board_and_asks_who_voted(window: MainWindo
     (statement,) = app.minutes.election_statements(meeting_id).values()
     assert statement == "L’assemblée réélit au Comité directeur Mme\u00a0Anne Allain."
     assert [row.first_name for row in app.committees.officers(None)] == ["Anne"]
+
+
+def open_club(window: MainWindow, home: Path) -> tuple[Club, MeetingsPage]:
+    club = Club(bootstrap.new_association(home / "club.secretariat", window.settings))
+    club.app.close_without_backup()
+    open_on_blank_page(window, str(home / "club.secretariat"))
+    club.app = window.context.opened
+    window.go_to(MeetingRoute(club.meeting_id))
+    settle(window)
+    return club, window.findChildren(MeetingsPage)[0]
+
+
+def test_a_board_re_elected_at_its_first_recorded_assembly_is_nothing_to_declare(
+    window: MainWindow, home: Path
+) -> None:
+    club, page = open_club(window, home)
+    club.name_first_officers()
+    open_election_dialog(page, club.meeting_id)
+    settle(window)
+    (dialog,) = (child for child in window.findChildren(FactDialog) if child.isVisible())
+
+    def click(parent: QWidget, text: str) -> None:
+        (target,) = (part for part in parent.findChildren(QAbstractButton) if part.isVisible() and part.text() == text)
+        target.click()
+
+    click(dialog, "Conseil d’administration")
+    click(dialog, "Tous réélus")
+    dialog.form.fields["person_0"].control.setText("Denise Roy")
+    click(dialog.form.fields["result_0"], "Réélu(e)")
+    settle(window)
+    submit_fact_dialog(lambda: settle(window))
+
+    # Opening the election again and saving it changes nothing.
+    (election,) = club.app.voting.elections(club.meeting_id)
+    open_election_dialog(page, club.meeting_id, election_id=election.id)
+    submit_fact_dialog(lambda: settle(window))
+
+    names = "M. Bruno Caron, Mme Denise Roy et Mme Alice Zola"
+    assert club.statement() == f"L’assemblée réélit au conseil d’administration {names}."
+    assert club.officers() == {"Alice": "Présidente", "Bruno": "Trésorier et secrétaire", "Denise": "Administratrice"}
+    assert club.changes_to_declare() == []
+    tasks = club.app.minute_book.post_meeting_tasks(club.meeting_id)
+    assert (tasks.deadline, tasks.lacks_offices) == (None, False)
+
+
+def test_one_click_adds_a_candidate_while_names_are_suggested(
+    window: MainWindow, home: Path, hands: SimulatedUser
+) -> None:
+    club, page = open_club(window, home)
+    club.app.meetings.save_agenda_item(SaveAgendaItem(meeting_id=club.meeting_id, title="Élection du conseil"))
+    detail = club.app.meetings.detail(club.meeting_id)
+    dialog = ElectionSetupDialog(window.context, page, detail, detail.agenda[-1])
+    dialog.open()
+    settle(window)
+
+    hands.click(dialog.person)
+    hands.type("Deni")
+    assert dialog.person.is_list_open
+    hands.click(dialog.add)
+    settle(window)
+    dialog.reject()
+
+    elections = club.app.voting.elections(club.meeting_id)
+    assert [row.name for election in elections for row in election.candidates] == ["Denise Roy"]
+
+
+def test_enter_goes_to_the_next_name_among_the_members_of_a_board(
+    window: MainWindow, home: Path, hands: SimulatedUser
+) -> None:
+    _club, page = open_club(window, home)
+    ask_officers(page, kind=CommitteeKind.BOARD)
+    settle(window)
+    (form,) = window.findChildren(OfficersForm)
+
+    hands.click(form.person_fields["other_0"])
+    hands.type("Deni")
+    hands.press("Return")
+
+    assert form.person_fields["other_0"].text() == "Denise Roy"
+    assert form.window().focusWidget() is form.person_fields["other_1"]
+    hands.press("Ctrl+Return")
+    settle(window)

@@ -21,8 +21,10 @@ from secretariat.features.meetings.ui.short_minutes.view import ShortMinutesView
 from secretariat.startup.ui.main_window import MainWindow
 from tests.helpers.club import create_club
 from tests.helpers.families import add_person
+from tests.helpers.pdf.pdf_samples import flat, texts
 from tests.helpers.services.voting_sample import set_rule
 from tests.helpers.ui.layout_checks import assert_accessible, assert_no_cut_text
+from tests.helpers.ui.minutes_editor_steps import submit_fact_dialog
 from tests.helpers.ui.simulated_user import SimulatedUser
 from tests.helpers.ui.windows import open_on_blank_page, settle
 
@@ -222,3 +224,34 @@ def test_a_proxy_to_an_absent_member_is_flagged_until_it_is_overruled(club: Main
     strip.overrule_button.click()
     settle(club)
     assert not strip.isVisible()
+
+
+def test_notes_that_elect_a_treasurer_offer_the_papers_and_can_be_corrected_at_once(club: MainWindow) -> None:
+    app = club.context.opened
+    members = tuple((MandateFunction.MEMBER, row.person_id) for row in app.committees.person_choices()[:2])
+    app.committees.name_officers(NameOfficers(officers=members))
+    club.go_to(NewShortMinutesRoute())
+    settle(club)
+    view = get_view(club)
+
+    def elect_and_finish(name: str) -> None:
+        (action,) = (action for action in view.build_menu().actions() if action.text().startswith("Élection"))
+        action.trigger()
+        submit_fact_dialog(lambda: settle(club), person_0=name, office_0="Trésorier")
+        view.finish.click()
+        settle(club)
+
+    elect_and_finish("Denise Caron")
+    view.correct.click()
+    elect_and_finish("Yves Briand")
+
+    assert view.next_steps.buttons["pack"].isVisible()
+    assert view.next_steps.buttons["extract"].isVisible()
+    assert len(app.short_minutes.page(view.meeting_id).versions) == 2
+    files = app.minute_book.build_filing_pack(view.meeting_id).files
+    _guide, notes, extract, officers = (flat(" ".join(texts(content))) for _name, content in files)
+    assert "Yves Briand comme trésorier" in notes
+    assert "Signature" in notes
+    assert "Yves Briand comme trésorier" in extract
+    assert "BRIAND" in officers
+    assert "CARON" not in officers

@@ -23,16 +23,19 @@ from secretariat.features.committees.rules import CommitteeKind
 from secretariat.features.committees.ui.shared.officers_dialog import ask_officers, format_members_question
 from secretariat.features.committees.ui.shared.person_choices import describe_person
 from secretariat.features.meetings.routes import MinuteBookRoute, SendShortMinutesRoute
+from secretariat.features.meetings.rows import MeetingDetail
 from secretariat.features.meetings.short_minutes.documents import format_document_title, format_file_stem
 from secretariat.features.meetings.short_minutes.rows import MinutesBody, ShortMinutesPage
 from secretariat.features.meetings.short_minutes.rules import DECISION_MARK, TODO_MARK, TodoLine, read_todos
 from secretariat.features.meetings.ui.election_dialog import open_election_dialog
-from secretariat.features.meetings.ui.minutes.finishing import confirm_discarding_correction
+from secretariat.features.meetings.ui.minutes.finishing import MinutesWorkflow, confirm_discarding_correction
+from secretariat.features.meetings.ui.minutes.follow_up_panel import FinishedMinutesPanel
 from secretariat.features.meetings.ui.shared.conflict_strip import TextConflictStrip
 from secretariat.features.meetings.ui.short_minutes.autosave import ShortMinutesAutosaver
 from secretariat.features.meetings.ui.short_minutes.text_edit import ShortMinutesEdit
 from secretariat.features.meetings.ui.short_minutes.tick_lists import AttendanceTicks, FollowedTaskTicks
 from secretariat.features.meetings.ui.void_proxy_strip import VoidProxyStrip
+from secretariat.ui import theme
 from secretariat.ui.actions import act
 from secretariat.ui.context import UiContext
 from secretariat.ui.live_query import LiveQuery
@@ -62,6 +65,7 @@ from secretariat.ui.widgets.rich_text_edit import RichTextToolbar
 
 _COMMITTEE_KINDS = {MeetingKind.BUREAU: CommitteeKind.BUREAU, MeetingKind.BOARD: CommitteeKind.BOARD}
 _MAX_TODO_TEXT = 32
+_NEXT_STEPS_WIDTH = 304
 
 
 class ShortMinutesView(Page):
@@ -83,6 +87,8 @@ class ShortMinutesView(Page):
         self._shown: dict[str, Any] = {}
         self._field_error = ""
         self._query = LiveQuery(self, context)
+        self._meeting_query = LiveQuery(self, context)
+        self._followed_id: int | None = None  # the meeting whose next steps are shown
         self._build_controls()
         self._lay_out()
         self._connect_signals()
@@ -127,6 +133,8 @@ class ShortMinutesView(Page):
         )
         self.finish.setToolTip(_("Add the notes to the minute book"))
         self.correct = button(pgettext("notes", "Correct"), icon="edit", on=self._start_correction)
+        workflow = MinutesWorkflow(self.context, self, self.keep_draft)
+        self.next_steps = FinishedMinutesPanel(self.context, workflow, offers_sending=False)
 
     def _lay_out(self) -> None:
         self._tools = wrap_layout(row(self.topic, self.decision, self.todo, (RichTextToolbar(self.text), 1), spacing=4))
@@ -137,7 +145,11 @@ class ShortMinutesView(Page):
         sheet.add(divider_line(), self.followed, self._tools, (self.text, 1), self.todos)
         foot = Panel("surface", margins=(16, 8, 16, 8))
         foot.add(row(self.send, self.pdf, self.word, (self.status, 1), self.correct, self.finish))
-        self.setLayout(column((sheet, 1), divider_line(), foot, spacing=0))
+
+        self._side = wrap_layout(row(divider_line(vertical=True), (self.next_steps, 1), spacing=0))
+        self._side.setFixedWidth(theme.current().px(_NEXT_STEPS_WIDTH))
+        self._side.hide()
+        self.setLayout(column((row((sheet, 1), self._side, spacing=0), 1), divider_line(), foot, spacing=0))
 
     def _connect_signals(self) -> None:
         self.body.activated.connect(self._on_body_chosen)
@@ -230,6 +242,20 @@ class ShortMinutesView(Page):
             widget.setText(text)
             widget.setVisible(bool(text))
         self._show_state(page, is_locked=is_locked)
+        self._show_next_steps(page.meeting_id if is_locked and page.elections else None)
+
+    def _show_next_steps(self, meeting_id: int | None) -> None:
+        """Offer the papers for the prefecture and the bank after a meeting's election, or hide them."""
+        self._side.setVisible(meeting_id is not None)
+        if meeting_id is None or meeting_id == self._followed_id:
+            return
+
+        def show(detail: MeetingDetail) -> None:
+            self.next_steps.workflow.detail = detail
+            self.next_steps.open_meeting(detail)
+
+        self._followed_id = meeting_id
+        self._meeting_query.set_query(lambda app: app.meetings.detail(meeting_id), show)
 
     def _show_state(self, page: ShortMinutesPage, *, is_locked: bool) -> None:
         for field in (self.day, self.hour, self.place, self.text):
@@ -423,10 +449,10 @@ class ShortMinutesView(Page):
             menu.addAction(
                 _("Write formal minutes"), lambda: self._when_saved(self._choose_formal), needs=Permission.SECRETARIAT
             )
-        if not page.is_finished and page.content.body.kind is not MeetingKind.COMMISSION:
+        is_editable = not page.is_finished or self.saver.is_correcting
+        if is_editable and page.content.body.kind is not MeetingKind.COMMISSION:
             menu.addAction(
-                _("Election of officers…"),
-                lambda: self._when_saved(partial(open_election_dialog, self, election_id=page.election_id)),
+                _("Election of officers…"), lambda: self._when_saved(self._edit_election), needs=Permission.SECRETARIAT
             )
         if page.meeting_id is not None:
             menu.addAction(_("See the meeting’s details"), self.left.emit)
@@ -434,6 +460,25 @@ class ShortMinutesView(Page):
             name = _("Discard the correction") if page.versions else _("Delete these notes")
             menu.addAction(name, self._discard)
         return menu
+
+    @needs(Permission.SECRETARIAT)
+    def _edit_election(self, meeting_id: int) -> None:
+        assert self.saver is not None
+        page = self.saver.page
+        open_dialog = partial(open_election_dialog, self, meeting_id, election_id=page.election_id)
+        if not page.is_finished:
+            open_dialog()
+            return
+
+        # « Corriger » unlocks only the page, until something is changed.
+        book = self._app.minute_book
+        act(
+            self.context,
+            lambda _p: book.correct(meeting_id),
+            on_done=lambda _result: open_dialog(),
+            owner=self,
+            is_quiet=True,
+        )
 
     def _open_menu(self) -> None:
         self.build_menu().popup(self.more.mapToGlobal(self.more.rect().bottomLeft()))

@@ -1,0 +1,80 @@
+"""Provide a club whose assemblies elect its board and its officers."""
+
+from datetime import date, timedelta
+
+from secretariat.features.association.rules import MeetingKind
+from secretariat.features.committees.commands import NameOfficers
+from secretariat.features.committees.rules import CommitteeKind
+from secretariat.features.committees.rules import MandateFunction as Office
+from secretariat.features.meetings.commands import RecordPresence, SaveAgendaItem, SaveMeeting
+from secretariat.features.meetings.minutes.commands import CorrectOpening, StatedCandidate, TypeUpElection
+from secretariat.features.meetings.rules.states import AttendanceStatus, Ballot
+from tests.helpers.club import create_club
+from tests.helpers.families import add_person
+
+
+class Club:
+    """Hold a club of five people and an assembly held eleven days ago."""
+
+    def __init__(self, app):
+        create_club(app)
+        self.app = app
+        self.day = app.today - timedelta(days=11)
+        names = (("Alice Zola", "Mme"), ("Bruno Caron", "M."), ("Étienne Abeille", "M."), ("Denise Roy", "Mme"))
+        self.alice, self.bruno, self.etienne, self.denise = (add_person(app, n, civility=c) for n, c in names)
+        self.camille = add_person(app, "Camille Morel")
+        self.meeting_id = self.add_meeting(self.day)
+
+    def add_meeting(self, day: date, kind=MeetingKind.ORDINARY) -> int:
+        return self.app.meetings.save_meeting(SaveMeeting(kind=kind, held_on=day, starts=None))
+
+    def name_first_officers(self):
+        officers = ((Office.PRESIDENT, self.alice), (Office.TREASURER, self.bruno), (Office.SECRETARY, self.bruno))
+        self.app.committees.name_officers(NameOfficers(officers=officers))
+
+    def elect(self, *officers, **fields) -> int:
+        fields.setdefault("meeting_id", self.meeting_id)
+        candidates = tuple(
+            StatedCandidate(person=person, offices=tuple(office for office, holder in officers if holder == person))
+            for person in dict.fromkeys(person for _office, person in officers)
+        )
+        return self.app.minutes.type_up_election(
+            TypeUpElection(**{"body_id": CommitteeKind.BUREAU, "candidates": candidates} | fields)
+        )
+
+    def elect_board(self, *people, **fields) -> int:
+        return self.elect(
+            body_id=CommitteeKind.BOARD, candidates=tuple(StatedCandidate(person=person) for person in people), **fields
+        )
+
+    def remove(self, election_id):
+        self.app.minutes.drop_result(self.app.voting.election(election_id).meeting_id, None, election_id=election_id)
+
+    def statement(self, meeting_id=None):
+        return " ".join(self.app.minutes.election_statements(meeting_id or self.meeting_id).values()).replace(
+            "\xa0", " "
+        )
+
+    def seats(self, kind=CommitteeKind.BOARD):
+        (detail,) = (detail for detail in self.app.committees.overview() if detail.body.kind is kind)
+        return sorted(seat.person.split()[0] for seat in detail.seats)
+
+    def officers(self, on=None):
+        return {row.first_name: " / ".join(row.functions) for row in self.app.committees.officers(on)}
+
+    def signatories(self):
+        return [(row.name, row.title) for row in self.app.association.signatories()]
+
+    def changes_to_declare(self):
+        return [row.changed_on for row in self.app.committees.declarations()]
+
+
+def finish_minutes(club, meeting_id):
+    app = club.app
+    app.meetings.save_agenda_item(SaveAgendaItem(meeting_id=meeting_id, title="Questions", ballot=Ballot.NONE))
+    present = RecordPresence(meeting_id=meeting_id, presence=AttendanceStatus.PRESENT, party_id=club.alice)
+    app.meetings.record_presences([club.alice, club.denise], present)
+    app.meetings.admit_voters(meeting_id, [club.alice, club.denise])
+    app.minutes.begin_minutes(meeting_id)
+    app.minutes.correct_opening(CorrectOpening(meeting_id=meeting_id, chaired_by="Alice Zola", secretary="Denise Roy"))
+    app.minute_book.finish(meeting_id)
