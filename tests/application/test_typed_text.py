@@ -53,6 +53,7 @@ def written(app: Application, clock: FixedClock, typed: str) -> dict[str, Callab
     sample = meetings_sample.prepare(app)
     meeting = sample.meeting_id
     members = sample.members
+    app.meetings.set_attendees_listed(meeting, True)
     company = meetings_sample.add_company(app, typed, ("Madame", "Ève", "Hu"))
     set_rule(app, "requires_up_to_date", False, MeetingKind.ORDINARY)
     item = app.meetings.save_agenda_item(SaveAgendaItem(meeting_id=meeting, title=typed, presenter=typed))

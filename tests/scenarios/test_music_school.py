@@ -454,12 +454,13 @@ def type_up_first_assembly(school: School, meeting_id: int) -> None:
         )
     )
     warnings = " ".join(check.text for check in app.minutes.checks(meeting_id) if not check.is_met)
+    app.meetings.set_attendees_listed(meeting_id, True)
     minutes = school.finish_minutes(meeting_id)
     assert not find_missing_facts(warnings, "non compté de Denis Costa", "non compté de Farid Faure")
     assert not find_missing_facts(
         minutes,
         "4 membres présents, un représenté et 3 absents",
-        "Bruno Blanc détient le pouvoir de Carla Costa.",
+        "Carla Costa (par Bruno Blanc)",
         "Le quorum est atteint : 5 présents ou représentés sur 8, pour 4 requis.",
         f"{NEW_RATE} Résolution adoptée par 4 voix pour et une contre.",
         "Modification des statuts : article 5",

@@ -58,20 +58,20 @@ def load_meeting_todos(app: Application, today: date) -> Iterator[TodoItem]:
     """Yield to-do items for today's meetings, the convocations to send and other deadlines."""
     meetings = app.meetings.meetings()
     yield from iter_live_meeting_todos(meetings, today)
-    for meeting in list_meetings_to_convene(meetings, today):
+    for meeting in list_meetings_to_convene(meetings):
         count = meeting.unconvened_count or app.meetings.recipient_count(meeting.id)
         if item := build_convocation_todo(app.meetings.detail(meeting.id), count, today):
             yield item
     yield from iter_preparation_todos(app.planning.plans())
 
 
-def list_meetings_to_convene(meetings: tuple[MeetingRow, ...], today: date) -> list[MeetingRow]:
+def list_meetings_to_convene(meetings: tuple[MeetingRow, ...]) -> list[MeetingRow]:
     """Return the nearest meetings (six at most) for which somebody is still to be convened."""
     waiting = [
         meeting
         for meeting in meetings
         if meeting.shows_deadline
-        and (meeting.unconvened_count or (meeting.state is MeetingState.DRAFT and meeting.held_on >= today))
+        and (meeting.unconvened_count or (meeting.state is MeetingState.DRAFT and not meeting.is_past))
     ]
     return sorted(waiting, key=lambda meeting: meeting.held_on)[:_MAX_MEETINGS_TO_CONVENE]
 
@@ -80,7 +80,7 @@ def iter_live_meeting_todos(meetings: Iterable[MeetingRow], today: date) -> Iter
     """Yield a to-do item for each meeting that is open or to be held today."""
     for meeting in meetings:
         is_open = meeting.state is MeetingState.OPEN
-        if not is_open and (meeting.held_on != today or meeting.state not in _UPCOMING_STATES):
+        if not is_open and (meeting.held_on != today or meeting.is_past or meeting.state not in _UPCOMING_STATES):
             continue
         title = _("Resume the meeting: {title}") if is_open else _("Start the meeting: {title}")
         route: Route = LiveMeetingRoute(meeting.id)
@@ -321,13 +321,13 @@ def iter_meeting_dates(meetings: Iterable[MeetingRow], today: date) -> Iterator[
             )
 
 
-def _find_next_assembly(meetings: Iterable[MeetingRow], today: date) -> MeetingRow | None:
+def _find_next_assembly(meetings: Iterable[MeetingRow]) -> MeetingRow | None:
     """Return the nearest general assembly that is not over, or None."""
     coming = [
         meeting
         for meeting in meetings
         if meeting.kind in ASSEMBLIES
-        and meeting.held_on >= today
+        and not meeting.is_past
         and meeting.state in (MeetingState.DRAFT, MeetingState.CONVENED, MeetingState.OPEN)
     ]
     return min(coming, key=lambda meeting: meeting.held_on, default=None)
@@ -353,7 +353,7 @@ def format_counted_quorum(counted: int, needed: int) -> str:
 
 def load_assembly_figure(app: Application, today: date) -> KeyFigure:
     """Load the countdown to the next general assembly and its quorum: as announced, then as checked in."""
-    assembly = _find_next_assembly(app.meetings.meetings(), today)
+    assembly = _find_next_assembly(app.meetings.meetings())
     if assembly is None:
         return KeyFigure(
             title=_("Next general meeting"),
@@ -371,7 +371,7 @@ def load_assembly_figure(app: Application, today: date) -> KeyFigure:
     needed = quorum.threshold
     if needed is None:
         sentence = ngettext("{count} voter", "{count} voters", figures.voter_count)
-    elif _is_attendance_counted(app, assembly.id, is_roll_frozen=roll.frozen_at is not None):
+    elif roll.frozen_at is not None and app.live_meeting.detail(assembly.id).movements:
         sentence = format_counted_quorum(counted, needed)
     else:
         sentence = format_expected_quorum(counted, needed)
@@ -424,11 +424,3 @@ def _load_statutes_todos(app: Application, _now: datetime) -> Iterable[TodoItem]
 @UPCOMING_DATES.implement(FEATURE, order=10)
 def _load_meeting_dates(app: Application, now: datetime) -> Iterable[UpcomingDate]:
     return iter_meeting_dates(app.meetings.meetings(), now.date())
-
-
-def _is_attendance_counted(app: Application, meeting_id: int, *, is_roll_frozen: bool) -> bool:
-    """Return whether a meeting has check-ins or totals, rather than a forecast."""
-    if not is_roll_frozen:
-        return False
-    detail = app.live_meeting.detail(meeting_id)
-    return bool(detail.movements or detail.meeting.totals)

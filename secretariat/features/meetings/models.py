@@ -81,6 +81,10 @@ class Meeting(Record):
     def totals(self, totals: AttendanceTotals | None) -> None:
         self.attendance_totals = None if totals is None else asdict(totals)
 
+    def is_past_on(self, today: date) -> bool:
+        """Return whether the meeting's day is over, or its totals show that it was held earlier that day."""
+        return self.held_on < today or (self.held_on == today and self.totals is not None)
+
 
 class Postponement(Record):
     """Store a date that was announced for a meeting and then given up, with the convocation that announced it."""

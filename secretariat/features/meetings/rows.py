@@ -246,6 +246,7 @@ class MeetingDetail:
     roll_frozen_at: datetime | None
     presences: Mapping[AttendanceStatus, int]
     gaps: tuple[Reason, ...]
+    is_past: bool = False  # see ``Meeting.is_past_on``
     totals: AttendanceTotals | None = None
     lists_attendees: bool = False
     blank_proxies: BlankProxyPolicy | None = None  # the association's practice, under silent statutes
@@ -263,12 +264,12 @@ class MeetingDetail:
     @property
     def is_typed_up(self) -> bool:
         """Return whether the meeting is past and was neither convened nor opened in the program."""
-        return self.state is MeetingState.DRAFT and self.held_on < self.today
+        return self.state is MeetingState.DRAFT and self.is_past
 
     @property
     def has_unannounced_date(self) -> bool:
         """Return whether the meeting was moved to a coming date for which it is not convened yet."""
-        return bool(self.postponements) and self.state is MeetingState.DRAFT and self.held_on >= self.today
+        return bool(self.postponements) and self.state is MeetingState.DRAFT and not self.is_past
 
     @property
     def shows_quorum(self) -> bool:

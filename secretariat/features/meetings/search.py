@@ -254,7 +254,7 @@ def iter_stored_files(session: Session) -> Iterator[StoredFile]:
 def iter_convocation_suggestions(app: Application) -> Iterator[PaletteSuggestion]:
     """Yield a command for each meeting with people still to convene."""
     today = app.today
-    for meeting in list_meetings_to_convene(app.meetings.meetings(), today):
+    for meeting in list_meetings_to_convene(app.meetings.meetings()):
         yield PaletteSuggestion(
             title=_("Convene: {title}", title=meeting.title),
             detail=format_short_day_month(meeting.held_on, today),

@@ -315,3 +315,11 @@ def test_impossible_or_insufficient_totals_name_their_field(changes: dict[str, A
     )
     totals = AttendanceTotals(present=2, represented=1, votes=9, proxy_votes=3)
     assert list(find_totals_errors(replace(totals, **changes), required)) == fields
+
+
+def test_nobody_loses_a_vote_for_missing_an_assembly_without_names(app: Application, assembly: Assembly) -> None:
+    assembly.set_rules(requires_attendance=True)
+    assembly.tick(2)
+    Assembly(app, assembly.people).count(9)
+    next_id = app.meetings.save_meeting(SaveMeeting(kind=MeetingKind.ORDINARY, held_on=app.today, starts=None))
+    assert app.meetings.roll(next_id).quorum.voter_count == 10

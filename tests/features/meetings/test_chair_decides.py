@@ -113,6 +113,11 @@ class Assembly:
         self.app.live_meeting.close_meeting(self.id)
         return " ".join(generate_minutes(self.app, self.id).split())
 
+    def read_with_names(self) -> str:
+        self.app.meetings.set_attendees_listed(self.id, True)
+        self.app.minute_book.print_minutes(self.id, file := io.BytesIO())
+        return " ".join(" ".join(page.get_textpage().get_text_range() for page in pypdfium2.PdfDocument(file)).split())
+
     def read_extract(self, *numbers: int) -> str:
         self.app.minute_book.print_extract(self.id, numbers, file := io.BytesIO())
         return " ".join(" ".join(page.get_textpage().get_text_range() for page in pypdfium2.PdfDocument(file)).split())
@@ -291,7 +296,7 @@ def test_an_old_finished_list_keeps_its_count_until_it_is_corrected(app: Applica
     assembly.tick("Doyenne", AttendanceStatus.EXCUSED)
     assert app.meetings.quorum(assembly.id).counted == 1
     app.proxies.overrule(app.proxies.detail(assembly.id).rows[0].id)
-    assert "Bruno Bar détient le pouvoir" in assembly.read()
+    assert "par Bruno Bar" in assembly.read_with_names()
 
 
 def test_a_meeting_opened_by_an_earlier_version_keeps_its_count(app: Application, assembly: Assembly) -> None:
@@ -417,7 +422,7 @@ def test_a_guest_holds_a_proxy_unless_the_statutes_forbid_it(
         CorrectVote(meeting_id=assembly.id, resolution_id=resolution, at=EVENING, counts=counts, stated=StatedResult())
     )
     assert app.meetings.quorum(assembly.id).counted == counted
-    assert ("Zoé Petit détient le pouvoir" in assembly.read()) is not members_only
+    assert ("par Zoé Petit" in assembly.read_with_names()) is not members_only
     assert any("Zoé Petit" in row.note for row in app.minutes.attendance_sheet(assembly.id).rows) is not members_only
 
 

@@ -222,6 +222,7 @@ def test_checking_in_a_parent_offers_the_children(app: Application, families: Fa
 
 def test_the_closing_list_does_not_repeat_the_guardian_note(app: Application, families: Families) -> None:
     meeting_id = plan_assembly(app, app.today)
+    app.meetings.set_attendees_listed(meeting_id, True)
     app.meetings.record_presence(
         RecordPresence(meeting_id=meeting_id, party_id=families.hugo, presence=AttendanceStatus.PRESENT)
     )

@@ -86,6 +86,7 @@ def test_minutes_follow_their_steps_and_are_locked_once_signed(app: Application,
 
 def test_the_printed_minutes_hold_text_attendance_quorum_and_signatures(app: Application, tmp_path: Path) -> None:
     sample = prepare(app)
+    app.meetings.set_attendees_listed(sample.meeting_id, True)
     for name in ("Abeille", "Tramontane"):
         app.meetings.record_presence(
             RecordPresence(

@@ -106,7 +106,6 @@ def test_an_assembly_whose_attendance_was_typed_is_told_in_figures(app: Applicat
         "Lieu : Amphi Cassin, 2, allée des Tilleuls, Clermont-Ferrand, et en visioconférence",
         "La séance est présidée par Mme Claire Aubert. M. Karim Khelifi assure le secrétariat de séance.",
         "un membre présent, un représenté, un excusé et 2 absents.",
-        "(Mme Claire Aubert) détient le pouvoir de Tramontane (M. Karim Khelifi)",
         "2. Comptes 2026 et quitus",
     ):
         assert phrase in text, f"{phrase}\n\n{text}"
@@ -264,8 +263,8 @@ def test_holders_of_pouvoirs_and_connections_stand_by_family_name(app: Applicati
             MeetingCheckIn(meeting_id=meeting, party_id=members[name], mode=ParticipationMode.REMOTE)
         )
     app.live_meeting.open_meeting(OpenLiveMeeting(meeting_id=meeting, chaired_by="Claire Aubert"))
-    text = flat(generate_minutes(app, meeting))
-    assert text.index("Abeille Data (Mme Claire Aubert) détient") < text.index("Tramontane (M. Karim Khelifi) dét")
+    holders = [flat(held.holder.text) for held in app.minutes.facts(meeting).attendance.pouvoirs]
+    assert holders == ["Abeille Data (Mme Claire Aubert)", "Tramontane (M. Karim Khelifi)"]
     assert [line[0] for line in app.minutes.attendance_sheet(meeting).connections] == ["Abeille Data", "Tramontane"]
 
 

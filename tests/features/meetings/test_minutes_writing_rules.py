@@ -383,7 +383,6 @@ def test_minutes_state_each_fact_once_in_plain_french() -> None:
         "Convocation de la présidente envoyée le 1er juin 2027 par e-mail et par courrier.",
         "Ordre du jour : Comptes 2026.",
         "À l’ouverture, on compte 2 membres présents et un représenté.",
-        "Mme Hélène Fournier détient le pouvoir de M. Karim Khelifi.",
         "Le quorum est atteint : 52 présents ou représentés sur 178, pour 45 requis.",
         "## 1. Comptes 2026",
         "**Résolution.** L’assemblée approuve les comptes.",

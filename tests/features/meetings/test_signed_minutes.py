@@ -195,6 +195,7 @@ def test_the_sealed_minutes_name_those_who_were_there_when_they_were_signed(
     )
     clock.instant = at(19, 30)
     app.live_meeting.close_meeting(meeting)
+    app.meetings.set_attendees_listed(meeting, True)
     sign(app, meeting)
     with pytest.raises(MinutesLockedError):
         app.meetings.record_presence(

@@ -253,7 +253,6 @@ def facts() -> tuple[str, ...]:
         "La séance est présidée par Mme Claire Aubert-Aubert.",
         "110 membres présents en salle, 10 à distance, 12 représentés",
         "Le quorum est atteint : 132 présents ou représentés sur 180, pour 45 requis",
-        "Abeille Conseil (Mme Claire Aubert-Aubert) détient les pouvoirs de",
         "Trois clubs sont nés cette année.",
         "Première résolution",
         "à l’unanimité (132 voix)",

@@ -84,7 +84,9 @@ def load_meeting_plan(session: Session, meeting: Meeting, today: date) -> Meetin
 
 def load_upcoming_meetings(session: Session, today: date, limit: int) -> list[Meeting]:
     """Load the draft and convened meetings from today on, nearest first."""
-    query = select(Meeting).where(Meeting.held_on >= today, Meeting.state.in_(_UPCOMING_STATES))
+    query = select(Meeting).where(
+        Meeting.held_on >= today, Meeting.attendance_totals.is_(None), Meeting.state.in_(_UPCOMING_STATES)
+    )
     return list(session.scalars(query.order_by(Meeting.held_on, Meeting.starts, Meeting.id).limit(limit)))
 
 

@@ -92,7 +92,7 @@ def load_meeting_rows(session: Session, today: date) -> tuple[MeetingRow, ...]:
             body=body,
             agenda_count=count,
             last_sending_on=_compute_last_sending_date(meeting, rules, territory, today),
-            is_past=meeting.held_on < today or meeting.state in _HELD_STATES,
+            is_past=meeting.is_past_on(today) or meeting.state in _HELD_STATES,
             to_send_count=to_send,
             has_short_minutes=meeting.id in short_ids,
             is_sending=bool(sending),
@@ -114,7 +114,7 @@ def load_meeting_rows(session: Session, today: date) -> tuple[MeetingRow, ...]:
 def _compute_last_sending_date(
     meeting: Meeting, rules: Sequence[StatuteRow], territory: Territory, today: date
 ) -> date | None:
-    if meeting.state is not MeetingState.DRAFT or meeting.held_on < today:
+    if meeting.state is not MeetingState.DRAFT or meeting.is_past_on(today):
         return None
     statutes = resolve_statutes(rules, meeting.kind, meeting.held_on)
     return compute_convocation_deadline(meeting.held_on, statutes, territory, today).last_on
@@ -253,12 +253,13 @@ def load_meeting_detail(session: Session, meeting: Meeting, today: date) -> Meet
         ),
         unconvened=missing,
         postponements=load_postponement_rows(session, meeting),
-        has_results=(meeting.held_on < today or meeting.state is MeetingState.CLOSED)
+        has_results=(meeting.is_past_on(today) or meeting.state is MeetingState.CLOSED)
         and _has_results(session, meeting.id),
         has_short_minutes=has_short_minutes(session, meeting),
         sending=sending,
         roll_frozen_at=frozen_at,
         presences=presences,
+        is_past=meeting.is_past_on(today),
         gaps=load_convocation_gaps(session, meeting, len(agenda), is_informal=statutes.leaves_informal(meeting.kind)),
         latest_on=_compute_latest_date(meeting, statutes, association),
     )

@@ -34,8 +34,7 @@ def load_meeting_quorum(
     """
     is_coming = (
         now is not None
-        and meeting.totals is None
-        and meeting.held_on >= today
+        and not meeting.is_past_on(today)
         and meeting.state in (MeetingState.DRAFT, MeetingState.CONVENED)
         and meeting.minutes_state is MinutesState.NONE
     )

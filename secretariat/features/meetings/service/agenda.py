@@ -196,7 +196,7 @@ def _ask_for_subject(item: MeetingAgendaItem, title: str) -> AgendaSubject:
 
 def _is_agenda_announced(session: Session, meeting: Meeting, today: date) -> bool:
     """Return whether the members received the agenda as it is stored."""
-    if meeting.held_on >= today and meeting.state is not MeetingState.CLOSED:
+    if not meeting.is_past_on(today) and meeting.state is not MeetingState.CLOSED:
         return meeting.state is not MeetingState.DRAFT
     # A past agenda may have been typed afterwards: only convocations issued here tell what was announced.
     return load_meeting_detail(session, meeting, meeting.held_on).issued_count > 0

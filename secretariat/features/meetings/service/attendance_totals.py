@@ -14,6 +14,7 @@ from secretariat.features.meetings.queries.attendance_totals import (
     load_totals_requirements,
 )
 from secretariat.features.meetings.rules.attendance_totals import AttendanceTotals, find_totals_errors
+from secretariat.features.meetings.service.roll import ensure_frozen_roll
 from secretariat.features.meetings.service.service_base import MeetingsServiceBase, check_minutes_not_signed
 
 
@@ -46,6 +47,10 @@ class AttendanceTotalsActions(MeetingsServiceBase):
                 for row in ticked:
                     unit.delete(row)
                 meeting.totals = totals
+
+                # An empty roll would keep out the members who are imported next.
+                if required.roll_members:
+                    ensure_frozen_roll(unit, meeting, today)
 
     def clear_totals(self, meeting_id: int) -> None:
         """Delete the totals, which leaves the attendance to be entered."""

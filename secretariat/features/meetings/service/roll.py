@@ -317,7 +317,7 @@ def freeze_final_roll(unit: WriteUnit, meeting: Meeting, today: date) -> None:
     """Freeze the roll on which minutes are being finished, unless it is frozen already."""
     detail = load_roll_detail(unit.session, meeting, load_meeting_statutes(unit.session, meeting), today)
     # Without an attendance list nothing was counted, and a roll would make every member of a committee absent.
-    if detail.frozen_at is None and load_attendance_records(unit.session, meeting.id):
+    if detail.frozen_at is None and (meeting.totals or load_attendance_records(unit.session, meeting.id)):
         save_frozen_roll(unit, meeting, detail)
 
 

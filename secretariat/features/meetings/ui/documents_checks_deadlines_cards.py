@@ -223,7 +223,7 @@ def _evaluate_rules(detail: MeetingDetail, plan: MeetingPlan | None) -> list[tup
     if detail.sending_progress is not None:
         explanation = _("Some convocations remain to be sent.") if detail.state is MeetingState.DRAFT else ""
         checks.append(("send", "warn", format_sending_progress(detail.sending_progress), explanation))
-    is_coming = detail.held_on >= detail.today
+    is_coming = not detail.is_past
     if detail.postponements:
         history = format_postponement_history(detail.postponements, detail.held_on, detail.convened_on)
         if detail.convened_on is None:
@@ -289,7 +289,7 @@ def _evaluate_notice(detail: MeetingDetail) -> list[tuple[str, str, str, str]]:
     rule = format_sending_deadline(replace(sending, days_left=0), detail.held_on)
     if warning := format_notice_warning(detail):
         return [("alert", "warn", warning, rule)]
-    if detail.held_on >= detail.today and (detail.state is MeetingState.DRAFT or detail.to_send_count):
+    if not detail.is_past and (detail.state is MeetingState.DRAFT or detail.to_send_count):
         texts = (format_sending_title(sending), format_sending_deadline(sending, detail.held_on))
         if sending.days_left > _SOON_DAYS:
             return [("clock", "text2", *texts)]

@@ -91,14 +91,14 @@ def build_list_pill(row: MeetingRow, today: date) -> PillSpec | None:
 def build_meeting_state_pill(meeting: MeetingDetail) -> PillSpec:
     """Build the status pill shown beside a meeting's title."""
     is_urgent = meeting.shows_deadline and meeting.sending.days_left <= 2
-    if meeting.sending_id and meeting.held_on >= meeting.today:
+    if meeting.sending_id and not meeting.is_past:
         return PillSpec(text=_("Sending under way"), tone="info", sign="part")
-    if meeting.to_send_count and meeting.held_on >= meeting.today:
+    if meeting.to_send_count and not meeting.is_past:
         text = ngettext("To send to {count} member", "To send to {count} members", meeting.to_send_count)
         return PillSpec(text=text, tone="bad" if is_urgent else "warn", sign="act")
     if meeting.has_unannounced_date:
         return PillSpec(text=_("To convene"), tone="bad" if is_urgent else "warn", sign="act")
-    is_to_convene = meeting.state is MeetingState.DRAFT and meeting.held_on >= meeting.today
+    is_to_convene = meeting.state is MeetingState.DRAFT and not meeting.is_past
     if is_to_convene and not meeting.shows_deadline:
         return PillSpec(text=pgettext("meeting", "Planned"), tone="neutral", sign="none")
     if is_to_convene:
@@ -173,7 +173,7 @@ def build_meeting_steps(meeting: MeetingDetail, *, is_club: bool = False) -> tup
 
     Skipped steps are not marked as done. A club reaches attendance and votes through the main button.
     """
-    is_held = meeting.state in (MeetingState.CLOSED, MeetingState.QUORUM_FAILED) or meeting.held_on < meeting.today
+    is_held = meeting.state in (MeetingState.CLOSED, MeetingState.QUORUM_FAILED) or meeting.is_past
     is_begun = is_held or meeting.state is MeetingState.OPEN
     is_skipped = is_begun and meeting.convened_on is None
     is_ready = is_held or (bool(meeting.agenda) and not meeting.gaps)
@@ -238,7 +238,7 @@ def is_held_today(meeting: MeetingDetail) -> bool:
     if meeting.state is MeetingState.OPEN:
         return True
     is_over = meeting.state in (MeetingState.CLOSED, MeetingState.QUORUM_FAILED, MeetingState.CANCELLED)
-    return meeting.held_on == meeting.today and not is_over and meeting.totals is None
+    return meeting.held_on == meeting.today and not is_over and not meeting.is_past
 
 
 def _get_step_state(is_done: bool | None, is_current: bool) -> StepState:

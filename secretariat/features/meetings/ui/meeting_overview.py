@@ -442,7 +442,7 @@ _STACKED_BELOW = 820
 
 
 def _is_coming(detail: MeetingDetail) -> bool:
-    return detail.state in (MeetingState.DRAFT, MeetingState.CONVENED) and detail.held_on >= detail.today
+    return detail.state in (MeetingState.DRAFT, MeetingState.CONVENED) and not detail.is_past
 
 
 class MeetingView(QFrame):
@@ -623,7 +623,7 @@ class MeetingView(QFrame):
             self._main_step = MeetingStep.CONVENE
             self.main.setText(_("Notify the recipients"))
             was_announced = detail.convened_on is not None or detail.issued_count > 0 or bool(detail.postponements)
-            self.main.setVisible(was_announced and detail.held_on >= detail.today)
+            self.main.setVisible(was_announced and not detail.is_past)
             return
         second = self.plan.second if self.plan is not None else None
         if second is not None and second.meeting_id is None:
@@ -636,11 +636,11 @@ class MeetingView(QFrame):
             self.main.setText(_("Resume the meeting"))
             self.main.show()
             return
-        is_held = detail.held_on < detail.today or detail.state in (MeetingState.CLOSED, MeetingState.QUORUM_FAILED)
+        is_held = detail.is_past or detail.state in (MeetingState.CLOSED, MeetingState.QUORUM_FAILED)
         if detail.has_short_minutes and detail.held_on <= detail.today:
             self._main_step = MeetingStep.MINUTES
             text = _("Open the notes")
-        elif is_held or detail.totals or (detail.is_informal and detail.held_on == detail.today):
+        elif is_held or (detail.is_informal and detail.held_on == detail.today):
             is_written = detail.minutes_state in LOCKED_MINUTES
             self._main_step = MeetingStep.MINUTES
             text = _("Read the minutes") if is_written else _("Write the minutes")

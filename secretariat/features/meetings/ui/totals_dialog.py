@@ -21,7 +21,7 @@ from secretariat.ui.widgets.basic_controls import button, row, wrap_layout
 from secretariat.ui.widgets.value_edits import CountEdit
 
 _WIDTH = 640
-_BASE_HEIGHT = 230
+_BASE_HEIGHT = 190
 _LINE_HEIGHT = 110
 _LINES = (("present", "represented"), ("votes", "proxy_votes"), ("members", "member_votes"))
 

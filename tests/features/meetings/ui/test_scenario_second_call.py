@@ -52,17 +52,11 @@ SECOND_CALL = (
     "À l’article 3, le siège est fixé à Castres.",
     "Il faut réunir un tiers des membres inscrits, présents ou représentés (art. 19 des statuts), soit 9 sur 25.",
 )
-POUVOIRS = (
-    "Chorale Albi (Mme Odile Bastide) détient les pouvoirs de Chorale Lisle (Mme Odile Fabre) et de Chorale Viane (Mme"
-    " Agnès Estève)",
-    "Chorale Brens (M. Marc Bastide) détient le pouvoir de Chorale Murat (M. Marc Fabre)",
-)
 FAILURE = (
     "Le 25 mars 2027 à 19 h,",
     "en assemblée générale extraordinaire.",
     "Convocation du conseil d’administration envoyée le 1er mars 2027 par e-mail.",
     "13 membres présents, 3 représentés et 9 absents.",  # 25 - 13 - 3 = 9
-    *POUVOIRS,
     "Le quorum est fixé aux deux tiers au moins des membres (art. 18)."
     " Le quorum n’étant pas atteint (16 présents ou représentés sur 25,"
     " pour 17 requis), l’assemblée ne peut pas valablement délibérer. Une seconde assemblée sera convoquée sur le"
@@ -75,7 +69,6 @@ MINUTES = (
     "Le quorum n’a pas été atteint à la première réunion, le 25 mars 2027.",
     "Seconde convocation du conseil d’administration envoyée le 26 mars 2027 par e-mail.",
     "10 membres présents, 3 représentés et 12 absents.",  # 25 - 10 - 3 = 12
-    *POUVOIRS,
     "Le quorum est atteint : 13 présents ou représentés sur 25, pour 9 requis."
     " Il est fixé au tiers au moins des membres (art. 19).",
     "Les résolutions sont votées à main levée."

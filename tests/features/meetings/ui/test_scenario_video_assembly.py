@@ -60,8 +60,6 @@ MINUTES = (
     "La séance est présidée par Mme Léa Roux. M. Hugo Perrin assure le secrétariat de séance.",
     "Convocation du bureau envoyée le 1er mars 2027 par e-mail.",
     "11 membres présents à distance, 2 représentés et 4 absents.",  # 17 - 11 - 2 = 4
-    "M. Hugo Perrin détient le pouvoir de M. Sami Khelif",
-    "Mme Léa Roux détient le pouvoir de Mme Eva Lacombe",
     "Le quorum est atteint : 13 présents ou représentés sur 17, pour 9 requis."
     " Il est fixé à la moitié au moins des membres (art. 10).",
     "Les résolutions sont votées à distance. Majorité requise : plus de voix pour que de voix contre (art. 12).",

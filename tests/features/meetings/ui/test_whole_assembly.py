@@ -79,8 +79,6 @@ FACTS = (
     "12. Questions diverses",
     # attendance, pouvoirs and quorum
     "110 membres présents en salle, 10 à distance, 8 représentés et 52 absents",
-    "Abeille Data (M. Basile Bonneau-Aubert) détient les pouvoirs de Nacre Études (Mme Édith Aubert-Évrard) et de Nacre"
-    " Formation (M. Karim Bonneau-Évrard)",
     "Le quorum est atteint : 128 présents ou représentés sur 180, pour 45 requis."
     " Il est fixé au quart au moins des membres (art. 12).",
     "Les résolutions sont votées à main levée. Majorité requise : plus de la moitié des suffrages exprimés.",

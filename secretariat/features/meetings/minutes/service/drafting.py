@@ -95,7 +95,7 @@ class MinutesTextActions(MeetingsServiceBase):
 
             is_new_date = command.sent_on != meeting.convened_on
             # The agenda of a past meeting is typed afterwards, which does not make its items late.
-            if command.sent_on and meeting.state is MeetingState.DRAFT and meeting.held_on >= today:
+            if command.sent_on and meeting.state is MeetingState.DRAFT and not meeting.is_past_on(today):
                 mark_convened(unit, meeting, command.sent_on, issued_at=unit.now)
             meeting.convened_on = command.sent_on
             meeting.convened_way = command.channel.value if command.channel else VERBAL_CONVOCATION
