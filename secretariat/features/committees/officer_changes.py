@@ -86,6 +86,7 @@ class CommitteeRenewal:
     elected: Mapping[int, ElectedPerson]
     leaving_ids: Collection[int]
     staying_ids: Collection[int]
+    is_at_assembly: bool
 
 
 def get_or_create_committee(unit: WriteUnit, kind: CommitteeKind) -> Committee:
@@ -274,9 +275,10 @@ class _Seating:
                 self._update(seat, function=former.function, title=former.title, signature=signature)
 
     def end_expired_seats(self) -> None:
-        """End the expired seats that were awaiting this election of the board, however few people it elects."""
+        """End the expired seats that were awaiting this assembly or this new board, however few people it elects."""
         body = self._renewal.body
-        if body.kind is not CommitteeKind.BOARD or not self._renewal.elected:
+        is_awaited = body.kind is CommitteeKind.BOARD or self._renewal.is_at_assembly
+        if not (is_awaited and self._renewal.elected):
             return
 
         for mandate in self._held_before:

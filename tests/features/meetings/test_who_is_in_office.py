@@ -133,9 +133,14 @@ def test_replacing_the_treasurer_while_awaiting_the_assembly_leaves_the_others_i
 
 
 @pytest.mark.parametrize("days_late", [0, 12])
-def test_expired_members_who_are_not_re_elected_leave_with_their_offices(club, days_late):
-    elect_first_board(club, days_late)
-    club.elect_board(club.alice)
+@pytest.mark.parametrize("kind", [CommitteeKind.BOARD, CommitteeKind.BUREAU])
+def test_expired_members_who_are_not_re_elected_leave_with_their_offices(club, days_late, kind):
+    elect_first_board(club, days_late, body_id=kind)
+    commits = []
+    club.app.changes.subscribe(commits.append)
+    elect(club, {club.alice: Office.PRESIDENT}, body_id=kind)
+
+    assert "Les mandats de Bruno Caron, Étienne Abeille et Denise Roy ne sont pas renouvelés." in commits[-1].notices
     assert read_change(club) == {"outgoing": {"Bruno", "Denise", "Étienne"}, "unchanged": {"Alice"}}
 
 

@@ -4,12 +4,13 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 from dataclasses import replace
+from datetime import date
 
 from sqlalchemy import select
 
 from secretariat.core.errors import UserError, ValidationError
 from secretariat.core.field_copying import copy_fields
-from secretariat.core.i18n import N_, _
+from secretariat.core.i18n import N_, _, ngettext
 from secretariat.core.locale_formatting import format_list
 from secretariat.core.questions import ActionQuestion, chooses_alternative
 from secretariat.core.text_normalization import collapse_spaces
@@ -21,8 +22,10 @@ from secretariat.features.committees.officer_changes import (
     add_person_by_name,
     get_or_create_committee,
 )
+from secretariat.features.committees.queries.mandates import load_mandate_rows
 from secretariat.features.committees.rules import (
     GOVERNING_KINDS,
+    MAX_GAP,
     PRESIDENCY,
     PROTOCOL_ORDER,
     CommitteeKind,
@@ -108,7 +111,30 @@ def record_election(unit: WriteUnit, meeting: Meeting, command: TypeUpElection) 
         check_seats_allowed(unit, meeting, election)
         election.is_closed = True
     unit.touch(election)
+    _announce_unrenewed_terms(unit, election, meeting.held_on)
     return election
+
+
+def _announce_unrenewed_terms(unit: WriteUnit, election: Election, day: date) -> None:
+    """Name those who leave only because their term is not renewed: the user may have forgotten to re-elect them."""
+    mandates = load_mandate_rows(unit.session, day, election.body_id)
+    settled_ids = {*(election.leaving_ids or ()), *(row.person_id for row in mandates if row.starts_on >= day)}
+
+    names = []
+    for mandate in mandates:
+        is_expiring = (mandate.planned_end_on or date.max) <= day + MAX_GAP and not mandate.awaits_renewal
+        if mandate.is_sitting and is_expiring and mandate.person_id not in settled_ids:
+            names.append(mandate.person)
+
+    if names:
+        unit.notices.append(
+            ngettext(
+                "The term of {names} is not renewed.",
+                "The terms of {names} are not renewed.",
+                len(names),
+                names=format_list(names),
+            )
+        )
 
 
 def delete_election(unit: WriteUnit, meeting: Meeting, election: Election) -> None:

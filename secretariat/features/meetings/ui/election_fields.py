@@ -35,7 +35,7 @@ class OfficeField(QComboBox):
         """Recall, while the field is empty, the office that the election leaves as it is."""
         edit = self.lineEdit()
         assert edit is not None
-        edit.setPlaceholderText(_("{title} (unchanged)", title=title) if title else "")
+        edit.setPlaceholderText(_("Until now: {title}", title=title) if title else "")
 
     def wheelEvent(self, event: Any) -> None:
         event.ignore()  # The wheel scrolls the form.

@@ -8,8 +8,8 @@ from functools import partial
 from typing import Any
 
 from PySide6.QtCore import Signal
-from PySide6.QtGui import QHideEvent, QTextCursor
-from PySide6.QtWidgets import QMenu
+from PySide6.QtGui import QHideEvent, QResizeEvent, QTextCursor
+from PySide6.QtWidgets import QBoxLayout, QMenu
 
 from secretariat.application import Application
 from secretariat.core.date_parsing import DateTense
@@ -65,7 +65,8 @@ from secretariat.ui.widgets.rich_text_edit import RichTextToolbar
 
 _COMMITTEE_KINDS = {MeetingKind.BUREAU: CommitteeKind.BUREAU, MeetingKind.BOARD: CommitteeKind.BOARD}
 _MAX_TODO_TEXT = 32
-_NEXT_STEPS_WIDTH = 304
+_MIN_WIDTH_FOR_TWO_COLUMNS = 960
+_NEXT_STEPS_MIN_HEIGHT = 200
 
 
 class ShortMinutesView(Page):
@@ -147,9 +148,17 @@ class ShortMinutesView(Page):
         foot.add(row(self.send, self.pdf, self.word, (self.status, 1), self.correct, self.finish))
 
         self._side = wrap_layout(row(divider_line(vertical=True), (self.next_steps, 1), spacing=0))
-        self._side.setFixedWidth(theme.current().px(_NEXT_STEPS_WIDTH))
+        self._side.setMinimumHeight(theme.current().px(_NEXT_STEPS_MIN_HEIGHT))
         self._side.hide()
-        self.setLayout(column((row((sheet, 1), self._side, spacing=0), 1), divider_line(), foot, spacing=0))
+        self._columns = row((sheet, 2), (self._side, 1), spacing=0)
+        self.setLayout(column((self._columns, 1), divider_line(), foot, spacing=0))
+
+    def resizeEvent(self, event: QResizeEvent) -> None:
+        """Put the next steps under the text in a narrow window."""
+        super().resizeEvent(event)
+        is_wide = self.width() >= theme.current().px(_MIN_WIDTH_FOR_TWO_COLUMNS)
+        self._columns.setDirection(QBoxLayout.Direction.LeftToRight if is_wide else QBoxLayout.Direction.TopToBottom)
+        self._columns.setStretch(0, 2 if is_wide else 1)
 
     def _connect_signals(self) -> None:
         self.body.activated.connect(self._on_body_chosen)
