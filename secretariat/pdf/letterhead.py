@@ -174,10 +174,13 @@ def draw_running_head(canvas: PdfCanvas, head: Letterhead, title: str) -> None:
     """Draw the header of a continuation page: the sender and the title above a thin rule."""
     with canvas.artifact(HEADER_ARTIFACT):
         right = canvas.width - MARGIN
-        max_width = (right - MARGIN) / 2 - 3
-        name = fit_line(head.name, Face.SEMIBOLD, (8.5, 8.0, 7.5), max_width)
+
+        # A title may end with its date, so it takes room from the name, which the footer repeats.
+        width = right - MARGIN - 6
+        title_width = min(measure_text(title, Face.REGULAR, 8.5) / MM + 1, width * 0.7)
+        name = fit_line(head.name, Face.SEMIBOLD, (8.5, 8.0, 7.5), width - title_width)
         canvas.draw_spans(MARGIN, 16.5, name.lines[0], size=name.size, scale=name.scale)
-        subject = fit_line(title, Face.REGULAR, (8.5, 8.0, 7.5), max_width)
+        subject = fit_line(title, Face.REGULAR, (8.5, 8.0, 7.5), title_width)
         canvas.draw_spans(right, 16.5, subject.lines[0], size=subject.size, scale=subject.scale, align="right")
         canvas.draw_rule(MARGIN, 19.5, right, 19.5, stroke=HAIRLINE, weight=0.5)
         if head.is_demonstration:

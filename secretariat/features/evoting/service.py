@@ -192,7 +192,7 @@ class EvotingService(ResolutionVotingActions, RoundActions):
             resolution = unit.get(Resolution, poll.id)
             check_resolution_votable(unit, meeting, resolution)
             moment = _check_quorum_and_clear_attendance(
-                self._load_attendance(unit, meeting, resolution.part, unit.now, resolution.agenda_item_id)
+                self._load_attendance(unit, meeting, resolution.part, unit.now, resolution)
             )
             resolution.opened_at = resolution.opened_at or unit.now
             explanation = format_late_count_note(unit.now, ZoneInfo(meeting.time_zone))

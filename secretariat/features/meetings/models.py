@@ -203,9 +203,7 @@ class MeetingMinutes(Record):
 
     meeting_id: Mapped[int] = mapped_column(ForeignKey("meeting.id"))
     body: Mapped[str] = mapped_column(Text, default="")
-    rewordings: Mapped[str] = mapped_column(
-        Text, default=""
-    )  # the draft's reworded facts, kept at signing for extracts
+    rewordings: Mapped[str] = mapped_column(Text, default="")  # written by versions 1.0 and 1.1, whose seals cover it
     chaired_by: Mapped[str] = mapped_column(default="")
     secretary: Mapped[str] = mapped_column(default="")
     saved_at: Mapped[datetime] = mapped_column(UtcDateTime)

@@ -226,7 +226,7 @@ def test_a_vote_saved_twice_is_recorded_once_with_the_text_of_the_agenda(assembl
     assembly.vote({"for_count": 9})
     assert len(assembly.app.voting.resolutions(assembly.id)) == 1
     assert f"{BUDGET_TEXT} Résolution **adoptée** par 9 voix" in assembly.text()
-    assert "Ordre du jour : Budget ; Élection du conseil." in assembly.text()
+    assert "Ordre du jour : 1. Budget 2. Élection du conseil" in assembly.text()
 
 
 def test_a_vote_without_a_text_is_listed_as_missing(assembly: Assembly) -> None:

@@ -43,6 +43,7 @@ def build_minutes_document(draft: MinutesDraft) -> MinutesContent:
         letterhead=build_letterhead(draft.association, draft.logo),
         title=_("Minutes {of_meeting}", of_meeting=format_of_meeting(meeting.kind, meeting.title)),
         subtitle=capitalise_first(format_meeting_time(meeting.held_on, meeting.starts)),
+        held_on=meeting.held_on,
         state="" if meeting.minutes_state in LOCKED_MINUTES else _("Draft"),
         facts=_build_facts(draft),
         agenda=tuple(item.title for item in meeting.agenda),

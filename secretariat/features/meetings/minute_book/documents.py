@@ -29,7 +29,7 @@ from secretariat.pdf.printed_list import PdfColumn, PrintedList
 
 def build_extract_source_notes(draft: MinutesDraft, documents: Sequence[SignedDocumentRow]) -> tuple[str, ...]:
     """Return the lines by which an extract cites its source minutes and their errata."""
-    if draft.meeting.minutes_state not in LOCKED_MINUTES:
+    if not documents and draft.meeting.minutes_state not in LOCKED_MINUTES:
         return (_("This extract comes from minutes that are not finished yet."),)
     names = [document.name for document in documents]
     if documents and documents[0].version_number > 1:

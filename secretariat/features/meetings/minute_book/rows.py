@@ -70,6 +70,13 @@ def format_version_line(earlier: Sequence[SignedDocumentRow], dated: date) -> st
     """Format the line under the title of corrected minutes; empty for a first version."""
     if not earlier:
         return ""
+    if earlier[-1].signed_on == dated:
+        return _(
+            "Version {number} of {date}, replacing version {earlier}",
+            number=len(earlier) + 1,
+            date=format_date(dated),
+            earlier=len(earlier),
+        )
     return _(
         "Version {number} of {date}, replacing the version of {earlier}",
         number=len(earlier) + 1,

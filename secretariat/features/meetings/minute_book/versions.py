@@ -32,6 +32,7 @@ from secretariat.features.meetings.minute_book.rules import (
     format_signed_name,
     to_canonical_json,
 )
+from secretariat.features.meetings.minutes.documents.quotable_minutes import QuotableMinutes
 from secretariat.features.meetings.models import Meeting
 from secretariat.features.meetings.pdf.minutes import MinutesContent, write_minutes
 from secretariat.features.meetings.rules.states import MinutesState
@@ -44,18 +45,18 @@ def add_version(
     meeting: Meeting,
     kind: SealKind,
     values: Mapping[str, Any],
-    document: MinutesContent,
+    printed: QuotableMinutes,
     *,
     dated: date,
     today: date,
 ) -> None:
     """Archive the next version of a meeting's minutes, enter it in the minute book and lock the meeting.
 
-    ``values`` is what its fingerprint covers.
+    Its fingerprint covers ``values`` and the ``printed`` text, which later copies and extracts quote.
     """
     earlier = select_versions(load_signed_document_rows(unit.session, meeting))
-    values = {**values, "version": len(earlier) + 1}
-    document = replace(document, state=format_version_line(earlier, dated))
+    values = {**values, "version": len(earlier) + 1, "printed": printed.to_json()}
+    document = replace(printed.document, state=format_version_line(earlier, dated))
     _archive_document(unit, meeting, kind, dated, values, document)
     seal_archived_documents(unit, meeting, today)
 

@@ -4,9 +4,11 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 from dataclasses import dataclass, replace
+from datetime import date
 from enum import Enum
 
 from secretariat.core.i18n import N_, _, pgettext
+from secretariat.core.locale_formatting import format_date
 from secretariat.core.progress import Progress
 from secretariat.features.meetings.minutes.rules.fact_placeholders import split_annexes
 from secretariat.features.meetings.minutes.rules.markdown_escaping import escape_markdown_inline
@@ -64,6 +66,7 @@ class MinutesContent:
     title: str
     body: str
     subtitle: str = ""
+    held_on: date | None = None  # for the running head
     state: str = ""
     facts: tuple[tuple[str, str], ...] = ()
     agenda: tuple[str, ...] = ()
@@ -104,9 +107,11 @@ def write_minutes(
             body = keep_last_lines_with_next(body)
             ending = [*(strip._replace(keeps_with_next=True) for strip in ending[:-1]), ending[-1]]
         blocks = [Block(tuple(start)), *body, Block(tuple(ending)), *annexes, *([Block(tuple(names))] if names else ())]
-        return write_block_pages(
-            pdf, minutes.letterhead, minutes.title, blocks, progress=progress, last_mark=minutes.mark
-        )
+
+        head = minutes.title
+        if minutes.held_on is not None:
+            head = _("{meeting} of {date}", meeting=head, date=format_date(minutes.held_on))
+        return write_block_pages(pdf, minutes.letterhead, head, blocks, progress=progress, last_mark=minutes.mark)
 
 
 def write_minutes_docx(target: Target, minutes: MinutesContent) -> None:

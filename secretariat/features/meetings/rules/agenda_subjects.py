@@ -120,6 +120,39 @@ def guess_subject(title: str) -> AgendaSubject:
     )
 
 
+# A voted text often cites the statutes or the registered office without changing them, so it needs a verb.
+_CHANGE = r"(?<!sans )\b(modifi|chang|revis|refon[dt]|amend|reform|reecri|actualis|(mises?|met|mettre) a jour)\w*"
+_FILLER = (
+    r"( (les?|la|l|des?|du|d|ses?|son|nos|notre|et|articles?|art|alineas?"
+    r"|\d\w*|bis|ainsi|comme suit|en consequence))*"
+)
+_TEXT_PATTERNS = (
+    (
+        AgendaSubject.DISSOLUTION,
+        r"(decide|prononce|approuve|vote)( de)? (la dissolution(?! d[eu] (?!l association))|la fusion avec)"
+        r"|^dissolution de l association|dissoudre l association|association est dissoute",
+    ),
+    (
+        AgendaSubject.STATUTES,
+        rf"{_CHANGE}{_FILLER} (statuts|statutaires?|objet social|(nom|titre|objet|denomination) de l association)"
+        rf"|(adopt|approuv|approbation)\w*{_FILLER} nouveaux statuts|nouveaux statuts sont (adopte|approuve)"
+        r"|statuts (est |sont )?(ainsi |desormais )?(modifie|remplace|complete|redige|supprime|abroge)"
+        r"|association (prend (le|pour) nom|change de nom|s appellera|s appelle desormais|est renommee)",
+    ),
+    (
+        AgendaSubject.HEAD_OFFICE,
+        rf"(transfer|deplac|chang)\w*{_FILLER} siege (social|de l association|au \d|a la mairie)"
+        r"|siege( social)?( de l association)? (est|sera) (transfere|deplace|desormais)",
+    ),
+)
+
+
+def guess_voted_subject(text: str) -> AgendaSubject:
+    """Guess whether a text changes the statutes, moves the registered office or dissolves; ``OTHER`` if not."""
+    words = " ".join(re.findall(r"\w+", normalize(text)))
+    return next((subject for subject, pattern in _TEXT_PATTERNS if re.search(pattern, words)), AgendaSubject.OTHER)
+
+
 def get_default_ballot(subject: AgendaSubject, otherwise: Ballot, *, elections_are_secret: bool) -> Ballot:
     """Return the ballot type: per the statutes for elections, none for other business (AG-10, AG-26)."""
     if subject is AgendaSubject.ELECTION:

@@ -15,7 +15,7 @@ from secretariat.db.attachments import load_attachment_content, store_attachment
 from secretariat.db.statement_cache import load_records_by
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.base_service import query_method
-from secretariat.features.association.rules import MeetingKind
+from secretariat.features.association.rules import ASSEMBLIES, MeetingKind
 from secretariat.features.meetings.commands import SaveAgendaItem, SaveDocument
 from secretariat.features.meetings.models import Meeting, MeetingAgendaItem, MeetingDocument
 from secretariat.features.meetings.queries.applicable_statutes import load_statutes_for_part
@@ -25,9 +25,11 @@ from secretariat.features.meetings.queries.meetings import (
     load_meeting_detail,
 )
 from secretariat.features.meetings.rules.agenda_subjects import (
+    SPECIAL_RULE_SUBJECTS,
     AgendaSubject,
     get_standard_resolution_text,
     guess_subject,
+    guess_voted_subject,
     names_both_reports,
     omit_standard_text,
 )
@@ -68,9 +70,7 @@ class AgendaActions(MeetingsServiceBase):
             item = unit.load(MeetingAgendaItem, item_id)
             unit.label(N_("Agenda item “{title}” moved"), title=item.title)
             check_meeting_editable(unit.get(Meeting, item.meeting_id))
-            others = [other for other in load_agenda_records(unit.session, item.meeting_id) if other.id != item_id]
-            index = max(0, min(position - 1, len(others)))
-            renumber_agenda_items([*others[:index], item, *others[index:]])
+            move_item(unit, item, position)
 
     def remove_agenda_item(self, item_id: int, version: int | None = None) -> None:
         """Delete an agenda item and its prepared votes. Raises ``UserError`` if it was already voted on."""
@@ -135,7 +135,7 @@ def _add_item(unit: WriteUnit, meeting: Meeting, command: SaveAgendaItem, today:
     items = load_agenda_records(unit.session, meeting.id)
     item = MeetingAgendaItem(**MeetingAgendaItem.column_values(command))
     item.part = command.part or AssemblyPart.ORDINARY
-    item.subject = command.subject or guess_subject(item.title)
+    item.subject = _settle_announced_subject(meeting, command, command.subject or guess_subject(item.title), "")
     item.is_late = _is_agenda_announced(unit.session, meeting, today)
     index = _find_default_index(items, item) if command.position is None else max(0, command.position - 1)
     renumber_agenda_items([*items[:index], item, *items[index:]])
@@ -152,7 +152,10 @@ def _change_item(
         check_agenda_not_fixed(meeting)
         if subject is item.subject:
             subject = _ask_for_subject(item, title)
+    subject = _settle_announced_subject(meeting, command, subject, item.details)
+
     values: dict[str, object] = {"subject": subject, "part": command.part or item.part, "position": item.position}
+    values["is_dropped"] = item.is_dropped and details == item.details
     if subject is not item.subject:
         values["about"] = ""
         # The standard text of the former subject would be false, and nobody has read that of the new one.
@@ -176,18 +179,46 @@ def _ask_for_subject(item: MeetingAgendaItem, title: str) -> AgendaSubject:
         return suggested
     if suggested in (item.subject, guess_subject(item.title)):
         return item.subject
-    answers = [(suggested, _("Change the type")), (item.subject, _("Keep the type"))]
-    if suggested is AgendaSubject.OTHER:  # A title without any keyword is weak evidence.
+    text = _(
+        "This item is of type “{former}”, but its new title suggests “{suggested}”. The type sets the majority "
+        "and what is declared to the prefecture.",
+        former=_(item.subject.label),
+        suggested=_(suggested.label),
+    )
+    return _choose_subject(item.subject, suggested, _("Change the type of this item?"), text)
+
+
+def ask_for_voted_subject(former: AgendaSubject, suggested: AgendaSubject) -> AgendaSubject:
+    """Ask whether a vote takes the subject that its text suggests, and return the subject chosen."""
+    text = _(
+        "This vote is of type “{former}”, but its text suggests “{suggested}”. The type sets the majority "
+        "and what is declared to the prefecture.",
+        former=_(former.label),
+        suggested=_(suggested.label),
+    )
+    return _choose_subject(former, suggested, _("Change the type of this vote?"), text)
+
+
+def _settle_announced_subject(
+    meeting: Meeting, command: SaveAgendaItem, subject: AgendaSubject, former_text: str
+) -> AgendaSubject:
+    """Return the subject of an item, asking the user if its new text announces something to declare."""
+    if meeting.kind not in ASSEMBLIES or command.ballot is Ballot.NONE or subject in SPECIAL_RULE_SUBJECTS:
+        return subject
+    suggested = guess_voted_subject(command.details)
+    if suggested in (AgendaSubject.OTHER, subject, guess_voted_subject(former_text)):
+        return subject
+    return ask_for_voted_subject(subject, suggested)
+
+
+def _choose_subject(former: AgendaSubject, suggested: AgendaSubject, title: str, text: str) -> AgendaSubject:
+    answers = [(suggested, _("Change the type")), (former, _("Keep the type"))]
+    if suggested is AgendaSubject.OTHER:  # The lack of any keyword is weak evidence.
         answers.reverse()
     (proposed, proposed_label), (alternative, alternative_label) = answers
     question = ActionQuestion(
-        title=_("Change the type of this item?"),
-        text=_(
-            "This item is of type “{former}”, but its new title suggests “{suggested}”. The type sets the majority "
-            "and what is declared to the prefecture.",
-            former=_(item.subject.label),
-            suggested=_(suggested.label),
-        ),
+        title=title,
+        text=text,
         proposed=proposed_label,
         alternative=alternative_label,
     )
@@ -206,6 +237,13 @@ def _check_text_not_voted(session: Session, item: MeetingAgendaItem) -> None:
     resolutions = load_records_by(session, Resolution.agenda_item_id, item.id)
     if any(resolution.has_item_text and resolution.is_recorded_live for resolution in resolutions):
         raise UserError(N_("This text was already put to the vote. Correct it in the minutes."))
+
+
+def move_item(unit: WriteUnit, item: MeetingAgendaItem, position: int) -> list[MeetingAgendaItem]:
+    """Move an item to a position, counted from 1, and return the agenda in its new order."""
+    others = [other for other in load_agenda_records(unit.session, item.meeting_id) if other.id != item.id]
+    index = max(0, min(position - 1, len(others)))
+    return renumber_agenda_items([*others[:index], item, *others[index:]])
 
 
 def insert_agenda_item(unit: WriteUnit, meeting: Meeting, item: MeetingAgendaItem) -> None:

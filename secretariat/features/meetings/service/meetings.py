@@ -58,6 +58,7 @@ from secretariat.features.meetings.rules.states import (
 from secretariat.features.meetings.service.agenda import AgendaActions
 from secretariat.features.meetings.service.attendance_totals import AttendanceTotalsActions
 from secretariat.features.meetings.service.convocations import ConvocationActions, mark_convened, withdraw_convocations
+from secretariat.features.meetings.service.date_change import propagate_date_change
 from secretariat.features.meetings.service.postponement import record_date_change
 from secretariat.features.meetings.service.roll import (
     RollActions,
@@ -281,6 +282,7 @@ class MeetingsService(AgendaActions, ConvocationActions, RollActions, Attendance
             withdraw_convocations(unit, meeting, QUEUED_STATES)
         if meeting.held_on != former_on:
             record_date_change(unit, meeting, former_on, self._today(unit))
+            propagate_date_change(unit, meeting, former_on)
         if changes_roll:
             refresh_roll(unit, meeting, self._today(unit))
 

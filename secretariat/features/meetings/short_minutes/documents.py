@@ -14,13 +14,14 @@ from secretariat.features.association.rows import AssociationDetail
 from secretariat.features.association.rules import MeetingKind
 from secretariat.features.committees.rules import MandateFunction
 from secretariat.features.meetings.minute_book.rows import format_version_line
+from secretariat.features.meetings.minutes.documents.quotable_minutes import QuotableMinutes, VotePassage
 from secretariat.features.meetings.minutes.rules.attendance_text import format_overruled_proxy
 from secretariat.features.meetings.minutes.rules.markdown_escaping import escape_markdown_inline
 from secretariat.features.meetings.pdf.minutes import MinutesContent
 from secretariat.features.meetings.proxies.rules import WAIVABLE_DEFECTS
 from secretariat.features.meetings.rules.states import AttendanceStatus
 from secretariat.features.meetings.short_minutes.rows import ListedPerson, ShortMinutes, ShortMinutesPage
-from secretariat.features.meetings.text.meeting_phrases import format_meeting_time
+from secretariat.features.meetings.text.meeting_phrases import format_meeting_time, format_of_meeting
 from secretariat.pdf.signature_blocks import DocumentSignatory
 
 _SIGNING_OFFICES = (
@@ -65,9 +66,24 @@ def build_short_minutes_document(
         letterhead=build_letterhead(association, logo),
         title=format_document_title(page),
         subtitle=join_details(capitalise_first(format_meeting_time(content.held_on, content.starts)), content.place),
+        held_on=content.held_on,
         state=state,
         body="\n\n".join(filter(None, parts)) + "\n",
         signatories=tuple(signers),
+    )
+
+
+def build_quotable_notes(document: MinutesContent, reference: str, page: ShortMinutesPage) -> QuotableMinutes:
+    """Collect the passages of short minutes that an extract quotes: who attended, and the elections."""
+    title = _("Election of officers")
+    text = "\n\n".join(map(escape_markdown_inline, page.elections))
+    return QuotableMinutes(
+        document=document,
+        reference=reference,
+        of_meeting=format_of_meeting(page.content.body.kind, page.title),
+        held_on=page.content.held_on,
+        attendance="\n\n".join(filter(None, (*_iter_attendance_lines(page), page.quorum))),
+        votes=(VotePassage(number=None, title=title, heading=title, text=text),) if text else (),
     )
 
 

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import replace
-from datetime import date, timedelta
+from datetime import date, time, timedelta
 from typing import Any
 
 from sqlalchemy import select
@@ -19,6 +19,7 @@ from secretariat.features.committees.rules import CommitteeKind, neutralise_titl
 from secretariat.features.meetings.decisions.queries import load_earlier_tasks
 from secretariat.features.meetings.decisions.text import format_task_line
 from secretariat.features.meetings.live_meeting.rules import ParticipationMode, count_quorum
+from secretariat.features.meetings.minute_book.queries.last_version import load_last_content
 from secretariat.features.meetings.minute_book.queries.seals import load_signed_document_rows
 from secretariat.features.meetings.minutes.rules.markdown_escaping import escape_markdown_inline
 from secretariat.features.meetings.models import Meeting, MeetingMinutes
@@ -347,3 +348,31 @@ def build_signed_facts(session: Session, meeting: Meeting) -> dict[str, Any]:
             for person in _load_attendance(session, meeting)
         ],
     }
+
+
+def load_last_version(session: Session, meeting: Meeting, body: MinutesBody) -> ShortMinutes:
+    """Load the content of short minutes as they were last finished."""
+    signed = load_last_content(session, meeting.id)
+    facts = signed["facts"]
+    return ShortMinutes(
+        body=body,
+        held_on=date.fromisoformat(facts["held_on"]),
+        starts=time.fromisoformat(facts["starts"]) if facts["starts"] else None,
+        place=facts["place"],
+        people=tuple(
+            ListedPerson(
+                name=name,
+                party_id=id_,
+                title=title,
+                is_guest=is_guest,
+                presence=AttendanceStatus(presence),
+                represented_by=holder,
+            )
+            for id_, (name, title, is_guest, presence, holder) in zip(signed["party_ids"], facts["people"], strict=True)
+        ),
+        followed=tuple(
+            FollowedTask(id=id_, text=text, since=date.fromisoformat(since), is_done=is_done)
+            for id_, text, since, is_done in facts["followed"]
+        ),
+        text=facts["minutes"]["body"],
+    )

@@ -3,14 +3,14 @@
 from __future__ import annotations
 
 from dataclasses import replace
-from datetime import date, time
+from datetime import date
 
 from secretariat.core.errors import StaleRecordError, UserError
 from secretariat.core.field_copying import copy_fields
 from secretariat.core.file_names import safe_file_name
 from secretariat.core.i18n import N_, _, document_language
 from secretariat.db.statement_cache import load_records_by
-from secretariat.db.unit_of_work import ReadUnit, WriteUnit
+from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.rows import SignatoryRow
 from secretariat.features.association.rules import MeetingKind
 from secretariat.features.committees.models import Committee
@@ -44,7 +44,6 @@ from secretariat.features.meetings.queries.meetings import (
     load_minutes_record,
 )
 from secretariat.features.meetings.rules.states import (
-    AttendanceStatus,
     MeetingState,
     MinutesState,
 )
@@ -52,10 +51,9 @@ from secretariat.features.meetings.service.date_change import propagate_date_cha
 from secretariat.features.meetings.service.meetings import add_meeting, ensure_committee_id
 from secretariat.features.meetings.service.roll import delete_frozen_roll, save_frozen_roll
 from secretariat.features.meetings.short_minutes import queries
-from secretariat.features.meetings.short_minutes.documents import format_file_stem
+from secretariat.features.meetings.short_minutes.documents import build_quotable_notes, format_file_stem
 from secretariat.features.meetings.short_minutes.linked_rows import sync_linked_rows
 from secretariat.features.meetings.short_minutes.rows import (
-    FollowedTask,
     ListedPerson,
     MinutesBody,
     ShortMinutes,
@@ -154,7 +152,8 @@ class ShortMinutesService(MinutesOutputActions):
             party_ids = [row.party_id for row in load_attendance_records(session, meeting_id)]
             values = {"facts": facts, "party_ids": party_ids, "elections": list(page.elections)}
             document = queries.load_short_minutes_document(session, page, today)
-            add_version(unit, meeting, SealKind.SHORT, values, document, dated=today, today=today)
+            printed = build_quotable_notes(document, meeting.reference, page)
+            add_version(unit, meeting, SealKind.SHORT, values, printed, dated=today, today=today)
         record_latest_fingerprint(self._store)
 
     def discard(self, meeting_id: int) -> None:
@@ -340,7 +339,7 @@ def _store_proxies(
 
 def _restore_last_version(unit: WriteUnit, meeting: Meeting, content: ShortMinutes) -> None:
     """Store the finished content again. Its list stands even where the rules would now judge a proxy otherwise."""
-    last = _load_last_version(unit, meeting, content.body)
+    last = queries.load_last_version(unit.session, meeting, content.body)
     _store_content(unit, meeting, content, last)
     rows = load_attendance_records(unit.session, meeting.id)
     meeting.quorum_counts_list_only = [row.presence for row in rows] != [person.presence for person in last.people]
@@ -354,30 +353,3 @@ def _replace_roll(unit: WriteUnit, meeting: Meeting, content: ShortMinutes, toda
     if entries := tuple(queries.build_roll_entries(content.people)):
         detail = load_roll_detail(session, meeting, load_meeting_statutes(session, meeting), today)
         save_frozen_roll(unit, meeting, replace(detail, entries=entries))
-
-
-def _load_last_version(unit: ReadUnit, meeting: Meeting, body: MinutesBody) -> ShortMinutes:
-    signed = load_last_content(unit.session, meeting.id)
-    facts = signed["facts"]
-    return ShortMinutes(
-        body=body,
-        held_on=date.fromisoformat(facts["held_on"]),
-        starts=time.fromisoformat(facts["starts"]) if facts["starts"] else None,
-        place=facts["place"],
-        people=tuple(
-            ListedPerson(
-                name=name,
-                party_id=id_,
-                title=title,
-                is_guest=is_guest,
-                presence=AttendanceStatus(presence),
-                represented_by=holder,
-            )
-            for id_, (name, title, is_guest, presence, holder) in zip(signed["party_ids"], facts["people"], strict=True)
-        ),
-        followed=tuple(
-            FollowedTask(id=id_, text=text, since=date.fromisoformat(since), is_done=is_done)
-            for id_, text, since, is_done in facts["followed"]
-        ),
-        text=facts["minutes"]["body"],
-    )

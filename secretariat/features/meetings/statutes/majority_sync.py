@@ -37,7 +37,7 @@ def build_rules_notices(unit: WriteUnit) -> Iterator[str]:
         meeting = unit.get(Meeting, item.meeting_id)
         subject = AgendaSubject(before.get("subject", item.subject))
         for resolution in load_resolutions(session, meeting.id):
-            if resolution.agenda_item_id != item_id:
+            if resolution.agenda_item_id != item_id or resolution.subject is not item.subject:
                 continue
             former = build_majority_rule(load_statutes_for_subject(session, meeting, resolution.part, subject))
             follows_item = not resolution.is_recorded_live and not resolution.result_text

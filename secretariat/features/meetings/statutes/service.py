@@ -22,7 +22,10 @@ from secretariat.features.association.save_statute_rules import save_statute_rul
 from secretariat.features.committees.officer_changes import get_or_create_committee
 from secretariat.features.committees.rules import CommitteeKind
 from secretariat.features.meetings.models import Meeting
-from secretariat.features.meetings.queries.applicable_statutes import build_statutes_snapshot, load_statutes_for_part
+from secretariat.features.meetings.queries.applicable_statutes import (
+    build_statutes_snapshot,
+    load_statutes_for_subject,
+)
 from secretariat.features.meetings.queries.meetings import load_meeting_statutes
 from secretariat.features.meetings.service.roll import refresh_roll
 from secretariat.features.meetings.statutes import queries
@@ -194,7 +197,7 @@ def sync_resolution_rules(unit: WriteUnit, convened: Sequence[Meeting] = ()) -> 
         session = unit.session
         return {
             resolution: build_majority_rule(
-                load_statutes_for_part(session, meeting, resolution.part, resolution.agenda_item_id)
+                load_statutes_for_subject(session, meeting, resolution.part, resolution.subject)
             )
             for meeting in (*queries.load_unfrozen_meetings(session), *convened)
             for resolution in load_resolutions(session, meeting.id)

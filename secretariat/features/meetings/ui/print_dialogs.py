@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Sequence
 from functools import partial
 from pathlib import Path
@@ -15,10 +16,11 @@ from secretariat.core.locale_formatting import format_list
 from secretariat.core.roles import Permission
 from secretariat.features.association.rows import SignatoryRow
 from secretariat.features.meetings.minute_book.rows import FilingPack
+from secretariat.features.meetings.minutes.documents.quotable_minutes import VotePassage
 from secretariat.features.meetings.rows import MeetingDetail
 from secretariat.features.meetings.ui.minutes.finishing import build_icon_row
 from secretariat.features.meetings.ui.statutes.questionnaire_dialog import attach_statutes
-from secretariat.features.meetings.voting.rows import ElectionRow, ResolutionRow
+from secretariat.features.meetings.voting.rows import ElectionRow
 from secretariat.ui.actions import act
 from secretariat.ui.context import UiContext
 from secretariat.ui.dialogs.base import ModalDialog
@@ -74,10 +76,9 @@ class MeetingPrintActions:
         app = self._app
 
         def read(_progress: object) -> Any:
-            election_titles = [
-                election.title for election in app.voting.elections(detail.id) if election.round_rows or election.stated
-            ]
-            return app.voting.resolutions(detail.id), app.association.signatories(), election_titles
+            votes = app.minute_book.extract_choices(detail.id)
+            resolutions = [vote for vote in votes if vote.number is not None]
+            return resolutions, app.association.signatories(), [vote.title for vote in votes if vote.number is None]
 
         act(self._context, read, on_done=partial(self._open_extract, detail), owner=self._owner)
 
@@ -159,7 +160,7 @@ class ExtractDialog(ModalDialog):
         self,
         parent: QWidget,
         detail: MeetingDetail,
-        resolutions: Sequence[ResolutionRow],
+        resolutions: Sequence[VotePassage],
         signatories: Sequence[SignatoryRow],
         elections: Sequence[str] = (),
     ) -> None:
@@ -171,9 +172,10 @@ class ExtractDialog(ModalDialog):
         self.boxes = {
             resolution.number: _build_checkbox(
                 _("No. {number}: {title}", number=resolution.number, title=resolution.title),
-                resolution.text or resolution.title,
+                re.sub(r"[*\\]", "", resolution.text) or resolution.title,
             )
             for resolution in resolutions
+            if resolution.number is not None
         }
         if elections:
             self.boxes[_ELECTIONS] = _build_checkbox(format_list(elections), _("Candidates, votes, and who is elected"))

@@ -10,9 +10,10 @@ from sqlalchemy.orm import Session
 
 from secretariat.db.change_journal import load_journal_history
 from secretariat.features.meetings.minute_book.models import Seal, SignedDocument
-from secretariat.features.meetings.minute_book.rules import SealKind
+from secretariat.features.meetings.minute_book.queries.snapshot_for_sealing import build_meeting_snapshot
+from secretariat.features.meetings.minute_book.rules import SealKind, matches_sealed_facts
 from secretariat.features.meetings.minutes.rules.fact_placeholders import remove_signing_line
-from secretariat.features.meetings.models import MeetingMinutes
+from secretariat.features.meetings.models import Meeting, MeetingMinutes
 
 DRAFT_COLUMNS = (MeetingMinutes.body.key, MeetingMinutes.chaired_by.key, MeetingMinutes.secretary.key)
 """Columns of the minutes that finishing fills in from the facts."""
@@ -27,15 +28,24 @@ def load_last_content(session: Session, meeting_id: int) -> dict[str, Any]:
     return {}
 
 
-def load_last_draft(session: Session, minutes: MeetingMinutes) -> dict[str, str]:
+def load_last_draft(session: Session, minutes: MeetingMinutes, *, finished_body: str = "") -> dict[str, str]:
     """Load the ``DRAFT_COLUMNS`` as they were before finishing, when the text still referred to the facts.
 
     Earlier program versions kept them only in the history. Failing that, the finished text becomes a free text.
+    Give ``finished_body`` if a correction has replaced it.
     """
     if draft := load_last_content(session, minutes.meeting_id).get("draft"):
         return dict(draft)
     for entry in load_journal_history(session, table=MeetingMinutes.__tablename__, row_id=minutes.id):
         changed = entry.changed
-        if "signed_on" in changed and "body" in changed and changed["body"][1] == minutes.body:
+        if "signed_on" in changed and "body" in changed and changed["body"][1] == (finished_body or minutes.body):
             return {name: changed[name][0] for name in DRAFT_COLUMNS if name in changed}
     return {"body": remove_signing_line(minutes.body)}
+
+
+def has_sealed_records(session: Session, meeting: Meeting) -> bool:
+    """Return whether a correction of formal minutes has changed nothing but their text so far."""
+    sealed = load_last_content(session, meeting.id).get("facts", {})
+    return "meeting" in sealed and matches_sealed_facts(
+        sealed | {"minutes": {}}, build_meeting_snapshot(session, meeting)
+    )

@@ -20,12 +20,12 @@ from secretariat.features.meetings.minute_book.queries.seals import load_seal_ro
 from secretariat.features.meetings.minute_book.rows import PostMeetingTasks
 from secretariat.features.meetings.minute_book.rules import SealKind, parse_article_numbers
 from secretariat.features.meetings.minutes.queries.minutes import load_meeting_facts
-from secretariat.features.meetings.models import Meeting, MeetingAgendaItem
+from secretariat.features.meetings.models import Meeting
 from secretariat.features.meetings.queries import electoral_roll
 from secretariat.features.meetings.queries.convocation_recipients import load_convocation_recipients
 from secretariat.features.meetings.queries.meetings import load_meeting_statutes
 from secretariat.features.meetings.rows import RecipientRow
-from secretariat.features.meetings.rules.agenda_subjects import AgendaSubject, guess_subject
+from secretariat.features.meetings.rules.agenda_subjects import AgendaSubject, guess_subject, guess_voted_subject
 from secretariat.features.meetings.text.letter_templates import MINUTES
 from secretariat.features.meetings.voting.models import Candidate, Election, Resolution
 from secretariat.features.meetings.voting.rules.enums import ResolutionState
@@ -42,20 +42,25 @@ _DECLARABLE_SUBJECTS = (
 
 def load_adopted_resolutions(session: Session, meeting: Meeting, *subjects: AgendaSubject) -> list[Resolution]:
     """Load the adopted resolutions on some subjects, by default those to declare to the prefecture."""
-    query = (
-        select(Resolution, MeetingAgendaItem.subject)
-        .outerjoin(MeetingAgendaItem, MeetingAgendaItem.id == Resolution.agenda_item_id)
-        .where(Resolution.meeting_id == meeting.id, Resolution.state == ResolutionState.ADOPTED)
-    )
+    query = select(Resolution).where(Resolution.meeting_id == meeting.id, Resolution.state == ResolutionState.ADOPTED)
     # Minutes typed up and finished in version 1.0 kept the hidden type of a renamed item, without asking.
     reads_titles = meeting.quorum_counts_list_only and not subjects
     return [
         resolution
-        for resolution, subject in session.execute(query.order_by(Resolution.number))
-        if (guess_subject(resolution.title) if subject in (None, AgendaSubject.OTHER) else subject)
-        in (subjects or _DECLARABLE_SUBJECTS)
+        for resolution in session.scalars(query.order_by(Resolution.number))
+        if _find_subjects(resolution).intersection(subjects or _DECLARABLE_SUBJECTS)
         or (reads_titles and guess_subject(resolution.title) is AgendaSubject.STATUTES)
     ]
+
+
+def _find_subjects(resolution: Resolution) -> set[AgendaSubject]:
+    """Return the subject of a resolution and, if nobody was asked about it, those that its words suggest."""
+    subjects = {resolution.subject}
+    if resolution.own_subject is None:
+        subjects.add(guess_voted_subject(resolution.text))
+        if resolution.subject is AgendaSubject.OTHER:
+            subjects.add(guess_subject(resolution.title))
+    return subjects
 
 
 def load_minutes_recipients(session: Session, meeting: Meeting, today: date) -> tuple[RecipientRow, ...]:

@@ -18,6 +18,7 @@ from secretariat.core.untrusted_files import write_untrusted_file
 from secretariat.db.attachments import load_attachment_content
 from secretariat.db.unit_of_work import ReadUnit
 from secretariat.features.association import queries as association_queries
+from secretariat.features.association.rows import AssociationDetail
 from secretariat.features.association.rules import ASSEMBLIES
 from secretariat.features.committees.documents import build_officers_list, write_officers
 from secretariat.features.committees.queries.mandates import load_mandate_rows
@@ -36,22 +37,35 @@ from secretariat.features.meetings.minute_book.documents import (
     build_extract_source_notes,
     build_filing_guide,
 )
+from secretariat.features.meetings.minute_book.queries.former_names import (
+    load_former_association,
+    restore_officer_names,
+)
+from secretariat.features.meetings.minute_book.queries.last_version import has_sealed_records
 from secretariat.features.meetings.minute_book.queries.post_meeting_tasks import (
     load_adopted_resolutions,
     load_minutes_recipients,
     load_post_meeting_tasks,
     load_sent_minutes,
 )
+from secretariat.features.meetings.minute_book.queries.quoted_text import load_draft_text, load_quoted_text
 from secretariat.features.meetings.minute_book.queries.seals import load_current_documents, load_latest_citation
 from secretariat.features.meetings.minute_book.queries.snapshot_for_sealing import load_embedded_annexes
 from secretariat.features.meetings.minute_book.rows import FilingPack, PostMeetingTasks, SignedDocumentRow
-from secretariat.features.meetings.minutes.documents.minutes import build_certified_extract, build_full_minutes
+from secretariat.features.meetings.minute_book.rules import SealKind
+from secretariat.features.meetings.minutes.documents.minutes import build_full_minutes
+from secretariat.features.meetings.minutes.documents.quotable_minutes import (
+    QuotableMinutes,
+    VotePassage,
+    build_certified_extract,
+)
 from secretariat.features.meetings.minutes.queries.minutes import load_annexes, load_meeting_facts
+from secretariat.features.meetings.minutes.rules.attendance_text import format_signing_line
 from secretariat.features.meetings.minutes.rules.meeting_facts import MeetingFacts
-from secretariat.features.meetings.minutes.service.minutes import NoSuchResolutionError, select_resolutions
+from secretariat.features.meetings.minutes.service.minutes import NoSuchResolutionError
 from secretariat.features.meetings.models import Meeting
 from secretariat.features.meetings.pdf.minutes import MinutesContent, write_minutes, write_minutes_docx
-from secretariat.features.meetings.queries.meetings import is_short_minutes_started, load_minutes_record
+from secretariat.features.meetings.queries.meetings import is_short_minutes_started
 from secretariat.features.meetings.queries.minutes_data import load_minutes_draft
 from secretariat.features.meetings.rules.states import LOCKED_MINUTES
 from secretariat.features.meetings.service.service_base import MeetingsServiceBase
@@ -61,6 +75,7 @@ from secretariat.features.meetings.text.letter_templates import MINUTES, MINUTES
 from secretariat.features.members.rows import MemberAddressee
 from secretariat.pdf.atomic_file_output import Target, open_pdf_output
 from secretariat.pdf.enclosures import count_pdf_pages
+from secretariat.pdf.signature_blocks import DocumentSignatory
 
 
 class MinutesNotFinishedError(UserError):
@@ -98,22 +113,25 @@ class MinutesOutputActions(MeetingsServiceBase, LetterServiceBase):
         return count_pdf_pages(content)
 
     @document_language()
-    def export_minutes_docx(self, meeting_id: int, target: Target) -> None:
+    def export_minutes_docx(self, meeting_id: int, target: Target, *, with_correction: bool = False) -> None:
         """Write the minutes as a Word document that says on every page that it is a draft, or a copy.
 
-        A copy of finished minutes mentions their errata. Raises ``InfrastructureError`` on a disk error.
+        During a correction, it is a copy of the finished version unless ``with_correction`` asks for the draft.
+        A copy mentions any errata. Raises ``InfrastructureError`` on a disk error.
         """
         with self._store.read() as unit:
             meeting = unit.get(Meeting, meeting_id)
-            if is_short_minutes_started(unit.session, meeting_id):
-                page = load_short_minutes_page(unit.session, meeting)
-                write_minutes_docx(target, load_short_minutes_document(unit.session, page))
-                return
-            draft = load_minutes_draft(unit.session, meeting, self._today(unit))
-            document = build_full_minutes(draft, self._load_facts(unit, meeting))
-            is_finished = meeting.minutes_state in LOCKED_MINUTES
-            documents = load_current_documents(unit.session, meeting) if is_finished else ()
-        state = _("Copy of the minutes. The archived PDF is the original.") if is_finished else document.state
+            documents = load_current_documents(unit.session, meeting)
+            is_copy = meeting.minutes_state in LOCKED_MINUTES or (bool(documents) and not with_correction)
+            load = load_quoted_text if is_copy else load_draft_text
+            document = load(unit.session, meeting, now=self._store.clock.now(), today=self._today(unit)).document
+        if not is_copy:
+            write_minutes_docx(target, replace(document, mark=document.state))
+            return
+
+        state = _("Copy of the minutes. The archived PDF is the original.")
+        if documents and documents[0].kind is SealKind.SHORT:
+            state = _("Copy of the meeting notes. The archived PDF is the original.")
         if documents and documents[0].version_number > 1:
             title = _("{title} (version {number})", title=document.title, number=documents[0].version_number)
             document = replace(document, title=title)
@@ -122,6 +140,12 @@ class MinutesOutputActions(MeetingsServiceBase, LetterServiceBase):
                 "These minutes have one erratum.", "These minutes have {count} errata.", len(errata)
             )
         write_minutes_docx(target, replace(document, state=state, mark=state))
+
+    @document_language()
+    def extract_choices(self, meeting_id: int) -> tuple[VotePassage, ...]:
+        """Return the resolutions and elections that an extract can quote."""
+        with self._store.read() as unit:
+            return self._load_quoted_text(unit, unit.get(Meeting, meeting_id)).votes
 
     @document_language()
     def print_extract(
@@ -156,7 +180,7 @@ class MinutesOutputActions(MeetingsServiceBase, LetterServiceBase):
             session = unit.session
             meeting = unit.get(Meeting, meeting_id)
             today = self._today(unit)
-            check_minutes_finished(meeting)
+            _check_ready_to_declare(unit, meeting)
             day = meeting.held_on
             draft = load_minutes_draft(session, meeting, today)
             tasks = self._load_tasks(unit, meeting)
@@ -167,13 +191,17 @@ class MinutesOutputActions(MeetingsServiceBase, LetterServiceBase):
                     (_("Certified extract") + ".pdf", _write_to_bytes(lambda file: write_minutes(file, extract)))
                 )
             change = load_officers_change(session, day - timedelta(days=1), day)
+            text = self._load_quoted_text(unit, meeting).document.body
+            change, renamed = restore_officer_names(session, meeting_id, change, text)
             missing = [
                 *build_remaining_bureau_notices(session, day),
                 *build_vacant_office_notices(session, day),
                 *_list_missing_officer_details(change),
+                *renamed,
             ]
             if change.incoming or change.changed or change.unchanged:
-                officers = build_officers_list(draft.association, draft.logo, change, load_signatories_on(session, day))
+                association = _load_declaring_association(unit, meeting)
+                officers = build_officers_list(association, draft.logo, change, load_signatories_on(session, day))
                 files.append((f"{officers.title}.pdf", _write_to_bytes(lambda file: write_officers(file, officers))))
             statutes = association_queries.load_statute_text(session, max(day, today) if tasks.amending else day)
             has_statutes = statutes is not None and not (tasks.amending and statutes.effective_on < day)
@@ -301,10 +329,15 @@ class MinutesOutputActions(MeetingsServiceBase, LetterServiceBase):
     def _load_signed_files(self, unit: ReadUnit, meeting: Meeting) -> list[tuple[str, MailAttachment]]:
         """Return ``(label, file)`` for the minutes, their errata and their annexes."""
         session = unit.session
-        files = [(_("Minutes {reference}", reference=meeting.reference), ".pdf", self._get_minutes_pdf(unit, meeting))]
+        if documents := load_current_documents(session, meeting):
+            pdf = load_attachment_content(session, documents[0].pdf_digest)
+        else:
+            pdf = self._get_minutes_pdf(unit, meeting)
+
+        files = [(_("Minutes {reference}", reference=meeting.reference), ".pdf", pdf)]
         files += [
             (_("Erratum {number}", number=rank), ".pdf", load_attachment_content(session, erratum.pdf_digest))
-            for rank, erratum in enumerate(load_current_documents(session, meeting)[1:], start=1)
+            for rank, erratum in enumerate(documents[1:], start=1)
         ]
         files += [
             (
@@ -337,36 +370,44 @@ class MinutesOutputActions(MeetingsServiceBase, LetterServiceBase):
         quality: str = "",
     ) -> MinutesContent | None:
         draft = load_minutes_draft(unit.session, meeting, self._today(unit))
-        facts = self._load_facts(unit, meeting)
-        resolutions = select_resolutions(facts, numbers)
-        elections = [
-            election
-            for item in facts.all_items
-            for election in item.elections
-            if (election.rounds or election.is_typed_up) and with_elections
-        ]
-        if not resolutions and not elections:
+        minutes = self._load_quoted_text(unit, meeting)
+        if unknown := set(numbers).difference(vote.number for vote in minutes.votes):
+            raise NoSuchResolutionError(N_("This meeting has no resolution no. {number}."), number=min(unknown))
+        votes = [vote for vote in minutes.votes if vote.number in numbers or (with_elections and vote.number is None)]
+        if not votes:
             return None
-        minutes = load_minutes_record(unit.session, meeting.id)
-        secretary = facts.signing_secretary
-        signatory = next((row for row in draft.signatories if row.is_default), None)
-        if signatory:
-            default_name = signatory.name
-        elif secretary:
-            default_name = secretary.text
-        else:
-            default_name = ""
-        return build_certified_extract(
-            draft,
-            facts,
-            resolutions,
-            elections=elections,
-            notes=build_extract_source_notes(draft, load_current_documents(unit.session, meeting)),
-            rewordings=minutes.rewordings if minutes and meeting.minutes_state in LOCKED_MINUTES else "",
-            signed_on=draft.meeting.today,
-            name=name or default_name,
-            quality=quality or (signatory.title if signatory else _("Secretary of the meeting")),
+
+        default = next((row for row in draft.signatories if row.is_default), None)
+        signatory = DocumentSignatory(
+            role=quality or (default.title if default else _("Secretary of the meeting")),
+            name=name or (default.name if default else minutes.secretary),
         )
+        return build_certified_extract(
+            minutes,
+            votes,
+            notes=build_extract_source_notes(draft, load_current_documents(unit.session, meeting)),
+            signing_line=format_signing_line(draft.association.city, draft.meeting.today),
+            signatory=signatory,
+        )
+
+    def _load_quoted_text(self, unit: ReadUnit, meeting: Meeting) -> QuotableMinutes:
+        return load_quoted_text(unit.session, meeting, now=self._store.clock.now(), today=self._today(unit))
+
+
+def _check_ready_to_declare(unit: ReadUnit, meeting: Meeting) -> None:
+    """Raise ``MinutesNotFinishedError`` unless the records, which give the officers, are those of finished minutes."""
+    if meeting.minutes_state in LOCKED_MINUTES or not load_current_documents(unit.session, meeting):
+        check_minutes_finished(meeting)
+    elif not has_sealed_records(unit.session, meeting):
+        raise MinutesNotFinishedError(N_("These minutes are being corrected. Finish the correction first."))
+
+
+def _load_declaring_association(unit: ReadUnit, meeting: Meeting) -> AssociationDetail:
+    """Load the association as the minutes name it. An address that was only entered afterwards is no move."""
+    former = load_former_association(unit.session, meeting.id)
+    if former.street or former.locality:
+        return former
+    return replace(association_queries.load_association_detail(unit.session), name=former.name)
 
 
 def _write_to_bytes(write: Callable[[io.BytesIO], object]) -> bytes:

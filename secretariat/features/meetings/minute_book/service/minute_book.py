@@ -21,6 +21,7 @@ from secretariat.features.association import queries as association_queries
 from secretariat.features.association.base_service import query_method
 from secretariat.features.meetings.live_meeting.service.service_base import lock_meeting
 from secretariat.features.meetings.minute_book.documents import build_minute_book_listing
+from secretariat.features.meetings.minute_book.legacy_passages import add_legacy_passages
 from secretariat.features.meetings.minute_book.models import Seal
 from secretariat.features.meetings.minute_book.queries.last_version import (
     DRAFT_COLUMNS,
@@ -50,14 +51,15 @@ from secretariat.features.meetings.minute_book.service.generate_official_documen
 )
 from secretariat.features.meetings.minute_book.service.integrity_verification import MinuteBookVerificationActions
 from secretariat.features.meetings.minute_book.versions import add_version, seal_archived_documents
-from secretariat.features.meetings.minutes.documents.minutes import build_full_minutes
+from secretariat.features.meetings.minutes.documents.minutes import build_full_minutes, has_generated_opening
+from secretariat.features.meetings.minutes.documents.quotable_minutes import build_quotable_minutes
 from secretariat.features.meetings.minutes.queries.minutes import (
     load_annexes,
     load_checks_for_facts,
     load_meeting_facts,
 )
 from secretariat.features.meetings.minutes.rules.attendance_text import format_signing_line
-from secretariat.features.meetings.minutes.rules.fact_placeholders import add_signing_line, extract_rewordings
+from secretariat.features.meetings.minutes.rules.fact_placeholders import add_signing_line
 from secretariat.features.meetings.minutes.rules.minutes_generator import is_linked_to_facts, render_minutes
 from secretariat.features.meetings.minutes.service.drafting import get_or_create_minutes, lock_unsigned_meeting
 from secretariat.features.meetings.models import Meeting, MeetingMinutes
@@ -237,7 +239,6 @@ def _finish_draft(unit: WriteUnit, meeting: Meeting, day: date, place: str, toda
     freeze_final_roll(unit, meeting, today)
     minutes = get_or_create_minutes(unit, meeting)
     draft = {name: getattr(minutes, name) for name in DRAFT_COLUMNS}
-    minutes.rewordings = extract_rewordings(minutes.body)
     minutes.body = add_signing_line(render_minutes(facts, minutes.body), format_signing_line(place, day))
     minutes.signed_on = day
     minutes.chaired_by = minutes.chaired_by or (facts.signing_chair.text if facts.signing_chair else "")
@@ -269,7 +270,11 @@ def _add_formal_version(unit: WriteUnit, meeting: Meeting, draft: Mapping[str, s
     document = build_full_minutes(load_minutes_draft(session, meeting, today), facts, is_generated=is_generated)
     document = replace(document, annexes=load_embedded_annexes(session, meeting.id))
     values = {"facts": snapshot, "annexes": annexes, "draft": draft}
-    add_version(unit, meeting, SealKind.MINUTES, values, document, dated=day, today=today)
+
+    printed = build_quotable_minutes(document, meeting.reference, facts, draft["body"])
+    if not is_generated and has_generated_opening(document.body):  # An earlier program version wrote out its facts.
+        printed = add_legacy_passages(printed, snapshot | {"minutes": {}}, "")
+    add_version(unit, meeting, SealKind.MINUTES, values, printed, dated=day, today=today)
 
 
 def _take_snapshot(session: Session, meeting: Meeting) -> dict[str, Any]:

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from datetime import date
@@ -14,20 +15,11 @@ from secretariat.features.association.letterhead_data import build_letterhead
 from secretariat.features.association.rules import ASSEMBLIES
 from secretariat.features.meetings.documents.printed_record import build_minutes_document
 from secretariat.features.meetings.minutes.rules.attendance_text import (
-    build_opening_blocks,
     format_attendance_counts,
-    format_markdown_heading,
-    format_opening_quorum,
-    format_signing_line,
-    join_sentences,
 )
 from secretariat.features.meetings.minutes.rules.fact_placeholders import (
-    MinutesEntryKind,
     add_signing_line,
-    apply_rewordings,
-    build_entry_key,
 )
-from secretariat.features.meetings.minutes.rules.markdown_escaping import escape_fact, escape_markdown_inline
 from secretariat.features.meetings.minutes.rules.meeting_facts import (
     ElectionFact,
     MeetingFacts,
@@ -35,7 +27,6 @@ from secretariat.features.meetings.minutes.rules.meeting_facts import (
     RoundFact,
 )
 from secretariat.features.meetings.minutes.rules.minutes_generator import (
-    build_minutes_entries,
     is_linked_to_facts,
     render_minutes,
 )
@@ -46,7 +37,6 @@ from secretariat.features.meetings.minutes.rules.vote_text import (
 from secretariat.features.meetings.pdf.minutes import Attendee, AttendeeGroup, MinutesContent
 from secretariat.features.meetings.rows import MinutesDraft
 from secretariat.features.meetings.rules.states import LOCKED_MINUTES
-from secretariat.features.meetings.text.meeting_phrases import format_of_meeting
 from secretariat.features.meetings.voting.rules.enums import BallotChoice
 from secretariat.features.members.rules.members import Gender
 from secretariat.formats.table_writer import build_csv_bytes
@@ -55,7 +45,12 @@ from secretariat.pdf.printed_list import PdfColumn, PrintedList
 from secretariat.pdf.signature_blocks import DocumentSignatory
 
 # How generated minutes began in earlier versions, which stored them as plain text.
-_FORMER_OPENINGS = ("L’an deux mille", "In the year ")
+_GENERATED_OPENING = re.compile(
+    r"L’an deux mille|In the year |^Le \d\w*\s\w+\s\d{4}[^,]*, les membres d.+ se sont réunis", re.MULTILINE
+)
+
+VoteLine = tuple[str | int | None, ...]
+"""A line of the statement of votes: number, subject, round, candidate, choice, votes and result."""
 
 
 class _Count(NamedTuple):
@@ -72,16 +67,24 @@ def build_votes_csv(
     reference: str, held_on: date, resolutions: Sequence[ResolutionFact], elections: Sequence[ElectionFact]
 ) -> EmbeddedFile | None:
     """Build a CSV attachment of vote totals, without individual choices; None if there is no vote."""
-    lines = [
-        (resolution.number, resolution.title, count._replace(result=count.result or _(resolution.state.label)))
-        for resolution in resolutions
-        for count in _iter_resolution_counts(resolution)
-    ] + [
-        (None, election.title, count)
-        for election in elections
-        for round_ in election.rounds
-        for count in _iter_round_counts(round_)
-    ]
+    return write_votes_csv(reference, held_on, list_vote_lines(resolutions, elections))
+
+
+def list_vote_lines(resolutions: Sequence[ResolutionFact], elections: Sequence[ElectionFact]) -> tuple[VoteLine, ...]:
+    """List the totals of some votes, one line for each choice or candidate."""
+    lines: list[VoteLine] = []
+    for resolution in resolutions:
+        for count in _iter_resolution_counts(resolution):
+            result = count.result or _(resolution.state.label)
+            lines.append((resolution.number, resolution.title, *count._replace(result=result)))
+    for election in elections:
+        for round_ in election.rounds:
+            lines += [(None, election.title, *count) for count in _iter_round_counts(round_)]
+    return tuple(lines)
+
+
+def write_votes_csv(reference: str, held_on: date, lines: Sequence[VoteLine]) -> EmbeddedFile | None:
+    """Write the totals of votes as a CSV attachment; None if there are none."""
     if not lines:
         return None
     headers = (
@@ -95,7 +98,7 @@ def build_votes_csv(
         _("Votes"),
         _("Result of the vote"),
     )
-    rows = [(reference, held_on, number, title, *count) for number, title, count in lines]
+    rows = [(reference, held_on, *line) for line in lines]
     return EmbeddedFile("votes.csv", "text/csv", _("Statement of votes"), build_csv_bytes(headers, rows))
 
 
@@ -129,8 +132,7 @@ def build_full_minutes(draft: MinutesDraft, facts: MeetingFacts, *, is_generated
     stored = draft.meeting.minutes.body
     body = render_minutes(facts, stored)
     document = build_minutes_document(draft)
-    openings = (build_opening_blocks(escape_fact(replace(facts, items=())))[0], *_FORMER_OPENINGS)
-    is_generated = is_generated or is_linked_to_facts(facts, stored) or any(text in body for text in openings)
+    is_generated = is_generated or is_linked_to_facts(facts, stored) or has_generated_opening(body)
     if is_generated:
         document = replace(document, facts=(), agenda=(), subtitle=_format_subtitle(draft))
     elif facts.attendance.is_recorded and (meeting.totals or not meeting.prints_attendees):
@@ -145,6 +147,11 @@ def build_full_minutes(draft: MinutesDraft, facts: MeetingFacts, *, is_generated
     elections = [election for item in facts.all_items for election in item.elections]
     votes = build_votes_csv(meeting.reference, facts.held_on, facts.resolutions, elections)
     return replace(document, body=body, signatories=build_minutes_signatories(facts), votes=votes)
+
+
+def has_generated_opening(text: str) -> bool:
+    """Return whether a text without references opens like generated minutes, and so needs no table of facts."""
+    return _GENERATED_OPENING.search(text) is not None
 
 
 def _format_subtitle(draft: MinutesDraft) -> str:
@@ -176,65 +183,6 @@ def format_chair_title(chair: FormattedName | None) -> str:
     if chair is not None and chair.gender is Gender.NONE:
         return pgettext("any gender", "Chair of the meeting")
     return _("Chair of the meeting")
-
-
-def build_certified_extract(
-    draft: MinutesDraft,
-    facts: MeetingFacts,
-    resolutions: Sequence[ResolutionFact],
-    *,
-    elections: Sequence[ElectionFact] = (),
-    notes: Sequence[str] = (),
-    rewordings: str = "",
-    signed_on: date,
-    name: str,
-    quality: str,
-) -> MinutesContent:
-    """Build a certified extract of the minutes with the given resolutions and elections in full (AG-35).
-
-    ``notes`` describe the source; ``name`` and ``quality`` identify the person certifying. ``rewordings`` holds the
-    passages that were reworded before finishing, which the extract quotes.
-    """
-    meeting = draft.meeting
-    association = draft.association
-    blocks = [
-        _(
-            "Extract of the minutes {of_meeting} of {association}, held on {date}.",
-            of_meeting=format_of_meeting(meeting.kind, meeting.title),
-            association=escape_markdown_inline(association.name),
-            date=format_long_date(meeting.held_on),
-        )
-    ]
-    escaped = escape_fact(replace(facts, items=()))
-    blocks.append(
-        join_sentences(
-            format_attendance_counts(escaped.attendance) if escaped.attendance.is_recorded else "",
-            format_opening_quorum(escaped.quorum, escaped) if escaped.quorum else "",
-        )
-    )
-    entries = apply_rewordings(rewordings or meeting.minutes.body, build_minutes_entries(facts))
-    wanted = {build_entry_key(MinutesEntryKind.VOTE, fact.id) for fact in resolutions}
-    wanted |= {fact.key for fact in elections}
-    blocks += [
-        block for entry in entries if entry.kind is MinutesEntryKind.RULES and resolutions for block in entry.blocks
-    ]
-    for item in facts.all_items:
-        if chosen := [entry for entry in entries if entry.key in wanted and entry.item_id == (item.id or None)]:
-            blocks.append(format_markdown_heading(escape_markdown_inline(item.title)))
-            blocks += [block for entry in chosen for block in entry.blocks]
-    blocks += [
-        *map(escape_markdown_inline, notes),
-        "**{}**".format(_("Certified true extract")),
-        format_signing_line(association.city, signed_on),
-    ]
-    return MinutesContent(
-        letterhead=build_letterhead(association, draft.logo),
-        title=_("Extract of the minutes {of_meeting}", of_meeting=format_of_meeting(meeting.kind, meeting.title)),
-        subtitle=_format_subtitle(draft),
-        body="\n\n".join(filter(None, blocks)),
-        signatories=(DocumentSignatory(role=quality, name=name),),
-        votes=build_votes_csv(meeting.reference, facts.held_on, resolutions, elections),
-    )
 
 
 def build_decisions_listing(draft: MinutesDraft, facts: MeetingFacts) -> PrintedList:

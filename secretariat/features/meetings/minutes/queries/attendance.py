@@ -25,7 +25,7 @@ from secretariat.features.meetings.minutes.rules.name_formatting import Formatte
 from secretariat.features.meetings.minutes.rules.speaker_autocomplete import Speaker, SpeakerPresence
 from secretariat.features.meetings.models import Meeting
 from secretariat.features.meetings.proxies.rules import ProxyStatus, ReceivedProxy
-from secretariat.features.meetings.queries.applicable_statutes import load_statutes_for_part
+from secretariat.features.meetings.queries.applicable_statutes import load_statutes_for_subject
 from secretariat.features.meetings.queries.meetings import load_attendance_records
 from secretariat.features.meetings.rules.states import AttendanceStatus
 from secretariat.features.meetings.voting.models import Resolution
@@ -315,7 +315,7 @@ class QuorumTracker:
         if vote.stated is not None and vote.closed_at is not None and self._follows_list:
             # The list may have been completed since the vote was typed.
             listed = load_attendance_at(
-                self._session, meeting, vote.part, vote.closed_at, meeting.held_on, vote.agenda_item_id, from_list=True
+                self._session, meeting, vote.part, vote.closed_at, meeting.held_on, vote, from_list=True
             )
             snapshot = copy_fields(QuorumSnapshot, listed.quorum)
         quorum = self._build_fact(vote, snapshot)
@@ -327,7 +327,7 @@ class QuorumTracker:
         """Return (quorum, rule changed) at an instant when a resolution was not put to the vote."""
         meeting = self._meeting
         now = load_attendance_at(
-            self._session, meeting, vote.part, instant, meeting.held_on, vote.agenda_item_id, from_list=True
+            self._session, meeting, vote.part, instant, meeting.held_on, vote, from_list=True
         ).quorum
         snapshot = copy_fields(QuorumSnapshot, now)
         quorum = self._build_fact(vote, snapshot)
@@ -353,7 +353,7 @@ class QuorumTracker:
             counts_votes=snapshot.counts_votes,
             is_reached=snapshot.threshold is None or snapshot.counted >= snapshot.threshold,
         )
-        statutes = load_statutes_for_part(self._session, self._meeting, vote.part, vote.agenda_item_id)
+        statutes = load_statutes_for_subject(self._session, self._meeting, vote.part, vote.subject)
         return replace(
             quorum,
             fraction=statutes.quorum,

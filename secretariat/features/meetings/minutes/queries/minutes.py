@@ -120,15 +120,16 @@ def load_meeting_facts(session: Session, meeting: Meeting, *, now: datetime, tod
             is_late=row.is_late and meeting.convened_on is not None,
             announced_on=row.announced_on,
             last_sending_on=detail.meeting.sending.adding_until,
-            part=part,
+            part=record.part,
+            details=_get_printed_details(record, votes, is_announced=detail.meeting.issued_count > 0),
             notes=_build_notes(detail, row.id, now),
             resolutions=votes.get_item_resolutions(row.id),
             elections=votes.get_item_elections(row.id),
             awaited=_find_awaited_vote(row, votes, is_opened=is_opened, is_day_reached=meeting.held_on <= today),
         )
-        for row, part in zip(
+        for row, record in zip(
             detail.meeting.agenda,
-            [item.part for item in load_agenda_records(session, meeting.id)],
+            load_agenda_records(session, meeting.id),
             strict=True,
         )
     )
@@ -203,6 +204,17 @@ def load_meeting_facts(session: Session, meeting: Meeting, *, now: datetime, tod
         last_secretary=names.add_office(names.format_typed_name(last.secretary)) if has_successor else None,
         annexes=load_annexes(session, meeting.id),
     )
+
+
+def _get_printed_details(item: MeetingAgendaItem, votes: VoteFactsLoader, *, is_announced: bool) -> str:
+    """Return the text to print under an item's heading. A text to be voted on appears only with its vote."""
+    resolutions = votes.get_item_resolutions(item.id)
+    if item.is_dropped or any(item.details in (vote.text, vote.presented_text) for vote in resolutions):
+        return ""
+
+    # In a convocation, the text of an election calls for candidates.
+    describes_election = item.subject is AgendaSubject.ELECTION and not is_announced
+    return item.details if item.ballot is Ballot.NONE or describes_election else ""
 
 
 def _build_notes(detail: LiveMeetingDetail, item_id: int | None, now: datetime) -> tuple[NoteFact, ...]:
@@ -579,7 +591,7 @@ def _load_check_context(session: Session, meeting: Meeting, today: date) -> comp
         if item is not None:
             texts[resolution.id] = item.details or get_standard_resolution_text(item.subject, meeting.kind, item.title)
         if meeting.kind in ASSEMBLIES:
-            subjects[resolution.id] = item.subject if item else AgendaSubject.OTHER
+            subjects[resolution.id] = resolution.subject
     unfit = {id_: _load_ineligible_winners(session, meeting, id_, today) for id_ in committees}
     return completeness_checks.MinutesCheckContext(
         totals_requirements=load_totals_requirements(session, meeting, today) if meeting.totals else None,

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections import Counter
 from collections.abc import Iterable, Sequence
 from datetime import date, time
@@ -333,7 +334,28 @@ def _format_sending_dates(days: Sequence[date]) -> str:
     return pgettext("convocation", "sent from {first} to {last}", first=format_date(first), last=format_date(last))
 
 
+# The usual first words of a venue, by preposition. That of any other name cannot be guessed.
+_VENUE_WORDS = {
+    "au ": "siège|local|domicile|gymnase|foyer|centre|club|stade|restaurant|café|théâtre|lycée|collège|dojo",
+    "à la ": "salle|mairie|maison|ferme|médiathèque|bibliothèque|piscine",
+    "à l’": "école|espace|hôtel|auberge|auditorium",
+    "": "chez|au|à|dans",
+}
+
+
+def _prefix_venue(place: str) -> str:
+    """Put a venue after its French preposition, as in « au siège social »; empty if that is unknown."""
+    for preposition, words in _VENUE_WORDS.items():
+        if word := re.match(rf"({words})\b", place, re.IGNORECASE):
+            return preposition + word[0].lower() + place[word.end() :]
+    return ""
+
+
 def _format_venue(facts: MeetingFacts) -> str:
+    if venue := _prefix_venue(facts.place):
+        if facts.is_remote_possible:
+            return _("The meeting takes place {at_venue}, and by video.", at_venue=venue)
+        return _("The meeting takes place {at_venue}.", at_venue=venue)
     if facts.place and facts.is_remote_possible:
         return _("Place: {place}, and by video.", place=facts.place)
     if facts.place:
@@ -356,7 +378,8 @@ def build_agenda_blocks(facts: MeetingFacts) -> list[str]:
     """Write the agenda of an assembly, or of a meeting that lacked its quorum and so has no headings."""
     if not facts.agenda or not (facts.has_failed or facts.kind in ASSEMBLIES):
         return []
-    return [_("Agenda: {titles}.", titles=join_clauses(facts.agenda))]
+    lines = (f"{number}. {title}" for number, title in enumerate(facts.agenda, start=1))
+    return [_("Agenda:"), "\n".join(lines)]
 
 
 def build_attendance_blocks(facts: MeetingFacts) -> list[str]:

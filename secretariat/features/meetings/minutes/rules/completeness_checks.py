@@ -19,6 +19,9 @@ from secretariat.features.meetings.minutes.rules.fact_placeholders import (
     MinutesEntryKind,
     apply_rewordings,
     build_entry_key,
+    format_fact_reference,
+    split_sections,
+    sync_fact_references,
 )
 from secretariat.features.meetings.minutes.rules.meeting_facts import (
     ElectionFact,
@@ -33,7 +36,7 @@ from secretariat.features.meetings.minutes.rules.minutes_generator import (
     render_minutes,
 )
 from secretariat.features.meetings.minutes.rules.number_spelling import format_resolution_ordinal
-from secretariat.features.meetings.minutes.rules.result_wording import alters_result
+from secretariat.features.meetings.minutes.rules.result_wording import alters_result, replaces_figure
 from secretariat.features.meetings.rules.agenda_subjects import (
     SPECIAL_RULE_SUBJECTS,
     AgendaSubject,
@@ -162,6 +165,8 @@ def compute_minutes_checks(
         if item.awaited is not None and is_linked:
             key = build_entry_key(MinutesEntryKind.AWAITED, item.id)
             results.append(_build_missing_result_check(item.title, item.awaited.is_election, item, key))
+    if context is not None and is_linked and facts.opened_at is None:
+        results += _iter_empty_item_checks(body, entries)
     is_closed = facts.closed_at is not None
     results.append(
         _build_check(
@@ -176,6 +181,24 @@ def compute_minutes_checks(
         results += _iter_free_text_checks(facts, text) if text else ()
         results = [replace(check, is_required=check.reason[0] in _SIGNING) for check in results]
     return (*_drop_repeats(results), _build_check(N_("the text of the minutes"), text, MinutesFixTarget.TEXT))
+
+
+def _iter_empty_item_checks(body: str, entries: Sequence[MinutesEntry]) -> Iterator[MinutesCheck]:
+    """Warn about each agenda item that would be printed as a heading alone. Other business often is."""
+    sections = split_sections(sync_fact_references(body, entries))
+    for entry in entries:
+        item = entry.fact
+        if not isinstance(item, ItemFact) or guess_subject(item.title) is AgendaSubject.QUESTIONS:
+            continue
+        if len(entry.blocks) == 1 and [format_fact_reference(entry.key)] in sections:
+            yield MinutesCheck(
+                reason=(N_("the text of the item “{title}”"), {"title": item.title}),
+                is_met=False,
+                is_required=False,
+                goal=MinutesFixTarget.TEXT,
+                key=entry.key,
+                hint=_format_item_hint(item, _("Optional").lower()),
+            )
 
 
 def _drop_repeats(checks: Sequence[MinutesCheck]) -> Iterator[MinutesCheck]:
@@ -303,6 +326,12 @@ def _iter_attendance_checks(facts: MeetingFacts) -> Iterator[MinutesCheck]:
             )
 
 
+_CONTRADICTIONS = {
+    MinutesEntryKind.OPENING: N_("a text that matches the date and time of the meeting"),
+    MinutesEntryKind.ATTENDANCE: N_("a text that matches the attendance"),
+}
+
+
 def _iter_rewording_checks(entries: Sequence[MinutesEntry]) -> Iterator[MinutesCheck]:
     """Block a wording that contradicts a result, on which mandates and declarations rest; flag an outdated one."""
     for entry in entries:
@@ -314,6 +343,14 @@ def _iter_rewording_checks(entries: Sequence[MinutesEntry]) -> Iterator[MinutesC
                 goal=MinutesFixTarget.ALTERED_RESULT,
                 key=entry.key,
                 hint=_("Your text differs from the recorded result. Restore it, then correct the result if needed."),
+            )
+        elif entry.kind in _CONTRADICTIONS and replaces_figure(entry):
+            yield MinutesCheck(
+                reason=(_CONTRADICTIONS[entry.kind], {}),
+                is_met=False,
+                goal=MinutesFixTarget.ALTERED_RESULT,
+                key=entry.key,
+                hint=_("Your text gives other figures than those recorded. Restore it, then correct them if needed."),
             )
         elif entry.is_outdated:
             yield _build_rewording_check(entry)

@@ -54,6 +54,13 @@ _REFERENCE = re.compile(rf"^\{{\{{((?:{'|'.join(MinutesEntryKind)})(?: \w+)*)\}}
 _REWORDING = re.compile(r"\n\{\{([0-9a-f]{8})\}\}((?:\n>.*)*)")
 _HEADINGS = (MinutesEntryKind.OPENING, MinutesEntryKind.ITEM, MinutesEntryKind.END)
 _HEADING_WEIGHT = 1_000
+_SECTION_STARTS = (
+    MinutesEntryKind.PART,
+    MinutesEntryKind.ITEM,
+    MinutesEntryKind.DECISIONS,
+    MinutesEntryKind.END,
+    MinutesEntryKind.ANNEXES,
+)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -128,9 +135,13 @@ def _parse_rewording(paragraph: str) -> tuple[str, list[str]] | None:
     return (match[1], split_paragraphs(re.sub(r"\n> ?", "\n", match[2]))) if match else None
 
 
-def extract_rewordings(body: str) -> str:
-    """Return only the reworded facts of a draft, in their stored form."""
-    return join_paragraphs(filter(_parse_rewording, split_paragraphs(body)))
+def parse_rewordings(body: str) -> dict[str, list[str]]:
+    """Return the user's paragraphs for each reworded fact of a draft, by key."""
+    return {
+        parse_fact_reference(part): rewording[1]
+        for part in split_paragraphs(body)
+        if (rewording := _parse_rewording(part))
+    }
 
 
 def apply_rewordings(body: str, entries: Sequence[MinutesEntry]) -> tuple[MinutesEntry, ...]:
@@ -201,6 +212,29 @@ def _select_anchors(references: Sequence[tuple[int, int]], entries: Sequence[Min
         weight, chain = max((candidate for candidate in best if candidate[1][-1][1] < rank), default=(0, ()))
         best.append((weight + (_HEADING_WEIGHT if entries[rank].kind in _HEADINGS else 1), (*chain, (index, rank))))
     return dict(max(best)[1])
+
+
+def split_sections(body: str) -> list[list[str]]:
+    """Split a draft into lists of paragraphs. Each agenda item starts one, and so does what follows the agenda."""
+    sections: list[list[str]] = []
+    for paragraph in split_paragraphs(body):
+        kind = parse_fact_reference(paragraph).partition(" ")[0]
+        if kind in _SECTION_STARTS or not sections:
+            sections.append([])
+        sections[-1].append(paragraph)
+    return sections
+
+
+def reorder_sections(body: str, keys: Sequence[str]) -> str:
+    """Put the sections whose headings have these keys in that order, each with the text typed under it."""
+    sections = split_sections(body)
+    slots = [index for index, section in enumerate(sections) if parse_fact_reference(section[0]) in keys]
+    moved = sorted(
+        (sections[index] for index in slots), key=lambda section: keys.index(parse_fact_reference(section[0]))
+    )
+    for index, section in zip(slots, moved, strict=True):
+        sections[index] = section
+    return join_paragraphs(paragraph for section in sections for paragraph in section)
 
 
 def find_position_after(before: Sequence[str]) -> MinutesPosition | None:

@@ -11,10 +11,14 @@ from secretariat.features.meetings.decisions.models import MeetingDecision
 from secretariat.features.meetings.live_meeting.models import LiveMeetingNote
 from secretariat.features.meetings.minutes.commands import TypeUpElection
 from secretariat.features.meetings.minutes.rules.fact_placeholders import (
+    MinutesEntryKind,
+    build_entry_key,
     format_fact_reference,
+    reorder_sections,
 )
 from secretariat.features.meetings.minutes.service.drafting import (
     MinutesTextActions,
+    get_or_create_minutes,
     lock_unsigned_meeting,
     replace_awaited_reference,
 )
@@ -29,11 +33,13 @@ from secretariat.features.meetings.queries.meetings import load_agenda_records, 
 from secretariat.features.meetings.rules.states import Ballot, MeetingState
 from secretariat.features.meetings.service.agenda import (
     check_agenda_not_fixed,
+    move_item,
     renumber_agenda_items,
     store_agenda_item,
 )
 from secretariat.features.meetings.voting.models import Election, OnlineBox, Resolution
 from secretariat.features.meetings.voting.queries.imported_ballots import has_imported_ballots
+from secretariat.features.meetings.voting.queries.resolutions import load_resolutions
 from secretariat.features.meetings.voting.service.resolution_setup import (
     delete_resolution,
 )
@@ -81,7 +87,9 @@ class TypedUpActions(MinutesTextActions):
             if election_id is not None:
                 _delete_election(unit, meeting, unit.get(Election, election_id))
             if item_id is not None and not any(_load_item_votes(unit, item_id)):
-                unit.get(MeetingAgendaItem, item_id).ballot = Ballot.NONE
+                item = unit.get(MeetingAgendaItem, item_id)
+                item.is_dropped = item.is_dropped or item.ballot is not Ballot.NONE
+                item.ballot = Ballot.NONE
             if meeting.state is not MeetingState.OPEN:
                 self._touch_minutes(unit, meeting)
 
@@ -93,11 +101,33 @@ class TypedUpActions(MinutesTextActions):
             self._touch_minutes(unit, meeting)
             return item.id
 
+    def move_topic(self, item_id: int, position: int) -> None:
+        """Move an agenda item, with its text and its votes, to a position counted from 1."""
+        with self._store.write("") as unit:
+            item = unit.get(MeetingAgendaItem, item_id)
+            meeting = lock_unsigned_meeting(unit, item.meeting_id)
+            unit.label(N_("Agenda item “{title}” moved"), title=item.title)
+            item_ids: list[int | None] = [record.id for record in move_item(unit, item, position)]
+            item_ids.append(None)
+
+            # Numbers that were announced in the meeting stay.
+            resolutions = load_resolutions(unit.session, meeting.id)
+            if not any(vote.is_recorded_live for vote in resolutions):
+                resolutions.sort(key=lambda vote: item_ids.index(vote.agenda_item_id))
+                for number, vote in enumerate(resolutions, start=1):
+                    vote.number = number
+
+            minutes = get_or_create_minutes(unit, meeting)
+            keys = [build_entry_key(MinutesEntryKind.ITEM, id_) for id_ in item_ids]
+            minutes.body = reorder_sections(minutes.body, keys)
+            self._touch_minutes(unit, meeting)
+
     def skip_topic(self, item_id: int) -> None:
         """Note that an agenda item was not dealt with, and drop the votes that it awaited."""
         with self._store.write("") as unit:
             meeting, item = _clear_item(unit, item_id, N_("Agenda item “{title}” changed"))
             item.ballot = Ballot.NONE
+            item.is_dropped = True
             text = _("This item was not dealt with.")
             unit.add(LiveMeetingNote(meeting_id=meeting.id, agenda_item_id=item_id, at=unit.now, text=text))
             self._touch_minutes(unit, meeting)

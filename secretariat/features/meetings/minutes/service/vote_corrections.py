@@ -60,7 +60,11 @@ from secretariat.features.meetings.voting.rules.result_snapshots import VoteFigu
 from secretariat.features.meetings.voting.rules.stated_result import StatedResult
 from secretariat.features.meetings.voting.service.election_results import apply_slate_result
 from secretariat.features.meetings.voting.service.election_rounds import check_only_candidates_counted, save_round_count
-from secretariat.features.meetings.voting.service.resolution_setup import add_resolution, find_item_resolution
+from secretariat.features.meetings.voting.service.resolution_setup import (
+    add_resolution,
+    find_item_resolution,
+    settle_vote_subject,
+)
 from secretariat.features.meetings.voting.service.service_base import (
     InvalidVoteTimeError,
     VoteStateError,
@@ -157,7 +161,10 @@ class VoteCorrectionActions(MinutesTextActions):
             meeting = lock_unsigned_meeting(unit, resolution.meeting_id)
             unit.label(N_("Text of resolution {number} recorded"), number=resolution.number)
             check_value_unchanged(command.over, (resolution.text, resolution.presented_text, resolution.amended_by))
+            former_text = resolution.text
             resolution.text = command.text.strip()
+            if settle_vote_subject(unit, meeting, resolution, former_text):
+                unit.notices.extend(vote_recalculation.decide_typed_up_vote_again(unit, meeting, resolution))
             resolution.presented_text = command.presented_text.strip()
             resolution.amended_by = collapse_spaces(command.amended_by) if resolution.presented_text else ""
             self._touch_minutes(unit, meeting)
@@ -173,8 +180,11 @@ class VoteCorrectionActions(MinutesTextActions):
             meeting = lock_unsigned_meeting(unit, command.meeting_id)
             _check_vote_time(unit, meeting, command, self._today(unit))
             resolution = _get_or_add_resolution(unit, meeting, command)
+            former_text = resolution.text
             if command.text is not None:
                 resolution.text = command.text.strip()
+            settle_vote_subject(unit, meeting, resolution, former_text)
+
             if command.stated is not None and not resolution.result_text:
                 _save_stated_vote(unit, meeting, resolution, command, command.stated)
                 key = build_entry_key(MinutesEntryKind.VOTE, resolution.id)

@@ -206,9 +206,7 @@ def _load_voters_and_quorum(
 ) -> tuple[Electorate, QuorumSnapshot]:
     """Load the voters and quorum at an instant, or from the attendance list if not run live."""
     session = unit.session
-    moment = load_attendance_at(
-        session, meeting, resolution.part, at, meeting.held_on, resolution.agenda_item_id, from_list=True
-    )
+    moment = load_attendance_at(session, meeting, resolution.part, at, meeting.held_on, resolution, from_list=True)
     live_meeting = live_meeting_queries.load_live_meeting_record(session, meeting.id)
     if live_meeting is not None and live_meeting.closed_at is not None and at > live_meeting.closed_at:
         # Voted online after the closing, without the room.

@@ -135,6 +135,7 @@ class MinutesView(Panel):
         self.top.left.connect(self.left)
         self.top.missing_requested.connect(self.guide.go_first)
         self.outline.section_activated.connect(self.show_side_panel)
+        self.outline.move_requested.connect(self.actions_.move_topic)
         self.text.edited.connect(self._on_edited)
         self.text.restore_requested.connect(self.restore_wording)
         QShortcut(QKeySequence.StandardKey.Save, self).activated.connect(self.save_now)
@@ -248,6 +249,8 @@ class MinutesView(Panel):
         self.begin.setEnabled(not is_locked)
         if was_empty != is_empty:
             self.take_focus()
+        # Minutes of a meeting run live follow the recorded times.
+        self.outline.allow_moves(has_fact_links and not is_locked and page.facts.opened_at is None)
         is_detached = not (has_fact_links or is_locked or is_empty)
         self.detached_strip.set_result(
             "info", _("Corrections to the meeting are not applied to this text.") if is_detached else ""

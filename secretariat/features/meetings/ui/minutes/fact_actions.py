@@ -7,7 +7,7 @@ from datetime import date, datetime, time, timedelta
 from functools import partial
 from zoneinfo import ZoneInfo
 
-from PySide6.QtCore import QObject
+from PySide6.QtCore import QObject, QTimer
 
 from secretariat.core.i18n import N_, _
 from secretariat.core.roles import Permission
@@ -22,6 +22,7 @@ from secretariat.features.meetings.minutes.rules.completeness_checks import (
 from secretariat.features.meetings.minutes.rules.fact_placeholders import (
     MinutesEntry,
     MinutesEntryKind,
+    build_entry_key,
     find_position_after,
 )
 from secretariat.features.meetings.minutes.rules.meeting_facts import (
@@ -51,6 +52,7 @@ from secretariat.ui.context import UiContext
 from secretariat.ui.permissions import needs
 
 _JUST_AFTER = timedelta(milliseconds=1)
+_TYPING_PAUSE_MS = 900
 _USUAL_ADDITIONS = ("/ N", "/ V", "/ E", "/ D", "/ A")  # by shortcut; a club finds the others one click further
 _STANDARD_SENTENCES = (
     N_("The floor is given to those present."),
@@ -84,16 +86,49 @@ class MinutesFactActions(QObject):
         self.suggestions.correction = lambda: _("Edit") if self._build_correction_suggestions() else ""
         text.fact_clicked.connect(self._open_missing_result)
         text.result_edit_refused.connect(self._offer_result_correction)
+        text.can_correct_fact = lambda: bool(self._build_correction_suggestions())
 
-    def _offer_result_correction(self) -> None:
-        """Offer the dialog of a result that the user types over. Opened at once, it would catch the next keys."""
+        self._refused_figure = ""
+        self._typing_pause = QTimer(self)
+        self._typing_pause.setSingleShot(True)
+        self._typing_pause.setInterval(_TYPING_PAUSE_MS)
+        self._typing_pause.timeout.connect(self._open_offered_correction)
+        text.edited.connect(self._typing_pause.stop)
 
-        def correct() -> None:
-            self.suggestions.list.hide()
+    def _offer_result_correction(self, figure: str) -> None:
+        """Open the dialog of a figure once the user stops typing over it. At once, it would catch the next keys."""
+        self._refused_figure = figure
+        title = _("Correct “{figure}”", figure=figure) if figure else _("Correct this result")
+        detail = _("Names and figures are corrected in their own window.")
+        offer = MinutesSuggestion(title, self._open_offered_correction, detail, icon="edit")
+        self.suggestions.show_choices([offer], 460)
+        self._typing_pause.start()
+
+    def _open_offered_correction(self) -> None:
+        self._typing_pause.stop()
+        if not self.suggestions.list.isVisible():  # The user pressed Escape or went elsewhere.
+            return
+        self.suggestions.list.hide()
+
+        entry = self._text.current_fact()
+        if entry is not None and entry.kind is MinutesEntryKind.OPENING:
+            is_time = "h" in self._refused_figure.split()
+            self._run_at_cursor(partial(facts.open_opening_dialog, focus_key="opened_at" if is_time else "held_on"))
+        else:
             self.correct_current_fact()
 
-        detail = _("Names and figures are corrected in their own window.")
-        self.suggestions.show_choices([MinutesSuggestion(_("Correct this result"), correct, detail, icon="edit")], 460)
+    def _add_topic(self, location: facts.MinutesLocation) -> None:
+        def enter(item_id: int) -> None:
+            self._text.go_to_new_fact(build_entry_key(MinutesEntryKind.ITEM, item_id))
+
+        typed_up.open_topic_dialog(location).saved.connect(enter)
+
+    @needs(Permission.SECRETARIAT)
+    def move_topic(self, item_id: int, position: int) -> None:
+        """Move an agenda item, with the text typed under it, to a position counted from 1."""
+        minutes = self._context.opened.minutes
+        self._save()
+        act(self._context, lambda _p: minutes.move_topic(item_id, position), owner=self)
 
     def _open_missing_result(self) -> None:
         """Open the boxes of the vote or election under the cursor, if it has no result yet."""
@@ -115,7 +150,7 @@ class MinutesFactActions(QObject):
         additions = [
             MinutesSuggestion(text, partial(self._run_at_cursor, call), icon=icon, cap=f"/ {letter}")
             for letter, text, icon, call, is_offered in (
-                ("N", _("New item"), "plus", typed_up.open_topic_dialog, is_after),
+                ("N", _("New item"), "plus", self._add_topic, is_after),
                 ("V", _("Vote"), "vote", self._add_vote, is_after),
                 ("E", _("Election"), "usercheck", votes.open_election_dialog, is_after),
                 ("D", _("Decision"), "check", typed_up.open_decision_dialog, is_after),

@@ -336,7 +336,7 @@ class MinutesWorkflow(QObject):
         if (detail := self.detail) is not None:
             self._save_now()
             name = _("Minutes {reference}", reference=detail.reference)
-            write = partial(self._app.minute_book.export_minutes_docx, detail.id)
+            write = partial(self._app.minute_book.export_minutes_docx, detail.id, with_correction=True)
             save_word_document(self._context, self._view, name, write)
 
     @needs(Permission.SECRETARIAT)

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable
 from typing import Any
 
-from PySide6.QtCore import QSize
+from PySide6.QtCore import QSize, Signal
 from PySide6.QtGui import QIcon
 from PySide6.QtWidgets import QWidget
 
@@ -25,6 +25,8 @@ from secretariat.ui.widgets.validated_form_grid import FormWidget
 
 class FactDialog(ModalDialog):
     """Edit one fact of the minutes. Add fields to ``form``, then call :meth:`open_with`."""
+
+    saved = Signal(object)  # what the service returned
 
     def __init__(
         self,
@@ -119,7 +121,7 @@ class FactDialog(ModalDialog):
                 self.form,
                 command,
                 self._save,
-                on_done=lambda _answer: self._on_saved(follow_up),
+                on_done=lambda answer: self._on_saved(answer, follow_up),
                 on_refused=self._on_error,
                 owner=self,
             )
@@ -128,7 +130,8 @@ class FactDialog(ModalDialog):
         self.check_unchanged()
         return self._call(command)
 
-    def _on_saved(self, follow_up: Callable[[], object] | None) -> None:
+    def _on_saved(self, answer: object, follow_up: Callable[[], object] | None) -> None:
+        self.saved.emit(answer)
         self.accept()
         if follow_up is not None:
             follow_up()

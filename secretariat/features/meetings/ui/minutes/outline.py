@@ -22,6 +22,7 @@ from secretariat.features.meetings.ui.minutes.text_edit import MinutesTextEdit
 from secretariat.ui import theme
 from secretariat.ui.widgets.basic_controls import (
     ThemedIcon,
+    icon_button,
     label,
     row,
 )
@@ -81,6 +82,7 @@ class MinutesOutline(Panel):
     """
 
     section_activated = Signal()
+    move_requested = Signal(int, int)  # the id of an agenda item, and its new position
 
     def __init__(self, text: MinutesTextEdit) -> None:
         super().__init__("surface", margins=(12, 12, 12, 10), spacing=6)
@@ -93,12 +95,45 @@ class MinutesOutline(Panel):
         self.lines.setHorizontalScrollBarPolicy(Qt.ScrollBarPolicy.ScrollBarAlwaysOff)
         self.sign = ThemedIcon("clock", "text2", 14)
         self.saved = ElidedLabel("", "small")
-        self.add(row(8, label(_("Plan"), "strong")), (self.lines, 1), row(self.sign, (self.saved, 1), spacing=6))
+        self.move_up = icon_button("up", _("Move up"), on=lambda: self._move_item(-1), compact=True)
+        self.move_down = icon_button("down", _("Move down"), on=lambda: self._move_item(1), compact=True)
+        self._moved_key = ""  # stays selected, so that it can be moved again
+        self.lines.selectionModel().currentRowChanged.connect(self._update_move_buttons)
+        title = row(8, label(_("Plan"), "strong"), None, self.move_up, self.move_down, spacing=2)
+        self.add(title, (self.lines, 1), row(self.sign, (self.saved, 1), spacing=6))
         self._is_syncing = False
         self.lines.selectionModel().currentRowChanged.connect(self._scroll_to_section)
         self.lines.clicked.connect(self._activate_section)
+        self._is_jumping = False
+        text.edited.connect(self._forget_move)
         text.laid_out.connect(self._rebuild)
         text.verticalScrollBar().valueChanged.connect(self._sync_with_scroll)
+
+    def allow_moves(self, is_allowed: bool) -> None:
+        """Show or hide the buttons that move the selected agenda item."""
+        for control in (self.move_up, self.move_down):
+            control.setVisible(is_allowed)
+
+    def _get_item(self, index: int) -> ItemFact | None:
+        """Return the agenda item of a line, or None for any other line."""
+        if not 0 <= index < len(self.sections):
+            return None
+        entry = self._text.page.entries.get(self.sections[index].keys[0])
+        return entry.fact if entry and isinstance(entry.fact, ItemFact) and entry.fact.id else None
+
+    def _update_move_buttons(self) -> None:
+        item = self._get_item(self.lines.currentRow())
+        count = sum(self._get_item(index) is not None for index in range(len(self.sections)))
+        self.move_up.setEnabled(item is not None and item.number > 1)
+        self.move_down.setEnabled(item is not None and item.number < count)
+
+    def _move_item(self, step: int) -> None:
+        if item := self._get_item(self.lines.currentRow()):
+            self._moved_key = self.sections[self.lines.currentRow()].keys[0]
+            self.move_requested.emit(item.id, item.number + step)
+
+    def _forget_move(self) -> None:
+        self._moved_key = ""
 
     def set_save_status(self, text: str, icon: str = "clock") -> None:
         """Show the save status of the minutes under the outline."""
@@ -142,7 +177,16 @@ class MinutesOutline(Panel):
         self.lines.set_texts([f"{section.number} {section.title}".strip() for section in sections])
         self._sync_with_scroll()
 
+        for index, section in enumerate(sections):
+            if self._moved_key and self._moved_key in section.keys:
+                self._is_syncing = True
+                self.lines.setCurrentRow(index)
+                self._is_syncing = False
+        self._update_move_buttons()
+
     def _sync_with_scroll(self, _value: int = 0) -> None:
+        if self._is_jumping:  # The last sections cannot reach the top, and must stay selected all the same.
+            return
         if (self.sections and not self.lines.hasFocus()) or self._is_syncing:
             top = self._text.get_reading_position()
             self._is_syncing = True
@@ -151,7 +195,10 @@ class MinutesOutline(Panel):
 
     def _scroll_to_section(self, index: QModelIndex) -> None:
         if not self._is_syncing and index.isValid():
+            self._forget_move()
+            self._is_jumping = True
             self._text.scroll_to(QTextCursor(self.sections[index.row()].cursor))
+            self._is_jumping = False
 
     def _activate_section(self, _index: object = None) -> None:
         self._scroll_to_section(self.lines.currentIndex())

@@ -22,7 +22,7 @@ from PySide6.QtWidgets import QWidget
 
 from secretariat.core.i18n import _
 from secretariat.features.meetings.minutes.rules.fact_placeholders import MinutesEntry, format_fact_reference
-from secretariat.features.meetings.minutes.rules.result_wording import alters_result
+from secretariat.features.meetings.minutes.rules.result_wording import alters_result, find_lost_figure
 from secretariat.features.meetings.ui.minutes.background_painting import (
     PAGE_WIDTH,
     find_fact_bounds,
@@ -56,7 +56,7 @@ class MinutesTextEdit(RichTextEdit):
 
     laid_out = Signal()
     fact_clicked = Signal()
-    result_edit_refused = Signal()
+    result_edit_refused = Signal(str)  # the date, time or count typed over; empty in a vote
     restore_requested = Signal(str)  # the key of a reworded fact
 
     def __init__(self, parent: QWidget | None = None) -> None:
@@ -68,6 +68,8 @@ class MinutesTextEdit(RichTextEdit):
         self.setHorizontalScrollBarPolicy(Qt.ScrollBarPolicy.ScrollBarAlwaysOff)
         self.page = MinutesDocument(self.document())
         self.key_filter: Callable[[QKeyEvent], bool] = lambda _event: False
+        self.can_correct_fact: Callable[[], bool] = lambda: False
+        self._awaited_key = ""
         self._numbers: Mapping[str, tuple[int, ...]] = {}
         self._render_args: tuple[Sequence[MinutesEntry], tuple[str, str], bool] | None = None
         self._body: str | None = None  # cached Markdown; None after an edit
@@ -91,6 +93,7 @@ class MinutesTextEdit(RichTextEdit):
     def reset(self) -> None:
         """Clear the editor and make it read-only until other minutes are loaded."""
         self._render_args = None
+        self._awaited_key = ""
         self._body = ""
         self._is_loading = True
         self.setReadOnly(True)
@@ -134,6 +137,8 @@ class MinutesTextEdit(RichTextEdit):
         self._body = body
         self._is_loading = False
         self.laid_out.emit()
+        if self._awaited_key:
+            self.go_to_new_fact(self._awaited_key)
 
     def _on_theme_changed(self) -> None:
         self._centre()
@@ -172,6 +177,13 @@ class MinutesTextEdit(RichTextEdit):
         self.scroll_to(QTextCursor(self.document().findBlock(start)), share=4)
         if to_write:
             self.prepare_insertion()
+
+    def go_to_new_fact(self, key: str) -> None:
+        """Put the cursor under a fact that was just saved, as soon as the text shows it."""
+        self._awaited_key = key
+        if key in self.page.entries:
+            self._awaited_key = ""
+            self.go_to_fact(key, to_write=True)
 
     def current_fact(self) -> MinutesEntry | None:
         """Return the fact under the cursor, or None in free text."""
@@ -263,9 +275,7 @@ class MinutesTextEdit(RichTextEdit):
                 self.prepare_insertion()
                 return was_fact
             if not is_command:
-                # A word being inserted cannot be judged yet: the checks of the minutes see it once it is whole.
-                is_decisive = cursor.hasSelection() or event.text().isdigit()
-                if is_decisive and self._refuse_result_edit(cursor, event.text()):
+                if self._refuse_result_edit(cursor, event.text()):
                     return True
                 self._prepare_typing()
             if event.text() == " " and self.current_fact() is not None:  # « 1. » starts no list here
@@ -274,7 +284,7 @@ class MinutesTextEdit(RichTextEdit):
         return False
 
     def _refuse_result_edit(self, cursor: QTextCursor, typed: str) -> bool:
-        """If replacing the selection with ``typed`` would alter a recorded result, report it and return True."""
+        """If replacing the selection with ``typed`` would alter a result or a figure, report it and return True."""
         entry = self.current_fact()
         if entry is None:
             return False
@@ -285,19 +295,36 @@ class MinutesTextEdit(RichTextEdit):
             return False
         text = self.toPlainText()
         edited = text[start : cursor.selectionStart()] + typed + text[cursor.selectionEnd() : end]
-        if alters_result(entry, text[start:end]) or not alters_result(entry, edited):
-            return False
-        self.result_edit_refused.emit()
-        return True
+
+        # A word being inserted cannot be judged yet: the checks of the minutes see it once it is whole.
+        is_decisive = cursor.hasSelection() or typed.isdigit()
+        is_altered = is_decisive and alters_result(entry, edited) and not alters_result(entry, text[start:end])
+
+        # A whole clause may be left out, with its figures.
+        figure = find_lost_figure(entry, text[start:end], edited)
+        is_omission = not typed and len(cursor.selectedText().split()) > len(figure.split())
+        if is_altered or (figure and not is_omission and self.can_correct_fact()):
+            self.result_edit_refused.emit(figure)
+            return True
+        return False
+
+    def cut(self) -> None:
+        """Cut the selection, unless it is a recorded figure."""
+        if not self._refuse_result_edit(self.textCursor(), ""):
+            super().cut()
 
     def inputMethodEvent(self, event: QInputMethodEvent) -> None:
         """Make sure that composed characters are handled like typed ones."""
         if not self.isReadOnly() and (event.commitString() or event.preeditString()):
+            if self._refuse_result_edit(self.textCursor(), event.commitString() or event.preeditString()):
+                return
             self._prepare_typing()
         super().inputMethodEvent(event)
 
     def insertFromMimeData(self, source: QMimeData) -> None:
         """Paste one line of text into a fact, and anything longer below it."""
+        if len(source.text().splitlines()) == 1 and self._refuse_result_edit(self.textCursor(), source.text()):
+            return
         self._prepare_typing()
         if self.current_fact() is not None and len(lines := source.text().splitlines()) == 1:
             self.insertPlainText(lines[0])

@@ -21,16 +21,15 @@ from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
 
 
 def open_topic_dialog(location: MinutesLocation, item_id: int | None = None) -> FactDialog:
-    """Open a dialog to change or remove the agenda item ``item_id``, or to add one after the cursor."""
+    """Open a dialog to change or remove the agenda item ``item_id``, or to add one.
+
+    A new item follows that of the cursor. Outside any item, it goes last, but before other business.
+    """
     writing = location.context.opened.minutes
     meeting = location.page.live_meeting.meeting
     items = {row.id: row for row in meeting.agenda}
     item = None if item_id is None else items.get(item_id)
     previous = None if location.item_id is None else items.get(location.item_id)
-    # Outside any item, the cursor is either above the agenda or below it.
-    is_at_end = location.spot is not None and location.spot.key.split()[0] not in ("opening", "agenda", "attendance")
-    if previous is None and items and is_at_end:
-        previous = meeting.agenda[-1]
     dialog = location.build_dialog(_("Agenda item") if item else _("New item"), height=620)
     fields = AgendaItemFields(location.context, dialog.form, location.build_person_field())
     part = previous.part if previous else AssemblyPart.ORDINARY
@@ -44,7 +43,7 @@ def open_topic_dialog(location: MinutesLocation, item_id: int | None = None) -> 
     def build_command(typed: dict[str, Any]) -> SaveAgendaItem:
         if typed["presenter"] != values["presenter"]:
             typed["presenter"] = location.resolve_full_name("presenter", typed["presenter"])
-        return fields.build_command(typed | {"position": previous.position + 1 if previous else 1})
+        return fields.build_command(typed | {"position": previous.position + 1 if previous else None})
 
     draft_name = location.build_draft_name("topic", item_id)
     return dialog.open_with(draft_name, values, build_command, writing.write_topic, "title")

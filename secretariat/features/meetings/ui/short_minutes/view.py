@@ -423,7 +423,7 @@ class ShortMinutesView(Page):
 
     def _export_word(self, meeting_id: int) -> None:
         assert self.saver is not None
-        write = partial(self._app.minute_book.export_minutes_docx, meeting_id)
+        write = partial(self._app.minute_book.export_minutes_docx, meeting_id, with_correction=True)
         save_word_document(self.context, self, format_file_stem(self.saver.page), write)
 
     @needs(Permission.SECRETARIAT)

@@ -15,7 +15,7 @@ from secretariat.db.change_journal import load_insertion_times, load_last_write_
 from secretariat.features.meetings.live_meeting.models import AttendeeMovement
 from secretariat.features.meetings.live_meeting.rules import MovementKind
 from secretariat.features.meetings.models import Meeting
-from secretariat.features.meetings.queries.applicable_statutes import load_statutes_for_part
+from secretariat.features.meetings.queries.applicable_statutes import load_statutes_for_subject
 from secretariat.features.meetings.queries.meetings import load_meeting_statutes
 from secretariat.features.meetings.rules.states import AssemblyPart
 from secretariat.features.meetings.voting.models import BallotMark, ElectionRound, NamedVote, Resolution, VoteCount
@@ -64,7 +64,7 @@ def load_vote_detail(
 
     ``casting`` is the chair's choice in a tie, used if the chair has no named vote.
     """
-    moment = load_attendance_at(session, meeting, resolution.part, at, today, resolution.agenda_item_id)
+    moment = load_attendance_at(session, meeting, resolution.part, at, today, resolution)
     voters = load_electorate(session, meeting, moment, resolution_id=resolution.id)
     # Advance votes stay sealed until the vote opens (AG-31).
     is_sealed = resolution.state is ResolutionState.PENDING
@@ -90,7 +90,7 @@ def load_vote_detail(
         obstacle = excess or missing
         if obstacle is None and decision is not None and decision.awaits_casting:
             obstacle = (TIED_VOTE, {})
-    rules = load_statutes_for_part(session, meeting, resolution.part, resolution.agenda_item_id)
+    rules = load_statutes_for_subject(session, meeting, resolution.part, resolution.subject)
     colleges: dict[str, int] = {}
     if has_colleges:
         names = load_meeting_college_weights(session, meeting)

@@ -27,12 +27,13 @@ from secretariat.features.meetings.live_meeting.rows import LiveMeetingDetail
 from secretariat.features.meetings.live_meeting.rules import PresenceSnapshot
 from secretariat.features.meetings.models import Meeting
 from secretariat.features.meetings.queries import electoral_roll as rolls
-from secretariat.features.meetings.queries.applicable_statutes import load_statutes_for_part
+from secretariat.features.meetings.queries.applicable_statutes import load_statutes_for_subject
 from secretariat.features.meetings.queries.meetings import (
     load_announced_item_ids,
     load_meeting_statutes,
     load_roll_record,
 )
+from secretariat.features.meetings.rules.agenda_subjects import AgendaSubject
 from secretariat.features.meetings.rules.quorum import compute_quorum_figures
 from secretariat.features.meetings.rules.states import AssemblyPart
 from secretariat.features.meetings.voting.models import (
@@ -90,17 +91,18 @@ def load_attendance_at(
     part: AssemblyPart,
     at: datetime,
     today: date,
-    item_id: int | None = None,
+    resolution: Resolution | None = None,
     *,
     from_list: bool = False,
 ) -> PresenceSnapshot:
-    """Load attendance at an instant, with the quorum required for a meeting part or agenda item (AG-22).
+    """Load attendance at an instant, with the quorum required for a meeting part or a resolution (AG-22).
 
     With ``from_list``, a meeting that was not opened is counted from its attendance list.
     """
     detail = live_meeting_queries.load_live_meeting_detail(session, meeting, now=at, today=today, reads_codes=False)
     detail = detail.with_roll_at(at)
-    part_statutes = load_statutes_for_part(session, meeting, part, item_id)
+    subject = resolution.subject if resolution else AgendaSubject.OTHER
+    part_statutes = load_statutes_for_subject(session, meeting, part, subject)
     if part_statutes != detail.statutes:
         rules = replace(detail.statutes, **{name: getattr(part_statutes, name) for name in _QUORUM_RULE_NAMES})
         figures = rolls.load_roll_detail(session, meeting, rules, today).as_of(at).quorum
@@ -112,6 +114,7 @@ def load_attendance_at(
         return load_listed_snapshot(session, meeting, source) if is_listed else source.snapshot(at)
 
     moment = take_snapshot(detail)
+    item_id = resolution.agenda_item_id if resolution else None
     if meeting.kind is MeetingKind.COMMISSION and item_id is not None:
         of_item = select(Resolution.id).where(Resolution.agenda_item_id == item_id)
         if recused_ids := frozenset(
@@ -361,9 +364,7 @@ def find_unanimity_shortfall(session: Session, meeting: Meeting, resolution: Res
     if resolution.base is not MajorityBase.ROLL:
         return None
 
-    moment = load_attendance_at(
-        session, meeting, resolution.part, at, meeting.held_on, resolution.agenda_item_id, from_list=True
-    )
+    moment = load_attendance_at(session, meeting, resolution.part, at, meeting.held_on, resolution, from_list=True)
     voters = load_electorate(session, meeting, moment, resolution_id=resolution.id)
     best = decide_by_majority(VoteTally(for_count=voters.votes), get_resolution_rule(resolution), voters.bases)
     if best.is_adopted or not voters.votes:

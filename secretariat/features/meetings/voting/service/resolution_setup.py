@@ -8,20 +8,25 @@ from itertools import takewhile
 from sqlalchemy import select
 
 from secretariat.core.errors import UserError
-from secretariat.core.i18n import N_, ngettext
+from secretariat.core.i18n import N_, _, ngettext
 from secretariat.core.text_normalization import collapse_spaces
 from secretariat.db.statement_cache import load_records_by
 from secretariat.db.unit_of_work import ReadUnit, WriteUnit
 from secretariat.features.association.base_service import query_method
-from secretariat.features.association.rules import MeetingKind
+from secretariat.features.association.rules import ASSEMBLIES, MeetingKind
 from secretariat.features.meetings.live_meeting import queries as live_meeting_queries
 from secretariat.features.meetings.live_meeting.models import LiveMeetingNote
 from secretariat.features.meetings.models import Meeting, MeetingAgendaItem
 from secretariat.features.meetings.offices.text import is_office_election_title
 from secretariat.features.meetings.queries.applicable_statutes import load_statutes_for_part, load_statutes_for_subject
 from secretariat.features.meetings.queries.meetings import load_agenda_records, load_meeting_statutes
-from secretariat.features.meetings.rules.agenda_subjects import SPECIAL_RULE_SUBJECTS, AgendaSubject
+from secretariat.features.meetings.rules.agenda_subjects import (
+    SPECIAL_RULE_SUBJECTS,
+    AgendaSubject,
+    guess_voted_subject,
+)
 from secretariat.features.meetings.rules.states import AssemblyPart, Ballot, MeetingState
+from secretariat.features.meetings.service.agenda import ask_for_voted_subject
 from secretariat.features.meetings.voting.commands import SaveResolution
 from secretariat.features.meetings.voting.models import Election, NamedVote, OnlineBox, Resolution, VoteCount
 from secretariat.features.meetings.voting.queries import elections as election_queries
@@ -146,6 +151,7 @@ class ResolutionSetupActions(VotingServiceBase):
                 others = load_resolutions(unit.session, meeting.id)
                 resolution = _build_resolution(unit, meeting, resolve_part(meeting, command.part), item, title)
                 others.append(resolution)
+            former_text = resolution.text
             resolution.title = title
             resolution.agenda_item_id = command.agenda_item_id
             _write_text(unit, meeting, resolution, command.text.strip())
@@ -157,7 +163,8 @@ class ResolutionSetupActions(VotingServiceBase):
             if command.method is not None:
                 change_vote_procedure(unit, meeting, resolution, command.method)
             _renumber(others)
-            return unit.add(resolution).id
+            settle_vote_subject(unit, meeting, unit.add(resolution), former_text)
+            return resolution.id
 
     def amend(self, resolution_id: int, text: str, proposed_by: str = "") -> None:
         """Amend a resolution's text before its vote opens; during the meeting the original is kept too."""
@@ -166,7 +173,9 @@ class ResolutionSetupActions(VotingServiceBase):
             unit.label(N_("Resolution “{title}” changed"), title=resolution.title)
             if not text.strip():
                 raise VoteStateError(N_("Enter the text that was put to the vote."))
+            former_text = resolution.text
             _write_text(unit, meeting, resolution, text.strip())
+            settle_vote_subject(unit, meeting, resolution, former_text)
             resolution.amended_by = (
                 (collapse_spaces(proposed_by) or resolution.amended_by) if resolution.presented_text else ""
             )
@@ -322,6 +331,41 @@ def _build_resolution(
     return resolution
 
 
+def settle_vote_subject(unit: WriteUnit, meeting: Meeting, resolution: Resolution, former_text: str) -> bool:
+    """Ask whether a vote takes the subject that its text suggests, and return whether its majority changed.
+
+    The other votes of its agenda item keep their subject. An answer stands until the text suggests something else.
+    """
+    unit.session.flush()
+    unit.session.expire(resolution, ["item"])
+    former = resolution.subject
+    suggested = guess_voted_subject(f"{resolution.title}. {resolution.text}")
+    if suggested is former or (meeting.kind not in ASSEMBLIES and suggested in SPECIAL_RULE_SUBJECTS):
+        return False
+    if resolution.own_subject is not None and suggested is guess_voted_subject(f"{resolution.title}. {former_text}"):
+        return False
+    follows_item = resolution.own_subject in (None, AgendaSubject.OTHER)
+    if follows_item and (suggested is AgendaSubject.OTHER or former in SPECIAL_RULE_SUBJECTS):
+        return False
+
+    if ask_for_voted_subject(former, suggested) is former:
+        resolution.own_subject = resolution.own_subject or AgendaSubject.OTHER
+        return False
+    resolution.own_subject = suggested
+
+    former_rule = build_majority_rule(load_statutes_for_subject(unit.session, meeting, resolution.part, former))
+    rule = build_majority_rule(load_statutes_for_subject(unit.session, meeting, resolution.part, resolution.subject))
+    if rule in (former_rule, get_resolution_rule(resolution)):
+        return False
+    if resolution.is_recorded_live or get_resolution_rule(resolution) != former_rule:
+        unit.notices.append(
+            _("The majority of resolution {number} was not changed. Check it.", number=resolution.number)
+        )
+        return False
+    set_majority_rule(resolution, rule)
+    return True
+
+
 def set_majority_rule(resolution: Resolution, rule: MajorityRule) -> None:
     """Copy a majority rule into a resolution's columns."""
     resolution.base = rule.base
@@ -431,7 +475,7 @@ class SecretBallotRequestActions(VotingServiceBase):
             states = (ResolutionState.PENDING, ResolutionState.OPEN)
             meeting, resolution = self._lock_resolution(unit, resolution_id, *states, version=version)
             unit.label(N_("Secret ballot requested for resolution {number}"), number=resolution.number)
-            rules = load_statutes_for_part(unit.session, meeting, resolution.part, resolution.agenda_item_id)
+            rules = load_statutes_for_subject(unit.session, meeting, resolution.part, resolution.subject)
             attendees = self._load_attendance(unit, meeting, resolution.part, unit.now).present
             needed = rules.compute_secret_ballot_threshold(len(attendees))
             article = rules.articles.get("secret_if_asked_by", "")

@@ -116,7 +116,7 @@ class ResolutionVotingActions(VotingServiceBase):
             meeting, resolution = self._lock_resolution(unit, resolution_id, ResolutionState.PENDING)
             unit.label(N_("Vote on resolution {number} opened"), number=resolution.number)
             when = at or unit.now
-            self._load_quorate_attendance(unit, meeting, resolution.part, when, resolution.agenda_item_id)
+            self._load_quorate_attendance(unit, meeting, resolution.part, when, resolution)
             for other in load_resolutions(unit.session, meeting.id):
                 if other.state is ResolutionState.OPEN:
                     raise AnotherVoteOpenError(
@@ -179,7 +179,7 @@ class ResolutionVotingActions(VotingServiceBase):
             when = at or compute_vote_end_time(unit.session, meeting, resolution, unit.now, self._today(unit))
             if resolution.opened_at is not None and when < resolution.opened_at:
                 raise InvalidVoteTimeError(N_("The vote was not open yet at that time. Correct the time."))
-            moment = self._load_quorate_attendance(unit, meeting, resolution.part, when, resolution.agenda_item_id)
+            moment = self._load_quorate_attendance(unit, meeting, resolution.part, when, resolution)
             return self._proclaim(unit, meeting, resolution, moment, when, casting, explanation)
 
     def _proclaim(

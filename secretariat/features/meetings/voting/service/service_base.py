@@ -85,12 +85,12 @@ class VotingServiceBase(MeetingsServiceBase):
         return meeting, resolution
 
     def _load_attendance(
-        self, unit: ReadUnit, meeting: Meeting, part: AssemblyPart, at: datetime, item_id: int | None = None
+        self, unit: ReadUnit, meeting: Meeting, part: AssemblyPart, at: datetime, resolution: Resolution | None = None
     ) -> PresenceSnapshot:
-        return load_attendance_at(unit.session, meeting, part, at, self._today(unit), item_id)
+        return load_attendance_at(unit.session, meeting, part, at, self._today(unit), resolution)
 
     def _load_quorate_attendance(
-        self, unit: WriteUnit, meeting: Meeting, part: AssemblyPart, at: datetime, item_id: int | None = None
+        self, unit: WriteUnit, meeting: Meeting, part: AssemblyPart, at: datetime, resolution: Resolution | None = None
     ) -> PresenceSnapshot:
         """Load the attendance at an instant. Raises ``UserError`` unless in session and with a quorum."""
         live_meeting = live_meeting_queries.load_live_meeting_record(unit.session, meeting.id)
@@ -105,7 +105,7 @@ class VotingServiceBase(MeetingsServiceBase):
             raise MeetingNotInSessionError(
                 N_("The meeting “{title}” is suspended. Resume it first."), title=meeting.title
             )
-        moment = self._load_attendance(unit, meeting, part, at, item_id)
+        moment = self._load_attendance(unit, meeting, part, at, resolution)
         check_quorum_reached(moment)
         return moment
 

@@ -1,0 +1,163 @@
+"""Test that extracts, Word copies and the documents for the prefecture quote the finished minutes."""
+
+import lzma
+from collections.abc import Iterator
+from dataclasses import replace
+from datetime import date
+from pathlib import Path
+
+import pytest
+
+from secretariat.application import Application
+from secretariat.core.clock import FixedClock
+from secretariat.core.errors import UserError
+from secretariat.db.store import Store
+from secretariat.features.association.commands import UpdateAssociation
+from secretariat.features.committees.rules import CommitteeKind, MandateFunction
+from secretariat.features.meetings.minutes.commands import StatedCandidate, TypeUpElection
+from secretariat.features.meetings.minutes.rules.fact_placeholders import format_rewording, sync_fact_references
+from secretariat.features.members.commands import EditMember
+from tests.helpers.services.paper_assembly import (
+    PaperAssembly,
+    read_extract,
+    read_pack,
+    read_word_copy,
+    type_up_assembly,
+)
+
+pytestmark = pytest.mark.gate
+
+
+@pytest.fixture
+def assembly(app: Application) -> PaperAssembly:
+    return type_up_assembly(app)
+
+
+@pytest.fixture
+def old(request: pytest.FixtureRequest, tmp_path: Path, clock: FixedClock) -> Iterator[Application]:
+    file = tmp_path / "old.secretariat"
+    file.write_bytes(lzma.decompress((Path(__file__).parent / request.param).read_bytes()))
+    app = Application(Store.open(file, clock=clock, workstation="old"))
+    yield app
+    app.close_without_backup()
+
+
+def rename_association_and_people(app: Application) -> None:
+    detail = app.association.detail()
+    app.association.update_association(
+        UpdateAssociation(
+            version=detail.version,
+            territory=detail.territory,
+            name="Les Autres",
+            street="1 rue Neuve",
+            city=detail.city,
+        )
+    )
+    for officer in app.committees.officers():
+        app.members.edit_member(EditMember(party_id=officer.person_id, version=None, last_name="Mariée"))
+
+
+def reword(assembly: PaperAssembly, key: str, old: str, new: str) -> None:
+    app = assembly.app
+    entries = app.minutes.page(assembly.id).entries
+    entry = next(entry for entry in entries if entry.key == key)
+    wording = format_rewording(entry, [block.replace(old, new, 1) for block in entry.blocks])
+    body = sync_fact_references(app.meetings.minutes(assembly.id).body, entries)
+    app.minutes.save_text(assembly.id, None, body.replace(f"{{{{{key}}}}}", wording))
+
+
+def test_an_extract_quotes_the_reworded_attendance(app: Application, assembly: PaperAssembly) -> None:
+    reword(assembly, "attendance", "membres", "choristes")
+    app.minute_book.finish(assembly.id)
+
+    assert "5 choristes" in read_extract(app, assembly.id, 1)
+
+
+@pytest.mark.parametrize(("key", "figure", "typed"), [("attendance", "5", "15"), ("opening", "mars", "avril")])
+def test_a_figure_changed_in_the_text_prevents_finishing(
+    assembly: PaperAssembly, key: str, figure: str, typed: str
+) -> None:
+    reword(assembly, key, figure, typed)
+
+    with pytest.raises(UserError, match="conforme"):
+        assembly.app.minute_book.finish(assembly.id)
+
+
+def test_renaming_changes_no_copy(app: Application, assembly: PaperAssembly) -> None:
+    detail = app.association.detail()
+    app.association.update_association(
+        UpdateAssociation(version=detail.version, territory=detail.territory, name=detail.name, street="2 rue Vieille")
+    )
+    app.minute_book.finish(assembly.id)
+    copies = [read_word_copy(app, assembly.id), *read_pack(app, assembly.id)[1:]]
+
+    rename_association_and_people(app)
+
+    guide, *documents = read_pack(app, assembly.id)
+    assert [read_word_copy(app, assembly.id), *documents] == copies
+    assert "Anne Mariée" in guide
+
+
+def test_an_unfinished_correction_changes_no_copy(app: Application, assembly: PaperAssembly) -> None:
+    app.minute_book.finish(assembly.id)
+    copies = (read_word_copy(app, assembly.id), read_extract(app, assembly.id, 1))
+    pack = read_pack(app, assembly.id)
+
+    app.minute_book.correct(assembly.id)
+    reword(assembly, "attendance", "membres", "choristes")
+    assert read_pack(app, assembly.id) == pack
+
+    app.minutes.correct_date(assembly.id, date(2025, 11, 20))
+    app.minutes.remove_topic(app.meetings.detail(assembly.id).agenda[0].id)
+    assert (read_word_copy(app, assembly.id), read_extract(app, assembly.id, 1)) == copies
+    with pytest.raises(UserError, match="correction"):
+        read_pack(app, assembly.id)
+
+
+def test_an_extract_of_a_free_text_quotes_that_text(app: Application, assembly: PaperAssembly) -> None:
+    app.minutes.save_text(assembly.id, None, "Quinze présents votent le budget.")
+    app.minute_book.finish(assembly.id)
+
+    extract = read_extract(app, assembly.id, 1)
+    assert "Quinze présents votent le budget." in extract
+    assert "900 euros" not in extract
+
+
+def test_meeting_notes_are_quoted_as_finished(app: Application, assembly: PaperAssembly) -> None:
+    content = app.short_minutes.propose(on=date(2026, 4, 1)).content
+    meeting_id = app.short_minutes.save(None, content, replace(content, text="Un débat privé.")).meeting_id
+    treasurer = StatedCandidate(person=assembly.people[2], offices=(MandateFunction.TREASURER,))
+    app.minutes.type_up_election(
+        TypeUpElection(meeting_id=meeting_id, body_id=CommitteeKind.BUREAU, candidates=(treasurer,))
+    )
+    app.short_minutes.finish(meeting_id)
+    copy = read_word_copy(app, meeting_id)
+
+    rename_association_and_people(app)
+
+    extract = read_extract(app, meeting_id)
+    assert "Présents : Anne Bubert" in extract
+    assert "Anne Cubert" in extract
+    assert "privé" not in extract
+    assert read_word_copy(app, meeting_id) == copy
+
+
+@pytest.mark.parametrize("old", ["minutes-1.0.0.secretariat.xz"], indirect=True)
+def test_minutes_of_an_earlier_version_are_quoted_as_finished(old: Application) -> None:
+    copies = (read_word_copy(old, 2), read_extract(old, 2))
+    assert "on compte 4 membres présents et un absent. Élection du bureau L’assemblée élit à" in copies[1]
+
+    rename_association_and_people(old)
+    old.minute_book.correct(2)
+    old.minutes.correct_date(2, date(2025, 6, 12))
+
+    assert (read_word_copy(old, 2), read_extract(old, 2)) == copies
+
+
+@pytest.mark.parametrize("old", ["data/votes-between-texts-sealed.xz"], indirect=True)
+def test_one_resolution_is_cut_out_of_minutes_of_an_earlier_version(old: Application) -> None:
+    extract = read_extract(old, 1, 3)
+
+    assert "Le quorum est atteint : 17" in extract
+    assert "Autres votes Troisième résolution : Salon." in extract
+    assert "contre 4 pour A. Procès-verbal" in extract
