@@ -33,6 +33,7 @@ def seal_minutes(app: Application, meeting_id: int) -> SealRow:
 def finish_again(app: Application, meeting_id: int) -> SignedDocumentRow:
     """Add a version of finished minutes with one more sentence."""
     app.minute_book.correct(meeting_id)
+    app.minutes.begin_minutes(meeting_id)
     body = app.meetings.minutes(meeting_id).body
     app.minutes.save_text(meeting_id, body, f"{body}\n\nUne précision.\n")
     return app.minute_book.finish(meeting_id)

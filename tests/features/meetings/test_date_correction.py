@@ -5,10 +5,13 @@ from datetime import date, timedelta
 import pytest
 
 from secretariat.application import Application
+from secretariat.core.clock import FixedClock
 from secretariat.core.errors import ValidationError
 from secretariat.features.meetings.decisions.commands import SaveDecision
 from secretariat.features.meetings.minutes.commands import RecordExternalConvocation
 from secretariat.features.meetings.voting.models import Resolution
+from tests.helpers.pdf.pdf_samples import flat
+from tests.helpers.services.after_the_assembly import held
 from tests.helpers.services.paper_assembly import read_pack, type_up_assembly
 
 pytestmark = pytest.mark.gate
@@ -63,3 +66,15 @@ def test_an_undone_date_lets_the_correction_be_discarded(app: Application) -> No
     app.minute_book.discard_correction(meeting_id)
 
     assert app.minute_book.verify() is None
+
+
+def test_a_meeting_run_live_keeps_its_hours_and_counts_on_another_day(app: Application, clock: FixedClock) -> None:
+    meeting_id = held(app, clock)
+    before = flat(app.minutes.rendered_minutes(meeting_id))
+    clock.instant += timedelta(days=200)
+
+    app.minutes.correct_date(meeting_id, date(2027, 11, 17))
+
+    assert flat(app.minutes.rendered_minutes(meeting_id)) == before.replace("17 juin", "17 novembre")
+    votes = app.minutes.facts(meeting_id).resolutions
+    assert {vote.instant.date() for vote in votes if vote.instant} == {date(2027, 11, 17)}

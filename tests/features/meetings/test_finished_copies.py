@@ -53,7 +53,7 @@ def rename_association_and_people(app: Application) -> None:
             city=detail.city,
         )
     )
-    for officer in app.committees.officers():
+    for officer in app.committees.officers(date(2026, 7, 1)):
         app.members.edit_member(EditMember(party_id=officer.person_id, version=None, last_name="Mariée"))
 
 
@@ -145,6 +145,7 @@ def test_meeting_notes_are_quoted_as_finished(app: Application, assembly: PaperA
 @pytest.mark.parametrize("old", ["minutes-1.0.0.secretariat.xz"], indirect=True)
 def test_minutes_of_an_earlier_version_are_quoted_as_finished(old: Application) -> None:
     copies = (read_word_copy(old, 2), read_extract(old, 2))
+    assert "Présents (4) : " in copies[0]
     assert "on compte 4 membres présents et un absent. Élection du bureau L’assemblée élit à" in copies[1]
 
     rename_association_and_people(old)

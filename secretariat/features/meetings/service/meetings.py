@@ -29,6 +29,7 @@ from secretariat.features.meetings.live_meeting.rules import QuorumCount
 from secretariat.features.meetings.models import Meeting, MeetingMinutes
 from secretariat.features.meetings.proxies.blank_proxies import find_usual_blank_policy
 from secretariat.features.meetings.proxies.mutations import changing_attendance, is_listed
+from secretariat.features.meetings.queries.applicable_statutes import build_statutes_snapshot
 from secretariat.features.meetings.queries.attendance import load_absence_rows, load_absence_warnings
 from secretariat.features.meetings.queries.convening_authority import load_convener_label
 from secretariat.features.meetings.queries.electoral_roll import can_replace_roll, load_children, load_join_dates
@@ -386,7 +387,7 @@ def mark_meeting_ended(unit: WriteUnit, meeting: Meeting, state: MeetingState, t
     if state is not MeetingState.CANCELLED and meeting.held_on > today:
         raise MeetingStateError(N_("“{title}” has not taken place yet. Change its date first."), title=meeting.title)
     if meeting.statutes is None and state is not MeetingState.CANCELLED:
-        meeting.statutes = load_meeting_statutes(unit.session, meeting).to_json()
+        meeting.statutes = build_statutes_snapshot(unit.session, meeting)
     meeting.state = state
     if state is MeetingState.CANCELLED:
         withdraw_convocations(unit, meeting, UNSENT_STATES)

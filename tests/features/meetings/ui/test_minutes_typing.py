@@ -64,7 +64,6 @@ def test_pasting_over_the_date_opens_its_field(window: MainWindow, page: Meeting
 
     opening = dialog(FactDialog)
     assert opening.focusWidget() is opening.form.fields["held_on"].control
-    opening.grab().save("/tmp/mn/d.png")
     submit_fact_dialog(partial(settle, window), held_on=date(2026, 4, 12))
     assert "Le 12 avril 2026" in editor_text(page.minutes)
 
@@ -85,8 +84,6 @@ def test_new_items_follow_each_other_and_can_be_moved(window: MainWindow, page: 
     for _step in range(2):
         view.outline.move_up.click()
         settle(window)
-    window.resize(1366, 768)
-    settle(window)
-    window.grab().save("/tmp/mn/w.png")
     titles = [section.title for section in view.outline.sections[1:]]
     assert titles == ["Budget", "Piano", "Élection du bureau", "Sorties"]
+    assert view.text.textCursor().block().text() == "2. Piano"

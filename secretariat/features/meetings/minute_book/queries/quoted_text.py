@@ -9,7 +9,6 @@ from typing import Any
 
 from sqlalchemy.orm import Session
 
-from secretariat.core.i18n import _
 from secretariat.core.locale_formatting import format_long_date
 from secretariat.core.text_normalization import capitalise_first
 from secretariat.db.attachments import load_attachment_content
@@ -17,25 +16,29 @@ from secretariat.db.change_journal import from_journal_value
 from secretariat.features.association.queries import load_logo
 from secretariat.features.association.rules import ASSEMBLIES
 from secretariat.features.meetings.documents.printed_record import build_minutes_document
-from secretariat.features.meetings.minute_book.legacy_passages import add_legacy_passages, find_elections_in_notes
+from secretariat.features.meetings.minute_book.legacy_passages import (
+    add_legacy_passages,
+    find_attendees,
+    find_elections_in_notes,
+    find_signatories,
+    join_pages,
+)
 from secretariat.features.meetings.minute_book.queries.former_names import load_former_association
 from secretariat.features.meetings.minute_book.queries.last_version import load_last_content, load_last_draft
+from secretariat.features.meetings.minute_book.queries.seals import load_current_documents
 from secretariat.features.meetings.minute_book.queries.snapshot_for_sealing import build_meeting_snapshot
 from secretariat.features.meetings.minutes.documents.minutes import build_full_minutes, has_generated_opening
 from secretariat.features.meetings.minutes.documents.quotable_minutes import QuotableMinutes, build_quotable_minutes
 from secretariat.features.meetings.minutes.queries.minutes import load_meeting_facts
 from secretariat.features.meetings.minutes.rules.fact_placeholders import has_references
-from secretariat.features.meetings.models import Meeting, RollLine
-from secretariat.features.meetings.pdf.minutes import Attendee, AttendeeGroup, MinutesContent
+from secretariat.features.meetings.models import Meeting
 from secretariat.features.meetings.queries.meetings import is_short_minutes_started, load_minutes_record
 from secretariat.features.meetings.queries.minutes_data import load_minutes_draft
-from secretariat.features.meetings.rules.electoral_roll import find_guardian_note
-from secretariat.features.meetings.rules.states import LOCKED_MINUTES, AttendanceStatus
+from secretariat.features.meetings.rules.states import LOCKED_MINUTES
 from secretariat.features.meetings.short_minutes import queries as short_queries
 from secretariat.features.meetings.short_minutes.documents import build_quotable_notes, build_short_minutes_document
 from secretariat.features.meetings.text.meeting_phrases import format_of_meeting
 from secretariat.pdf.enclosures import extract_page_texts
-from secretariat.pdf.signature_blocks import DocumentSignatory
 
 # The columns of a meeting that a correction can change, and that are printed outside the text.
 _PRINTED_COLUMNS = ("reference", "title", "held_on", "starts", "ends", "room", "street", "city", "convened_on")
@@ -77,8 +80,8 @@ def _load_legacy_notes(session: Session, meeting: Meeting) -> QuotableMinutes:
     page = short_queries.load_page(session, meeting)
     page = replace(page, content=short_queries.load_last_version(session, meeting, page.content.body), is_finished=True)
     if page.elections or meeting.minutes_state not in LOCKED_MINUTES:
-        pages = extract_page_texts(load_attachment_content(session, page.versions[-1].pdf_digest), meeting.reference)
-        page = replace(page, elections=find_elections_in_notes(pages, association.name))
+        printed = _read_archived_pdf(session, meeting, association.name)
+        page = replace(page, elections=find_elections_in_notes(printed))
 
     document = build_short_minutes_document(page, association, load_logo(session))
     return build_quotable_notes(document, meeting.reference, page)
@@ -99,11 +102,14 @@ def _load_legacy_minutes(
     values = {name: from_journal_value(Meeting.__table__.c[name], sealed["meeting"][name]) for name in _PRINTED_COLUMNS}
     detail = replace(draft.meeting, **values)
     draft = replace(draft, meeting=detail, association=load_former_association(session, meeting.id))
+
+    # The lists of names and the signers' titles were kept only in the PDF.
+    printed = _read_archived_pdf(session, meeting, draft.association.name)
     document = replace(
         build_minutes_document(draft),
         body=body,
-        attendees=_list_sealed_attendees(sealed, current.document),
-        signatories=_list_sealed_signatories(sealed, current.document),
+        attendees=find_attendees(printed, body) if printed else current.document.attendees,
+        signatories=find_signatories(printed, sealed["minutes"]),
     )
     if draft_body or has_generated_opening(body):
         document = replace(document, facts=(), agenda=(), subtitle=capitalise_first(format_long_date(detail.held_on)))
@@ -126,39 +132,10 @@ def _load_legacy_minutes(
     return replace(minutes, votes=tuple(replace(vote, lines=lines.get(vote.number or 0, ())) for vote in minutes.votes))
 
 
-def _list_sealed_attendees(sealed: Mapping[str, Any], current: MinutesContent) -> tuple[Attendee, ...]:
-    """List the names that versions 1.0 and 1.1 printed under the minutes, in the order of the roll."""
-    roll = {line["party_id"]: line for line in sealed["roll_line"]}
-    ranks = {party_id: rank for rank, party_id in enumerate(sorted(roll, key=lambda id_: roll[id_]["sort_key"]))}
-    listed_ids = {row["party_id"] for row in sealed["attendance"]}
-    names_absentees = all(party_id in listed_ids for party_id, line in roll.items() if line["votes"])
-
-    attendees = []
-    for row in sorted(sealed["attendance"], key=lambda row: ranks.get(row["party_id"], len(ranks))):
-        group = AttendeeGroup[AttendanceStatus(row["presence"]).name]
-        if group in (AttendeeGroup.PRESENT, AttendeeGroup.REMOTE) and not row["votes"]:
-            group = AttendeeGroup.NON_VOTING
-        if group is AttendeeGroup.ABSENT and not names_absentees:
-            continue
-
-        line = roll.get(row["party_id"], row)
-        details = [row["title"]]
-        if not find_guardian_note(from_journal_value(RollLine.__table__.c.reasons, line.get("reasons")) or ()):
-            details.append(row["organisation"])
-        if group is AttendeeGroup.REPRESENTED:
-            details.append(_("by {name}", name=row["represented_by"]))
-        attendees.append(Attendee(name=line["name"], mode=group, detail=", ".join(filter(None, details))))
-
-    return (*attendees, *(person for person in current.attendees if person.mode is AttendeeGroup.ADVANCE))
-
-
-def _list_sealed_signatories(sealed: Mapping[str, Any], current: MinutesContent) -> tuple[DocumentSignatory, ...]:
-    """Name the chair and the secretary as sealed. Their title and office were not, and are added if still known."""
-    signatories = []
-    for rank, (column, role) in enumerate(
-        (("chaired_by", _("Chair of the meeting")), ("secretary", _("Secretary of the meeting")))
-    ):
-        if name := sealed["minutes"][column]:
-            known = (person for person in current.signatories[rank : rank + 1] if name in person.name)
-            signatories.append(next(known, DocumentSignatory(role=role, name=name)))
-    return tuple(signatories)
+def _read_archived_pdf(session: Session, meeting: Meeting, association: str) -> str:
+    """Read the text of the last version's PDF; empty if none was archived."""
+    documents = load_current_documents(session, meeting)
+    if not documents:
+        return ""
+    content = load_attachment_content(session, documents[0].pdf_digest)
+    return join_pages(extract_page_texts(content, documents[0].name), association)

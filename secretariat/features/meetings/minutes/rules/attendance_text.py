@@ -336,7 +336,7 @@ def _format_sending_dates(days: Sequence[date]) -> str:
 
 # The usual first words of a venue, by preposition. That of any other name cannot be guessed.
 _VENUE_WORDS = {
-    "au ": "siège|local|domicile|gymnase|foyer|centre|club|stade|restaurant|café|théâtre|lycée|collège|dojo",
+    "au ": r"\d+|siège|local|domicile|gymnase|foyer|centre|club|stade|restaurant|café|théâtre|lycée|collège|dojo",
     "à la ": "salle|mairie|maison|ferme|médiathèque|bibliothèque|piscine",
     "à l’": "école|espace|hôtel|auberge|auditorium",
     "": "chez|au|à|dans",

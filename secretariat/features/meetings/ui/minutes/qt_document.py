@@ -176,10 +176,14 @@ class MinutesDocument:
         new = [source for source, _span in parts]
         was_empty = bool(position.rank) and not old[position.rank]
         index = max((rank for rank in range(position.rank) if old[rank]), default=0) if was_empty else position.rank
+        paragraph = old[index]
         for kind, start, stop, first, last in SequenceMatcher(None, old, new, autojunk=False).get_opcodes():
             if start <= index < stop:
                 index = first + index - start if kind == "equal" else max(0, min(first + index - start, last - 1))
                 break
+        if parse_fact_reference(paragraph) and paragraph in new:  # The cursor follows a fact that was moved.
+            index = new.index(paragraph)
+
         source, span = parts[index]
         cursor = QTextCursor(self._document)
         cursor.setPosition(span.end)
