@@ -45,7 +45,7 @@ class VCardAddress:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class VCardContactPoint:
-    """A telephone number or an e-mail with its kinds in capitals: ``WORK``, ``PASSAGE_PATH``, ``CELL``, ``FAX``…"""
+    """A telephone number or an e-mail with its kinds in capitals: ``WORK``, ``HOME``, ``CELL``, ``FAX``…"""
 
     value: str
     kinds: tuple[str, ...] = ()
