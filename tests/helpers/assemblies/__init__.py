@@ -1,0 +1,1 @@
+"""Generate two years of assemblies, enter them, and read their papers."""
