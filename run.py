@@ -66,6 +66,7 @@ def main(words: "list[str]") -> None:
         if "--all" in words:
             need_server()
             need_browser()
+            need_print_server()
         hand_over("-m", "pytest", *words[1:])
 
     prepare("")
@@ -229,6 +230,12 @@ def need_browser() -> None:
             ),
             "chromium",
         )
+
+
+def need_print_server() -> None:
+    """Install CUPS for the printing tests if it is missing, or print how to."""
+    if not (shutil.which("cupsd") or shutil.which("/usr/sbin/cupsd")):
+        add_for_tests(translate("The printing tests need CUPS", "CUPS manque pour les essais d’impression"), "cups")
 
 
 def add_for_tests(reason: str, packages: str) -> None:

@@ -3,9 +3,9 @@
 from __future__ import annotations
 
 import sys
-from collections.abc import Callable
+from collections.abc import Callable, Sequence
 from pathlib import Path
-from typing import Any
+from typing import Any, NamedTuple
 
 from PySide6.QtCore import QObject, QRectF, QSize, QSizeF
 from PySide6.QtGui import QPageLayout, QPageSize, QPainter
@@ -13,25 +13,35 @@ from PySide6.QtPrintSupport import QPrintDialog, QPrinter, QPrinterInfo
 from PySide6.QtWidgets import QWidget
 
 from secretariat.core.atomic_write import write_atomically
-from secretariat.core.errors import InfrastructureError, OperationCancelledError, UserError
+from secretariat.core.errors import InfrastructureError, UserError
 from secretariat.core.file_names import safe_file_name
 from secretariat.core.i18n import N_, _, ngettext
 from secretariat.core.progress import Progress
 from secretariat.core.tempfiles import make_temp_folder
 from secretariat.core.untrusted_files import write_untrusted_file
+from secretariat.pdf.front_pages import arrange_two_sided, prefers_one_sided, read_front_pages
 from secretariat.pdf.page_rasterizer import RenderedPdfPage, render_pdf_page
 from secretariat.ui.actions import act
 from secretariat.ui.background_jobs import Job
 from secretariat.ui.context import UiContext
+from secretariat.ui.cups_jobs import discard_job, move_page_ranges_to_printer, skips_alternate_pages, was_job_refused
 from secretariat.ui.dialogs.base import ModalDialog
 from secretariat.ui.widgets.job_progress_bar import JobProgressBar
 from secretariat.ui.widgets.pdf_preview import PdfPreview, rendered_page_to_image
 
 _DPI = 300
 _SIZE = QSize(980, 760)
+_NO_ANSWER = N_("The printer does not answer. Check that it is on, or choose another one.")
 
 # Writes the whole document to a file.
 PdfWriteFunction = Callable[[Path, Progress], object]
+
+
+class PrintResult(NamedTuple):
+    """Hold the number of pages sent to a printer, without blank backs, and whether they are the whole document."""
+
+    page_count: int
+    is_complete: bool
 
 
 class PrintPreview(ModalDialog):
@@ -72,7 +82,14 @@ class PrintPreview(ModalDialog):
 
     def print_pages(self) -> None:
         """Ask for a printer and print the PDF. The preview closes once the pages are sent."""
-        job = send_to_printer(self._context, self, self._content, self.preview.page_count, on_done=self.accept)
+        job = send_to_printer(
+            self._context,
+            self,
+            self._content,
+            self.preview.page_count,
+            title=self.windowTitle(),
+            on_done=lambda _result: self.accept(),
+        )
         if job is not None:
             self.progress.follow(job)
 
@@ -152,30 +169,49 @@ def find_parent_window(owner: QObject) -> QWidget:
 
 
 def send_to_printer(
-    context: UiContext, parent: QWidget, content: bytes, page_count: int, *, on_done: Callable[[], Any]
+    context: UiContext,
+    parent: QWidget,
+    content: bytes,
+    page_count: int,
+    *,
+    title: str,
+    on_done: Callable[[PrintResult], Any],
 ) -> Job | None:
-    """Ask for a printer and print the chosen pages in the background. Return the job, or None if cancelled."""
-    printer = ask_printer(context, parent, page_count)
+    """Ask for a printer and print the chosen pages in the background. Return the job, or None if cancelled.
+
+    ``title`` names the job in the printer's queue.
+    """
+    # A preview that is still loading has not counted its pages yet.
+    is_one_sided = not page_count or prefers_one_sided(read_front_pages(content, page_count), page_count)
+    printer = ask_printer(context, parent, page_count, is_one_sided)
     if printer is None:
         return None
+    printer.setDocName(title)
 
-    def work(progress: Progress) -> int:
+    def work(progress: Progress) -> PrintResult:
         return print_pdf(content, printer, progress)
 
-    def done(count: int) -> None:
+    def done(result: PrintResult) -> None:
+        count = result.page_count
         context.notify(ngettext("{count} page sent to the printer", "{count} pages sent to the printer", count))
-        on_done()
+        on_done(result)
 
     return act(context, work, lane="files", title=_("Printing"), on_done=done, owner=parent)
 
 
-def ask_printer(context: UiContext, parent: QWidget, page_count: int) -> QPrinter | None:
-    """Run the system print dialog, preselecting the last printer; return None if cancelled."""
+def ask_printer(context: UiContext, parent: QWidget, page_count: int, is_one_sided: bool) -> QPrinter | None:
+    """Run the system print dialog, preselecting the last printer; return None if cancelled.
+
+    With ``is_one_sided``, the dialog proposes one-sided printing instead of the printer's default.
+    """
     printer = QPrinter(QPrinter.PrinterMode.HighResolution)
     printer.setResolution(_DPI)
     last = context.settings.last_printer if context.settings is not None else ""
     if last and last in QPrinterInfo.availablePrinterNames():
         printer.setPrinterName(last)
+    if is_one_sided:
+        printer.setDuplex(QPrinter.DuplexMode.DuplexNone)
+
     dialog = QPrintDialog(printer, parent)
     dialog.setMinMax(1, max(1, page_count))
     # its file dialog would read nearby files and drop the database locks
@@ -183,16 +219,20 @@ def ask_printer(context: UiContext, parent: QWidget, page_count: int) -> QPrinte
         dialog.setOption(QPrintDialog.PrintDialogOption.PrintToFile, False)
     if dialog.exec() != QPrintDialog.DialogCode.Accepted:
         return None
+    move_page_ranges_to_printer(printer)
+
     if context.settings is not None and printer.printerName():
         context.settings.last_printer = printer.printerName()
         context.settings.save()
     return printer
 
 
-def print_pdf(content: bytes, printer: QPrinter, progress: Progress) -> int:
-    """Print the printer's page range and return the number of pages. Runs away from the GUI thread.
+def print_pdf(content: bytes, printer: QPrinter, progress: Progress) -> PrintResult:
+    """Print the pages chosen in the print dialog. Runs away from the GUI thread.
 
     Each page gets its own paper size and orientation. It is shrunk only if the printer cannot provide that size.
+    A page that the PDF lists as a front is never printed on a back, whatever was chosen.
+    Raises ``UserError`` for a damaged page, and ``InfrastructureError`` if the printer refuses the job.
     """
     chosen_size = printer.pageLayout().pageSize()
     supported_sizes = QPrinterInfo(printer).supportedPageSizes()
@@ -215,28 +255,67 @@ def print_pdf(content: bytes, printer: QPrinter, progress: Progress) -> int:
             raise UserError(message, page=number)
         return page
 
-    first = printer.fromPage() or 1
-    page = render_print_page(first)
-    count = min(printer.toPage() or page.page_count, page.page_count) - first + 1
+    # A thumbnail is enough to learn the page count. An unreadable file is reported as a damaged first page.
+    page_count = render_pdf_page(content, (printer.fromPage() or 1) - 1, (1, 1), progress).page_count or 1
+    numbers = _list_chosen_pages(printer, page_count)
+    sides = _set_up_sides(printer, numbers, read_front_pages(content, page_count))
+
+    page = render_print_page(numbers[0])
     printer.setFullPage(True)
     set_paper(*page.points)
     painter = QPainter()
     if not painter.begin(printer):
-        raise InfrastructureError(N_("The printer does not answer. Check that it is on, or choose another one."))
+        raise InfrastructureError(_NO_ANSWER)
+    # JPEG would surround black letters with grey dots.
+    painter.setRenderHint(QPainter.RenderHint.LosslessImageRendering)
+
     try:
-        for index in range(count):
-            progress.update(index, count)
+        for index, number in enumerate(sides):
+            progress.update(index, len(sides))
+            if number is None:
+                printer.newPage()
+                continue
             if index:
-                page = render_print_page(first + index)
+                page = render_print_page(number)
                 set_paper(*page.points)
                 printer.newPage()
             painter.drawImage(_fit_to_paper(printer, *page.points), rendered_page_to_image(page))
-    except (OperationCancelledError, UserError):
+    except Exception:
         printer.abort()
+        discard_job(printer)
         raise
     finally:
         painter.end()
-    return count
+
+    if printer.printerState() == QPrinter.PrinterState.Error or was_job_refused(printer):
+        raise InfrastructureError(_NO_ANSWER)
+    return PrintResult(len(numbers), is_complete=len(numbers) == page_count and not skips_alternate_pages(printer))
+
+
+def _list_chosen_pages(printer: QPrinter, page_count: int) -> list[int]:
+    """Return the numbers, from 1, of the pages chosen in the print dialog. Raises ``UserError`` if none exists."""
+    ranges = printer.pageRanges()
+    numbers = [number for number in range(1, page_count + 1) if ranges.isEmpty() or ranges.contains(number)]
+    if not numbers:
+        raise UserError(N_("The document ends at page {count}. Choose other pages."), count=page_count)
+    return numbers
+
+
+def _set_up_sides(printer: QPrinter, numbers: Sequence[int], front_pages: Sequence[int]) -> Sequence[int | None]:
+    """Adapt the printer's two-sided setting to the document, and return the pages to send, with None for a blank."""
+    two_sided = arrange_two_sided(numbers, front_pages)
+    if not any(two_sided[1::2]):
+        # Every back would be blank, and turning a sheet of cards or labels over can jam the printer.
+        printer.setDuplex(QPrinter.DuplexMode.DuplexNone)
+    if printer.duplex() == QPrinter.DuplexMode.DuplexNone:
+        return numbers
+
+    if printer.copyCount() > 1:
+        # Each copy starts on a front, and no page is printed behind itself.
+        printer.setCollateCopies(True)
+        if len(two_sided) % 2:
+            two_sided.append(None)
+    return two_sided
 
 
 def _fit_to_paper(printer: QPrinter, width: float, height: float) -> QRectF:

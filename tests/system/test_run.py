@@ -185,11 +185,12 @@ def test_the_browser_of_the_tests_is_seen_to_in_the_same_way(
     assert missing_libraries[-1].endswith(" chromium")
 
 
-@pytest.mark.parametrize(("options", "expected"), [([], []), (["--all"], ["postgresql", "chromium"])])
-def test_only_the_full_level_installs_postgresql_and_chromium(options: list[str], expected: list[str]) -> None:
+@pytest.mark.parametrize(("options", "expected"), [([], []), (["--all"], ["postgresql", "chromium", "cups"])])
+def test_only_the_full_level_installs_postgresql_chromium_and_cups(options: list[str], expected: list[str]) -> None:
     script = (
         "import run, sys; run.prepare = run.need_qt = str; run.hand_over = lambda *_: sys.exit();"
         "run.need_server = lambda: print('postgresql'); run.need_browser = lambda: print('chromium');"
+        "run.need_print_server = lambda: print('cups');"
         "run.main(sys.argv[1:])"
     )
     output = subprocess.check_output([sys.executable, "-c", script, "test", *options], cwd=ROOT, text=True)

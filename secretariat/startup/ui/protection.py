@@ -126,7 +126,14 @@ class NewKeyDialog(KeyStepsDialog):
     def _print_sheet(self) -> None:
         from secretariat.ui.pdf_output import send_to_printer
 
-        send_to_printer(self.context, self, self._sheet, 1, on_done=self._on_sheet_issued)
+        send_to_printer(
+            self.context,
+            self,
+            self._sheet,
+            1,
+            title=_("Recovery sheet"),
+            on_done=lambda _result: self._on_sheet_issued(),
+        )
 
     def _save_sheet(self) -> None:
         # The last folder used is often the shared one.

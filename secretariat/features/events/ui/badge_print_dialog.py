@@ -84,7 +84,7 @@ class BadgesDialog(LabelSheetDialog):
             waiting,
         )
         self.set_ready(
-            count,
+            badges.badges,
             today=f"{event.title} {event.starts_on.isoformat()}",
             left_out=left_out,
             missing=("",) * waiting,

@@ -63,7 +63,7 @@ class AddressLabelsDialog(LabelSheetDialog):
             names=", ".join(draft.missing),
         )
         self.set_ready(
-            len(draft.labels), today=self._page.setting.today.isoformat(), missing=draft.missing, left_out=missing
+            draft.labels, today=self._page.setting.today.isoformat(), missing=draft.missing, left_out=missing
         )
 
     def write_sheets(

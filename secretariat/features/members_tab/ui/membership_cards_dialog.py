@@ -137,7 +137,6 @@ class MembershipCardsDialog(LabelSheetDialog):
                 self._set_options(key, [(None, _("Nothing")), *draft.field_titles.items()])
             self.form.set_values(dict(zip(_FIELD_CHOICES, draft.field_keys, strict=False)))
         self.draft = draft
-        self.set_season(draft.year_label)
         self._update_late_checkbox(len(loaded.late_ids))
         count = len(draft.cards)
         excluded_count = len(set(self._party_ids or ()) - {card.party_id for card in draft.cards} - loaded.late_ids)
@@ -160,7 +159,12 @@ class MembershipCardsDialog(LabelSheetDialog):
         if draft.cards and (until := draft.cards[0].valid_until) - self.context.today() < _EXPIRY_WARNING_DELAY:
             summary += ". " + _("They expire on {date}.", date=format_date(until))
         self.set_ready(
-            count, today=draft.year_label, summary=summary, left_out=left_out, missing=("",) * excluded_count
+            [(card.number, card.year_label) for card in draft.cards],
+            today=draft.year_label,
+            season=draft.year_label,
+            summary=summary,
+            left_out=left_out,
+            missing=("",) * excluded_count,
         )
 
     def _update_late_checkbox(self, count: int) -> None:

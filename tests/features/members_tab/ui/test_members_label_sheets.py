@@ -49,7 +49,9 @@ def test_the_printer_is_measured_once(
     placing = again.build_placement()
     assert placing is not None
     assert (placing.sheet, placing.offset_mm) == (other, (1.5, -0.5))
-    assert placing.start_cell == (1 + count) % LABEL_SHEETS[other].cell_count + 1
+    assert placing.start_cell == 2, "the same batch is a reprint"
+    again.set_ready(["somebody else"], today="")
+    assert again.form.value("start_cell") == (1 + count) % LABEL_SHEETS[other].cell_count + 1
     again.reject()
     settle(page, qtbot)
 
@@ -86,6 +88,7 @@ def test_ticked_members_get_next_years_cards_on_a_new_sheet(
     settle(page, qtbot)
     dialog.save_pdf()
     settle(page, qtbot)
+    ticked_ids = ticked_ids[:4]
     dialog = MembershipCardsDialog(page, page.context, ticked_ids).begin()
     settle(page, qtbot)
     assert dialog.form.value("start_cell") == 6

@@ -169,7 +169,14 @@ class SentMessageDialog(ModalDialog):
 
     def _print(self) -> None:
         if self._document is not None:
-            send_to_printer(self._context, self, self._document.content, self.pages.page_count, on_done=self.accept)
+            send_to_printer(
+                self._context,
+                self,
+                self._document.content,
+                self.pages.page_count,
+                title=self._document.name.removesuffix(".pdf"),
+                on_done=lambda _result: self.accept(),
+            )
 
     def _show_file(self, file: MailAttachment) -> None:
         if file.media_type == _PDF:

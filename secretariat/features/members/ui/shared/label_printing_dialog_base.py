@@ -6,6 +6,9 @@ import io
 from abc import abstractmethod
 from collections.abc import Sequence
 from dataclasses import dataclass
+from datetime import timedelta
+from decimal import Decimal
+from hashlib import sha256
 from pathlib import Path
 from typing import Any, BinaryIO, Self
 
@@ -15,13 +18,14 @@ from PySide6.QtWidgets import QHBoxLayout, QLineEdit, QWidget
 from secretariat.core.errors import UserError
 from secretariat.core.file_names import safe_file_name
 from secretariat.core.i18n import N_, _, for_document, ngettext
+from secretariat.core.locale_formatting import format_number
 from secretariat.core.progress import Progress
-from secretariat.pdf.label_sheet_geometry import LABEL_SHEETS
+from secretariat.pdf.label_sheet_geometry import LABEL_SHEETS, LabelSheet
 from secretariat.ui.actions import act
 from secretariat.ui.context import UiContext
 from secretariat.ui.debounce import make_debounce_timer
 from secretariat.ui.dialogs.base import ModalDialog
-from secretariat.ui.pdf_output import send_to_printer
+from secretariat.ui.pdf_output import PrintResult, send_to_printer
 from secretariat.ui.save_file import get_pdf_file_types, notify_file_saved
 from secretariat.ui.widgets.basic_controls import button, fill_layout, label, row
 from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
@@ -33,6 +37,8 @@ from secretariat.ui.widgets.value_edits import CountEdit
 _DEBOUNCE_MS = 200
 # This many cells render in a third of a second; the preview omits the rest.
 MAX_PREVIEW_CELLS = 400
+# Later than this, the same labels are for another mailing, and go on the partly used sheet.
+_REPRINT_DELAY = timedelta(days=3)
 _FORM_WIDTH = 330
 _ALIGNMENT_KEYS = ("right", "down", "outlines")
 
@@ -45,6 +51,25 @@ class LabelPlacement:
     start_cell: int
     offset_mm: tuple[float, float]
     outlines: bool
+
+
+def _describe_sheet(sheet: LabelSheet) -> str:
+    width, height = (format_number(Decimal(f"{length:.1f}")) for length in (sheet.width, sheet.height))
+    return _(
+        "Avery {ref} – {width} × {height} mm ({count})",
+        ref=sheet.reference,
+        width=width,
+        height=height,
+        count=sheet.cell_count,
+    )
+
+
+def _hash_items(items: Sequence[object]) -> str:
+    """Return a key that recognises a batch without keeping any name in the settings."""
+    digest = sha256()
+    for item in items:
+        digest.update(repr(item).encode())
+    return digest.hexdigest()
 
 
 class MillimetreEdit(QLineEdit):
@@ -94,16 +119,14 @@ class LabelSheetDialog(ModalDialog):
     ) -> None:
         super().__init__(window, title, subtitle, size=QSize(940, 640))
         self.context = context
-        self._target = Path()
         self._today = ""
         self._count = 0
         self._season = ""
+        self._batch_key = ""
         self._kind = self.settings_key or ("cards" if is_cards else "labels")
         self.form = FormWidget()
         format_options = [
-            (ref, _("Avery {ref} – {count} per sheet", ref=ref, count=sheet.cell_count))
-            for ref, sheet in LABEL_SHEETS.items()
-            if sheet.is_cards == is_cards
+            (ref, _describe_sheet(sheet)) for ref, sheet in LABEL_SHEETS.items() if sheet.is_cards == is_cards
         ]
         choice = ComboField(format_options)
         choice.activated.connect(self._propose_start_cell)
@@ -129,7 +152,7 @@ class LabelSheetDialog(ModalDialog):
         self.form.set_values(
             {
                 "sheet": sheet if sheet in LABEL_SHEETS else default_format,
-                "start_cell": self._next_free_cell(str(sheet)),
+                "start_cell": self._find_start_cell(str(sheet)),
                 "right": float(saved.get("right", 0)),
                 "down": float(saved.get("down", 0)),
             }
@@ -200,15 +223,31 @@ class LabelSheetDialog(ModalDialog):
         return self
 
     def set_ready(
-        self, count: int, *, today: str, missing: Sequence[str] = (), summary: str = "", left_out: str = ""
+        self,
+        items: Sequence[object],
+        *,
+        today: str,
+        season: str = "",
+        missing: Sequence[str] = (),
+        summary: str = "",
+        left_out: str = "",
     ) -> None:
-        """Enable printing and show the preview, once ``count`` items are loaded.
+        """Enable printing and show the preview, once the items are loaded.
 
         Args:
+            items: One value per cell. The same items as last time are a reprint, and start at the same cell.
+            season: Name of the season printed. A new one starts a new sheet.
             today: Date text for the proposed file name.
             missing: Names of the omitted members.
             left_out: Warning shown if ``missing`` is not empty.
         """
+        is_cell_typed = self.form.value("start_cell") != self._find_start_cell(str(self.form.value("sheet")))
+        self._season = season
+        self._batch_key = _hash_items(items)
+        if not is_cell_typed:
+            self._propose_start_cell()
+
+        count = len(items)
         self._today = today
         self._count = count
         self.summary_label.setText(summary)
@@ -266,24 +305,22 @@ class LabelSheetDialog(ModalDialog):
         target = self.context.ask_save(self, _("Save as PDF…").rstrip("…"), name, get_pdf_file_types())
         if target is None:
             return
-        self._target = target
         act(
             self.context,
             lambda progress: self.write_sheets(target, placement, progress, is_preview=False),
             lane="files",
             title=_("Preparing the sheets"),
-            on_done=self._on_saved,
+            on_done=lambda _pages: self._on_saved(target, placement),
             owner=self,
         )
 
-    def _on_saved(self, _pages: int) -> None:
-        target = self._target
-        self._save_settings()
+    def _on_saved(self, target: Path, placement: LabelPlacement) -> None:
+        self._save_settings(placement, is_complete=True)
         notify_file_saved(self.context, self, _("File saved: {file}", file=target.name), target)
         self.accept()
 
     def print_sheets(self) -> None:
-        """Render all sheets, then open the print dialog."""
+        """Render all sheets, then open the print dialog. This dialog stays open, to reprint a jammed sheet."""
         placement = self.build_placement()
         if placement is None:
             return
@@ -293,16 +330,13 @@ class LabelSheetDialog(ModalDialog):
             pages = self.write_sheets(buffer, placement, progress, is_preview=False)
             return buffer.getvalue(), pages
 
-        act(
-            self.context, work, lane="files", title=_("Preparing the sheets"), on_done=self._send_to_printer, owner=self
-        )
+        def send(rendered: tuple[bytes, int]) -> None:
+            send_to_printer(self.context, self, *rendered, title=self.windowTitle(), on_done=on_printed)
 
-    def _send_to_printer(self, rendered: tuple[bytes, int]) -> None:
-        send_to_printer(self.context, self, *rendered, on_done=self._on_printed)
+        def on_printed(result: PrintResult) -> None:
+            self._save_settings(placement, is_complete=result.is_complete)
 
-    def _on_printed(self) -> None:
-        self._save_settings()
-        self.accept()
+        act(self.context, work, lane="files", title=_("Preparing the sheets"), on_done=send, owner=self)
 
     # Remembered settings
 
@@ -311,37 +345,41 @@ class LabelSheetDialog(ModalDialog):
         saved = settings.ui.setdefault("sheets", {}) if settings is not None else {}
         return saved if isinstance(saved, dict) else {}
 
-    def set_season(self, season: str) -> None:
-        """Name the season that is printed, so that a new one starts a new sheet. A cell that was typed stays."""
-        is_proposed = self.form.value("start_cell") == self._next_free_cell(str(self.form.value("sheet")))
-        self._season = season
-        if is_proposed:
-            self._propose_start_cell()
+    def _find_start_cell(self, sheet: str) -> int:
+        """Return the cell to propose, from 1: that of the last batch for a reprint, else the first unused one."""
+        saved = self._saved_settings()
+        is_same_batch = saved.get(f"batch_{sheet}") == self._batch_key
+        if is_same_batch and self.context.today().isoformat() <= str(saved.get(f"reprint_until_{sheet}", "")):
+            cell = saved.get(f"start_{sheet}")
+        elif self._season and saved.get(f"season_{sheet}") != self._season:
+            cell = 1
+        else:
+            cell = saved.get(f"next_{sheet}")
 
-    def _next_free_cell(self, sheet: str) -> int:
-        """Return the first unused cell of the last partly used sheet of this format, counting from 1."""
-        if self._season and self._saved_settings().get(f"season_{sheet}") != self._season:
-            return 1
-        cell = self._saved_settings().get(f"next_{sheet}", 1)
         if isinstance(cell, int) and sheet in LABEL_SHEETS and (1 <= cell <= LABEL_SHEETS[sheet].cell_count):
             return cell
         return 1
 
     def _propose_start_cell(self) -> None:
-        self.form.set_values({"start_cell": self._next_free_cell(str(self.form.value("sheet")))})
+        self.form.set_values({"start_cell": self._find_start_cell(str(self.form.value("sheet")))})
 
-    def _save_settings(self) -> None:
-        """Remember the format, the offset and the next free cell. A test print with outlines uses no cell."""
-        placement = self.build_placement()
-        if placement is None:
-            return
+    def _save_settings(self, placement: LabelPlacement, *, is_complete: bool) -> None:
+        """Remember the format, the offset and the cells used. A partial job or a test with outlines uses no cell."""
+        saved = self._saved_settings()
+        sheet = placement.sheet
         right, down = placement.offset_mm
-        self._saved_settings().update({self._kind: placement.sheet, "right": right, "down": down})
-        if not placement.outlines:
+        saved.update({self._kind: sheet, "right": right, "down": down})
+        if placement.outlines:
+            return
+
+        saved[f"batch_{sheet}"] = self._batch_key
+        saved[f"reprint_until_{sheet}"] = (self.context.today() + _REPRINT_DELAY).isoformat()
+        saved[f"start_{sheet}"] = placement.start_cell
+        if is_complete:
             used = placement.start_cell - 1 + self._count
-            self._saved_settings()[f"next_{placement.sheet}"] = used % LABEL_SHEETS[placement.sheet].cell_count + 1
+            saved[f"next_{sheet}"] = used % LABEL_SHEETS[sheet].cell_count + 1
             if self._season:
-                self._saved_settings()[f"season_{placement.sheet}"] = self._season
+                saved[f"season_{sheet}"] = self._season
 
     def _check_start(self, cell: int) -> tuple[str, str] | None:
         count = LABEL_SHEETS[str(self.form.value("sheet"))].cell_count

@@ -1,0 +1,138 @@
+"""Test that every kind of document has black text and clears the printer's margins."""
+
+from __future__ import annotations
+
+import io
+import shutil
+from collections.abc import Callable
+from pathlib import Path
+
+import docx
+import pytest
+
+from secretariat.application import Application
+from secretariat.db.store import Store
+from secretariat.features.charters.documents import SignatoryPoster, write_signatory_poster
+from secretariat.features.meetings.pdf.minutes import MinutesContent, write_minutes_docx
+from secretariat.features.members.membership_card_pdf import CardIssuer, write_card
+from secretariat.features.press.documents import PressReleaseContent, write_release
+from secretariat.features.projects.documents import Attestation, write_attestation
+from secretariat.features.related_members.service import RelatedMembersService
+from secretariat.features.reports.documents import AnnualReportDocument, write_report_pdf
+from secretariat.pdf.label_sheet_geometry import LABEL_SHEETS
+from tests.helpers.pdf.batches import (
+    LETTER_KINDS,
+    OTHER_BATCHES,
+    SHEETS_TO_CUT,
+    build_badges,
+    build_cards,
+    build_labels,
+    build_letters,
+    find_print_defects,
+    write_to_bytes,
+)
+from tests.helpers.pdf.other_documents import BODY, SIGNATORIES, _listing, _minutes
+from tests.helpers.pdf.pdf_samples import HEAD, card
+
+
+def _poster() -> bytes:
+    poster = SignatoryPoster(title="Charte", subtitle="2027", count="1", names=[("Pixel", "1er juin", "Alice")])
+    return write_to_bytes(write_signatory_poster, HEAD, poster)
+
+
+def _press_release() -> bytes:
+    release = PressReleaseContent(
+        dateline="Niort",
+        embargo="Embargo",
+        title="Forum",
+        lead=(),
+        paragraphs=(),
+        quote="Oui",
+        quoted="Alice",
+        notes=(),
+    )
+    return write_to_bytes(write_release, HEAD, release)
+
+
+def _attestation() -> bytes:
+    attestation = Attestation(
+        letterhead=HEAD,
+        title="Label",
+        number="1",
+        statement="Atteste",
+        facts=(("Projet", "Pixel"),),
+        terms=(),
+        place_and_date="Niort",
+        signatories=SIGNATORIES,
+    )
+    return write_to_bytes(write_attestation, attestation)
+
+
+def _annual_report() -> bytes:
+    body = f"{BODY}\n\n[Site](https://example.org)"
+    return write_to_bytes(
+        write_report_pdf, AnnualReportDocument(letterhead=HEAD, title="Rapport", lines=(), body=body, photos={})
+    )
+
+
+def _single_card() -> bytes:
+    return write_to_bytes(write_card, CardIssuer(name="Arvenne"), card())
+
+
+@pytest.mark.parametrize(
+    "build",
+    [
+        *SHEETS_TO_CUT,
+        *OTHER_BATCHES,
+        _listing,
+        _minutes,
+        _poster,
+        _press_release,
+        _attestation,
+        _annual_report,
+        _single_card,
+    ],
+)
+def test_text_is_black_and_clear_of_the_edges(build: Callable[[], bytes]) -> None:
+    assert not find_print_defects(build())
+
+
+@pytest.mark.parametrize("sheet", LABEL_SHEETS)
+def test_every_sheet_format_is_clear_of_the_edges(sheet: str) -> None:
+    if LABEL_SHEETS[sheet].is_cards:
+        assert not find_print_defects(build_cards(sheet))
+        assert not find_print_defects(build_badges(sheet))
+    else:
+        assert not find_print_defects(build_labels(sheet))
+
+
+@pytest.mark.release
+def test_letters_and_reports_are_black_and_clear_of_the_edges(small_demonstration: Path, tmp_path: Path) -> None:
+    app = Application(Store.open(shutil.copy(small_demonstration, tmp_path)))
+    try:
+        for kind in LETTER_KINDS:
+            letters = build_letters(app, kind)
+            letters.write_pages(tmp_path / f"{kind}.pdf", letters.addressees, ())
+
+        assembly = app.meetings.next_assembly_reference()
+        app.print_attendance_sheet(assembly, tmp_path / "attendance.pdf")
+        app.service(RelatedMembersService).print_findings(tmp_path / "related.pdf", app.meetings.find(assembly))
+        app.ledger.write_report_pdf(app.ledger.report(), tmp_path / "accounts.pdf")
+        app.minute_book.print_minute_book(tmp_path / "book.pdf")
+        app.committees.print_officers(tmp_path / "officers.pdf", app.today)
+    finally:
+        app.store.close()
+
+    for file in tmp_path.glob("*.pdf"):
+        assert not find_print_defects(file.read_bytes()), file.name
+
+
+def test_word_minutes_are_black_with_their_fingerprint_clear_of_the_edge() -> None:
+    minutes = MinutesContent(letterhead=HEAD, title="Procès-verbal", facts=(), body=BODY, mark="Empreinte 7ead81a4")
+    document = docx.Document(io.BytesIO(write_to_bytes(write_minutes_docx, minutes)))
+    (section,) = document.sections
+
+    assert section.footer_distance.mm >= 7
+    for paragraph in (*document.paragraphs, *section.footer.paragraphs):
+        assert str(paragraph.style.font.color.rgb) == "000000"
+        assert not any(run.font.color.rgb for run in paragraph.runs)
