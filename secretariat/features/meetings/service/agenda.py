@@ -9,7 +9,6 @@ from sqlalchemy.orm import Session
 
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_, _
-from secretariat.core.questions import ActionQuestion, chooses_alternative
 from secretariat.core.text_normalization import collapse_spaces
 from secretariat.db.attachments import load_attachment_content, store_attachment
 from secretariat.db.statement_cache import load_records_by
@@ -39,6 +38,7 @@ from secretariat.features.meetings.service.service_base import (
     check_meeting_editable,
     check_minutes_not_signed,
 )
+from secretariat.features.meetings.service.subject_questions import ask_for_voted_subject, choose_subject
 from secretariat.features.meetings.voting.models import Resolution
 
 _CLOSING_SUBJECTS = (AgendaSubject.FORMALITIES, AgendaSubject.QUESTIONS)
@@ -185,18 +185,7 @@ def _ask_for_subject(item: MeetingAgendaItem, title: str) -> AgendaSubject:
         former=_(item.subject.label),
         suggested=_(suggested.label),
     )
-    return _choose_subject(item.subject, suggested, _("Change the type of this item?"), text)
-
-
-def ask_for_voted_subject(former: AgendaSubject, suggested: AgendaSubject) -> AgendaSubject:
-    """Ask whether a vote takes the subject that its text suggests, and return the subject chosen."""
-    text = _(
-        "This vote is of type “{former}”, but its text suggests “{suggested}”. The type sets the majority "
-        "and what is declared to the prefecture.",
-        former=_(former.label),
-        suggested=_(suggested.label),
-    )
-    return _choose_subject(former, suggested, _("Change the type of this vote?"), text)
+    return choose_subject(item.subject, suggested, _("Change the type of this item?"), text)
 
 
 def _settle_announced_subject(
@@ -209,20 +198,6 @@ def _settle_announced_subject(
     if suggested in (AgendaSubject.OTHER, subject, guess_voted_subject(former_text)):
         return subject
     return ask_for_voted_subject(subject, suggested)
-
-
-def _choose_subject(former: AgendaSubject, suggested: AgendaSubject, title: str, text: str) -> AgendaSubject:
-    answers = [(suggested, _("Change the type")), (former, _("Keep the type"))]
-    if suggested is AgendaSubject.OTHER:  # The lack of any keyword is weak evidence.
-        answers.reverse()
-    (proposed, proposed_label), (alternative, alternative_label) = answers
-    question = ActionQuestion(
-        title=title,
-        text=text,
-        proposed=proposed_label,
-        alternative=alternative_label,
-    )
-    return alternative if chooses_alternative(question) else proposed
 
 
 def _is_agenda_announced(session: Session, meeting: Meeting, today: date) -> bool:

@@ -294,6 +294,8 @@ class MinutesTextEdit(RichTextEdit):
         if cursor.selectionStart() < start or cursor.selectionEnd() > end:
             return False
         text = self.toPlainText()
+        if typed.isdigit() and typed == cursor.selectedText():  # The second key of « 15 », typed over « 5 ».
+            typed = ""
         edited = text[start : cursor.selectionStart()] + typed + text[cursor.selectionEnd() : end]
 
         # A word being inserted cannot be judged yet: the checks of the minutes see it once it is whole.

@@ -26,7 +26,7 @@ from secretariat.features.meetings.rules.agenda_subjects import (
     guess_voted_subject,
 )
 from secretariat.features.meetings.rules.states import AssemblyPart, Ballot, MeetingState
-from secretariat.features.meetings.service.agenda import ask_for_voted_subject
+from secretariat.features.meetings.service.subject_questions import ask_for_voted_subject
 from secretariat.features.meetings.voting.commands import SaveResolution
 from secretariat.features.meetings.voting.models import Election, NamedVote, OnlineBox, Resolution, VoteCount
 from secretariat.features.meetings.voting.queries import elections as election_queries
