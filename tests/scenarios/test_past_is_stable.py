@@ -8,8 +8,8 @@ import pytest
 
 from secretariat.application import Application
 from secretariat.core.member_kind import MemberKind
-from tests.helpers.past.changes import CHANGES, RENEWAL_CHANGES, admit_newcomer, change_guardian
-from tests.helpers.past.readers import DAY_READERS, READERS, read_deposit_slip, read_receipts
+from tests.helpers.past.changes import CHANGES, GOVERNANCE_CHANGES, RENEWAL_CHANGES, admit_newcomer, change_guardian
+from tests.helpers.past.readers import DAY_READERS, READERS, read_deposit_slip, read_receipts, read_report
 from tests.helpers.past.sample import PastSample, create_past_sample
 
 pytestmark = [pytest.mark.gate, pytest.mark.both_databases]
@@ -59,6 +59,11 @@ def test_a_past_day_of_the_running_season_reads_the_same(sample: PastSample) -> 
     # The season's later arrivals are offered on rolls and attendance lists, in case they were only typed in late.
     sample.go_to(JUNE)
     check_stable(sample, DAY_READERS, [change for change in CHANGES if change is not admit_newcomer])
+
+
+def test_rolls_boards_and_commissions_read_the_same_after_they_are_renewed(sample: PastSample) -> None:
+    sample.go_to(OCTOBER)
+    check_stable(sample, [*DAY_READERS, read_report], GOVERNANCE_CHANGES)
 
 
 def test_a_day_reads_the_same_once_the_season_has_turned(sample: PastSample) -> None:

@@ -1,14 +1,20 @@
-"""Change the present in every way. To add one, write a function and list it in ``CHANGES``."""
+"""Change the present in every way. To add one, write a function and list it below."""
 
 from dataclasses import replace
 from datetime import date
 
+from secretariat.features.association.commands import SetStatute
+from secretariat.features.association.rules import MeetingKind
+from secretariat.features.committees.commands import EndMandate, NameOfficers
+from secretariat.features.committees.rules import CommitteeKind, MandateFunction
 from secretariat.features.dues.commands import SaveEnrolment, SetDiscount, StartSeason
 from secretariat.features.dues.rules.enrolment_edits import EnrolmentEdit
 from secretariat.features.ledger.rules.kinds import PaymentMethod
-from secretariat.features.members.commands import NewGuardian, Readmit
+from secretariat.features.meetings.minutes.commands import StatedCandidate, TypeUpElection
+from secretariat.features.members.commands import NewGuardian, Readmit, SaveCategory
 from secretariat.features.members.rules.discounts import Discount
 from secretariat.features.members.rules.members import State
+from secretariat.features.merge.commands import ChangeFirm
 from tests.helpers.past.sample import YEAR, PastSample
 
 NEXT_YEAR = YEAR + 1
@@ -87,6 +93,54 @@ def admit_newcomer(sample: PastSample) -> None:
     sample.add_member("Inès", "Normal", "Jazz")
 
 
+def change_voting_rights(sample: PastSample) -> None:
+    sample.app.members.save_category(SaveCategory(id=sample.ids["Soutien"], name="Soutien", votes=5))
+    sample.app.members.save_category(SaveCategory(id=sample.ids["Normal"], name="Normal", is_voting=False))
+
+
+def amend_quorums(sample: PastSample) -> None:
+    for kind in (MeetingKind.ORDINARY, MeetingKind.EXTRAORDINARY, MeetingKind.BOARD):
+        sample.app.association.set_statute(
+            SetStatute(meeting_kind=kind, name="quorum", value="9/10", effective_on=sample.app.today)
+        )
+
+
+def replace_committee_members(sample: PastSample) -> None:
+    for committee in ("Conseil", "Commission Gala"):
+        seat_id = sample.find_seat_id(committee, "Hugo")
+        sample.app.committees.end_mandate(EndMandate(mandate_id=seat_id, ended_on=sample.app.today))
+        sample.add_seat(committee, "Félix", replaces_id=seat_id)
+
+
+def create_commission(sample: PastSample) -> None:
+    sample.add_committee("Commission Jeunes", CommitteeKind.COMMISSION)
+    people = ((MandateFunction.LEADER, sample.person_ids["Anne"]), (MandateFunction.MEMBER, "Yann Wamytan"))
+    sample.app.committees.name_officers(NameOfficers(officers=people, body_id=sample.ids["Commission Jeunes"]))
+
+
+def change_employer(sample: PastSample) -> None:
+    if not sample.is_club:
+        sample.app.merge.change_firm(
+            ChangeFirm(
+                contact_id=sample.app.members.member(sample.ids["Emma"]).contacts[0].id,
+                organisation_id=sample.ids["Anne"],
+                since=sample.app.today,
+                clubs=frozenset({sample.find_seat_id("Commission Gala", "Emma")}),
+            )
+        )
+
+
+def renew_board(sample: PastSample) -> None:
+    candidates = (
+        StatedCandidate(person=sample.person_ids["Gaëlle"], offices=(MandateFunction.PRESIDENT,)),
+        StatedCandidate(person=sample.person_ids["Anne"], offices=(MandateFunction.TREASURER,)),
+    )
+    meeting_id = sample.add_meeting(MeetingKind.ORDINARY)
+    sample.app.minutes.type_up_election(
+        TypeUpElection(meeting_id=meeting_id, body_id=sample.ids["Conseil"], candidates=candidates)
+    )
+
+
 RENEWAL_CHANGES = (raise_prices, choose_other_rates_and_classes, give_discount, renew)
 """Changes that concern the next season alone, even when they are made in June."""
 
@@ -100,4 +154,17 @@ CHANGES = (
     readmit,
     admit_newcomer,
 )
-"""All changes, in the order in which they are made."""
+"""Changes to members and dues, in the order in which they are made."""
+
+GOVERNANCE_CHANGES = (
+    replace_committee_members,
+    create_commission,
+    change_employer,
+    renew_board,
+    change_voting_rights,
+    amend_quorums,
+)
+"""Changes to who sits and who votes.
+
+They are apart because a certificate is signed by today's president, and cards and exports name today's contacts.
+"""

@@ -34,6 +34,31 @@ def read_roll(sample: PastSample) -> list[object]:
     return [*roll.entries, roll.quorum]
 
 
+def read_frozen_roll(sample: PastSample) -> list[object]:
+    """Read the roll of an assembly with ticks, its count, and what « Mettre la liste à jour » would change."""
+    meetings = sample.app.meetings
+    meeting_id = sample.ticked_assembly_id
+    roll = meetings.detail_and_roll(meeting_id)[1]
+    return [*roll.entries, meetings.quorum(meeting_id, roll), *meetings.roll_differences(meeting_id)]
+
+
+def read_committee_rolls(sample: PastSample) -> list[object]:
+    rolls = [sample.app.meetings.detail_and_roll(meeting_id)[1] for meeting_id in sample.committee_meeting_ids]
+    assert all(roll.entries for roll in rolls)
+    return [line for roll in rolls for line in (*roll.entries, roll.quorum)]
+
+
+def read_seats(sample: PastSample) -> list[object]:
+    seats = sample.app.committees.mandates(on=DAY)
+    return [
+        (seat.body, seat.person, seat.organisation, seat.title, seat.starts_on) for seat in seats if seat.is_sitting
+    ]
+
+
+def read_officers(sample: PastSample) -> list[object]:
+    return list(sample.app.committees.officers(DAY))
+
+
 def read_convened(sample: PastSample) -> list[object]:
     letters = sample.app.meetings.convocation_letters(sample.assembly_id, with_candidates=False)
     return [row.name for row in letters.addressees]
@@ -112,7 +137,9 @@ def read_receipts(sample: PastSample) -> list[object]:
 
 def read_report(sample: PastSample) -> list[object]:
     detail = sample.app.reports.detail(YEAR)
-    return [*detail.report.figures, *detail.report.sentences.values(), *detail.lines.items()]
+    chapters = sample.app.reports.chapters(detail.report)
+    assert any("Commission Gala" in chapter.listing for chapter in chapters)
+    return [*detail.report.figures, *detail.report.sentences.values(), *detail.lines.items(), *chapters]
 
 
 def read_grant_figures(sample: PastSample) -> list[object]:
@@ -124,6 +151,10 @@ DAY_READERS = (
     read_member_list,
     read_member_counts,
     read_roll,
+    read_frozen_roll,
+    read_committee_rolls,
+    read_seats,
+    read_officers,
     read_convened,
     read_attendance_list,
     read_registrations,

@@ -11,13 +11,17 @@ from secretariat.application.initial_setup import InitialSetup
 from secretariat.core.clock import FixedClock
 from secretariat.core.member_kind import MemberKind
 from secretariat.features.association.commands import CreateAssociation
-from secretariat.features.association.rules import MembershipYearKind
+from secretariat.features.association.rules import MeetingKind, MembershipYearKind
+from secretariat.features.committees.commands import SaveCommittee, SaveMandate
+from secretariat.features.committees.rules import CommitteeKind, MandateFunction
 from secretariat.features.dues.commands import CallDues
 from secretariat.features.dues.rules.rates import PricedActivity, Rate
 from secretariat.features.events.commands.events import RegisterParticipant
 from secretariat.features.ledger.rules.kinds import PaymentMethod
-from secretariat.features.members.commands import AddMember, ChangeState, NewGuardian, SaveCategory
-from secretariat.features.members.rules.members import State
+from secretariat.features.meetings.commands import RecordPresence, SaveMeeting
+from secretariat.features.meetings.rules.states import AttendanceStatus
+from secretariat.features.members.commands import AddMember, ChangeState, NewContact, NewGuardian, SaveCategory
+from secretariat.features.members.rules.members import ContactRoleKind, State
 from tests.helpers.families import add_person
 from tests.helpers.services.events import draft
 from tests.helpers.services.meetings_sample import build_assembly
@@ -41,13 +45,19 @@ _MEMBERS = {
 
 @dataclass
 class PastSample:
-    """Hold the association, with the ids of its rates, activities and members by name."""
+    """Hold the association, with the ids of its rates, activities, members and committees by name.
+
+    ``person_ids`` are those of a club's members, or of the representatives of a cluster's.
+    """
 
     app: Application
     folder: Path
     is_club: bool
     ids: dict[str, int] = field(default_factory=dict)
+    person_ids: dict[str, int] = field(default_factory=dict)
+    committee_meeting_ids: list[int] = field(default_factory=list)
     assembly_id: int = 0
+    ticked_assembly_id: int = 0
     dinner_id: int = 0
     slip_id: int = 0
 
@@ -66,8 +76,38 @@ class PastSample:
         if self.is_club:
             born_on = date(2015 if name == "Chloé" else 1990, 5, 4)
             self.ids[name] = add_person(self.app, f"{name} Marin", born_on=born_on, **fields)
+            self.person_ids[name] = self.ids[name]
         else:
-            self.ids[name] = self.app.members.add_member(AddMember(name=f"Atelier {name}", **fields))
+            contact = NewContact(first_name=name, last_name="Marin", roles=(ContactRoleKind.REPRESENTATIVE,))
+            self.ids[name] = self.app.members.add_member(
+                AddMember(name=f"Atelier {name}", contacts=(contact,), **fields)
+            )
+            self.person_ids[name] = self.app.members.member(self.ids[name]).contacts[0].person_id
+
+    def add_committee(self, name: str, kind: CommitteeKind) -> None:
+        self.ids[name] = self.app.committees.save_committee(SaveCommittee(name=name, kind=kind))
+
+    def add_seat(self, committee: str, name: str, **fields: Any) -> None:
+        """Seat a member, or its representative, from today."""
+        self.app.committees.save_mandate(
+            SaveMandate(
+                body_id=self.ids[committee],
+                person_id=self.person_ids[name],
+                organisation_id=None if self.is_club else self.ids[name],
+                starts_on=self.app.today,
+                **fields,
+            )
+        )
+
+    def find_seat_id(self, committee: str, name: str) -> int:
+        seats = self.app.committees.mandates(self.ids[committee])
+        return next(seat.id for seat in seats if seat.person_id == self.person_ids[name])
+
+    def add_meeting(self, kind: MeetingKind, body_id: int | None = None) -> int:
+        """Add a meeting held today, and return its id."""
+        return self.app.meetings.save_meeting(
+            SaveMeeting(kind=kind, body_id=body_id, held_on=self.app.today, starts=None)
+        )
 
     def change_state(self, name: str, state: State) -> None:
         self.app.members.change_state(
@@ -90,11 +130,12 @@ class PastSample:
 
 
 def create_past_sample(app: Application, folder: Path, kind: MemberKind) -> PastSample:
-    """Enter each fact on its day. Nothing is frozen or locked, so that every reader has to find the past itself."""
+    """Enter each fact on its day. Only one roll is frozen, so that every other reader has to find the past itself."""
     sample = PastSample(app, folder, is_club=kind is MemberKind.PERSONS)
     sample.go_to(date(YEAR, 9, 5))
     _create_association(sample, kind)
     _enrol_members(sample)
+    _create_committees(sample)
 
     sample.go_to(date(2027, 1, 15))
     sample.change_state("David", State.RESIGNED)
@@ -102,6 +143,7 @@ def create_past_sample(app: Application, folder: Path, kind: MemberKind) -> Past
 
     sample.go_to(DAY)
     _hold_dinner(sample)
+    _hold_other_meetings(sample)
     return sample
 
 
@@ -138,6 +180,34 @@ def _enrol_members(sample: PastSample) -> None:
     payer_ids = [sample.ids[name] for name in _MEMBERS if name != "Gaëlle"]
     sample.app.dues.mark_paid(payer_ids, PaymentMethod.CHEQUE, sample.app.today)
     sample.slip_id = sample.app.dues.create_deposit_slip(sample.app.dues.undeposited_cheques().ids).id
+
+
+def _create_committees(sample: PastSample) -> None:
+    # The board's terms end before ``DAY``, so it is in office only because nobody has renewed it.
+    sample.add_committee("Conseil", CommitteeKind.BOARD)
+    offices = {"Anne": MandateFunction.PRESIDENT, "Bruno": MandateFunction.TREASURER}
+    for name in ("Anne", "Bruno", "Emma", "Hugo"):
+        sample.add_seat(
+            "Conseil", name, function=offices.get(name, MandateFunction.MEMBER), planned_end_on=date(2027, 3, 1)
+        )
+
+    sample.add_committee("Commission Gala", CommitteeKind.COMMISSION)
+    sample.add_seat("Commission Gala", "Emma", function=MandateFunction.LEADER)
+    for name in ("Gaëlle", "Hugo"):
+        sample.add_seat("Commission Gala", name)
+
+
+def _hold_other_meetings(sample: PastSample) -> None:
+    for kind, committee in ((MeetingKind.BOARD, "Conseil"), (MeetingKind.COMMISSION, "Commission Gala")):
+        sample.committee_meeting_ids.append(sample.add_meeting(kind, sample.ids[committee]))
+
+    sample.ticked_assembly_id = sample.add_meeting(MeetingKind.EXTRAORDINARY)
+    for name in ("Anne", "Bruno", "Hugo"):
+        sample.app.meetings.record_presence(
+            RecordPresence(
+                meeting_id=sample.ticked_assembly_id, presence=AttendanceStatus.PRESENT, party_id=sample.ids[name]
+            )
+        )
 
 
 def _hold_dinner(sample: PastSample) -> None:

@@ -57,7 +57,7 @@ class MandateEditor(FormPanel):
         self._mandate: MandateRow | None = None
         self._today = read_system_date()
         self._dated_body_ids: set[int] = set()
-        self.person = build_person_picker(outsiders=Outsiders.ADDED)
+        self.person = build_person_picker()
         self._kinds: dict[int, CommitteeKind] = {}
         self.body = ComboField([(None, "")])
         self.function = ComboField([(function, _(function.label)) for function in MandateFunction])
@@ -157,6 +157,7 @@ class MandateEditor(FormPanel):
 
     def _on_committee_changed(self) -> None:
         """Adapt the function titles, and hide the election and signature fields for clubs and commissions."""
+        self.person.outsiders = Outsiders.ADDED if self._kind in JOINABLE_KINDS else Outsiders.REFUSED
         self.form.set_required("starts_on", not self._has_no_start)
         self._start.setPlaceholderText(_("Already in office") if self._has_no_start else "")
         self.function.set_options(

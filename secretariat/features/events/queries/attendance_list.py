@@ -4,8 +4,9 @@ from __future__ import annotations
 
 from collections.abc import Collection, Mapping
 from dataclasses import replace
+from datetime import date
 
-from sqlalchemy import and_, select
+from sqlalchemy import and_, case, select
 from sqlalchemy.orm import Session, aliased
 
 from secretariat.core.field_copying import copy_fields
@@ -39,7 +40,7 @@ def load_attendance_list(session: Session, event: Event) -> tuple[AttendanceList
 
     listed = {row.person_id or name_key(row.name) for row in rows}
     members = load_attendance_members(session, event.first_day)
-    for member in _load_member_lines(session, members):
+    for member in _load_member_lines(session, members, event.first_day):
         if listed.isdisjoint((member.person_id, name_key(member.name))):
             listed.add(member.person_id or name_key(member.name))
             rows.append(member)
@@ -74,16 +75,21 @@ def _add_groups(
     return tuple(map(complete, rows))
 
 
-def _load_member_lines(session: Session, member_ids: Collection[int]) -> list[AttendanceListRow]:
-    """Load a line for each member; an organisation is listed through its contacts, if any."""
+def _load_member_lines(session: Session, member_ids: Collection[int], day: date) -> list[AttendanceListRow]:
+    """Load a line for each member; an organisation is listed through its contacts on a day, if any.
+
+    Later contacts are offered too, in case they were typed in late. They come last, so that a person who has changed
+    employer since is first found with that day's.
+    """
+    has_not_left = Contact.until.is_(None) | (Contact.until >= day)
     person = aliased(Party)
     query = (
         select(Party, person, Contact.email)
         .select_from(Party)
-        .outerjoin(Contact, and_(Contact.organisation_id == Party.id, Contact.until.is_(None)))
+        .outerjoin(Contact, and_(Contact.organisation_id == Party.id, has_not_left))
         .outerjoin(person, and_(person.id == Contact.person_id, person.is_archived.is_(False)))
         .where(Party.id.in_(select(Membership.party_id)))
-        .order_by(Party.id, Contact.id)
+        .order_by(case((Contact.since > day, 1), else_=0), Party.id, Contact.id)
     )
 
     rows = []

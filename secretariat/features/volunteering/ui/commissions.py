@@ -207,7 +207,7 @@ class ClubPage(QWidget):
             column(row((self.about, 1), self.edit), row(self.parts, None, self.add), self._joining_row)
         )
         self.warnings = ResultStrip("warn", "")
-        details = column(self._head, (wrap_in_card(self._stack), 1), self.undated, self.warnings)
+        details = column(self._head, self.undated, (wrap_in_card(self._stack), 1), self.warnings)
         self.setLayout(row(self.choice, (details, 1), spacing=16))
         self.choice.selectionModel().currentChanged.connect(self._on_club_chosen)
         self.parts.chosen.connect(self._show_part)
