@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 from dataclasses import dataclass
 from datetime import date
-from typing import Any
+from typing import Any, NamedTuple
 
 from secretariat.core.i18n import Reason, _
 from secretariat.core.postal_addresses import PostalAddress
@@ -16,6 +16,13 @@ from secretariat.features.members.rules.family_mail import FamilyMail
 from secretariat.features.members.rules.field_definitions import AddressFacts, PartyFacts, PersonFacts
 from secretariat.features.members.rules.filter_criteria import Criterion
 from secretariat.features.members.rules.members import AddressKind, Channel, ContactRoleKind, PartyKind, State
+
+
+class CompanyGroup(NamedTuple):
+    """Identify a group by the party at its head."""
+
+    id: int
+    name: str
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

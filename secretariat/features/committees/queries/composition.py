@@ -31,7 +31,8 @@ from secretariat.features.committees.rules import (
 )
 from secretariat.features.committees.terms import count_successive_mandates
 from secretariat.features.dues.queries import load_dues_statuses
-from secretariat.features.members.queries.company_groups import CompanyGroup, load_company_groups
+from secretariat.features.members.queries.company_groups import load_company_groups
+from secretariat.features.members.rows import CompanyGroup
 
 # Mandates that expired longer ago than this no longer get a warning.
 _RECENT_DAYS = 730

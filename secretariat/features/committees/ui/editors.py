@@ -136,7 +136,8 @@ class MandateEditor(FormPanel):
         predecessors = sorted(mandates, key=lambda other: (other.starts_on, other.id), reverse=True)
         others = [other for other in predecessors if mandate is None or other.id != mandate.id]
         self.replaces.set_options([(None, "—"), *((other.id, _format_predecessor(other)) for other in others)])
-        if mandate is None and self._kinds.get(values["body_id"]) in JOINABLE_KINDS:
+        is_commission = any(body.id == values["body_id"] and body.kind in JOINABLE_KINDS for body in committees)
+        if mandate is None and is_commission:
             values["starts_on"] = today
         elif values["starts_on"] == SINCE_ALWAYS:
             values["starts_on"] = None

@@ -2,23 +2,15 @@
 
 from __future__ import annotations
 
-from typing import NamedTuple
-
 from sqlalchemy import exists, select
 from sqlalchemy.orm import Session
 
 from secretariat.db.statement_cache import alias
 from secretariat.features.members.models import Membership, Party, PartyName
 from secretariat.features.members.queries.members import select_absorbed_ids
+from secretariat.features.members.rows import CompanyGroup
 from secretariat.features.members.rules.company_groups import GroupNameIndex, find_group_head
 from secretariat.features.members.rules.members import PartyKind
-
-
-class CompanyGroup(NamedTuple):
-    """Identify a group by the party at its head."""
-
-    id: int
-    name: str
 
 
 def load_company_groups(session: Session) -> dict[int, CompanyGroup]:

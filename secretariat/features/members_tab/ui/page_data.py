@@ -19,8 +19,14 @@ from secretariat.features.association.rules.statutory_dates import MembershipPer
 from secretariat.features.dues.rows.dues import ScaleRow
 from secretariat.features.dues.rows.enrolment_form import EnrolmentDraft
 from secretariat.features.dues.rules.scale_brackets import find_scale_line, format_bracket
-from secretariat.features.members.queries.company_groups import CompanyGroup
-from secretariat.features.members.rows import CategoryRow, CollegeRow, DomainRow, MemberDetail, SavedListRow
+from secretariat.features.members.rows import (
+    CategoryRow,
+    CollegeRow,
+    CompanyGroup,
+    DomainRow,
+    MemberDetail,
+    SavedListRow,
+)
 from secretariat.features.members.rules.company_groups import GroupNameIndex
 from secretariat.features.members.rules.extra_fields import PROGRAM_FIELDS, ExtraField
 from secretariat.features.members.rules.members import PartyKind
