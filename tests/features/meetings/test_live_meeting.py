@@ -311,6 +311,7 @@ def test_notes_are_kept_changed_and_removed(app: Application, clock: FixedClock)
 def test_the_desk_refuses_with_the_reason_and_keeps_it_if_told_to(app: Application, clock: FixedClock) -> None:
     meeting, people = prepare_board(app)
     app.proxies.record(RecordProxy(meeting_id=meeting, giver_id=people["Hugo"], holder_id=people["Léa"]))
+    app.proxies.change_blank_policy(meeting)  # The proposed answer is not to count them.
     blank = RecordProxy(meeting_id=meeting, giver_id=people["Inès"])
     with pytest.raises(InvalidProxyError, match="Inès"):
         app.proxies.record(blank)
