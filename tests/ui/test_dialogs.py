@@ -407,7 +407,7 @@ def test_every_dialog_is_whole_and_closed_by_echap(opened: MainWindow, hands: Si
 
 def test_every_dialog_is_walked() -> None:
     dialogs = find_subclasses(QDialog, UI)
-    bases = {base for dialog in dialogs for base in dialog.__bases__} - {FormDialog}  # it is also used as it is
+    bases = {base for dialog in dialogs for base in dialog.__bases__} - {FormDialog, FactDialog}  # also used directly
     assert dialogs - bases == set(OPENERS)
 
 

@@ -16,7 +16,7 @@ from secretariat.features.mail.rows import Addressee
 from secretariat.features.meetings.live_meeting.rules import QuorumCount
 from secretariat.features.meetings.proxies.rules import EvaluatedProxy
 from secretariat.features.meetings.rules.agenda_subjects import AgendaSubject
-from secretariat.features.meetings.rules.attendance_totals import AttendanceTotals
+from secretariat.features.meetings.rules.attendance_totals import AttendanceTotals, TotalsRequirements
 from secretariat.features.meetings.rules.convocation import ConvocationDeadline, PostponementRow
 from secretariat.features.meetings.rules.electoral_roll import RollEntry
 from secretariat.features.meetings.rules.quorum import QuorumFigures
@@ -429,3 +429,18 @@ class MinutesDraft:
     quorum: QuorumFigures | None
     quorum_count: QuorumCount
     is_by_email: bool
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class TotalsFormData:
+    """Hold an assembly's ``saved`` totals, if any, and the counts of ticks and proxies that prefill new ones."""
+
+    saved: AttendanceTotals | None
+    ticked_count: int
+    proxy_count: int
+    required: TotalsRequirements
+
+    @property
+    def is_offered(self) -> bool:
+        """Return whether the attendance opens on the totals: they are allowed, and nobody is ticked."""
+        return not (self.required.obstacle or self.ticked_count)

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
 from datetime import date
 
 from sqlalchemy.orm import Session
@@ -16,26 +15,12 @@ from secretariat.features.meetings.queries.applicable_statutes import list_vote_
 from secretariat.features.meetings.queries.electoral_roll import load_roll_detail
 from secretariat.features.meetings.queries.meetings import load_attendance_records, load_meeting_statutes
 from secretariat.features.meetings.queries.quorum import load_counting_detail, load_opening_snapshot
-from secretariat.features.meetings.rules.attendance_totals import AttendanceTotals, TotalsRequirements
+from secretariat.features.meetings.rows import TotalsFormData
+from secretariat.features.meetings.rules.attendance_totals import TotalsRequirements
 from secretariat.features.meetings.rules.states import AttendanceStatus, MeetingState
 from secretariat.features.meetings.voting.queries.resolutions import load_advance_voter_ids, load_resolutions
 
 _ATTENDING = (AttendanceStatus.PRESENT, AttendanceStatus.REMOTE, AttendanceStatus.REPRESENTED)
-
-
-@dataclass(frozen=True, slots=True, kw_only=True)
-class TotalsFormData:
-    """Hold an assembly's ``saved`` totals, if any, and the counts of ticks and proxies that prefill new ones."""
-
-    saved: AttendanceTotals | None
-    ticked_count: int
-    proxy_count: int
-    required: TotalsRequirements
-
-    @property
-    def is_offered(self) -> bool:
-        """Return whether the attendance opens on the totals: they are allowed, and nobody is ticked."""
-        return not (self.required.obstacle or self.ticked_count)
 
 
 def load_totals_form(session: Session, meeting: Meeting, today: date) -> TotalsFormData:

@@ -8,11 +8,11 @@ from secretariat.core.questions import ActionQuestion, chooses_alternative
 from secretariat.features.meetings.models import Meeting
 from secretariat.features.meetings.proxies.mutations import changing_attendance
 from secretariat.features.meetings.queries.attendance_totals import (
-    TotalsFormData,
     load_ticked_members,
     load_totals_form,
     load_totals_requirements,
 )
+from secretariat.features.meetings.rows import TotalsFormData
 from secretariat.features.meetings.rules.attendance_totals import AttendanceTotals, find_totals_errors
 from secretariat.features.meetings.service.roll import ensure_frozen_roll
 from secretariat.features.meetings.service.service_base import MeetingsServiceBase, check_minutes_not_signed

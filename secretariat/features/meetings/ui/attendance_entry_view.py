@@ -25,8 +25,7 @@ from secretariat.features.meetings.live_meeting.rules import QuorumCount
 from secretariat.features.meetings.minutes.rules.attendance_text import format_attendance_totals
 from secretariat.features.meetings.planning.rows import SecondMeetingWindow
 from secretariat.features.meetings.proxies.rules import VOID_STATUSES
-from secretariat.features.meetings.queries.attendance_totals import TotalsFormData
-from secretariat.features.meetings.rows import MeetingAttendanceRow, MeetingDetail
+from secretariat.features.meetings.rows import MeetingAttendanceRow, MeetingDetail, TotalsFormData
 from secretariat.features.meetings.rules.states import LOCKED_MINUTES, PRESENCE_LABELS, AttendanceStatus, MeetingState
 from secretariat.features.meetings.text.meeting_phrases import format_quorum_count
 from secretariat.features.meetings.ui.meeting_forms import SecondMeetingDialog

@@ -13,7 +13,7 @@ from PySide6.QtWidgets import QWidget
 from secretariat.core.errors import UserError, ValidationError
 from secretariat.core.i18n import _, ngettext, pgettext
 from secretariat.db.version_conflicts import check_value_unchanged
-from secretariat.features.meetings.queries.attendance_totals import TotalsFormData
+from secretariat.features.meetings.rows import TotalsFormData
 from secretariat.features.meetings.rules.attendance_totals import AttendanceTotals
 from secretariat.features.meetings.ui.minutes.generic_fact_dialog import FactDialog
 from secretariat.ui.context import UiContext

@@ -83,10 +83,18 @@ def create_past_assembly(club: MainWindow, title: str = "") -> MeetingsPage:
     set_control_value(page.editor.form.fields["title"].control, title)
     page.editor.record.click()
     settle(club)
+    assert page.view.detail is not None
+    if not page.view.detail.statutes.votes_by_college:
+        choose_names(club)
+    return page
+
+
+def choose_names(club: MainWindow) -> None:
+    """Leave the dialog of totals for the list of names."""
+    settle(club)
     dialog(AttendanceTotalsDialog).names_button.click()
     club.activateWindow()
     settle(club)
-    return page
 
 
 def tick_attendance(page: MeetingsPage, wait: Callable[[], object]) -> None:
@@ -273,6 +281,7 @@ def test_texts_follow_their_titles_and_a_move_is_to_be_declared(club: MainWindow
     meeting = page.view.detail
     assert meeting is not None
     page.go_to_step("minutes")
+    choose_names(club)
     assert page.attendance.isVisible()
     page.attendance.tick_all.click()
     wait()

@@ -34,8 +34,8 @@ from secretariat.features.meetings.minutes.rules.meeting_facts import (
     PauseFact,
     ResolutionFact,
 )
-from secretariat.features.meetings.queries.attendance_totals import TotalsFormData
 from secretariat.features.meetings.routes import LiveMeetingRoute, MeetingRoute, MeetingStep
+from secretariat.features.meetings.rows import TotalsFormData
 from secretariat.features.meetings.rules.agenda_subjects import get_standard_resolution_text
 from secretariat.features.meetings.rules.states import MeetingState
 from secretariat.features.meetings.ui.minutes import fact_dialogs as facts
