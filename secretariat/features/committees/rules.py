@@ -253,7 +253,7 @@ def format_offices_title(offices: Sequence[MandateFunction], civility: str) -> s
 
 
 def neutralise_title(title: str, civility: str) -> str:
-    """Give both genders of a title, « Trésorier(ère) », if the civility is unknown. Custom titles are kept."""
+    """Name the office, « Trésorerie », in place of its holder if the civility is unknown. Custom titles are kept."""
     if infer_gender(civility) is not Gender.NONE:
         return title
     neutral_by_label = {

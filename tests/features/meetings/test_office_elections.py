@@ -117,7 +117,7 @@ def test_the_sentence_states_only_what_was_entered(club):
     item_id = club.app.meetings.save_agenda_item(SaveAgendaItem(meeting_id=club.meeting_id, title="Élection du bureau"))
     club.elect((Office.TREASURER, club.camille), (Office.PRESIDENT, club.alice))
     (election,) = club.app.voting.elections(club.meeting_id)
-    names = "Mme Alice Zola comme présidente et Camille Morel comme trésorier(ère)"
+    names = "Mme Alice Zola comme présidente et Camille Morel au poste de trésorier"
 
     def word(**fields):
         club.elect((Office.TREASURER, club.camille), (Office.PRESIDENT, club.alice), election_id=election.id, **fields)
@@ -189,8 +189,9 @@ def test_the_second_election_of_a_board_renews_keeps_and_ends_seats(club):
     assert club.seats() == ["Alice", "Bruno", "Denise", "Étienne"]
     assert club.officers()["Alice"] == "Présidente"
     assert club.statement(meeting_id) == (
-        "L’assemblée réélit au conseil d’administration Mme Denise Roy et Mme Alice Zola et élit M. Étienne Abeille, "
-        "par 5 voix pour. Camille Morel quitte ses fonctions."
+        "L’assemblée réélit au conseil d’administration Mme Denise Roy et Mme Alice Zola. "
+        "Elle élit M. Étienne Abeille. "
+        "Vote sur toute la liste : 5 voix pour. Camille Morel quitte ses fonctions."
     )
     assert len(club.app.meetings.attendance(club.add_meeting(club.app.today, MeetingKind.BOARD))) == 4
     assert not any(detail.warnings for detail in club.app.committees.overview())

@@ -202,6 +202,7 @@ def load_statement(session: Session, election: Election) -> str:
         return format_rejected_list(voters, elected_to, [text for _row, text in named], counts)
     return format_election_statement(
         voters=voters,
+        is_feminine=kind not in (MeetingKind.BOARD, MeetingKind.BUREAU),
         elected_to=elected_to,
         reelected=[text for row, text in named if row.is_reelected],
         elected=[text for row, text in named if not row.is_reelected],

@@ -5,12 +5,13 @@ from __future__ import annotations
 import re
 from collections.abc import Iterator, Sequence
 
-from secretariat.core.i18n import N_, _, ngettext
+from secretariat.core.i18n import N_, _, ngettext, pgettext
 from secretariat.core.locale_formatting import format_list
 from secretariat.core.text_normalization import capitalise_first, normalize
-from secretariat.features.committees.rules import CommitteeKind, MandateFunction, format_offices_title, neutralise_title
+from secretariat.features.committees.rules import CommitteeKind, MandateFunction, format_offices_title
 from secretariat.features.meetings.minutes.rules.name_formatting import build_formatted_name
 from secretariat.features.meetings.voting.rules.list_vote import ListVote
+from secretariat.features.members.rules.members import Gender, infer_gender
 
 _OFFICE_ELECTION = re.compile(
     r"\b((re)?elections?|elire|designation|nomination|renouvellement|constitution)\b.*"
@@ -57,21 +58,34 @@ def format_elected_to(kind: CommitteeKind, name: str) -> str:
 def format_election_statement(
     *,
     voters: str,
+    is_feminine: bool,
     elected_to: str,
     reelected: Sequence[str],
     elected: Sequence[str],
     counts: tuple[int | None, int | None, int | None],
     is_unanimous: bool,
 ) -> str:
-    """State an election in one sentence. ``counts`` are the votes for, against and the abstentions on the list."""
+    """State who elects whom.
+
+    ``is_feminine`` is the grammatical gender of ``voters``. ``counts`` are the votes for, against and the abstentions
+    on the whole list.
+    """
     clauses = []
     for message, names in ((N_("re-elects {names}"), reelected), (N_("elects {names}"), elected)):
         if names:
             words = (_("unanimously") if is_unanimous else "", elected_to, format_list(names))
             clauses.append(_(message, names=" ".join(filter(None, words))))
             elected_to = ""
-    sentence = f"{capitalise_first(voters)} {format_list(clauses)}"
+
     votes = _format_counts(*counts)
+    if elected and len(reelected) > 1:  # One sentence would hide where the first list of names ends.
+        pronoun = pgettext("feminine body", "It") if is_feminine else pgettext("masculine body", "It")
+        sentences = f"{capitalise_first(voters)} {clauses[0]}. {pronoun} {clauses[1]}."
+        if votes:
+            sentences += " " + _("{label}: {names}.", label=_("Vote on the whole list"), names=votes)
+        return sentences
+
+    sentence = f"{capitalise_first(voters)} {format_list(clauses)}"
     if not votes:
         return f"{sentence}."
     if is_unanimous:
@@ -121,5 +135,8 @@ def format_winner(name: str, civility: str, organisation: str, offices: Sequence
         return name
     if offices[0] is MandateFunction.MEMBER:
         return _("{name} as a member of the executive committee", name=name)
-    office = neutralise_title(format_offices_title(offices, civility), civility).lower()
+
+    office = format_offices_title(offices, civility).lower()
+    if infer_gender(civility) is Gender.NONE:
+        return _("{name} to the office of {office}", name=name, office=office)
     return _("{name} as {office}", name=name, office=office)

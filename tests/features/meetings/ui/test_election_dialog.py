@@ -21,6 +21,7 @@ from secretariat.features.meetings.ui.election_dialog import open_election_dialo
 from secretariat.features.meetings.ui.election_setup_dialog import ElectionSetupDialog
 from secretariat.features.meetings.ui.minutes.generic_fact_dialog import FactDialog
 from secretariat.features.meetings.ui.page import MeetingsPage
+from secretariat.features.meetings.ui.totals_dialog import AttendanceTotalsDialog
 from secretariat.features.members.models import College, Membership
 from secretariat.startup.ui.main_window import MainWindow
 from tests.helpers.club import create_club
@@ -49,6 +50,8 @@ def test_an_agenda_item_waits_for_its_officers_and_the_minutes_then_name_them(wi
     window.go_to(MeetingRoute(meeting_id, MeetingStep.MINUTES))
     settle(window)
     page = window.findChildren(MeetingsPage)[0]
+    window.findChildren(AttendanceTotalsDialog)[0].names_button.click()
+    settle(window)
     page.attendance.next_button.click()
     view = page.minutes
     settle(window)
@@ -136,7 +139,7 @@ def test_the_bureau_follows_a_renamed_board_and_asks_who_voted(window: MainWindo
     meeting_id = app.meetings.save_meeting(SaveMeeting(kind=MeetingKind.ORDINARY, held_on=held_on, starts=None))
     app.close_without_backup()
     open_on_blank_page(window, str(home / "club.secretariat"))
-    window.go_to(MeetingRoute(meeting_id, MeetingStep.MINUTES))
+    window.go_to(MeetingRoute(meeting_id))
     settle(window)
 
     def open_dialog() -> FactDialog:
