@@ -179,7 +179,7 @@ def test_who_leaves_the_board_and_keeps_an_office_is_named(app: Application) -> 
     for mandate in app.committees.mandates(app.committees.committees()[0].id, day):
         if mandate.person_id == loser:
             with app.store.write("Ends") as unit:
-                unit.get(Mandate, mandate.id).planned_end_on = day
+                unit.get(Mandate, mandate.id).ended_on = day
     app.committees.save_mandate(
         SaveMandate(body_id=bureau, person_id=loser, starts_on=date(2026, 6, 1), title="Trésorier")
     )
