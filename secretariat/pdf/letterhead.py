@@ -123,12 +123,25 @@ def _wrap_address(lines: Sequence[str]) -> list[tuple[Face, str]]:
         face = Face.REGULAR if rank else Face.SEMIBOLD
         parts = [text]
         if measure_text(text, face, 9.0) / MM > ADDRESS_WIDTH:
-            broken = break_lines(text, 10.0, ADDRESS_WIDTH, face)
+            broken = _split_at_spaces(text, face)
             if len(broken) - 1 <= spare_count:
-                parts = ["".join(span for _face, span in line) for line in broken]
+                parts = broken
                 spare_count -= len(parts) - 1
         wrapped += [(face, part) for part in parts]
     return wrapped
+
+
+def _split_at_spaces(text: str, face: Face) -> list[str]:
+    """Fill lines of the window's width with whole words: a hyphenated name stays on one line."""
+    first, *words = text.split()
+    lines = [first]
+    for word in words:
+        longer = f"{lines[-1]} {word}"
+        if measure_text(longer, face, 10.0) / MM <= ADDRESS_WIDTH:
+            lines[-1] = longer
+        else:
+            lines.append(word)
+    return lines
 
 
 def draw_fold_marks(canvas: PdfCanvas) -> None:

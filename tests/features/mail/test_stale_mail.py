@@ -116,7 +116,7 @@ def test_convocations_of_before_do_not_leave_once_the_meeting_is_moved(
     clock.instant += timedelta(minutes=1)
     assert app.deliver().sent == 0
     assert post.readers == []
-    assert sorted(states(app.outbox.messages(mailing)).values()) == ["printed", "withdrawn", "withdrawn"]
+    assert sorted(states(app.outbox.messages(mailing)).values()) == ["withdrawn", "withdrawn", "withdrawn"]
 
 
 def test_those_who_were_convened_are_told_that_the_meeting_is_off_unless_it_takes_place_again(

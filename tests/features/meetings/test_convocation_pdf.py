@@ -322,3 +322,10 @@ def test_an_online_vote_and_two_elections_leave_the_pouvoir_on_the_second_page()
     _letter, returned = texts(data)
     assert "vérificateur" in returned
     assert "Pouvoir" in returned
+
+
+def test_a_long_address_line_is_wrapped() -> None:
+    lines = texts(_pdf([recipient(address_lines=ADDRESSES[3])]))[0].splitlines()
+    name = ADDRESSES[3][0]
+    assert name not in lines
+    assert name in " ".join(lines)

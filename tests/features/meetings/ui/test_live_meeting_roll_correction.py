@@ -7,6 +7,7 @@ from fractions import Fraction
 import pytest
 from PySide6.QtCore import Qt
 
+from secretariat.features.members.commands import SaveCategory
 from tests.helpers.ui.layout_checks import assert_accessible, assert_no_cut_text
 from tests.helpers.ui.live_assembly import assembly, check_in_members, set_assembly_rules  # noqa: F401  (fixture)
 from tests.helpers.ui.live_meeting import Held
@@ -95,3 +96,15 @@ def test_the_door_says_that_its_reason_is_as_old_as_the_frozen_roll(assembly: He
     assert assembly.page.presence.check_in.correction.explanation.text().endswith(
         "au moment de la validation de la liste électorale"
     )
+
+
+def test_the_form_proposes_the_votes_of_the_rate(assembly: Held) -> None:  # noqa: F811
+    members = assembly.app.members
+    for rate in members.categories():
+        members.save_category(SaveCategory(id=rate.id, version=rate.version, name=rate.name, votes=3))
+    assembly.settle()
+
+    assembly.type("brum")
+    assembly.page.presence.check_in.correction.start_button.click()
+    assembly.key(Qt.Key.Key_Return)
+    assert assembly.app.live_meeting.snapshot(assembly.meeting).votes == 3

@@ -11,12 +11,14 @@ import pypdfium2
 import pytest
 from PySide6.QtCore import QPoint, Qt
 from PySide6.QtTest import QTest
+from PySide6.QtWidgets import QAbstractButton
 
 from secretariat import bootstrap
+from secretariat.core.field_copying import copy_fields
 from secretariat.core.workstation_settings import Settings
 from secretariat.features.association.rules import MeetingKind
 from secretariat.features.meetings.commands import SaveAgendaItem, SaveMeeting
-from secretariat.features.meetings.routes import NewMeetingRoute
+from secretariat.features.meetings.routes import MeetingRoute, NewMeetingRoute
 from secretariat.features.meetings.rules.states import AttendanceStatus, Ballot
 from secretariat.features.meetings.ui.meeting_forms import SecondMeetingDialog
 from secretariat.features.meetings.ui.meeting_labels import build_meeting_steps, format_short_title
@@ -29,6 +31,7 @@ from secretariat.startup.ui.main_window import MainWindow
 from secretariat.ui.widgets.validated_form_grid import set_control_value
 from tests.helpers.club import create_club
 from tests.helpers.families import add_person
+from tests.helpers.meetings import generate_minutes
 from tests.helpers.services.voting_sample import set_rule
 from tests.helpers.setup_cache import build_file_once
 from tests.helpers.ui.minutes_editor_steps import editor_text, name_officers, scroll_to_text, submit_fact_dialog
@@ -113,6 +116,44 @@ def tick_attendance(page: MeetingsPage, wait: Callable[[], object]) -> None:
     assert not attendance.no_vote_strip.isVisible()
     attendance.next_button.click()
     wait()
+
+
+def test_a_member_entered_after_the_first_tick_is_offered_on_the_list(club: MainWindow) -> None:
+    attendance = create_past_assembly(club).attendance
+    attendance.tick_all.click()
+    settle(club)
+    assert not attendance.roll_strip.isVisible()
+
+    add_person(club.context.opened, "Zoé Weber")
+    settle(club)
+    assert "Zoé Weber" in visible_text(attendance.roll_strip)
+    attendance.roll_strip.update_button.click()
+    settle(club)
+    assert len(attendance.model.rows) == len(NAMES) + 1
+    assert not attendance.roll_strip.isVisible()
+
+
+def test_a_postponement_is_typed_with_the_convocation_and_a_new_one_is_offered_a_letter(club: MainWindow) -> None:
+    app = club.context.opened
+    page = create_past_assembly(club)
+    (meeting,) = app.meetings.meetings()
+    page.record_actions.record_convened()
+    convocation = dialog(FactDialog)
+    assert "Ancienne date" not in visible_text(convocation)
+
+    next(link for link in convocation.findChildren(QAbstractButton) if link.text() == "Ajouter un report").click()
+    for key, days in {"sent_on": 10, "planned_on_0": 7, "convened_on_0": 30}.items():
+        set_control_value(convocation.form.fields[key].control, meeting.held_on - timedelta(days))
+    set_control_value(convocation.form.fields["way"].control, "mouth")
+    convocation.submit_button.click()
+    settle(club)
+    assert "reportée au" in generate_minutes(app, meeting.id)
+
+    detail = app.meetings.detail(meeting.id)
+    app.meetings.save_meeting(copy_fields(SaveMeeting, detail, meeting_id=meeting.id, held_on=app.today + timedelta(9)))
+    club.go_to(MeetingRoute(meeting.id))
+    settle(club)
+    assert page.view.main.text() == "Annoncer la nouvelle date"
 
 
 def test_a_past_assembly_is_typed_up_and_its_minutes_state_only_what_was_entered(club: MainWindow) -> None:
