@@ -312,10 +312,13 @@ def build_convocation_blocks(facts: MeetingFacts) -> list[str]:
 
     ways = [VERBAL_CONVOCATION] if facts.is_convened_verbally else [channel.value for channel in facts.channels]
     if days or ways or (facts.convened_on and facts.convened_by):
+        how = format_list([_(CONVOCATION_WAYS[way]) for way in ways])
+        if ways and not days:
+            how = _("made {way}", way=how)
         details = join_sentences(
             prefix_with_of(facts.convened_by) if facts.convened_by else "",
             _format_sending_dates(days) if days else "",
-            format_list([_(CONVOCATION_WAYS[way]) for way in ways]),
+            how,
         )
         if facts.rank == 2:
             sentences.append(_("Second convocation {details}.", details=details))
