@@ -1,0 +1,157 @@
+"""Type up an assembly of 237 members from its signed sheet, with the mouse and keyboard, in a file without members."""
+
+from datetime import timedelta
+from io import BytesIO
+from pathlib import Path
+
+import pypdfium2
+import pytest
+from PySide6.QtCore import QPoint
+from PySide6.QtWidgets import QAbstractButton, QApplication, QWidget
+
+from secretariat import bootstrap
+from secretariat.core.workstation_settings import Settings
+from secretariat.features.association.rules import MeetingKind
+from secretariat.features.meetings.commands import SaveMeeting
+from secretariat.features.meetings.routes import MeetingRoute, MeetingsRoute, MeetingStep
+from secretariat.features.meetings.rules.attendance_totals import AttendanceTotals
+from secretariat.features.meetings.ui.minutes.generic_fact_dialog import FactDialog
+from secretariat.features.meetings.ui.page import MeetingsPage
+from secretariat.features.meetings.ui.totals_dialog import AttendanceTotalsDialog
+from secretariat.startup.ui.main_window import MainWindow
+from tests.helpers.club import create_club
+from tests.helpers.services.voting_sample import set_rule
+from tests.helpers.ui.minutes_editor_steps import editor_text
+from tests.helpers.ui.signing_steps import dialog
+from tests.helpers.ui.simulated_user import SimulatedUser
+from tests.helpers.ui.windows import open_on_blank_page, settle
+
+MAX_GESTURES = 45
+
+
+class CountingUser:
+    """Count each click and each key, apart from the characters of the values typed."""
+
+    def __init__(self, hands: SimulatedUser, page: MeetingsPage) -> None:
+        self._hands = hands
+        self._page = page
+        self.count = 0
+
+    def click(self, widget: QWidget) -> None:
+        self.count += 1
+        self._hands.click(widget, QPoint(12, widget.height() // 2))  # A check box ignores clicks beyond its text.
+
+    def click_button(self, text: str) -> None:
+        """Click the first visible button that has this text, in the dialog if one is open."""
+        front = QApplication.activeModalWidget() or self._page
+        buttons = [button for button in front.findChildren(QAbstractButton) if button.isVisible()]
+        self.click(next(button for button in buttons if text in (button.text() or button.accessibleName())))
+
+    def press(self, *keys: str) -> None:
+        self.count += len(keys)
+        self._hands.press(*keys)
+
+    def fill(self, **values: str) -> None:
+        """Type values into the form in front, clicking each field that does not have the focus."""
+        form = dialog(FactDialog).form if QApplication.activeModalWidget() else self._page.editor.form
+        for key, text in values.items():
+            control = form.fields[key].control
+            if not control.hasFocus():
+                self.click(control)
+            self._hands.type(text)
+
+
+@pytest.fixture
+def page(window: MainWindow, home: Path) -> MeetingsPage:
+    file = home / "club.secretariat"
+    app = bootstrap.new_association(file, Settings(actor="Catherine Bertin"))
+    create_club(app)
+    app.close_without_backup()
+
+    open_on_blank_page(window, str(file))
+    window.resize(1366, 768)
+    window.go_to(MeetingsRoute())
+    settle(window)
+    return window.findChildren(MeetingsPage)[0]
+
+
+def test_an_ordinary_assembly_with_an_election_takes_few_gestures(page: MeetingsPage, hands: SimulatedUser) -> None:
+    user = CountingUser(hands, page)
+    held_on = page.app.today - timedelta(days=11)
+    user.click_button("Nouvelle réunion")
+    user.fill(held_on=f"{held_on:%d/%m/%Y}", starts="18h", room="Salle des fêtes")
+    user.click_button("Créer")
+    user.fill(present="141", represented="96")
+    user.click_button("Enregistrer")
+
+    user.click_button("président de séance")
+    user.fill(chaired_by="Anne Allain", secretary="Bruno Barbier", closed_at="20h")
+    user.click_button("Enregistrer")
+    user.click_button("envoi de la convocation")
+    user.fill(sent_on=f"{held_on - timedelta(days=21):%d/%m/%Y}")
+    user.press("Tab", "Down")
+    user.click_button("Enregistrer")
+
+    user.click_button("résultat du vote")
+    user.fill(for_0="230", against_0="4", abstention_0="3")
+    user.press("Ctrl+Return")
+    for _vote in range(3):
+        user.click_button("unanimité")
+        user.click_button("suivant")
+    for line, name in enumerate(("Anne Allain", "Claire Caron", "Bruno Barbier")):
+        user.fill(**{f"person_{line}": name})
+        user.press("Down", "Return")  # « Ajouter », as the file does not know them
+    user.click_button("Enregistrer")
+    user.click_button("Terminer")
+    user.click_button("Terminer")
+
+    (meeting,) = page.app.meetings.meetings()
+    pdf = BytesIO()
+    page.app.minute_book.print_minutes(meeting.id, pdf)
+    sheets = pypdfium2.PdfDocument(pdf.getvalue())
+    text = " ".join(" ".join(sheet.get_textpage().get_text_range() for sheet in sheets).split())
+    assert meeting.minutes_state == "sealed"
+    for fact in (
+        "141 membres présents et 96 représentés",
+        "230 voix pour",
+        "Claire Caron",
+        "Convocation envoyée",
+        "20 h",
+    ):
+        assert fact in text
+    assert user.count <= MAX_GESTURES
+
+
+def test_totals_are_typed_and_corrected_from_the_minutes_on_the_same_day(
+    page: MeetingsPage, hands: SimulatedUser
+) -> None:
+    app = page.app
+    set_rule(app, "quorum", "1/2", MeetingKind.ORDINARY)
+    meeting_id = app.meetings.save_meeting(SaveMeeting(kind=MeetingKind.ORDINARY, held_on=app.today, starts=None))
+    app.minutes.begin_minutes(meeting_id)
+    hands.wait(500)
+    page.go_to(MeetingRoute(meeting_id, MeetingStep.MINUTES))
+    hands.wait(500)
+
+    user = CountingUser(hands, page)
+    user.click_button("liste des présents")
+    user.fill(present="141", represented="96")
+    user.click_button("Enregistrer")
+    assert dialog(AttendanceTotalsDialog).form.invalid_keys() == ("members",)
+    user.fill(members="400")
+    user.press("Return")
+    assert "237 présents ou représentés sur 400" in " ".join(editor_text(page.minutes).split())
+
+    page.minutes.text.go_to_fact("attendance")
+    user.press("F2")
+    user.fill(present="114")
+    user.click_button("Enregistrer")
+    assert app.meetings.detail(meeting_id).totals == AttendanceTotals(present=114, represented=96, members=400)
+    assert app.meetings.detail(meeting_id).is_typed_up  # Nothing is left to convene.
+
+    page.show_meeting()
+    hands.wait(500)
+    page.go_to_step(MeetingStep.ATTEND)
+    hands.wait(500)
+    user.click_button("Effacer les totaux")
+    assert app.meetings.detail(meeting_id).totals is None
