@@ -66,6 +66,7 @@ from secretariat.features.mail.routes import FailedDeliveriesRoute
 from secretariat.features.mail.rules.message_states import MessageState
 from secretariat.features.mail.ui.mailing_detail_panel import FailedDeliveryRow
 from secretariat.features.mail.ui.page import MailPage
+from secretariat.features.meetings.commands import SaveMeeting
 from secretariat.features.meetings.live_meeting.commands import OpenLiveMeeting
 from secretariat.features.meetings.models import Meeting
 from secretariat.features.meetings.routes import LiveMeetingRoute
@@ -84,6 +85,7 @@ from secretariat.features.meetings.ui.minutes.finishing import MinutesWorkflow
 from secretariat.features.meetings.ui.minutes.generic_fact_dialog import FactDialog
 from secretariat.features.meetings.ui.resolution_editor import ResolutionEditor
 from secretariat.features.meetings.ui.statutes.other_rules_form import StatutesSection
+from secretariat.features.meetings.ui.totals_dialog import AttendanceTotalsDialog
 from secretariat.features.members.rules.members import Channel, State
 from secretariat.features.members.ui.shared.consents import open_consent_dialog
 from secretariat.features.members_tab.rows import MemberRow
@@ -332,6 +334,18 @@ def a_fact(window: MainWindow) -> None:
     page.minutes.missing.additions.suggestions[-1].take()
 
 
+def open_attendance_totals(window: MainWindow) -> None:
+    page = get_meetings_page(window)
+    meetings = page.app.meetings
+    command = SaveMeeting(kind=MeetingKind.ORDINARY, title="Sur papier", held_on=page.app.today, starts=None)
+
+    # A draft belongs to its meeting, so a second call opens the same one.
+    known_ids = [row.id for row in meetings.meetings() if row.title == command.title]
+    meeting_id = known_ids[0] if known_ids else meetings.save_meeting(command)
+    data = meetings.totals_form(meeting_id)
+    AttendanceTotalsDialog(page.context, page, meeting_id, data, on_saved=print, on_names=print).ask()
+
+
 def a_second_call(window: MainWindow) -> None:
     page = get_meetings_page(window)
     with page.app.store.write("No quorum") as unit:
@@ -548,6 +562,7 @@ OPENERS: dict[str, list[tuple[FormBuilder, WindowAction]]] = {
         ),
     ],
     "meetings, fact": [(FactDialog, a_fact)],
+    "meetings, totals": [(FactDialog, open_attendance_totals)],
     "meetings, second": [(SecondMeetingDialog, a_second_call)],
     "meetings, sitting": [(NewResolutionEditor, lambda window: a_sitting(window).meeting_actions.begin_resolution())],
     "home, personal data": [
