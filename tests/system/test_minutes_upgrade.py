@@ -14,6 +14,7 @@ from secretariat.db.undo import NothingToUndoError
 from secretariat.features.association.commands import CreateAssociation
 from secretariat.features.meetings.rules.states import MinutesState
 from tests.helpers.revisions import create_at_revision
+from tests.helpers.whole.migrations import _insert
 
 pytestmark = pytest.mark.gate
 
@@ -70,3 +71,23 @@ def test_minutes_between_two_former_states_go_on_from_a_sensible_one(
         assert app.minute_book.verify() is None
     finally:
         app.close_without_backup()
+
+
+def test_begun_minutes_do_not_gain_the_text_of_a_dropped_vote(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    file = tmp_path / "old.secretariat"
+    create_at_revision("0059", file, tmp_path, monkeypatch)
+    monkeypatch.undo()
+    with raw_connection(file, mode="rw") as connection:
+        _insert(connection, "body", id=1, kind="board")
+        for number, state in enumerate(("draft", "sealed", "none"), start=1):
+            values = {"id": number, "reference": state, "held_on": "2020-06-01", "minutes_state": state}
+            _insert(connection, "meeting", kind="board", state="convened", **values)
+            _insert(
+                connection, "agenda_item", id=number, meeting_id=number, ballot="none", details="Le conseil décide."
+            )
+        connection.commit()
+
+    Store.open(file).close()
+
+    with raw_connection(file, mode="rw") as connection:
+        assert connection.execute("SELECT id FROM agenda_item WHERE is_dropped").fetchall() == [(1,), (2,)]

@@ -214,3 +214,6 @@ class MeetingMinutes(Record):
     is_short: Mapped[bool] = mapped_column(default=False)  # a « compte rendu », whose text has no placeholders
     # Of short minutes: the ids of the "decisions" and "tasks" of their lines, in order, and the "followed" tasks.
     links: Mapped[dict[str, Any] | None] = mapped_column(Json, default=None)
+    # Only during a correction: the ``AssociationIdentity`` to print, and a hash of the records as they were before.
+    correction_identity: Mapped[dict[str, Any] | None] = mapped_column(Json, default=None)
+    correction_hash: Mapped[str | None] = mapped_column(default=None)

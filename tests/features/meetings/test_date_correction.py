@@ -12,7 +12,7 @@ from secretariat.features.meetings.minutes.commands import RecordExternalConvoca
 from secretariat.features.meetings.voting.models import Resolution
 from tests.helpers.pdf.pdf_samples import flat
 from tests.helpers.services.after_the_assembly import held
-from tests.helpers.services.paper_assembly import read_pack, type_up_assembly
+from tests.helpers.services.paper_assembly import correct_date, read_pack, type_up_assembly
 
 pytestmark = pytest.mark.gate
 
@@ -24,7 +24,7 @@ def test_everything_that_is_dated_follows_a_corrected_date(app: Application) -> 
     day = date(2025, 11, 20)
 
     app.minute_book.correct(meeting_id)
-    app.minutes.correct_date(meeting_id, day)
+    correct_date(app, meeting_id, day)
     app.minute_book.finish(meeting_id)
 
     detail = app.meetings.detail(meeting_id)
@@ -51,16 +51,16 @@ def test_a_date_in_the_future_or_before_the_convocation_is_refused(app: Applicat
     app.minutes.record_external_convocation(convocation)
 
     with pytest.raises(ValidationError, match="futur"):
-        app.minutes.correct_date(meeting_id, app.today + timedelta(days=1))
+        correct_date(app, meeting_id, app.today + timedelta(days=1))
     with pytest.raises(ValidationError, match="convocation"):
-        app.minutes.correct_date(meeting_id, date(2026, 1, 31))
+        correct_date(app, meeting_id, date(2026, 1, 31))
 
 
 def test_an_undone_date_lets_the_correction_be_discarded(app: Application) -> None:
     meeting_id = type_up_assembly(app).id
     app.minute_book.finish(meeting_id)
     app.minute_book.correct(meeting_id)
-    app.minutes.correct_date(meeting_id, date(2025, 11, 20))
+    correct_date(app, meeting_id, date(2025, 11, 20))
 
     app.undo()
     app.minute_book.discard_correction(meeting_id)
@@ -73,7 +73,7 @@ def test_a_meeting_run_live_keeps_its_hours_and_counts_on_another_day(app: Appli
     before = flat(app.minutes.rendered_minutes(meeting_id))
     clock.instant += timedelta(days=200)
 
-    app.minutes.correct_date(meeting_id, date(2027, 11, 17))
+    correct_date(app, meeting_id, date(2027, 11, 17))
 
     assert flat(app.minutes.rendered_minutes(meeting_id)) == before.replace("17 juin", "17 novembre")
     votes = app.minutes.facts(meeting_id).resolutions

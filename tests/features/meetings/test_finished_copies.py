@@ -3,7 +3,7 @@
 import lzma
 from collections.abc import Iterator
 from dataclasses import replace
-from datetime import date
+from datetime import date, time
 from pathlib import Path
 
 import pytest
@@ -14,11 +14,13 @@ from secretariat.core.errors import UserError
 from secretariat.db.store import Store
 from secretariat.features.association.commands import UpdateAssociation
 from secretariat.features.committees.rules import CommitteeKind, MandateFunction
-from secretariat.features.meetings.minutes.commands import StatedCandidate, TypeUpElection
+from secretariat.features.meetings.minutes.commands import CorrectOpening, StatedCandidate, TypeUpElection
 from secretariat.features.meetings.minutes.rules.fact_placeholders import format_rewording, sync_fact_references
+from secretariat.features.meetings.models import Postponement
 from secretariat.features.members.commands import EditMember
 from tests.helpers.services.paper_assembly import (
     PaperAssembly,
+    correct_date,
     read_extract,
     read_pack,
     read_word_copy,
@@ -107,7 +109,7 @@ def test_an_unfinished_correction_changes_no_copy(app: Application, assembly: Pa
     reword(assembly, "attendance", "membres", "choristes")
     assert read_pack(app, assembly.id) == pack
 
-    app.minutes.correct_date(assembly.id, date(2025, 11, 20))
+    correct_date(app, assembly.id, date(2025, 11, 20))
     app.minutes.remove_topic(app.meetings.detail(assembly.id).agenda[0].id)
     assert (read_word_copy(app, assembly.id), read_extract(app, assembly.id, 1)) == copies
     with pytest.raises(UserError, match="correction"):
@@ -150,7 +152,7 @@ def test_minutes_of_an_earlier_version_are_quoted_as_finished(old: Application) 
 
     rename_association_and_people(old)
     old.minute_book.correct(2)
-    old.minutes.correct_date(2, date(2025, 6, 12))
+    correct_date(old, 2, date(2025, 6, 12))
 
     assert (read_word_copy(old, 2), read_extract(old, 2)) == copies
 
@@ -162,3 +164,43 @@ def test_one_resolution_is_cut_out_of_minutes_of_an_earlier_version(old: Applica
     assert "Le quorum est atteint : 17" in extract
     assert "Autres votes Troisième résolution : Salon." in extract
     assert "contre 4 pour A. Procès-verbal" in extract
+
+
+@pytest.mark.parametrize("old", ["minutes-1.0.0.secretariat.xz"], indirect=True)
+def test_a_fact_unknown_to_an_old_seal_does_not_survive_a_discarded_correction(old: Application) -> None:
+    old.minute_book.correct(2)
+    with old.store.write("Report") as unit:
+        unit.add(Postponement(meeting_id=2, planned_on=date(2025, 1, 6)))
+
+    with pytest.raises(UserError, match="correction"):
+        old.minute_book.discard_correction(2)
+
+    old.undo()
+    old.minute_book.discard_correction(2)
+    assert old.minute_book.verify() is None
+
+
+@pytest.mark.parametrize("old", ["minutes-1.0.0.secretariat.xz"], indirect=True)
+def test_corrected_minutes_of_an_earlier_version_keep_the_name_of_the_day(old: Application) -> None:
+    rename_association_and_people(old)
+
+    old.minute_book.correct(2)
+    old.minute_book.finish(2)
+
+    assert "Les Autres" not in read_word_copy(old, 2)
+
+
+def test_an_extract_that_holds_the_whole_text_is_announced(app: Application, assembly: PaperAssembly) -> None:
+    app.minutes.save_text(assembly.id, None, "Quinze présents votent le budget.")
+    app.minute_book.finish(assembly.id)
+
+    assert "tout le texte" in " ".join(app.minute_book.build_filing_pack(assembly.id).missing)
+
+
+def test_typed_up_minutes_have_no_hour_in_the_margin(app: Application, assembly: PaperAssembly) -> None:
+    app.minutes.correct_opening(
+        CorrectOpening(meeting_id=assembly.id, chaired_by="Anne Aubert", secretary="", hours=(time(18), time(20)))
+    )
+    app.minute_book.finish(assembly.id)
+
+    assert read_pack(app, assembly.id)[1].count("20 h") == 1

@@ -378,7 +378,8 @@ def test_minutes_state_each_fact_once_in_plain_french() -> None:
     text = minutes_text(meeting()).replace(NBSP, " ")
     assert text.strip().split("\n\n") == [
         "Le 17 juin 2027 à 18 h 30, les membres de l’association Arvenne Numérique, dont le siège est 8, place des"
-        " Ateliers, 63000 Clairvent, se sont réunis en assemblée générale ordinaire. Lieu : Amphi Cassin, Clairvent.",
+        " Ateliers, 63000 Clairvent, se sont réunis en assemblée générale ordinaire."
+        " La réunion se tient à l’amphi Cassin, Clairvent.",
         "La séance est présidée par Mme Hélène Fournier. M. Karim Khelifi assure le secrétariat de séance.",
         "Convocation de la présidente envoyée le 1er juin 2027 par e-mail et par courrier.",
         "Ordre du jour :",
@@ -389,7 +390,6 @@ def test_minutes_state_each_fact_once_in_plain_french() -> None:
         "**Résolution.** L’assemblée approuve les comptes.",
         "Résolution **adoptée** à l’unanimité (52 voix). Vote à main levée. Majorité requise : plus de la moitié des"
         " suffrages exprimés.",
-        "[20 h 15]",
         "La séance est levée à 20 h 15.",
     ]
 

@@ -20,7 +20,7 @@ from secretariat.features.meetings.minutes.commands import (
     StatedCandidate,
     TypeUpElection,
 )
-from secretariat.features.meetings.minutes.documents.minutes import build_votes_csv
+from secretariat.features.meetings.minutes.documents.minutes import build_votes_csv, list_vote_lines
 from secretariat.features.meetings.minutes.rules.meeting_facts import ResolutionFact
 from secretariat.features.meetings.minutes.rules.vote_text import format_short_result
 from secretariat.features.meetings.rules.states import AttendanceStatus, Ballot
@@ -139,7 +139,7 @@ def test_a_stated_result_decides_where_the_votes_for_are_unknown(assembly: Assem
     assert "aucune voix" not in assembly.text()
     assert "Résolution **adoptée** (2 voix contre)." in assembly.text()
     facts = assembly.app.minutes.facts(assembly.id)
-    statement = build_votes_csv("AG", facts.held_on, facts.resolutions, ())
+    statement = build_votes_csv("AG", facts.held_on, list_vote_lines(facts.resolutions, ()))
     assert statement is not None
     assert [line.split(";")[7] for line in statement.data.decode().splitlines()[1:]] == ["", "2", "", "", ""]
 

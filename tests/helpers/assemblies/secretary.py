@@ -43,6 +43,7 @@ from tests.helpers.club import CHOIR_RATES
 from tests.helpers.departures import record_departure
 from tests.helpers.families import add_person
 from tests.helpers.services.meetings_sample import convoke, mark_convocations_sent
+from tests.helpers.services.paper_assembly import correct_date
 
 Step = tuple[date, Callable[[], None]]
 
@@ -170,7 +171,7 @@ class Secretary:
 
         match assembly.mistake:
             case Mistake.DATE:
-                self._app.minutes.correct_date(self.meeting_id, assembly.held_on)
+                correct_date(self._app, self.meeting_id, assembly.held_on)
             case Mistake.ATTENDANCE:
                 self._enter_attendance(assembly)
                 self._enter_vote(assembly)

@@ -11,6 +11,7 @@ from secretariat.features.association.rules import MeetingKind
 from secretariat.features.committees.rules import CommitteeKind, MandateFunction
 from secretariat.features.meetings.commands import RecordPresence, SaveAgendaItem, SaveMeeting
 from secretariat.features.meetings.minutes.commands import CorrectOpening, CorrectVote, StatedCandidate, TypeUpElection
+from secretariat.features.meetings.minutes.rows import get_opening_values
 from secretariat.features.meetings.rules.states import AttendanceStatus, Ballot
 from secretariat.features.meetings.voting.rules.for_against_majority import VoteTally
 from secretariat.features.meetings.voting.rules.result_snapshots import GroupTally
@@ -71,6 +72,20 @@ def type_up_assembly(app: Application) -> PaperAssembly:
     )
     app.minutes.type_up_election(election)
     return assembly
+
+
+def correct_date(app: Application, meeting_id: int, held_on: date) -> None:
+    """Change only the date in the form of the opening, as the window does."""
+    page = app.minutes.page(meeting_id)
+    shown = get_opening_values(page.facts, page.live_meeting)
+    command = CorrectOpening(
+        meeting_id=meeting_id,
+        chaired_by=str(shown["chaired_by"]),
+        secretary=str(shown["secretary"]),
+        tellers=str(shown["tellers"]),
+        held_on=held_on,
+    )
+    app.minutes.correct_opening(command)
 
 
 def read_extract(app: Application, meeting_id: int, *numbers: int) -> str:

@@ -22,6 +22,7 @@ def upgrade() -> None:
     _keep_voting_weights()
     _record_postponements()
     _describe_voted_texts()
+    _add_correction_state()
     _unify_term_limit()
     _name_company_groups()
 
@@ -142,10 +143,16 @@ def _describe_voted_texts() -> None:
     op.add_column("agenda_item", sa.Column("is_dropped", sa.Boolean(), nullable=False, server_default=sa.false()))
 
     # Minutes now print the text of an item without a vote, which must not pass a mere proposal off as a decision.
+    # Nothing recorded which votes were dropped, so meetings already held or written up print what they did before.
     op.execute(
         "UPDATE agenda_item SET is_dropped = TRUE WHERE ballot = 'none' AND (details LIKE 'L_assemblée %' "
-        "OR id IN (SELECT agenda_item_id FROM sitting_note WHERE text = 'Ce point n’a pas été traité.'))"
+        "OR meeting_id IN (SELECT id FROM meeting WHERE minutes_state <> 'none' OR state IN ('open', 'closed')))"
     )
+
+
+def _add_correction_state() -> None:
+    op.add_column("minutes", sa.Column("correction_identity", sa.Text(), nullable=True))
+    op.add_column("minutes", sa.Column("correction_hash", sa.String(), nullable=True))
 
 
 def _unify_term_limit() -> None:

@@ -4,14 +4,13 @@ from __future__ import annotations
 
 import io
 from collections.abc import Mapping
-from dataclasses import replace
+from dataclasses import asdict, replace
 from datetime import date
 from typing import Any
 
 from secretariat.core.i18n import _
 from secretariat.db.attachments import store_attachment
 from secretariat.db.unit_of_work import WriteUnit
-from secretariat.features.association import queries as association_queries
 from secretariat.features.meetings.minute_book.models import Seal, SignedDocument
 from secretariat.features.meetings.minute_book.queries.seals import (
     SERIES,
@@ -35,6 +34,8 @@ from secretariat.features.meetings.minute_book.rules import (
 from secretariat.features.meetings.minutes.documents.quotable_minutes import QuotableMinutes
 from secretariat.features.meetings.models import Meeting
 from secretariat.features.meetings.pdf.minutes import MinutesContent, write_minutes
+from secretariat.features.meetings.queries.meetings import load_minutes_association
+from secretariat.features.meetings.rules.association_identity import AssociationIdentity
 from secretariat.features.meetings.rules.states import MinutesState
 
 _LOCK_SERIES = "signed"  # A counter used only as a lock between workstations.
@@ -55,7 +56,8 @@ def add_version(
     Its fingerprint covers ``values`` and the ``printed`` text, which later copies and extracts quote.
     """
     earlier = select_versions(load_signed_document_rows(unit.session, meeting))
-    values = {**values, "version": len(earlier) + 1, "printed": printed.to_json()}
+    identity = AssociationIdentity.from_detail(load_minutes_association(unit.session, meeting.id))
+    values = {**values, "identity": asdict(identity), "version": len(earlier) + 1, "printed": printed.to_json()}
     document = replace(printed.document, state=format_version_line(earlier, dated))
     _archive_document(unit, meeting, kind, dated, values, document)
     seal_archived_documents(unit, meeting, today)
@@ -165,7 +167,7 @@ def _build_base_content(
         "kind": kind.value,
         "meeting_id": meeting.id,
         "reference": meeting.reference,
-        "association": association_queries.load_association_detail(unit.session).name,
+        "association": load_minutes_association(unit.session, meeting.id).name,
         "previous_pdf": last.pdf_digest if last else "",
     }
 

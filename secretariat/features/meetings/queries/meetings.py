@@ -55,6 +55,7 @@ from secretariat.features.meetings.rows import (
     MinutesRow,
 )
 from secretariat.features.meetings.rules.agenda_subjects import SPECIAL_RULE_SUBJECTS, adapt_opening_quorum
+from secretariat.features.meetings.rules.association_identity import AssociationIdentity
 from secretariat.features.meetings.rules.convocation import (
     PostponementRow,
     compute_convocation_deadline,
@@ -199,6 +200,15 @@ def _select_short_meeting_ids() -> Select[int]:
 def is_short_minutes_started(session: Session, meeting_id: int) -> bool:
     minutes = load_minutes_record(session, meeting_id)
     return minutes is not None and minutes.is_short
+
+
+def load_minutes_association(session: Session, meeting_id: int | None) -> AssociationDetail:
+    """Load the association as a draft of minutes names it: a correction can keep a former name and address."""
+    association = association_queries.load_association_detail(session)
+    minutes = None if meeting_id is None else load_minutes_record(session, meeting_id)
+    if minutes is None or minutes.correction_identity is None:
+        return association
+    return AssociationIdentity(**minutes.correction_identity).apply_to(association)
 
 
 def load_minutes_row(session: Session, meeting_id: int) -> MinutesRow:

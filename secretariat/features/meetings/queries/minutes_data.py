@@ -13,7 +13,11 @@ from secretariat.features.meetings.models import Meeting
 from secretariat.features.meetings.queries import electoral_roll
 from secretariat.features.meetings.queries.attendance import load_attendance_rows
 from secretariat.features.meetings.queries.convocation_send_log import select_current_convocations
-from secretariat.features.meetings.queries.meetings import load_meeting_detail, load_meeting_statutes
+from secretariat.features.meetings.queries.meetings import (
+    load_meeting_detail,
+    load_meeting_statutes,
+    load_minutes_association,
+)
 from secretariat.features.meetings.queries.quorum import load_meeting_quorum
 from secretariat.features.meetings.rows import MinutesDraft
 from secretariat.features.members.rules.members import Channel
@@ -27,7 +31,7 @@ def load_minutes_draft(session: Session, meeting: Meeting, today: date) -> Minut
     )
     return MinutesDraft(
         meeting=load_meeting_detail(session, meeting, today),
-        association=association_queries.load_association_detail(session),
+        association=load_minutes_association(session, meeting.id),
         logo=association_queries.load_logo(session),
         signatories=association_queries.load_signatories(session),
         attendance=load_attendance_rows(session, meeting, roll, today),

@@ -11,7 +11,7 @@ from sqlalchemy import select
 from sqlalchemy.orm import Session
 
 from secretariat.core.i18n import _, document_language
-from secretariat.features.association.queries import load_association_detail, load_logo
+from secretariat.features.association.queries import load_logo
 from secretariat.features.association.rules import ASSEMBLIES, MeetingKind
 from secretariat.features.committees.models import Committee
 from secretariat.features.committees.rows import MandateRow
@@ -19,6 +19,7 @@ from secretariat.features.committees.rules import CommitteeKind, neutralise_titl
 from secretariat.features.meetings.decisions.queries import load_earlier_tasks
 from secretariat.features.meetings.decisions.text import format_task_line
 from secretariat.features.meetings.live_meeting.rules import ParticipationMode, count_quorum
+from secretariat.features.meetings.minute_book.queries.former_names import has_association_changed
 from secretariat.features.meetings.minute_book.queries.last_version import load_last_content
 from secretariat.features.meetings.minute_book.queries.seals import load_signed_document_rows
 from secretariat.features.meetings.minutes.rules.markdown_escaping import escape_markdown_inline
@@ -33,6 +34,7 @@ from secretariat.features.meetings.queries.meetings import (
     load_agenda_records,
     load_attendance_records,
     load_meeting_statutes,
+    load_minutes_association,
     load_minutes_record,
 )
 from secretariat.features.meetings.queries.members_to_convene import load_meeting_mandates
@@ -143,6 +145,7 @@ def load_page(session: Session, meeting: Meeting) -> ShortMinutesPage:
         is_planned=bool(agenda) or meeting.convened_on is not None,
         is_finished=meeting.minutes_state is MinutesState.SEALED,
         versions=versions,
+        has_former_identity=bool(versions) and has_association_changed(session, meeting.id),
         elections=tuple(elections.values()),
         lists_only_officers=_is_board_of_officers(meeting, seats) and not earlier,
         election_id=next(iter(elections), None),
@@ -178,7 +181,8 @@ def _is_board_of_officers(meeting: Meeting, seats: Iterable[MandateRow]) -> bool
 def load_short_minutes_document(
     session: Session, page: ShortMinutesPage, signed_on: date | None = None
 ) -> MinutesContent:
-    return build_short_minutes_document(page, load_association_detail(session), load_logo(session), signed_on)
+    association = load_minutes_association(session, page.meeting_id)
+    return build_short_minutes_document(page, association, load_logo(session), signed_on)
 
 
 def format_place(meeting: Meeting) -> str:

@@ -84,6 +84,7 @@ class ShortMinutesPage:
     versions: tuple[SignedDocumentRow, ...]
     previous_text: str
     elections: tuple[str, ...] = ()  # a sentence for each election
+    has_former_identity: bool = False  # The association’s name or address changed since the last version.
     lists_only_officers: bool = False  # The other members of the board were never entered.
     election_id: int | None = None  # of the first one
     proxies: tuple[tuple[str, EvaluatedProxy], ...] = ()  # with the giver's name

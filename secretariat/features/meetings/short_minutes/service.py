@@ -18,6 +18,12 @@ from secretariat.features.mail.rows import Enclosure, MailAttachment, build_addr
 from secretariat.features.meetings.commands import SaveMeeting
 from secretariat.features.meetings.decisions.mutations import unlink_tasks
 from secretariat.features.meetings.live_meeting.service.service_base import lock_meeting
+from secretariat.features.meetings.minute_book.corrections import (
+    ask_association_identity,
+    begin_correction,
+    end_correction,
+    has_changed_records,
+)
 from secretariat.features.meetings.minute_book.documents import MinutesLetters
 from secretariat.features.meetings.minute_book.queries.last_version import load_last_content
 from secretariat.features.meetings.minute_book.queries.post_meeting_tasks import load_minutes_recipients
@@ -119,6 +125,8 @@ class ShortMinutesService(MinutesOutputActions):
                     if getattr(before, name) != getattr(stored, name):
                         raise StaleRecordError
                 content = replace(content, body=stored.body) if page.versions else content
+                if page.is_finished:
+                    begin_correction(unit.session, meeting, get_or_create_minutes(unit, meeting))
             _store_content(unit, meeting, stored, content)
             unit.label(N_("Notes of “{title}” saved"), title=meeting.title)
             unit.coalesce_autosave()
@@ -133,20 +141,26 @@ class ShortMinutesService(MinutesOutputActions):
             unit.label(N_("Notes of “{title}” added to the minute book"), title=meeting.title)
             unit.is_undoable = False
             page = queries.load_page(session, meeting)
-            if page.is_finished:
+            if page.is_finished and not page.has_former_identity:
                 raise ShortMinutesError(N_("These notes are already finished."))
             if meeting.held_on > today:
                 raise ShortMinutesError(N_("This meeting has not taken place yet. Check its date."))
             if not any(person.is_present for person in page.content.people):
                 raise ShortMinutesError(N_("Tick at least one person who was present."))
             _store_content(unit, meeting, page.content, page.content)
+            minutes = get_or_create_minutes(unit, meeting)
             facts = queries.build_signed_facts(session, meeting)
             meeting.minutes_state = MinutesState.SEALED
-            last = load_last_content(session, meeting_id)
-            if page.versions and facts == last["facts"] and list(page.elections) == last.get("elections", []):
+            is_identity_corrected = ask_association_identity(session, minutes)
+            is_unchanged = facts == load_last_content(session, meeting_id).get("facts")
+            if page.elections and not page.is_finished and minutes.correction_hash is None:
+                is_unchanged = False  # The correction began before the upgrade, so its changes are unknown.
+            if is_unchanged and not is_identity_corrected and not _has_changed_elections(unit, meeting, page):
+                end_correction(minutes)
                 return
+
             update_reference(unit, meeting)
-            get_or_create_minutes(unit, meeting).signed_on = today
+            minutes.signed_on = today
             meeting.statutes = load_meeting_statutes(session, meeting).to_json()
             _replace_roll(unit, meeting, page.content, today)
             party_ids = [row.party_id for row in load_attendance_records(session, meeting_id)]
@@ -154,6 +168,7 @@ class ShortMinutesService(MinutesOutputActions):
             document = queries.load_short_minutes_document(session, page, today)
             printed = build_quotable_notes(document, meeting.reference, page)
             add_version(unit, meeting, SealKind.SHORT, values, printed, dated=today, today=today)
+            end_correction(minutes)
         record_latest_fingerprint(self._store)
 
     def discard(self, meeting_id: int) -> None:
@@ -166,13 +181,12 @@ class ShortMinutesService(MinutesOutputActions):
             if page.versions:
                 unit.label(N_("Correction of “{title}” discarded"), title=meeting.title)
                 unit.is_undoable = False
-                # Older versions did not keep the result of their elections.
-                elections = load_last_content(unit.session, meeting_id).get("elections", page.elections)
-                if tuple(elections) != page.elections:
+                if _has_changed_elections(unit, meeting, page):
                     raise ShortMinutesError(
                         N_("The meeting’s records were changed. Undo these changes, or finish the correction.")
                     )
                 _restore_last_version(unit, meeting, page.content)
+                end_correction(get_or_create_minutes(unit, meeting))
                 meeting.minutes_state = MinutesState.SEALED
                 return
             unit.label(N_("Notes of “{title}” deleted"), title=meeting.title)
@@ -260,6 +274,15 @@ def _lock_short_meeting(unit: WriteUnit, meeting_id: int) -> Meeting:
     if not has_short_minutes(unit.session, meeting):
         raise ShortMinutesError(N_("“{title}” has formal minutes. Open the meeting again."), title=meeting.title)
     return meeting
+
+
+def _has_changed_elections(unit: WriteUnit, meeting: Meeting, page: ShortMinutesPage) -> bool:
+    last = load_last_content(unit.session, meeting.id)
+    if "elections" in last:
+        return tuple(last["elections"]) != page.elections
+
+    # Versions 1.0 and 1.1 kept the result only in their PDF, and in other words.
+    return has_changed_records(unit.session, meeting, get_or_create_minutes(unit, meeting))
 
 
 def _resolve_body(unit: WriteUnit, body: MinutesBody) -> tuple[int, str]:

@@ -16,7 +16,11 @@ from secretariat.core.locale_formatting import format_list
 from secretariat.core.roles import Permission
 from secretariat.features.association.rows import SignatoryRow
 from secretariat.features.meetings.minute_book.rows import FilingPack
-from secretariat.features.meetings.minutes.documents.quotable_minutes import VotePassage
+from secretariat.features.meetings.minutes.documents.quotable_minutes import (
+    WHOLE_TEXT_NOTICE,
+    VotePassage,
+    needs_whole_text,
+)
 from secretariat.features.meetings.rows import MeetingDetail
 from secretariat.features.meetings.ui.minutes.finishing import build_icon_row
 from secretariat.features.meetings.ui.statutes.questionnaire_dialog import attach_statutes
@@ -29,7 +33,7 @@ from secretariat.ui.pdf_output import PdfWriteFunction, preview_print
 from secretariat.ui.permissions import needs
 from secretariat.ui.save_file import notify_file_saved
 from secretariat.ui.widgets.ampersand_safe_controls import PlainMenu
-from secretariat.ui.widgets.basic_controls import button, fill_layout, label, row
+from secretariat.ui.widgets.basic_controls import button, column, fill_layout, label, row, wrap_layout
 from secretariat.ui.widgets.layout_containers import Panel, ScrollColumn
 from secretariat.ui.widgets.name_picker import build_text_picker
 from secretariat.ui.widgets.validated_form_grid import FormWidget
@@ -78,7 +82,7 @@ class MeetingPrintActions:
         def read(_progress: object) -> Any:
             votes = app.minute_book.extract_choices(detail.id)
             resolutions = [vote for vote in votes if vote.number is not None]
-            return resolutions, app.association.signatories(), [vote.title for vote in votes if vote.number is None]
+            return resolutions, app.association.signatories(), [vote for vote in votes if vote.number is None]
 
         act(self._context, read, on_done=partial(self._open_extract, detail), owner=self._owner)
 
@@ -162,7 +166,7 @@ class ExtractDialog(ModalDialog):
         detail: MeetingDetail,
         resolutions: Sequence[VotePassage],
         signatories: Sequence[SignatoryRow],
-        elections: Sequence[str] = (),
+        elections: Sequence[VotePassage] = (),
     ) -> None:
         super().__init__(parent, _("Certified extract"), detail.title, size=_SIZE)
         self._signatory_titles = {signatory.name: signatory.title for signatory in signatories}
@@ -178,7 +182,10 @@ class ExtractDialog(ModalDialog):
             if resolution.number is not None
         }
         if elections:
-            self.boxes[_ELECTIONS] = _build_checkbox(format_list(elections), _("Candidates, votes, and who is elected"))
+            titles = format_list([election.title for election in elections])
+            self.boxes[_ELECTIONS] = _build_checkbox(titles, _("Candidates, votes, and who is elected"))
+        self._votes = (*resolutions, *elections)
+        self.whole_text_warning = wrap_layout(column(build_icon_row("alert", "warn", _(WHOLE_TEXT_NOTICE))))
         holder = Panel("card", margins=(12, 8, 12, 8), spacing=6)
         holder.add(*self.boxes.values(), None)
         self.all = button(pgettext("resolutions", "All"), "link", compact=True)
@@ -200,6 +207,7 @@ class ExtractDialog(ModalDialog):
             self.body,
             row(label(_("Resolutions"), "field"), self.count, None, self.all, self.none),
             (ScrollColumn(holder), 1),
+            self.whole_text_warning,
             form,
         )
         self.submit_button = self.add_form_buttons(_("Show the extract"), icon="file", on=self.submit, is_default=True)
@@ -237,6 +245,9 @@ class ExtractDialog(ModalDialog):
         count = sum(box.isChecked() for box in self.boxes.values())
         self.count.setText(ngettext("{count} resolution selected", "{count} resolutions selected", count))
         self.submit_button.setEnabled(count > 0)
+
+        chosen = [vote for vote in self._votes if self.boxes[vote.number or _ELECTIONS].isChecked()]
+        self.whole_text_warning.setVisible(needs_whole_text(chosen))
 
 
 def _build_checkbox(text: str, tip: str) -> QCheckBox:

@@ -1,15 +1,15 @@
-"""Load from the history the names that the association and its officers had when minutes were finished."""
+"""Load the names that the association and its officers had when minutes were finished."""
 
 from __future__ import annotations
 
-from dataclasses import replace
+from dataclasses import fields, replace
 from typing import Any
 
 from sqlalchemy import select
 from sqlalchemy.orm import Session
 
 from secretariat.core.i18n import _
-from secretariat.core.text_normalization import normalize
+from secretariat.core.text_normalization import is_named_in
 from secretariat.db.change_journal import load_journal_history
 from secretariat.features.association.models import Association
 from secretariat.features.association.queries import load_association, load_association_detail
@@ -18,19 +18,40 @@ from secretariat.features.committees.rows import OfficerRow, OfficersDiff
 from secretariat.features.meetings.minute_book.models import SignedDocument
 from secretariat.features.meetings.minute_book.queries.last_version import load_last_content
 from secretariat.features.meetings.minute_book.rules import SealKind
+from secretariat.features.meetings.rules.association_identity import AssociationIdentity
 from secretariat.features.members.models import Party
 
-_ADDRESS_COLUMNS = ("street", "locality", "postcode", "city")
 _HISTORY_LIMIT = 10_000
 
 
 def load_former_association(session: Session, meeting_id: int) -> AssociationDetail:
     """Load the association with the name and address of a meeting's last version, as far as they are known."""
     association = load_association_detail(session)
+    content = load_last_content(session, meeting_id)
+    if not content:
+        return association
+    if "identity" in content:
+        return AssociationIdentity(**content["identity"]).apply_to(association)
+
+    # Versions 1.0 and 1.1 stored only the name.
     former = _load_former_values(session, meeting_id, Association.__tablename__, load_association(session).id)
-    address = {name: former[name] for name in _ADDRESS_COLUMNS if name in former}
-    name = load_last_content(session, meeting_id).get("association", association.name)
-    return replace(association, name=name, **address)
+    values = {field.name: former[field.name] for field in fields(AssociationIdentity) if field.name in former}
+    values["name"] = content.get("association", association.name)
+    return replace(association, **values)
+
+
+def load_association_of_the_day(session: Session, meeting_id: int) -> AssociationDetail:
+    """Load the association for a new paper on a finished meeting. An address entered only afterwards is no move."""
+    former = load_former_association(session, meeting_id)
+    current = load_association_detail(session)
+    if former.street or former.locality or former.city not in ("", current.city):
+        return former
+    return replace(current, name=former.name)
+
+
+def has_association_changed(session: Session, meeting_id: int) -> bool:
+    """Return whether the association has another name or address than in a meeting's last version."""
+    return load_association_of_the_day(session, meeting_id) != load_association_detail(session)
 
 
 def restore_officer_names(
@@ -45,7 +66,7 @@ def restore_officer_names(
         last_name = former.get("last_name", officer.last_name)
         former_name = f"{first_name} {last_name}".strip()
         name = f"{officer.first_name} {officer.last_name}".strip()
-        if former_name == name or normalize(former_name) not in normalize(text):
+        if former_name == name or not is_named_in(former_name, text):
             return officer
 
         notice = _(

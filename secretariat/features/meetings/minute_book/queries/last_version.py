@@ -43,7 +43,7 @@ def load_last_draft(session: Session, minutes: MeetingMinutes, *, finished_body:
     return {"body": remove_signing_line(minutes.body)}
 
 
-def has_sealed_records(session: Session, meeting: Meeting) -> bool:
+def has_only_text_changes(session: Session, meeting: Meeting) -> bool:
     """Return whether a correction of formal minutes has changed nothing but their text so far."""
     sealed = load_last_content(session, meeting.id).get("facts", {})
     return "meeting" in sealed and matches_sealed_facts(

@@ -3,10 +3,11 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
-from dataclasses import replace
+from dataclasses import fields, replace
 from datetime import date, datetime
 from typing import Any
 
+from sqlalchemy import Date, String, Time
 from sqlalchemy.orm import Session
 
 from secretariat.core.locale_formatting import format_long_date
@@ -34,14 +35,12 @@ from secretariat.features.meetings.minutes.rules.fact_placeholders import has_re
 from secretariat.features.meetings.models import Meeting
 from secretariat.features.meetings.queries.meetings import is_short_minutes_started, load_minutes_record
 from secretariat.features.meetings.queries.minutes_data import load_minutes_draft
+from secretariat.features.meetings.rows import MeetingDetail
 from secretariat.features.meetings.rules.states import LOCKED_MINUTES
 from secretariat.features.meetings.short_minutes import queries as short_queries
 from secretariat.features.meetings.short_minutes.documents import build_quotable_notes, build_short_minutes_document
 from secretariat.features.meetings.text.meeting_phrases import format_of_meeting
 from secretariat.pdf.enclosures import extract_page_texts
-
-# The columns of a meeting that a correction can change, and that are printed outside the text.
-_PRINTED_COLUMNS = ("reference", "title", "held_on", "starts", "ends", "room", "street", "city", "convened_on")
 
 
 def load_quoted_text(session: Session, meeting: Meeting, *, now: datetime, today: date) -> QuotableMinutes:
@@ -99,8 +98,7 @@ def _load_legacy_minutes(
         draft_body = ""
 
     draft = load_minutes_draft(session, meeting, today)
-    values = {name: from_journal_value(Meeting.__table__.c[name], sealed["meeting"][name]) for name in _PRINTED_COLUMNS}
-    detail = replace(draft.meeting, **values)
+    detail = _restore_sealed_detail(draft.meeting, sealed["meeting"])
     draft = replace(draft, meeting=detail, association=load_former_association(session, meeting.id))
 
     # The lists of names and the signers' titles were kept only in the PDF.
@@ -130,6 +128,17 @@ def _load_legacy_minutes(
     # The seal vouches for the counts in the tables.
     lines = {vote.number: vote.lines for vote in current.votes if vote.number is not None}
     return replace(minutes, votes=tuple(replace(vote, lines=lines.get(vote.number or 0, ())) for vote in minutes.votes))
+
+
+def _restore_sealed_detail(detail: MeetingDetail, sealed: Mapping[str, Any]) -> MeetingDetail:
+    """Return a meeting with the texts, dates and times of its ``sealed`` row, which a correction may have changed."""
+    names = sealed.keys() & {field.name for field in fields(detail)}
+    values = {
+        column.name: from_journal_value(column, sealed[column.name])
+        for column in Meeting.__table__.columns
+        if column.name in names and isinstance(column.type, String | Date | Time)
+    }
+    return replace(detail, **values)
 
 
 def _read_archived_pdf(session: Session, meeting: Meeting, association: str) -> str:

@@ -156,7 +156,8 @@ def _add_former_vote_columns(resolutions: list[dict[str, Any]], counts: list[dic
 
 def _dump_minutes(session: Session, meeting_id: int) -> dict[str, Any] | None:
     record = find_record_by(session, MeetingMinutes.meeting_id, meeting_id)
-    return None if record is None else _dump_columns(record, exclude=MUTABLE_COLUMNS)
+    temporary = {MeetingMinutes.correction_identity.key, MeetingMinutes.correction_hash.key}
+    return None if record is None else _dump_columns(record, exclude=MUTABLE_COLUMNS | temporary)
 
 
 def _dump_rows(session: Session, model: type[Record], column: str, parent_ids: list[int]) -> list[dict[str, Any]]:

@@ -18,6 +18,7 @@ from secretariat.core.untrusted_files import write_untrusted_file
 from secretariat.db.attachments import load_attachment_content
 from secretariat.db.unit_of_work import ReadUnit
 from secretariat.features.association import queries as association_queries
+from secretariat.features.association.letterhead_data import format_registered_address
 from secretariat.features.association.rows import AssociationDetail
 from secretariat.features.association.rules import ASSEMBLIES
 from secretariat.features.committees.documents import build_officers_list, write_officers
@@ -38,10 +39,10 @@ from secretariat.features.meetings.minute_book.documents import (
     build_filing_guide,
 )
 from secretariat.features.meetings.minute_book.queries.former_names import (
-    load_former_association,
+    load_association_of_the_day,
     restore_officer_names,
 )
-from secretariat.features.meetings.minute_book.queries.last_version import has_sealed_records
+from secretariat.features.meetings.minute_book.queries.last_version import has_only_text_changes
 from secretariat.features.meetings.minute_book.queries.post_meeting_tasks import (
     load_adopted_resolutions,
     load_minutes_recipients,
@@ -55,9 +56,11 @@ from secretariat.features.meetings.minute_book.rows import FilingPack, PostMeeti
 from secretariat.features.meetings.minute_book.rules import SealKind
 from secretariat.features.meetings.minutes.documents.minutes import build_full_minutes
 from secretariat.features.meetings.minutes.documents.quotable_minutes import (
+    WHOLE_TEXT_NOTICE,
     QuotableMinutes,
     VotePassage,
     build_certified_extract,
+    needs_whole_text,
 )
 from secretariat.features.meetings.minutes.queries.minutes import load_annexes, load_meeting_facts
 from secretariat.features.meetings.minutes.rules.attendance_text import format_signing_line
@@ -182,7 +185,9 @@ class MinutesOutputActions(MeetingsServiceBase, LetterServiceBase):
             today = self._today(unit)
             _check_ready_to_declare(unit, meeting)
             day = meeting.held_on
-            draft = load_minutes_draft(session, meeting, today)
+            current = association_queries.load_association_detail(session)
+            association = load_association_of_the_day(session, meeting_id)
+            draft = replace(load_minutes_draft(session, meeting, today), association=current)
             tasks = self._load_tasks(unit, meeting)
             files = [(file.name, file.content) for _label, file in self._load_signed_files(unit, meeting)]
             numbers = [resolution.number for resolution in load_adopted_resolutions(session, meeting)]
@@ -191,16 +196,18 @@ class MinutesOutputActions(MeetingsServiceBase, LetterServiceBase):
                     (_("Certified extract") + ".pdf", _write_to_bytes(lambda file: write_minutes(file, extract)))
                 )
             change = load_officers_change(session, day - timedelta(days=1), day)
-            text = self._load_quoted_text(unit, meeting).document.body
-            change, renamed = restore_officer_names(session, meeting_id, change, text)
+            quoted = self._load_quoted_text(unit, meeting)
+            change, renamed = restore_officer_names(session, meeting_id, change, quoted.document.body)
             missing = [
                 *build_remaining_bureau_notices(session, day),
                 *build_vacant_office_notices(session, day),
                 *_list_missing_officer_details(change),
                 *renamed,
+                *_list_association_changes(association, current),
             ]
+            if needs_whole_text(vote for vote in quoted.votes if vote.number in (None, *numbers)):
+                missing.append(_(WHOLE_TEXT_NOTICE))
             if change.incoming or change.changed or change.unchanged:
-                association = _load_declaring_association(unit, meeting)
                 officers = build_officers_list(association, draft.logo, change, load_signatories_on(session, day))
                 files.append((f"{officers.title}.pdf", _write_to_bytes(lambda file: write_officers(file, officers))))
             statutes = association_queries.load_statute_text(session, max(day, today) if tasks.amending else day)
@@ -382,11 +389,12 @@ class MinutesOutputActions(MeetingsServiceBase, LetterServiceBase):
             role=quality or (default.title if default else _("Secretary of the meeting")),
             name=name or (default.name if default else minutes.secretary),
         )
+        city = association_queries.load_association_detail(unit.session).city
         return build_certified_extract(
             minutes,
             votes,
             notes=build_extract_source_notes(draft, load_current_documents(unit.session, meeting)),
-            signing_line=format_signing_line(draft.association.city, draft.meeting.today),
+            signing_line=format_signing_line(city, draft.meeting.today),
             signatory=signatory,
         )
 
@@ -398,16 +406,23 @@ def _check_ready_to_declare(unit: ReadUnit, meeting: Meeting) -> None:
     """Raise ``MinutesNotFinishedError`` unless the records, which give the officers, are those of finished minutes."""
     if meeting.minutes_state in LOCKED_MINUTES or not load_current_documents(unit.session, meeting):
         check_minutes_finished(meeting)
-    elif not has_sealed_records(unit.session, meeting):
+    elif not has_only_text_changes(unit.session, meeting):
         raise MinutesNotFinishedError(N_("These minutes are being corrected. Finish the correction first."))
 
 
-def _load_declaring_association(unit: ReadUnit, meeting: Meeting) -> AssociationDetail:
-    """Load the association as the minutes name it. An address that was only entered afterwards is no move."""
-    former = load_former_association(unit.session, meeting.id)
-    if former.street or former.locality:
-        return former
-    return replace(association_queries.load_association_detail(unit.session), name=former.name)
+def _list_association_changes(former: AssociationDetail, current: AssociationDetail) -> list[str]:
+    """Report a name or an address that the settings no longer give as the minutes do."""
+    pairs = ((former.name, current.name), (format_registered_address(former), format_registered_address(current)))
+    return [
+        _(
+            "These documents say “{former}” and the settings “{current}”. "
+            "If it was a typo, click “Correct” in the minutes, then “Finish”.",
+            former=old,
+            current=new,
+        )
+        for old, new in pairs
+        if new and old != new
+    ]
 
 
 def _write_to_bytes(write: Callable[[io.BytesIO], object]) -> bytes:

@@ -20,6 +20,12 @@ from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association import queries as association_queries
 from secretariat.features.association.base_service import query_method
 from secretariat.features.meetings.live_meeting.service.service_base import lock_meeting
+from secretariat.features.meetings.minute_book.corrections import (
+    ask_association_identity,
+    begin_correction,
+    end_correction,
+    has_changed_records,
+)
 from secretariat.features.meetings.minute_book.documents import build_minute_book_listing
 from secretariat.features.meetings.minute_book.legacy_passages import add_legacy_passages
 from secretariat.features.meetings.minute_book.models import Seal
@@ -127,6 +133,7 @@ class MinuteBookService(MinutesOutputActions, MinuteBookVerificationActions):
             if meeting.minutes_state is not MinutesState.SEALED:
                 _seal_signed_minutes(unit, meeting, self._today(unit))
             minutes = get_or_create_minutes(unit, meeting)
+            begin_correction(unit.session, meeting, minutes)
             if not minutes.is_short:
                 for name, value in load_last_draft(unit.session, minutes).items():
                     setattr(minutes, name, value)
@@ -148,10 +155,12 @@ class MinuteBookService(MinutesOutputActions, MinuteBookVerificationActions):
             minutes = get_or_create_minutes(unit, meeting)
             for name in (*DRAFT_COLUMNS, "saved_at"):
                 setattr(minutes, name, from_journal_value(MeetingMinutes.__table__.c[name], sealed["minutes"][name]))
-            if not matches_sealed_facts(sealed, _take_snapshot(unit.session, meeting)):
+            is_as_sealed = matches_sealed_facts(sealed, _take_snapshot(unit.session, meeting))
+            if not is_as_sealed or has_changed_records(unit.session, meeting, minutes):
                 raise MinutesStateError(
                     N_("The meeting’s records were changed. Undo these changes, or finish the correction.")
                 )
+            end_correction(minutes)
             meeting.minutes_state = MinutesState.SEALED
 
     def approve(self, meeting_id: int, in_meeting_id: int | None = None, on: date | None = None) -> None:
@@ -230,6 +239,11 @@ def _finish_draft(unit: WriteUnit, meeting: Meeting, day: date, place: str, toda
     earliest = max(meeting.held_on, min(earliest, today))
     if day < earliest:
         raise MinutesStateError(N_("These minutes cannot be dated before {date}."), date=format_date(earliest))
+
+    minutes = get_or_create_minutes(unit, meeting)
+    if minutes.correction_identity is None:  # The settings may have changed during a correction.
+        ask_association_identity(session, minutes)
+
     facts = load_meeting_facts(session, meeting, now=unit.now, today=today)
     checks = load_checks_for_facts(session, meeting, facts, today)
     if lacking := [check.text for check in checks if check.is_required and not check.is_met]:
@@ -237,7 +251,6 @@ def _finish_draft(unit: WriteUnit, meeting: Meeting, day: date, place: str, toda
             N_("Complete the minutes before finishing them. Missing: {things}."), things=format_list(lacking)
         )
     freeze_final_roll(unit, meeting, today)
-    minutes = get_or_create_minutes(unit, meeting)
     draft = {name: getattr(minutes, name) for name in DRAFT_COLUMNS}
     minutes.body = add_signing_line(render_minutes(facts, minutes.body), format_signing_line(place, day))
     minutes.signed_on = day
@@ -245,6 +258,7 @@ def _finish_draft(unit: WriteUnit, meeting: Meeting, day: date, place: str, toda
     minutes.secretary = minutes.secretary or (facts.signing_secretary.text if facts.signing_secretary else "")
     meeting.minutes_state = MinutesState.SEALED
     _add_formal_version(unit, meeting, draft, day, today)
+    end_correction(minutes)
 
 
 def _seal_signed_minutes(unit: WriteUnit, meeting: Meeting, today: date) -> None:

@@ -63,13 +63,6 @@ class _Count(NamedTuple):
     result: str = ""
 
 
-def build_votes_csv(
-    reference: str, held_on: date, resolutions: Sequence[ResolutionFact], elections: Sequence[ElectionFact]
-) -> EmbeddedFile | None:
-    """Build a CSV attachment of vote totals, without individual choices; None if there is no vote."""
-    return write_votes_csv(reference, held_on, list_vote_lines(resolutions, elections))
-
-
 def list_vote_lines(resolutions: Sequence[ResolutionFact], elections: Sequence[ElectionFact]) -> tuple[VoteLine, ...]:
     """List the totals of some votes, one line for each choice or candidate."""
     lines: list[VoteLine] = []
@@ -83,8 +76,8 @@ def list_vote_lines(resolutions: Sequence[ResolutionFact], elections: Sequence[E
     return tuple(lines)
 
 
-def write_votes_csv(reference: str, held_on: date, lines: Sequence[VoteLine]) -> EmbeddedFile | None:
-    """Write the totals of votes as a CSV attachment; None if there are none."""
+def build_votes_csv(reference: str, held_on: date, lines: Sequence[VoteLine]) -> EmbeddedFile | None:
+    """Build a CSV attachment of vote totals, without individual choices; None if there are none."""
     if not lines:
         return None
     headers = (
@@ -145,7 +138,7 @@ def build_full_minutes(draft: MinutesDraft, facts: MeetingFacts, *, is_generated
     if meeting.minutes_state not in LOCKED_MINUTES:
         body = add_signing_line(body, _("Done in {city}, on {date}.", city="…" * 10, date="…" * 8).removesuffix("."))
     elections = [election for item in facts.all_items for election in item.elections]
-    votes = build_votes_csv(meeting.reference, facts.held_on, facts.resolutions, elections)
+    votes = build_votes_csv(meeting.reference, facts.held_on, list_vote_lines(facts.resolutions, elections))
     return replace(document, body=body, signatories=build_minutes_signatories(facts), votes=votes)
 
 

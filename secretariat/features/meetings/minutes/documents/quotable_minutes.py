@@ -9,10 +9,10 @@ from datetime import date
 from itertools import groupby
 from typing import Any
 
-from secretariat.core.i18n import _
+from secretariat.core.i18n import N_, _
 from secretariat.core.locale_formatting import format_long_date
 from secretariat.core.text_normalization import capitalise_first, drop_repeated_association
-from secretariat.features.meetings.minutes.documents.minutes import VoteLine, list_vote_lines, write_votes_csv
+from secretariat.features.meetings.minutes.documents.minutes import VoteLine, build_votes_csv, list_vote_lines
 from secretariat.features.meetings.minutes.rules.attendance_text import format_markdown_heading
 from secretariat.features.meetings.minutes.rules.fact_placeholders import (
     MinutesEntryKind,
@@ -28,6 +28,12 @@ from secretariat.features.meetings.text.meeting_phrases import format_of_meeting
 from secretariat.pdf.letterhead import Letterhead
 from secretariat.pdf.signature_blocks import DocumentSignatory
 
+WHOLE_TEXT_NOTICE = N_(
+    "The extract will contain the whole text of the minutes, because a vote cannot be told from the rest. "
+    "Read it before you hand it over."
+)
+
+# A pattern, because these paragraphs may have been reworded by the user or written by an earlier program version.
 _PROXY_HOLDERS = re.compile(r"(détient|a voté avec) les? pouvoirs? d|^Pouvoirs exercés")
 
 
@@ -166,6 +172,11 @@ def quote_attendance(paragraphs: Sequence[str]) -> str:
     return "\n\n".join((*paragraphs[:1], *others))
 
 
+def needs_whole_text(votes: Iterable[VotePassage]) -> bool:
+    """Return whether an extract of these votes has to quote all the minutes."""
+    return not all(vote.text for vote in votes)
+
+
 def build_certified_extract(
     minutes: QuotableMinutes,
     votes: Sequence[VotePassage],
@@ -184,7 +195,7 @@ def build_certified_extract(
     )
     blocks = [escape_markdown_inline(drop_repeated_association(introduction))]
 
-    if all(vote.text for vote in votes):
+    if not needs_whole_text(votes):
         blocks.append(minutes.attendance)
         if any(vote.number is not None for vote in votes):
             blocks.append(minutes.rules)
@@ -204,5 +215,5 @@ def build_certified_extract(
         facts=source.facts,
         body="\n\n".join(filter(None, blocks)),
         signatories=(signatory,),
-        votes=write_votes_csv(minutes.reference, minutes.held_on, [line for vote in votes for line in vote.lines]),
+        votes=build_votes_csv(minutes.reference, minutes.held_on, [line for vote in votes for line in vote.lines]),
     )

@@ -68,6 +68,7 @@ from secretariat.features.meetings.queries.meetings import (
     find_failed_quorum_date,
     load_agenda_records,
     load_attendance_records,
+    load_minutes_association,
     load_minutes_row,
 )
 from secretariat.features.meetings.queries.quorum import load_opening_snapshot, rewind_to_opening
@@ -98,7 +99,7 @@ from secretariat.features.members.rules.name_parsing import build_name_sort_key
 @document_language()
 def load_meeting_facts(session: Session, meeting: Meeting, *, now: datetime, today: date) -> MeetingFacts:
     """Load all the data for a meeting's minutes. Proclaimed votes use their stored figures."""
-    association = association_queries.load_association_detail(session)
+    association = load_minutes_association(session, meeting.id)
     detail = live_meeting_queries.load_live_meeting_detail(session, meeting, now=now, today=today, reads_codes=False)
     detail = add_advance_voters(session, detail)
     names = ParticipantNames(session, detail)

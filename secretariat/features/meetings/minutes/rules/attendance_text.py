@@ -39,7 +39,7 @@ from secretariat.features.meetings.text.meeting_phrases import (
     join_clauses,
 )
 from secretariat.features.meetings.text.postponement import format_postponement_history
-from secretariat.features.members.rules.members import Gender
+from secretariat.features.members.rules.members import Channel, Gender
 
 
 def format_quorum_rule_sentence(quorum: QuorumFact, *, follows_verdict: bool = False) -> str:
@@ -314,7 +314,8 @@ def build_convocation_blocks(facts: MeetingFacts) -> list[str]:
     if days or ways or (facts.convened_on and facts.convened_by):
         how = format_list([_(CONVOCATION_WAYS[way]) for way in ways])
         if ways and not days:
-            how = _("made {way}", way=how)
+            is_in_person = ways[0] in (VERBAL_CONVOCATION, Channel.HAND.value)
+            how = _("made {way}", way=how) if is_in_person else _("sent {way}", way=how)
         details = join_sentences(
             prefix_with_of(facts.convened_by) if facts.convened_by else "",
             _format_sending_dates(days) if days else "",
@@ -341,7 +342,7 @@ def _format_sending_dates(days: Sequence[date]) -> str:
 _VENUE_WORDS = {
     "au ": r"\d+|siège|local|domicile|gymnase|foyer|centre|club|stade|restaurant|café|théâtre|lycée|collège|dojo",
     "à la ": "salle|mairie|maison|ferme|médiathèque|bibliothèque|piscine",
-    "à l’": "école|espace|hôtel|auberge|auditorium",
+    "à l’": "école|espace|hôtel|auberge|auditorium|amphi|amphithéâtre|atelier|église|université|institut",
     "": "chez|au|à|dans",
 }
 

@@ -100,7 +100,9 @@ def build_minutes_entries(facts: MeetingFacts) -> tuple[MinutesEntry, ...]:
                 )
             )
     closing = build_closing_blocks(escaped)
-    entries.append(MinutesEntry(key=MinutesEntryKind.END.value, blocks=tuple(closing), at=facts.closed_at))
+    # Without other times in the margin, the closing time would stand there alone.
+    margin_time = facts.closed_at if any(entry.instant or entry.at for entry in entries) else None
+    entries.append(MinutesEntry(key=MinutesEntryKind.END.value, blocks=tuple(closing), at=margin_time))
     entries += _build_annex_entries(facts)
     zone = ZoneInfo(facts.time_zone)
     seen = Counter[str]()

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from datetime import date, datetime
+from datetime import datetime
 
 from sqlalchemy import select
 
@@ -216,14 +216,6 @@ class ProceedingsCorrectionActions(MinutesTextActions):
             if command.held_on is not None and command.held_on != meeting.held_on:
                 correct_meeting_date(unit, meeting, command.held_on, self._today(unit))
                 unit.label(N_("Date of “{title}” corrected"), title=meeting.title)
-            self._touch_minutes(unit, meeting)
-
-    def correct_date(self, meeting_id: int, held_on: date) -> None:
-        """Correct the day on which a meeting took place. Raises ``ValidationError``."""
-        with self._store.write("") as unit:
-            meeting = lock_unsigned_meeting(unit, meeting_id)
-            correct_meeting_date(unit, meeting, held_on, self._today(unit))
-            unit.label(N_("Date of “{title}” corrected"), title=meeting.title)
             self._touch_minutes(unit, meeting)
 
     def _correct_times(

@@ -442,7 +442,7 @@ class ShortMinutesView(Page):
             self.context.notify(_("The notes are in the minute book."), action=_("Send them"), on_action=send)
 
         saver.is_correcting = False
-        if saver.page.is_finished:  # nothing was corrected
+        if saver.page.is_finished and not saver.page.has_former_identity:  # nothing was corrected
             self._refresh()
         else:
             act(self.context, lambda _p: service.finish(meeting_id), on_done=offer_sending, owner=self, is_quiet=True)

@@ -1,0 +1,96 @@
+"""Keep what a correction of finished minutes, formal or short, needs to know until it ends."""
+
+from __future__ import annotations
+
+from dataclasses import asdict, replace
+from hashlib import sha256
+
+from sqlalchemy.orm import Session
+
+from secretariat.core.i18n import _
+from secretariat.core.questions import ActionQuestion, chooses_alternative
+from secretariat.features.association.letterhead_data import format_registered_address
+from secretariat.features.association.queries import load_association_detail
+from secretariat.features.meetings.minute_book.queries.former_names import load_association_of_the_day
+from secretariat.features.meetings.minute_book.queries.snapshot_for_sealing import build_meeting_snapshot
+from secretariat.features.meetings.minute_book.rules import to_canonical_json
+from secretariat.features.meetings.models import Meeting, MeetingMinutes, Roll, RollLine
+from secretariat.features.meetings.rules.association_identity import AssociationIdentity
+from secretariat.features.meetings.short_minutes.queries import load_page
+
+
+def begin_correction(session: Session, meeting: Meeting, minutes: MeetingMinutes) -> None:
+    """Record the state from which a correction starts, and the name and address that its draft gives."""
+    minutes.correction_hash = _hash_records(session, meeting, minutes)
+    if minutes.is_short:
+        # An automatic save starts this correction, so the question waits for « Terminer ».
+        association = load_association_of_the_day(session, meeting.id)
+        minutes.correction_identity = asdict(AssociationIdentity.from_detail(association))
+    else:
+        ask_association_identity(session, minutes)
+
+
+def end_correction(minutes: MeetingMinutes) -> None:
+    """Clear what ``begin_correction`` recorded."""
+    minutes.correction_hash = None
+    minutes.correction_identity = None
+
+
+def has_changed_records(session: Session, meeting: Meeting, minutes: MeetingMinutes) -> bool:
+    """Return whether the records are known to have changed during a correction; for short minutes, their elections.
+
+    An old seal cannot tell, since it lacks the tables and columns that were added later.
+    """
+    return minutes.correction_hash not in (None, _hash_records(session, meeting, minutes))
+
+
+def ask_association_identity(session: Session, minutes: MeetingMinutes) -> bool:
+    """Ask whether a name or address that changed since the last version fixes a typo, and store the one to print.
+
+    Return whether the user chose to correct either.
+    """
+    former = load_association_of_the_day(session, minutes.meeting_id)
+    current = load_association_detail(session)
+    if former == current:
+        minutes.correction_identity = None
+        return False
+
+    chosen = former
+    if _is_typo(_("The association’s name has changed"), former.name, current.name):
+        chosen = replace(chosen, name=current.name)
+    title = _("The association’s address has changed")
+    if _is_typo(title, format_registered_address(former), format_registered_address(current)):
+        chosen = replace(current, name=chosen.name)
+
+    minutes.correction_identity = asdict(AssociationIdentity.from_detail(chosen))
+    return chosen != former
+
+
+def _is_typo(title: str, former: str, current: str) -> bool:
+    if former == current or not current:
+        return False
+
+    question = ActionQuestion(
+        title=title,
+        text=_(
+            "The finished version says “{former}”. The settings now say “{current}”. Was it a typo?",
+            former=former,
+            current=current,
+        ),
+        proposed=_("No, keep the text of the time"),
+        alternative=_("Yes, correct the typo"),
+    )
+    return chooses_alternative(question)
+
+
+def _hash_records(session: Session, meeting: Meeting, minutes: MeetingMinutes) -> str:
+    if minutes.is_short:
+        text = "\n".join(load_page(session, meeting).elections)
+    else:
+        snapshot = build_meeting_snapshot(session, meeting)
+        del snapshot["convocations"]
+        # The text is restored from the seal, which also has its own rule for a roll that was given later.
+        for model in (MeetingMinutes, Roll, RollLine):
+            del snapshot[model.__tablename__]
+        text = to_canonical_json(snapshot)
+    return sha256(text.encode()).hexdigest()

@@ -1,0 +1,148 @@
+"""Test that a correction of minutes changes only what the user corrects."""
+
+from collections.abc import Iterator
+from contextlib import contextmanager
+from dataclasses import replace
+from datetime import date
+
+import pytest
+
+from secretariat.application import Application
+from secretariat.core.errors import UserError
+from secretariat.core.questions import ActionQuestion, answering
+from secretariat.features.association.commands import UpdateAssociation
+from secretariat.features.committees.rules import CommitteeKind, MandateFunction
+from secretariat.features.meetings.minute_book import versions
+from secretariat.features.meetings.minute_book.rules import to_canonical_json
+from secretariat.features.meetings.minutes.commands import StatedCandidate, TypeUpElection
+from tests.helpers.services.paper_assembly import PaperAssembly, read_pack, read_word_copy, type_up_assembly
+
+pytestmark = pytest.mark.gate
+
+
+def set_identity(app: Application, name: str, street: str) -> None:
+    detail = app.association.detail()
+    app.association.update_association(
+        UpdateAssociation(version=detail.version, territory=detail.territory, name=name, street=street)
+    )
+
+
+@pytest.fixture
+def assembly(app: Application) -> PaperAssembly:
+    assembly = type_up_assembly(app)
+    set_identity(app, "Les Anciens", "2 rue Vieille")
+    return assembly
+
+
+@contextmanager
+def calling_a_typo(word: str) -> Iterator[list[ActionQuestion]]:
+    """Answer that it was a typo to the questions that contain a word, and yield the list of all those asked."""
+    questions = []
+
+    def answer(question: ActionQuestion) -> bool:
+        questions.append(question)
+        return word in question.text
+
+    with answering(answer):
+        yield questions
+
+
+def write_notes(app: Application) -> int:
+    content = app.short_minutes.propose(on=date(2026, 4, 1)).content
+    meeting_id = app.short_minutes.save(None, content, replace(content, text="Un débat.")).meeting_id
+    assert meeting_id is not None
+    return meeting_id
+
+
+def test_later_versions_give_the_name_and_seat_of_the_day(app: Application, assembly: PaperAssembly) -> None:
+    app.minute_book.finish(assembly.id)
+    set_identity(app, "Les Autres", "1 rue Neuve")
+
+    for _version in (2, 3):
+        app.minute_book.correct(assembly.id)
+        draft = assembly.read_minutes()
+        app.minute_book.finish(assembly.id)
+
+        for text in (draft, read_word_copy(app, assembly.id), *read_pack(app, assembly.id)[1:]):
+            assert [word for word in ("Anciens", "Vieille", "Autres", "Neuve") if word in text] == [
+                "Anciens",
+                "Vieille",
+            ]
+    assert app.minute_book.verify() is None
+
+
+@pytest.mark.parametrize("is_fixed_first", [True, False])
+def test_a_typo_in_the_name_is_told_from_a_move(
+    app: Application, assembly: PaperAssembly, is_fixed_first: bool
+) -> None:
+    app.minute_book.finish(assembly.id)
+    if is_fixed_first:
+        set_identity(app, "Les Anciennes", "1 rue Neuve")
+
+    with calling_a_typo("Anciennes") as questions:
+        app.minute_book.correct(assembly.id)
+        set_identity(app, "Les Anciennes", "1 rue Neuve")
+        app.minute_book.finish(assembly.id)
+
+    assert len(questions) == 2
+    for text in read_pack(app, assembly.id)[1:]:
+        assert "Les Anciennes" in text
+        assert "Neuve" not in text
+
+
+def test_the_pack_tells_of_a_changed_address_until_it_is_corrected(app: Application, assembly: PaperAssembly) -> None:
+    app.minute_book.finish(assembly.id)
+    set_identity(app, "Les Anciens", "22 rue Vieille")
+    assert "22 rue Vieille" in " ".join(app.minute_book.build_filing_pack(assembly.id).missing)
+
+    with calling_a_typo("22"):
+        app.minute_book.correct(assembly.id)
+    app.minute_book.finish(assembly.id)
+
+    assert "Vieille" not in " ".join(app.minute_book.build_filing_pack(assembly.id).missing)
+    assert "22 rue Vieille" in read_pack(app, assembly.id)[-1]
+
+
+@pytest.mark.usefixtures("assembly")
+def test_corrected_notes_keep_the_name_unless_it_was_a_typo(app: Application) -> None:
+    meeting_id = write_notes(app)
+    app.short_minutes.finish(meeting_id)
+    set_identity(app, "Les Autres", "2 rue Vieille")
+
+    content = app.short_minutes.page(meeting_id).content
+    app.short_minutes.save(meeting_id, content, replace(content, text="Deux débats."), is_correction=True)
+    app.short_minutes.finish(meeting_id)
+    assert "Les Anciens" in read_pack(app, meeting_id)[1]
+
+    with calling_a_typo("Autres"):
+        app.short_minutes.finish(meeting_id)
+    assert "Les Autres" in read_pack(app, meeting_id)[1]
+    assert app.minute_book.verify() is None
+
+
+def test_old_notes_get_a_new_version_only_if_their_election_changed(
+    app: Application, assembly: PaperAssembly, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    meeting_id = write_notes(app)
+    treasurer = StatedCandidate(person=assembly.people[2], offices=(MandateFunction.TREASURER,))
+    election_id = app.minutes.type_up_election(
+        TypeUpElection(meeting_id=meeting_id, body_id=CommitteeKind.BUREAU, candidates=(treasurer,))
+    )
+
+    def write_as_before(content: dict[str, object]) -> str:
+        return to_canonical_json({key: content[key] for key in content.keys() - {"elections", "printed", "identity"}})
+
+    with monkeypatch.context() as patch:
+        patch.setattr(versions, "to_canonical_json", write_as_before)
+        app.short_minutes.finish(meeting_id)
+
+    app.minute_book.correct(meeting_id)
+    app.short_minutes.finish(meeting_id)
+    assert len(app.minute_book.entries()) == 1
+
+    app.minute_book.correct(meeting_id)
+    app.minutes.drop_result(meeting_id, None, election_id=election_id)
+    with pytest.raises(UserError, match="correction"):
+        app.short_minutes.discard(meeting_id)
+    app.short_minutes.finish(meeting_id)
+    assert len(app.minute_book.entries()) == 2
