@@ -113,6 +113,8 @@ class MeetingAgendaItem(Record):
     part: Mapped[AssemblyPart] = mapped_column(EnumType(AssemblyPart), default=AssemblyPart.ORDINARY)
     carried_from_id: Mapped[int | None] = mapped_column(ForeignKey("agenda_item.id"), default=None)
     subject: Mapped[AgendaSubject] = mapped_column(EnumType(AgendaSubject), default=AgendaSubject.OTHER)
+    # The subject that the title or the text suggested, if the user chose to keep ``subject``.
+    declined_subject: Mapped[AgendaSubject | None] = mapped_column(EnumType(AgendaSubject), default=None)
     about: Mapped[str] = mapped_column(default="")  # key of the accepted agenda suggestion, if any
     is_dropped: Mapped[bool] = mapped_column(default=False)  # its text was announced, but not voted or dealt with
 

@@ -438,6 +438,7 @@ class TotalsFormData:
     saved: AttendanceTotals | None
     ticked_count: int
     proxy_count: int
+    shows_remote: bool
     required: TotalsRequirements
 
     @property

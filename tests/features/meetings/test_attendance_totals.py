@@ -58,7 +58,7 @@ class Assembly:
         for name, value in rules.items():
             set_rule(self.app, name, value, MeetingKind.ORDINARY)
 
-    def count(self, present: int, represented: int = 0, **more: int) -> None:
+    def count(self, present: int, represented: int = 0, **more: Any) -> None:
         self.app.meetings.record_totals(self.id, AttendanceTotals(present=present, represented=represented, **more))
 
     def tick(self, count: int) -> None:
@@ -68,11 +68,12 @@ class Assembly:
     def give_proxy(self) -> None:
         self.app.proxies.record(RecordProxy(meeting_id=self.id, giver_id=self.people[-1], holder_id=self.people[0]))
 
-    def vote(self, for_count: int = 0, against_count: int = 0) -> None:
+    def vote(self, for_count: int = 0, against_count: int = 0, *, text: str | None = None) -> None:
         """Type up the vote; without figures, as unanimous."""
         command = CorrectVote(
             meeting_id=self.id,
             agenda_item_id=self.item_id,
+            text=text,
             at=datetime.combine(self.held_on, time(12), UTC),
             counts=(GroupTally(tally=VoteTally(for_count=for_count, against_count=against_count)),),
             stated=StatedResult(is_unanimous=not for_count),
@@ -310,6 +311,7 @@ def test_impossible_or_insufficient_totals_name_their_field(changes: dict[str, A
         needs_members=True,
         needs_member_votes=True,
         needs_proxy_votes=True,
+        counts_present_apart=True,
         allows_proxies=True,
         max_proxies=None,
     )
@@ -323,3 +325,47 @@ def test_nobody_loses_a_vote_for_missing_an_assembly_without_names(app: Applicat
     Assembly(app, assembly.people).count(9)
     next_id = app.meetings.save_meeting(SaveMeeting(kind=MeetingKind.ORDINARY, held_on=app.today, starts=None))
     assert app.meetings.roll(next_id).quorum.voter_count == 10
+
+
+@pytest.mark.parametrize("for_count", [0, 35])
+def test_a_change_of_statutes_under_an_ordinary_item_asks_for_the_membership(
+    app: Application, assembly: Assembly, for_count: int
+) -> None:
+    set_rule(app, "quorum", "1/2", MeetingKind.EXTRAORDINARY)
+    assembly.count(30, 5)
+    assembly.vote(for_count, text="L’assemblée modifie l’article 2 des statuts.")
+    assert assembly.list_blocking() == ["Les totaux de la feuille de présence"]
+    assert "quorum" not in assembly.read_minutes()
+
+    assembly.count(30, 5, members=70)
+    assert assembly.list_blocking() == []
+    assert "35 présents ou représentés sur 70" in assembly.read_minutes()
+
+
+@pytest.mark.parametrize(
+    ("present", "votes", "hints"),
+    [(6, 2, ["au moins 6 voix"]), (6, 60, ["au plus 6 voix"]), (6, 6, [])],
+)
+def test_votes_that_contradict_the_roll_give_a_warning(
+    app: Application, assembly: Assembly, present: int, votes: int, hints: list[str]
+) -> None:
+    assembly.count(present, votes=votes)
+    assembly.vote()
+
+    found = [check.hint for check in app.minutes.checks(assembly.id) if "totaux" in check.text]
+    assert len(found) == len(hints)
+    assert all(hint in " ".join(found[0].split()) for hint in hints)
+    assert assembly.list_blocking() == []
+
+
+def test_one_figure_may_cover_those_present_and_represented(app: Application, assembly: Assembly) -> None:
+    assembly.set_rules(quorum="1/2")
+    app.meetings.record_totals(assembly.id, AttendanceTotals(present=7, includes_represented=True))
+    assembly.vote(7)
+    assert "on compte 7 membres présents ou représentés." in assembly.read_minutes()
+    assert "7 présents ou représentés sur 10" in assembly.read_minutes()
+    with pytest.raises(ValidationError, match="déjà comptés"):
+        app.meetings.record_totals(assembly.id, AttendanceTotals(present=7, represented=2, includes_represented=True))
+
+    assembly.set_rules(quorum_counts_represented=False)
+    assert assembly.list_blocking() == ["Les totaux de la feuille de présence"]

@@ -140,6 +140,7 @@ def _find_announced_date(meeting_id: int, mailing_id: int) -> date | None:
 
 def _describe_voted_texts() -> None:
     op.add_column("resolution", sa.Column("own_subject", sa.String(32), nullable=True))
+    op.add_column("agenda_item", sa.Column("declined_subject", sa.String(32), nullable=True))
     op.add_column("agenda_item", sa.Column("is_dropped", sa.Boolean(), nullable=False, server_default=sa.false()))
 
     # Minutes now print the text of an item without a vote, which must not pass a mere proposal off as a decision.

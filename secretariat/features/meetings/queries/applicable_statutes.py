@@ -8,6 +8,7 @@ from typing import Any
 from sqlalchemy import select
 from sqlalchemy.orm import Session
 
+from secretariat.db.statement_cache import load_records_by
 from secretariat.features.association import queries as association_queries
 from secretariat.features.association.rules import ASSEMBLIES, MeetingKind, Statutes
 from secretariat.features.meetings.models import Meeting, MeetingAgendaItem
@@ -22,6 +23,7 @@ from secretariat.features.meetings.rules.agenda_subjects import (
     adapt_statutes_to_subject,
 )
 from secretariat.features.meetings.rules.states import AssemblyPart, MeetingState
+from secretariat.features.meetings.voting.models import Resolution
 
 _EXTRAORDINARY_PART_KEY = "extraordinary_part"
 
@@ -83,8 +85,10 @@ def load_statutes_for_subject(
 
 
 def list_vote_statutes(session: Session, meeting: Meeting) -> list[Statutes]:
-    """Return the rules that a vote may follow besides the meeting's own: by part, and by subject on the agenda."""
-    subjects = {item.subject for item in load_agenda_records(session, meeting.id)} & SPECIAL_RULE_SUBJECTS
+    """Return the rules that a vote may follow besides the meeting's own: by part, and by subject of an item or vote."""
+    subjects = {item.subject for item in load_agenda_records(session, meeting.id)}
+    subjects.update(vote.subject for vote in load_records_by(session, Resolution.meeting_id, meeting.id))
+    subjects &= SPECIAL_RULE_SUBJECTS
     if meeting.kind is MeetingKind.MIXED:
         subjects.add(AgendaSubject.OTHER)
     return [load_statutes_for_subject(session, meeting, AssemblyPart.EXTRAORDINARY, subject) for subject in subjects]

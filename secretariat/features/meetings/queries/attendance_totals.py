@@ -25,12 +25,14 @@ _ATTENDING = (AttendanceStatus.PRESENT, AttendanceStatus.REMOTE, AttendanceStatu
 
 def load_totals_form(session: Session, meeting: Meeting, today: date) -> TotalsFormData:
     """Load the initial values of the form of totals, and what decides which fields it shows."""
-    opening = load_opening_snapshot(session, meeting, load_counting_detail(session, meeting, today))
+    detail = load_counting_detail(session, meeting, today)
+    opening = load_opening_snapshot(session, meeting, detail)
     usable = VALID_PROXY_STATUSES | ASSIGNABLE_STATUSES
     return TotalsFormData(
         saved=meeting.totals,
         ticked_count=len(opening.all_present),
         proxy_count=sum(proxy.standing in usable for proxy in opening.evaluated_proxies),
+        shows_remote=detail.meeting.shows_remote,
         required=load_totals_requirements(session, meeting, today),
     )
 
@@ -45,6 +47,7 @@ def load_totals_requirements(session: Session, meeting: Meeting, today: date) ->
     quorums = [rules for rules in all_rules if rules.sets_quorum]
     vote_quorums = [rules for rules in quorums if rules.quorum_base is QuorumBase.VOTES]
     has_quorum_of_present_votes = any(not rules.quorum_counts_represented for rules in vote_quorums)
+    has_quorum_of_present = any(not rules.quorum_counts_represented for rules in quorums)
     bases = {rules.majority_base for rules in all_rules}
     bases.update(resolution.base for resolution in load_resolutions(session, meeting.id))
 
@@ -56,6 +59,7 @@ def load_totals_requirements(session: Session, meeting: Meeting, today: date) ->
         needs_members=bool(quorums) or MajorityBase.ROLL in bases,
         needs_member_votes=bool(vote_quorums) or MajorityBase.ROLL in bases,
         needs_proxy_votes=has_quorum_of_present_votes or MajorityBase.PRESENT in bases,
+        counts_present_apart=has_quorum_of_present or MajorityBase.PRESENT in bases or not statutes.proxies_allowed,
         allows_proxies=statutes.proxies_allowed,
         max_proxies=statutes.max_proxies if is_everybody_capped else None,
     )

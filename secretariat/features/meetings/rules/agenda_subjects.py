@@ -145,12 +145,37 @@ _TEXT_PATTERNS = (
         r"|siege( social)?( de l association)? (est|sera) (transfere|deplace|desormais)",
     ),
 )
+# These patterns match what precedes a change in its sentence, if that change is not being decided.
+_REFUSED = rf"\b(pas( lieu)?|aucune|refuser?|rejette|rejeter|renoncer? a|reporter?|ajourner?){_FILLER} $"
+_DEFERRED = (
+    r"\b((proposer|soumettr|etudier|preparer)(e|a|ont)?|convoquer? une|convoquera|sera convoquee)"
+    r"( (?!et )\w+){0,10} $"
+)
+# An assembly that adopts a proposal decides it, whereas a board only passes it on.
+_REFERRED = r"\b(propose|soumet|recommande|convoque)( \w+){0,3} (assemblee|ag[eo]?)\b"
+_SENTENCE_END = r"\.\s+(?=[A-ZÀ-Ý])|;"
 
 
-def guess_voted_subject(text: str) -> AgendaSubject:
-    """Guess whether a text changes the statutes, moves the registered office or dissolves; ``OTHER`` if not."""
-    words = " ".join(re.findall(r"\w+", normalize(text)))
-    return next((subject for subject, pattern in _TEXT_PATTERNS if re.search(pattern, words)), AgendaSubject.OTHER)
+def guess_voted_subject(text: str, kind: MeetingKind) -> AgendaSubject:
+    """Guess whether a text changes the statutes, moves the registered office or dissolves; ``OTHER`` if not.
+
+    A change is ignored if it is refused, left for later, or beyond the powers of this kind of meeting.
+    """
+    sentences = [" ".join(re.findall(r"\w+", normalize(part))) for part in re.split(_SENTENCE_END, text)]
+    undecided = f"{_REFUSED}|{_DEFERRED}"
+    if kind not in ASSEMBLIES:
+        undecided += f"|{_REFERRED}"
+
+    for subject, pattern in _TEXT_PATTERNS:
+        lead_ins = [sentence[: match.start()] for sentence in sentences for match in re.finditer(pattern, sentence)]
+        if may_decide(kind, subject) and any(not re.search(undecided, lead_in) for lead_in in lead_ins):
+            return subject
+    return AgendaSubject.OTHER
+
+
+def may_decide(kind: MeetingKind, subject: AgendaSubject) -> bool:
+    """Return whether a kind of meeting can decide a subject. Only an assembly amends the statutes or dissolves."""
+    return kind in ASSEMBLIES or subject not in SPECIAL_RULE_SUBJECTS
 
 
 def get_default_ballot(subject: AgendaSubject, otherwise: Ballot, *, elections_are_secret: bool) -> Ballot:

@@ -16,6 +16,7 @@ class AttendanceTotals:
         proxy_votes: How many of these votes belong to represented members, if stated.
         members: The number of members on that day; None to take it from the electoral roll.
         member_votes: The votes of all these members; None likewise.
+        includes_represented: Whether ``present`` is a single total of those present or represented.
     """
 
     present: int
@@ -24,6 +25,7 @@ class AttendanceTotals:
     proxy_votes: int | None = None
     members: int | None = None
     member_votes: int | None = None
+    includes_represented: bool = False
 
     @property
     def attendee_count(self) -> int:
@@ -64,6 +66,7 @@ class TotalsRequirements:
         needs_members: Whether a quorum or a majority is a share of the whole membership.
         needs_member_votes: Whether such a share is counted in votes.
         needs_proxy_votes: Whether a quorum or a majority counts the votes of those present only.
+        counts_present_apart: Whether one counts those present only, in members or in votes.
         max_proxies: The most proxies that anybody present may hold; None without such a limit.
     """
 
@@ -73,12 +76,17 @@ class TotalsRequirements:
     needs_members: bool
     needs_member_votes: bool
     needs_proxy_votes: bool
+    counts_present_apart: bool
     allows_proxies: bool
     max_proxies: int | None
 
     @property
     def is_weighted(self) -> bool:
         return any(votes > 1 for votes in self.roll_votes)
+
+    def count_most_votes(self, member_count: int) -> int:
+        """Return the most votes that this many members of the roll can hold."""
+        return sum(self.roll_votes[:member_count])
 
 
 def find_totals_errors(totals: AttendanceTotals, required: TotalsRequirements) -> dict[str, Reason]:
@@ -89,6 +97,13 @@ def find_totals_errors(totals: AttendanceTotals, required: TotalsRequirements) -
         return {"represented": (N_("Type a whole number, or leave the field empty."), {})}
     if totals.represented and not required.allows_proxies:
         return {"represented": (N_("Your statutes allow no proxies. Leave this field empty."), {})}
+
+    if totals.includes_represented and required.counts_present_apart:
+        message = N_("Your statutes count those present separately. Untick “A single total” and enter each figure.")
+        return {"includes_represented": (message, {})}
+    if totals.includes_represented and totals.represented:
+        message = N_("Those represented are already counted with those present. Leave this field empty.")
+        return {"represented": (message, {})}
 
     if reason := _check_votes(totals, required):
         return {"votes": reason}
@@ -115,7 +130,7 @@ def _check_votes(totals: AttendanceTotals, required: TotalsRequirements) -> Reas
     if not (required.is_weighted and is_roll_complete) or totals.member_votes is not None:
         return None
 
-    most = sum(required.roll_votes[: totals.attendee_count])
+    most = required.count_most_votes(totals.attendee_count)
     if totals.votes > most:
         return N_("These members have {count} votes at most. Check the figures."), {"count": most}
     return None
@@ -175,8 +190,28 @@ def list_totals_warnings(totals: AttendanceTotals, required: TotalsRequirements)
     warnings = []
     if required.roll_members and (excess := _compare_with_roll(totals, required)):
         warnings.append(excess)
+    if mismatch := _compare_votes_with_roll(totals, required):
+        warnings.append(mismatch)
 
     if required.max_proxies is not None and totals.represented > totals.present * required.max_proxies:
         message = N_("Your statutes let those present hold {count} proxies at most. Check the figures.")
         warnings.append((message, {"count": totals.present * required.max_proxies}))
     return warnings
+
+
+def _compare_votes_with_roll(totals: AttendanceTotals, required: TotalsRequirements) -> Reason | None:
+    """Return a reason if no such number of members of a complete roll holds the votes that were typed."""
+    has_all_members = totals.members in (None, required.roll_members) and totals.attendee_count <= required.roll_members
+    has_all_votes = totals.member_votes in (None, sum(required.roll_votes))
+    if totals.votes is None or not (has_all_members and has_all_votes):
+        return None
+
+    most = required.count_most_votes(totals.attendee_count)
+    if totals.votes > most:
+        return N_("These members have {count} votes at most. Check the figures."), {"count": most}
+
+    absent_count = required.roll_members - totals.attendee_count
+    least = sum(required.roll_votes) - required.count_most_votes(absent_count)
+    if totals.votes < least:
+        return N_("These members have {count} votes at least. Check the figures."), {"count": least}
+    return None

@@ -125,7 +125,8 @@ def store_agenda_item(unit: WriteUnit, meeting: Meeting, command: SaveAgendaItem
         item = _add_item(unit, meeting, command, today)
     else:
         item = unit.get(MeetingAgendaItem, command.item_id)
-        _change_item(unit, meeting, item, command, today)
+        with unit.session.no_autoflush:  # An edited row is written once; see ``WriteUnit.edit``.
+            _change_item(unit, meeting, item, command, today)
     _check_subject_allowed(unit.session, meeting, item)
     return item
 
@@ -135,7 +136,7 @@ def _add_item(unit: WriteUnit, meeting: Meeting, command: SaveAgendaItem, today:
     items = load_agenda_records(unit.session, meeting.id)
     item = MeetingAgendaItem(**MeetingAgendaItem.column_values(command))
     item.part = command.part or AssemblyPart.ORDINARY
-    item.subject = _settle_announced_subject(meeting, command, command.subject or guess_subject(item.title), "")
+    item.subject = _settle_announced_subject(meeting, item, command, command.subject or guess_subject(item.title), "")
     item.is_late = _is_agenda_announced(unit.session, meeting, today)
     index = _find_default_index(items, item) if command.position is None else max(0, command.position - 1)
     renumber_agenda_items([*items[:index], item, *items[index:]])
@@ -152,7 +153,7 @@ def _change_item(
         check_agenda_not_fixed(meeting)
         if subject is item.subject:
             subject = _ask_for_subject(item, title)
-    subject = _settle_announced_subject(meeting, command, subject, item.details)
+    subject = _settle_announced_subject(meeting, item, command, subject, item.details)
 
     values: dict[str, object] = {"subject": subject, "part": command.part or item.part, "position": item.position}
     values["is_dropped"] = item.is_dropped and details == item.details
@@ -185,19 +186,30 @@ def _ask_for_subject(item: MeetingAgendaItem, title: str) -> AgendaSubject:
         former=_(item.subject.label),
         suggested=_(suggested.label),
     )
-    return choose_subject(item.subject, suggested, _("Change the type of this item?"), text)
+    chosen = choose_subject(item.subject, suggested, _("Change the type of this item?"), text)
+    _record_answer(item, suggested, chosen)
+    return chosen
 
 
 def _settle_announced_subject(
-    meeting: Meeting, command: SaveAgendaItem, subject: AgendaSubject, former_text: str
+    meeting: Meeting, item: MeetingAgendaItem, command: SaveAgendaItem, subject: AgendaSubject, former_text: str
 ) -> AgendaSubject:
     """Return the subject of an item, asking the user if its new text announces something to declare."""
     if meeting.kind not in ASSEMBLIES or command.ballot is Ballot.NONE or subject in SPECIAL_RULE_SUBJECTS:
         return subject
-    suggested = guess_voted_subject(command.details)
-    if suggested in (AgendaSubject.OTHER, subject, guess_voted_subject(former_text)):
+    suggested = guess_voted_subject(command.details, meeting.kind)
+    if suggested in (AgendaSubject.OTHER, subject, guess_voted_subject(former_text, meeting.kind)):
         return subject
-    return ask_for_voted_subject(subject, suggested)
+
+    chosen = ask_for_voted_subject(subject, suggested)
+    _record_answer(item, suggested, chosen)
+    return chosen
+
+
+def _record_answer(item: MeetingAgendaItem, suggested: AgendaSubject, chosen: AgendaSubject) -> None:
+    """Remember a declined subject, so that the item's vote is neither asked about again nor declared as such."""
+    if suggested is not AgendaSubject.OTHER:
+        item.declined_subject = None if chosen is suggested else suggested
 
 
 def _is_agenda_announced(session: Session, meeting: Meeting, today: date) -> bool:

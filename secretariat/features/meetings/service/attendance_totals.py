@@ -59,13 +59,13 @@ class AttendanceTotalsActions(MeetingsServiceBase):
             with changing_attendance(unit, meeting, self._today(unit)):
                 meeting.totals = None
 
-    def set_attendees_listed(self, meeting_id: int, is_listed: bool) -> None:
+    def set_attendees_listed(self, meeting_id: int, lists_attendees: bool) -> None:
         """Choose whether the printed minutes of an assembly end with the names of the attendance list."""
-        label = N_("Names added at the end of the minutes") if is_listed else N_("Names removed from the minutes")
+        label = N_("Names added at the end of the minutes") if lists_attendees else N_("Names removed from the minutes")
         with self._store.write(label) as unit:
             meeting = unit.get(Meeting, meeting_id)
             check_minutes_not_signed(meeting)
-            meeting.lists_attendees = is_listed
+            meeting.lists_attendees = lists_attendees
 
 
 def _confirm_replacing_ticks(count: int) -> None:

@@ -7,7 +7,7 @@ from dataclasses import replace
 from datetime import date, timedelta
 from typing import Any
 
-from sqlalchemy import func, select
+from sqlalchemy import select
 from sqlalchemy.orm import Session
 
 from secretariat.features.association import queries as association_queries
@@ -24,7 +24,7 @@ from secretariat.features.committees.queries.mandates import find_committee_by_k
 from secretariat.features.committees.rules import CommitteeKind
 from secretariat.features.meetings.live_meeting.models import LiveMeeting
 from secretariat.features.meetings.minute_book.models import SignedDocument
-from secretariat.features.meetings.models import Meeting, MeetingAgendaItem
+from secretariat.features.meetings.models import Meeting
 from secretariat.features.meetings.queries.applicable_statutes import load_statutes_for_part
 from secretariat.features.meetings.queries.electoral_roll import load_roll_detail
 from secretariat.features.meetings.queries.meetings import load_meeting_statutes
@@ -151,13 +151,12 @@ def find_later_statutes_date(session: Session, meeting_id: int) -> date | None:
 
 def _load_adoptions(session: Session) -> tuple[StatutesAdoption, ...]:
     """Load the open and closed assemblies, latest first."""
-    changes = (
-        select(Resolution.meeting_id, func.min(Resolution.number))
-        .join(MeetingAgendaItem, MeetingAgendaItem.id == Resolution.agenda_item_id)
-        .where(MeetingAgendaItem.subject == AgendaSubject.STATUTES, Resolution.state == ResolutionState.ADOPTED)
-        .group_by(Resolution.meeting_id)
-    )
-    numbers = {row[0]: row[1] for row in session.execute(changes)}
+    adopted = select(Resolution).where(Resolution.state == ResolutionState.ADOPTED).order_by(Resolution.number)
+    numbers: dict[int, int] = {}
+    for resolution in session.scalars(adopted):
+        if resolution.subject is AgendaSubject.STATUTES:
+            numbers.setdefault(resolution.meeting_id, resolution.number)
+
     held = select(Meeting.id, Meeting.held_on).order_by(Meeting.held_on.desc(), Meeting.id.desc())
     held = held.where(Meeting.kind.in_(ASSEMBLIES), Meeting.state.in_((MeetingState.OPEN, MeetingState.CLOSED)))
     return tuple(

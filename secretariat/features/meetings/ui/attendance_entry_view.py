@@ -299,9 +299,9 @@ class AttendanceView(MeetingSubview, ScanHandler):
         meeting_id = self._meeting_id
         act(self._context, lambda _p: self._app.meetings.clear_totals(meeting_id), owner=self)
 
-    def _set_names_listed(self, is_listed: bool) -> None:
+    def _set_names_listed(self, lists_attendees: bool) -> None:
         meeting_id = self._meeting_id
-        act(self._context, lambda _p: self._app.meetings.set_attendees_listed(meeting_id, is_listed), owner=self)
+        act(self._context, lambda _p: self._app.meetings.set_attendees_listed(meeting_id, lists_attendees), owner=self)
 
     def _show_totals(self, detail: MeetingDetail) -> None:
         """Show an assembly's totals, and the choices that remain open until its minutes are finished."""

@@ -21,9 +21,9 @@ from secretariat.ui.widgets.basic_controls import button, row, wrap_layout
 from secretariat.ui.widgets.value_edits import CountEdit
 
 _WIDTH = 640
-_BASE_HEIGHT = 190
-_LINE_HEIGHT = 110
-_LINES = (("present", "represented"), ("votes", "proxy_votes"), ("members", "member_votes"))
+_BASE_HEIGHT = 210
+_LINE_HEIGHT = 95
+_LINES = (("present", "represented"), ("votes", "proxy_votes"), ("members", "member_votes"), ("includes_represented",))
 
 
 class AttendanceTotalsDialog(FactDialog):
@@ -48,6 +48,9 @@ class AttendanceTotalsDialog(FactDialog):
         self._meeting_id = meeting_id
         self._data = data
         self._on_names = on_names
+        self._optional_keys = ["votes", "members"]
+        if not data.required.counts_present_apart:
+            self._optional_keys.append("includes_represented")
         self._add_fields()
 
         self.more = button(_("More options"), "link", compact=True, on=self._show_optional_fields)
@@ -82,8 +85,9 @@ class AttendanceTotalsDialog(FactDialog):
         # Members who count for the quorum without voting also make the votes differ from the people.
         may_differ = required.is_weighted or required.roll_members > len(required.roll_votes)
         votes = "" if required.is_weighted else _("If empty, one vote each")
+        remote = _("Add the remote members, if your statutes count them.") if self._data.shows_remote else ""
         fields = (
-            ("present", pgettext("total", "Present"), "", True),
+            ("present", pgettext("total", "Present"), remote, True),
             (
                 "represented",
                 pgettext("total", "Represented"),
@@ -107,8 +111,13 @@ class AttendanceTotalsDialog(FactDialog):
             )
             field.setVisible(is_shown)
 
+        self.form.add_checkbox(
+            "includes_represented", _("A single total"), text=_("“Present” includes those represented")
+        )
+        self.form.fields["includes_represented"].hide()
+
     def _show_optional_fields(self) -> None:
-        self._show_fields("votes", "members")
+        self._show_fields(*self._optional_keys)
         self.form.focus("votes")
 
     def _show_fields(self, *keys: str) -> None:
@@ -116,7 +125,7 @@ class AttendanceTotalsDialog(FactDialog):
         fields = self.form.fields
         for key in keys:
             fields[key].show()
-        self.more.setVisible(fields["votes"].isHidden() or fields["members"].isHidden())
+        self.more.setVisible(any(fields[key].isHidden() for key in self._optional_keys))
 
         line_count = sum(any(not fields[key].isHidden() for key in line) for line in _LINES)
         self.set_preferred_size(QSize(_WIDTH, self._context.theme.px(_BASE_HEIGHT + _LINE_HEIGHT * line_count)))

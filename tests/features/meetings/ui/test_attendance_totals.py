@@ -7,7 +7,7 @@ from pathlib import Path
 import pypdfium2
 import pytest
 from PySide6.QtCore import QPoint
-from PySide6.QtWidgets import QAbstractButton, QApplication, QWidget
+from PySide6.QtWidgets import QAbstractButton, QApplication, QLabel, QWidget
 
 from secretariat import bootstrap
 from secretariat.core.workstation_settings import Settings
@@ -155,3 +155,19 @@ def test_totals_are_typed_and_corrected_from_the_minutes_on_the_same_day(
     hands.wait(500)
     user.click_button("Effacer les totaux")
     assert app.meetings.detail(meeting_id).totals is None
+
+
+def test_the_form_says_where_the_remote_members_of_the_sheet_go(page: MeetingsPage, hands: SimulatedUser) -> None:
+    app = page.app
+    meeting = SaveMeeting(kind=MeetingKind.ORDINARY, held_on=app.today, video_link="https://visio.example/ag")
+    meeting_id = app.meetings.save_meeting(meeting)
+    app.minutes.begin_minutes(meeting_id)
+    hands.wait(500)
+    page.go_to(MeetingRoute(meeting_id, MeetingStep.MINUTES))
+    hands.wait(500)
+
+    user = CountingUser(hands, page)
+    user.click_button("liste des présents")
+    shown = " ".join(label.text() for label in dialog(AttendanceTotalsDialog).findChildren(QLabel))
+    user.press("Escape")
+    assert "membres à distance" in shown

@@ -9,7 +9,7 @@ from sqlalchemy import func, select
 from sqlalchemy.orm import Session
 
 from secretariat.features.association import queries as association_queries
-from secretariat.features.association.rules import ASSEMBLIES
+from secretariat.features.association.rules import MeetingKind
 from secretariat.features.committees.models import Declaration
 from secretariat.features.committees.queries.officers import build_vacant_office_notices, load_officers_change
 from secretariat.features.committees.rules import compute_declaration_deadline
@@ -25,7 +25,12 @@ from secretariat.features.meetings.queries import electoral_roll
 from secretariat.features.meetings.queries.convocation_recipients import load_convocation_recipients
 from secretariat.features.meetings.queries.meetings import load_meeting_statutes
 from secretariat.features.meetings.rows import RecipientRow
-from secretariat.features.meetings.rules.agenda_subjects import AgendaSubject, guess_subject, guess_voted_subject
+from secretariat.features.meetings.rules.agenda_subjects import (
+    AgendaSubject,
+    guess_subject,
+    guess_voted_subject,
+    may_decide,
+)
 from secretariat.features.meetings.text.letter_templates import MINUTES
 from secretariat.features.meetings.voting.models import Candidate, Election, Resolution
 from secretariat.features.meetings.voting.rules.enums import ResolutionState
@@ -48,19 +53,23 @@ def load_adopted_resolutions(session: Session, meeting: Meeting, *subjects: Agen
     return [
         resolution
         for resolution in session.scalars(query.order_by(Resolution.number))
-        if _find_subjects(resolution).intersection(subjects or _DECLARABLE_SUBJECTS)
+        if _find_subjects(resolution, meeting.kind).intersection(subjects or _DECLARABLE_SUBJECTS)
         or (reads_titles and guess_subject(resolution.title) is AgendaSubject.STATUTES)
     ]
 
 
-def _find_subjects(resolution: Resolution) -> set[AgendaSubject]:
+def _find_subjects(resolution: Resolution, kind: MeetingKind) -> set[AgendaSubject]:
     """Return the subject of a resolution and, if nobody was asked about it, those that its words suggest."""
-    subjects = {resolution.subject}
+    subjects = set()
     if resolution.own_subject is None:
-        subjects.add(guess_voted_subject(resolution.text))
+        subjects.add(guess_voted_subject(resolution.text, kind))
         if resolution.subject is AgendaSubject.OTHER:
             subjects.add(guess_subject(resolution.title))
-    return subjects
+    if resolution.item is not None and resolution.item.declined_subject is not None:
+        subjects.discard(resolution.item.declined_subject)
+
+    subjects.add(resolution.subject)
+    return {subject for subject in subjects if may_decide(kind, subject)}
 
 
 def load_minutes_recipients(session: Session, meeting: Meeting, today: date) -> tuple[RecipientRow, ...]:
@@ -87,7 +96,7 @@ def load_post_meeting_tasks(session: Session, meeting: Meeting, *, now: datetime
     day = meeting.held_on
     facts = load_meeting_facts(session, meeting, now=now, today=today)
     change = load_officers_change(session, day - timedelta(days=1), day)
-    amending = load_adopted_resolutions(session, meeting, AgendaSubject.STATUTES) if meeting.kind in ASSEMBLIES else []
+    amending = load_adopted_resolutions(session, meeting, AgendaSubject.STATUTES)
     moves_head_office = bool(load_adopted_resolutions(session, meeting, AgendaSubject.HEAD_OFFICE))
     must_declare = (
         bool(amending or moves_head_office or load_adopted_resolutions(session, meeting, AgendaSubject.DISSOLUTION))

@@ -343,6 +343,10 @@ class QuorumTracker:
     def _build_fact(self, vote: Resolution, snapshot: QuorumSnapshot) -> QuorumFact | None:
         if self._opening is None:
             return None
+        # Totals count for nothing while the membership is unknown, and the checks of the minutes ask for it.
+        if self._meeting.totals is not None and not snapshot.counted:
+            return None
+
         quorum = replace(
             self._opening,
             base=snapshot.base,

@@ -509,7 +509,12 @@ def format_attendance_counts(attendance: AttendanceFact) -> str:
 
 def format_attendance_totals(totals: AttendanceTotals) -> str:
     """State the totals as those of the signed sheet, with no figure that was not typed."""
-    parts = [ngettext("one member present", "{count} members present", totals.present)]
+    if totals.includes_represented:
+        parts = [
+            ngettext("one member present or represented", "{count} members present or represented", totals.present)
+        ]
+    else:
+        parts = [ngettext("one member present", "{count} members present", totals.present)]
     if totals.represented:
         parts.append(ngettext("one represented", "{count} represented", totals.represented))
 

@@ -13,7 +13,7 @@ from secretariat.core.text_normalization import collapse_spaces
 from secretariat.db.statement_cache import load_records_by
 from secretariat.db.unit_of_work import ReadUnit, WriteUnit
 from secretariat.features.association.base_service import query_method
-from secretariat.features.association.rules import ASSEMBLIES, MeetingKind
+from secretariat.features.association.rules import MeetingKind
 from secretariat.features.meetings.live_meeting import queries as live_meeting_queries
 from secretariat.features.meetings.live_meeting.models import LiveMeetingNote
 from secretariat.features.meetings.models import Meeting, MeetingAgendaItem
@@ -92,7 +92,8 @@ class ResolutionSetupActions(VotingServiceBase):
             resolution = None if item_id is None else find_item_resolution(unit, item_id)
             if resolution is not None and resolution.item is not None:
                 stored = get_resolution_rule(resolution)
-                if stored != rules[resolution.item.subject] or resolution.is_recorded_live:
+                has_own_subject = resolution.subject is not resolution.item.subject
+                if has_own_subject or stored != rules[resolution.subject] or resolution.is_recorded_live:
                     return dict.fromkeys(AgendaSubject, stored)
             return rules
 
@@ -339,10 +340,14 @@ def settle_vote_subject(unit: WriteUnit, meeting: Meeting, resolution: Resolutio
     unit.session.flush()
     unit.session.expire(resolution, ["item"])
     former = resolution.subject
-    suggested = guess_voted_subject(f"{resolution.title}. {resolution.text}")
-    if suggested is former or (meeting.kind not in ASSEMBLIES and suggested in SPECIAL_RULE_SUBJECTS):
+    suggested = guess_voted_subject(f"{resolution.title}. {resolution.text}", meeting.kind)
+    if suggested is former:
         return False
-    if resolution.own_subject is not None and suggested is guess_voted_subject(f"{resolution.title}. {former_text}"):
+
+    formerly_suggested = guess_voted_subject(f"{resolution.title}. {former_text}", meeting.kind)
+    if resolution.own_subject is not None and suggested is formerly_suggested:
+        return False
+    if resolution.has_item_text and resolution.item is not None and suggested is resolution.item.declined_subject:
         return False
     follows_item = resolution.own_subject in (None, AgendaSubject.OTHER)
     if follows_item and (suggested is AgendaSubject.OTHER or former in SPECIAL_RULE_SUBJECTS):
