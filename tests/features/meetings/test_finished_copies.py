@@ -75,7 +75,10 @@ def test_an_extract_quotes_the_reworded_attendance(app: Application, assembly: P
     assert "5 choristes" in read_extract(app, assembly.id, 1)
 
 
-@pytest.mark.parametrize(("key", "figure", "typed"), [("attendance", "5", "15"), ("opening", "mars", "avril")])
+@pytest.mark.parametrize(
+    ("key", "figure", "typed"),
+    [("attendance", "5", "15"), ("opening", "mars", "avril"), ("opening", "Aubert", "Simon")],
+)
 def test_a_figure_changed_in_the_text_prevents_finishing(
     assembly: PaperAssembly, key: str, figure: str, typed: str
 ) -> None:
@@ -204,3 +207,11 @@ def test_typed_up_minutes_have_no_hour_in_the_margin(app: Application, assembly:
     app.minute_book.finish(assembly.id)
 
     assert read_pack(app, assembly.id)[1].count("20 h") == 1
+
+
+def test_an_extract_opens_like_the_minutes(app: Application, assembly: PaperAssembly) -> None:
+    app.minute_book.finish(assembly.id)
+
+    extract = read_extract(app, assembly.id, 1)
+    assert extract.count("Extrait du procès-verbal") == 1
+    assert "se sont réunis en assemblée générale ordinaire." in extract

@@ -33,7 +33,7 @@ def test_the_minutes_tell_the_afternoon_of_the_board(app: Application, clock: Fi
     expected = (
         "Le 17 juin 2027 à 15 h, les membres du conseil d’administration de "
         "l’association Arvenne Numérique, dont le siège est 8, place des Ateliers, 63000 Clermont-Ferrand, se sont "
-        "réunis. La réunion se tient au siège.",
+        "réunis. La réunion s’est tenue au siège.",
         "La séance est présidée par Mme Alix Renard.",
         "**Présents** (17) :",
         "**Invité** (1) : Zoé Tanguy (expert-comptable)",
@@ -103,7 +103,7 @@ def test_an_assembly_whose_attendance_was_typed_is_told_in_figures(app: Applicat
     text = flat(generate_minutes(app, sample.meeting_id))
     for phrase in (
         "se sont réunis en assemblée générale ordinaire. La réunion",
-        "La réunion se tient à l’amphi Cassin, 2, allée des Tilleuls, Clermont-Ferrand et en visioconférence",
+        "La réunion s’est tenue à l’amphi Cassin, 2, allée des Tilleuls, Clermont-Ferrand et en visioconférence",
         "La séance est présidée par Mme Claire Aubert. M. Karim Khelifi assure le secrétariat de séance.",
         "un membre présent, un représenté, un excusé et 2 absents.",
         "2. Comptes 2026 et quitus",

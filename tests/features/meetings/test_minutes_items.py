@@ -95,7 +95,7 @@ def test_printed_minutes_name_their_place_agenda_date_and_version(app: Applicati
     file = io.BytesIO()
     app.minute_book.print_minutes(assembly.id, file)
     first, second = map(flat, texts(file.getvalue()))
-    assert "La réunion se tient au siège social." in first
+    assert "La réunion s’est tenue au siège social." in first
     assert "Ordre du jour : 1. Budget 2. Élection du bureau" in first
     assert "qui remplace la version 1" in first
     assert "assemblée générale ordinaire du 12 mars 2026" in second

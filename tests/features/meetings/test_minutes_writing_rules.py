@@ -379,7 +379,7 @@ def test_minutes_state_each_fact_once_in_plain_french() -> None:
     assert text.strip().split("\n\n") == [
         "Le 17 juin 2027 à 18 h 30, les membres de l’association Arvenne Numérique, dont le siège est 8, place des"
         " Ateliers, 63000 Clairvent, se sont réunis en assemblée générale ordinaire."
-        " La réunion se tient à l’amphi Cassin, Clairvent.",
+        " La réunion s’est tenue à l’amphi Cassin, Clairvent.",
         "La séance est présidée par Mme Hélène Fournier. M. Karim Khelifi assure le secrétariat de séance.",
         "Convocation de la présidente envoyée le 1er juin 2027 par e-mail et par courrier.",
         "Ordre du jour :",

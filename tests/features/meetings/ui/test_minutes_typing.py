@@ -11,9 +11,11 @@ from PySide6.QtWidgets import QApplication
 from secretariat import bootstrap
 from secretariat.core.workstation_settings import Settings
 from secretariat.features.meetings.routes import MeetingRoute, MeetingStep
+from secretariat.features.meetings.rules.attendance_totals import AttendanceTotals
 from secretariat.features.meetings.ui.minutes.generic_fact_dialog import FactDialog
 from secretariat.features.meetings.ui.page import MeetingsPage
 from secretariat.startup.ui.main_window import MainWindow
+from secretariat.ui.actions import act
 from tests.helpers.services.paper_assembly import type_up_assembly
 from tests.helpers.ui.minutes_editor_steps import editor_text, scroll_to_text, submit_fact_dialog
 from tests.helpers.ui.signing_steps import dialog
@@ -87,3 +89,40 @@ def test_new_items_follow_each_other_and_can_be_moved(window: MainWindow, page: 
     titles = [section.title for section in view.outline.sections[1:]]
     assert titles == ["Budget", "Piano", "Élection du bureau", "Sorties"]
     assert view.text.textCursor().block().text() == "2. Piano"
+
+
+@pytest.mark.parametrize(
+    ("paragraph", "selected", "keys", "expected"),
+    [
+        ("présidée par", "Aubert", "Cubert", "présidée par Anne Cubert."),
+        ("se sont réunis", "mars", "avrol\b\bil", "Le 12 avril 2026"),
+    ],
+)
+def test_what_is_typed_over_a_fact_reaches_its_field(
+    window: MainWindow, page: MeetingsPage, paragraph: str, selected: str, keys: str, expected: str
+) -> None:
+    select(page, paragraph, selected)
+
+    QTest.keyClicks(page.minutes.text, keys)
+    QTest.qWait(TYPING_PAUSE_MS)
+    submit_fact_dialog(partial(settle, window))
+
+    assert expected in editor_text(page.minutes)
+    assert not page.minutes.text.is_in_reworded_fact()
+
+
+def test_a_number_typed_over_those_represented_reaches_its_field(window: MainWindow, page: MeetingsPage) -> None:
+    meetings = page.context.opened.meetings
+    meeting_id = meetings.find("2026-AGO-01")
+    act(page.context, lambda _p: meetings.record_totals(meeting_id, AttendanceTotals(present=3, represented=3)))
+    settle(window)
+    select(page, "3 membres", "3")
+    page.minutes.text.find("3")
+
+    QTest.keyClicks(page.minutes.text, "2")
+    QTest.qWait(TYPING_PAUSE_MS)
+    settle(window)
+
+    fields = dialog(FactDialog).form.get_raw_input()
+    assert (fields["present"], fields["represented"]) == ("3", "2")
+    submit_fact_dialog(partial(settle, window))

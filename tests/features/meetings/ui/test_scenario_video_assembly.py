@@ -56,7 +56,7 @@ CONVOCATION = (
 MINUTES = (
     "Le 20 mars 2027 à 10 h 05, les membres de l’association Les Cahiers ouverts,"
     " dont le siège est 4, rue des Lices, 49100 Angers, se sont réunis en assemblée générale ordinaire.",
-    "La réunion se tient à distance, par visioconférence.",
+    "La réunion s’est tenue à distance, par visioconférence.",
     "La séance est présidée par Mme Léa Roux. M. Hugo Perrin assure le secrétariat de séance.",
     "Convocation du bureau envoyée le 1er mars 2027 par e-mail.",
     "11 membres présents à distance, 2 représentés et 4 absents.",  # 17 - 11 - 2 = 4

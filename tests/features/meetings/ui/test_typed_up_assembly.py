@@ -205,7 +205,7 @@ def test_a_past_assembly_is_typed_up_and_its_minutes_state_only_what_was_entered
     text = " ".join(" ".join(sheet.get_textpage().get_text_range() for sheet in pages).split())
     assert len(pages) <= 2
     for fact in (
-        "La réunion se tient à la salle des fêtes.",
+        "La réunion s’est tenue à la salle des fêtes.",
         "22 membres présents",
         "16 absents",
         "19 voix pour",

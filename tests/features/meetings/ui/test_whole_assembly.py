@@ -74,7 +74,7 @@ FACTS = (
     " Numérique, dont le siège est 8, place des Ateliers, 63000 Clermont-Ferrand, se sont réunis en assemblée générale"
     " ordinaire",
     "Convocation de la présidente envoyée le 20 mai 2027 par e-mail, par courrier et en main propre.",
-    "La réunion se tient à l’amphi Cassin, Clermont-Ferrand.",
+    "La réunion s’est tenue à l’amphi Cassin, Clermont-Ferrand.",
     "La séance est présidée par Mme Claire Aubert-Aubert. M. Basile Bonneau-Aubert assure le secrétariat de séance.",
     "12. Questions diverses",
     # attendance, pouvoirs and quorum

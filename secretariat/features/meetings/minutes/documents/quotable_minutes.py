@@ -63,6 +63,7 @@ class QuotableMinutes:
     of_meeting: str
     held_on: date
     secretary: str = ""
+    opening: str = ""
     attendance: str = ""
     rules: str = ""
     votes: tuple[VotePassage, ...] = ()
@@ -83,6 +84,7 @@ class QuotableMinutes:
             "of_meeting": self.of_meeting,
             "held_on": self.held_on.isoformat(),
             "secretary": self.secretary,
+            "opening": self.opening,
             "attendance": self.attendance,
             "rules": self.rules,
             "votes": [(vote.number, vote.title, vote.heading, vote.text, vote.lines) for vote in self.votes],
@@ -128,6 +130,7 @@ class QuotableMinutes:
             of_meeting=data["of_meeting"],
             held_on=date.fromisoformat(data["held_on"]),
             secretary=data["secretary"],
+            opening=data["opening"],
             attendance=data["attendance"],
             rules=data["rules"],
             votes=votes,
@@ -160,6 +163,7 @@ def build_quotable_minutes(
         of_meeting=format_of_meeting(facts.kind, facts.title),
         held_on=facts.held_on,
         secretary=facts.signing_secretary.text if facts.signing_secretary else "",
+        opening=next(iter(blocks.get(MinutesEntryKind.OPENING.value, ())), ""),
         attendance=quote_attendance(blocks.get(MinutesEntryKind.ATTENDANCE.value, ())),
         rules="\n\n".join(blocks.get(MinutesEntryKind.RULES.value, ())),
         votes=tuple(votes),
@@ -196,6 +200,8 @@ def build_certified_extract(
     blocks = [escape_markdown_inline(drop_repeated_association(introduction))]
 
     if not needs_whole_text(votes):
+        if minutes.opening:  # It says the same, and where.
+            blocks = [minutes.opening]
         blocks.append(minutes.attendance)
         if any(vote.number is not None for vote in votes):
             blocks.append(minutes.rules)

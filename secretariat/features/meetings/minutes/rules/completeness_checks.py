@@ -36,7 +36,7 @@ from secretariat.features.meetings.minutes.rules.minutes_generator import (
     render_minutes,
 )
 from secretariat.features.meetings.minutes.rules.number_spelling import format_resolution_ordinal
-from secretariat.features.meetings.minutes.rules.result_wording import alters_result, replaces_figure
+from secretariat.features.meetings.minutes.rules.result_wording import alters_result, replaces_figure, replaces_signer
 from secretariat.features.meetings.rules.agenda_subjects import (
     SPECIAL_RULE_SUBJECTS,
     AgendaSubject,
@@ -328,6 +328,7 @@ def _iter_attendance_checks(facts: MeetingFacts) -> Iterator[MinutesCheck]:
 
 _CONTRADICTIONS = {
     MinutesEntryKind.OPENING: N_("a text that matches the date and time of the meeting"),
+    MinutesEntryKind.CONVOCATION: N_("a text that matches the dates of the convocation"),
     MinutesEntryKind.ATTENDANCE: N_("a text that matches the attendance"),
 }
 
@@ -347,10 +348,19 @@ def _iter_rewording_checks(entries: Sequence[MinutesEntry]) -> Iterator[MinutesC
         elif entry.kind in _CONTRADICTIONS and replaces_figure(entry):
             yield MinutesCheck(
                 reason=(_CONTRADICTIONS[entry.kind], {}),
+                is_required=entry.kind is not MinutesEntryKind.CONVOCATION,  # It may also have been sent another way.
                 is_met=False,
                 goal=MinutesFixTarget.ALTERED_RESULT,
                 key=entry.key,
                 hint=_("Your text gives other figures than those recorded. Restore it, then correct them if needed."),
+            )
+        elif replaces_signer(entry):
+            yield MinutesCheck(
+                reason=(N_("a text that matches the names of those who sign"), {}),
+                is_met=False,
+                goal=MinutesFixTarget.ALTERED_RESULT,
+                key=entry.key,
+                hint=_("Your text names another chair or secretary. Restore it, then correct the name if needed."),
             )
         elif entry.is_outdated:
             yield _build_rewording_check(entry)

@@ -64,6 +64,15 @@ _SECTION_STARTS = (
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
+class PrintedField:
+    """Hold a value as an entry prints it, with the ``key`` of the form field that corrects it."""
+
+    key: str
+    text: str
+    is_name: bool = False
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
 class MinutesEntry:
     """Hold one fact written as Markdown ``blocks``, with its local time ``at`` for the margin.
 
@@ -82,6 +91,7 @@ class MinutesEntry:
     proposed: tuple[str, ...] | None = None
     is_outdated: bool = False
     is_movable: bool = False
+    fields: tuple[PrintedField, ...] = ()  # in the order of the text
 
     @property
     def kind(self) -> MinutesEntryKind:

@@ -9,7 +9,7 @@ from datetime import datetime
 from zoneinfo import ZoneInfo
 
 from secretariat.core.i18n import N_, _, document_language, pgettext
-from secretariat.core.locale_formatting import format_date, format_list
+from secretariat.core.locale_formatting import format_date, format_list, format_time
 from secretariat.features.association.rules import MeetingKind
 from secretariat.features.meetings.minutes.rules.attendance_text import (
     build_agenda_blocks,
@@ -24,6 +24,7 @@ from secretariat.features.meetings.minutes.rules.attendance_text import (
 from secretariat.features.meetings.minutes.rules.fact_placeholders import (
     MinutesEntry,
     MinutesEntryKind,
+    PrintedField,
     build_entry_key,
     expand_fact_references,
     has_references,
@@ -79,10 +80,18 @@ def build_minutes_entries(facts: MeetingFacts) -> tuple[MinutesEntry, ...]:
     """Build an entry with a unique key for each recorded fact, in time order under its agenda item."""
     escaped = escape_fact(replace(facts, items=(), off_agenda_item=None, notes=(), last_movements=()))
     entries = [
-        MinutesEntry(key=MinutesEntryKind.OPENING.value, blocks=tuple(build_opening_blocks(escaped))),
+        MinutesEntry(
+            key=MinutesEntryKind.OPENING.value,
+            blocks=tuple(build_opening_blocks(escaped)),
+            fields=_list_opening_fields(facts),
+        ),
         MinutesEntry(key=MinutesEntryKind.CONVOCATION.value, blocks=tuple(build_convocation_blocks(escaped))),
         MinutesEntry(key=MinutesEntryKind.AGENDA.value, blocks=tuple(build_agenda_blocks(escaped))),
-        MinutesEntry(key=MinutesEntryKind.ATTENDANCE.value, blocks=tuple(build_attendance_blocks(escaped))),
+        MinutesEntry(
+            key=MinutesEntryKind.ATTENDANCE.value,
+            blocks=tuple(build_attendance_blocks(escaped)),
+            fields=_list_total_fields(facts),
+        ),
     ]
     if facts.has_failed:
         entries += map(_build_note_entry, facts.notes)
@@ -102,7 +111,8 @@ def build_minutes_entries(facts: MeetingFacts) -> tuple[MinutesEntry, ...]:
     closing = build_closing_blocks(escaped)
     # Without other times in the margin, the closing time would stand there alone.
     margin_time = facts.closed_at if any(entry.instant or entry.at for entry in entries) else None
-    entries.append(MinutesEntry(key=MinutesEntryKind.END.value, blocks=tuple(closing), at=margin_time))
+    fields = (PrintedField(key="closed_at", text=format_time(facts.closed_at)),) if facts.closed_at else ()
+    entries.append(MinutesEntry(key=MinutesEntryKind.END.value, blocks=tuple(closing), at=margin_time, fields=fields))
     entries += _build_annex_entries(facts)
     zone = ZoneInfo(facts.time_zone)
     seen = Counter[str]()
@@ -113,6 +123,25 @@ def build_minutes_entries(facts: MeetingFacts) -> tuple[MinutesEntry, ...]:
         at = entry.instant.astimezone(zone).time().replace(second=0, microsecond=0) if entry.instant else entry.at
         keyed_entries.append(replace(entry, key=key, at=at))
     return tuple(entry for entry in keyed_entries if entry.blocks)
+
+
+def _list_opening_fields(facts: MeetingFacts) -> tuple[PrintedField, ...]:
+    fields = [PrintedField(key="held_on", text=format_date(facts.held_on))]
+    if hour := facts.opened_at or facts.starts:
+        fields.append(PrintedField(key="opened_at", text=format_time(hour)))
+    for key, name in (("chaired_by", facts.chair), ("secretary", facts.secretary)):
+        if name is not None and name.bare_name:
+            fields.append(PrintedField(key=key, text=name.bare_name, is_name=True))
+    return tuple(fields)
+
+
+def _list_total_fields(facts: MeetingFacts) -> tuple[PrintedField, ...]:
+    """List the totals that are printed in digits: 1 is spelled out and 0 is left out."""
+    totals = facts.attendance.totals
+    if totals is None:
+        return ()
+    counts = (("present", totals.present), ("represented", totals.represented))
+    return tuple(PrintedField(key=key, text=str(count)) for key, count in counts if count > 1)
 
 
 def _build_proceedings(facts: MeetingFacts) -> tuple[list[MinutesEntry], list[MinutesEntry]]:

@@ -27,6 +27,12 @@ class FormattedName:
         return self.organisation or self.text
 
     @property
+    def bare_name(self) -> str:
+        """Return the person's name without civility or organisation."""
+        person = self.text.rpartition("(")[2].removesuffix(")")
+        return person.rpartition(NO_BREAK)[2]
+
+    @property
     def text_with_office(self) -> str:
         return f"{self.text} ({self.office})" if self.office else self.text
 

@@ -4,7 +4,9 @@ from __future__ import annotations
 
 import re
 from collections import Counter
+from dataclasses import dataclass
 
+from secretariat.core.text_normalization import is_named_in
 from secretariat.features.meetings.minutes.rules.fact_placeholders import MinutesEntry, MinutesEntryKind
 from secretariat.features.meetings.minutes.rules.meeting_facts import ElectionFact, ResolutionFact
 
@@ -20,6 +22,8 @@ _RESULT_TERM = re.compile(
     re.VERBOSE,
 )
 
+# A capitalised word after another one, such as a first name or a civility.
+_NAME = re.compile(r"(?:\bM\.|\b[A-ZÀ-Þ]\w+) (?=([A-ZÀ-Þ]\w+))")
 _DATE_OR_TIME = (
     r"\d+(?:er)?\s(?:janv|févr|mars|avr|mai|juin|juil|août|sept|oct|nov|déc)\w*(?:\s\d+)?|\d+\sh\b(?:\s\d+)?"
 )
@@ -35,10 +39,54 @@ _FIGURES = {
 }
 
 
+@dataclass(slots=True)
+class FieldEdit:
+    """Hold what the user is typing over a printed field: its text ``before`` and ``after`` the caret."""
+
+    key: str
+    before: str
+    after: str
+
+
+def find_field_edit(entry: MinutesEntry, text: str, start: int, end: int, typed: str) -> FieldEdit | None:
+    """Return the edit that replaces ``text[start:end]`` with ``typed``; None unless it lies within one field."""
+    position = 0
+    for field in entry.fields:
+        words = r"\s".join(map(re.escape, field.text.split()))
+        if match := re.compile(rf"\b{words}(?!\w)").search(text, position):
+            position = match.end()
+            if match.start() <= start and end <= position:
+                return FieldEdit(field.key, text[match.start() : start] + typed, text[end:position])
+    return None
+
+
 def find_lost_figure(entry: MinutesEntry, before: str, after: str) -> str:
-    """Return a recorded date, time or count that an edit removes from an entry's text; empty if there is none."""
+    """Return a recorded date, time, count or signer's name that an edit removes from an entry's text, if any."""
     recorded = _count_figures(entry, "\n".join(entry.proposed or entry.blocks))
-    return next(iter((recorded & _count_figures(entry, before)) - _count_figures(entry, after)), "")
+    figures = (recorded & _count_figures(entry, before)) - _count_figures(entry, after)
+    names = _find_signers(entry, before) - _find_signers(entry, after)
+    return next(iter((*figures, *sorted(names))), "")
+
+
+def replaces_signer(entry: MinutesEntry) -> bool:
+    """Return whether a reworded entry lacks the name of the chair or secretary and gives another name."""
+    if entry.proposed is None:
+        return False
+    proposed = "\n".join(entry.proposed)
+    written = "\n".join(entry.blocks)
+    if _find_signers(entry, proposed) <= _find_signers(entry, written):
+        return False
+    return any(not is_named_in(name, proposed) for name in _NAME.findall(_to_plain_text(written)))
+
+
+def _find_signers(entry: MinutesEntry, text: str) -> set[str]:
+    plain = _to_plain_text(text)
+    names = (field.text for field in entry.fields if field.is_name)
+    return {name for name in names if re.search(rf"{re.escape(name)}(?!\w)", plain, re.IGNORECASE)}
+
+
+def _to_plain_text(markdown: str) -> str:
+    return " ".join(re.sub(r"[*\\]", "", markdown).split())
 
 
 def replaces_figure(entry: MinutesEntry) -> bool:
@@ -53,8 +101,7 @@ def replaces_figure(entry: MinutesEntry) -> bool:
 def _count_figures(entry: MinutesEntry, text: str) -> Counter[str]:
     if entry.kind not in _FIGURES:
         return Counter()
-    plain = " ".join(re.sub(r"[*\\]", "", text).split())
-    return Counter(re.findall(_FIGURES[entry.kind], plain))
+    return Counter(re.findall(_FIGURES[entry.kind], _to_plain_text(text)))
 
 
 def alters_result(entry: MinutesEntry, wording: str) -> bool:

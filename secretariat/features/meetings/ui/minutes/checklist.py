@@ -38,6 +38,7 @@ from secretariat.ui.widgets.elided_label import ElidedLabel
 from secretariat.ui.widgets.layout_containers import Panel, ScrollColumn
 from secretariat.ui.widgets.rich_text_edit import ENTER
 
+_MAX_PINNED_ADDITIONS = 6
 _TOP = Qt.AlignmentFlag.AlignTop
 
 
@@ -112,8 +113,12 @@ class MissingItemsPanel(Panel):
         self._additions_box = wrap_layout(column(label(_("Add here"), "sub"), self.additions, spacing=4))
         content = Panel("surface", margins=(16, 12, 14, 12), spacing=6)
         counted = row(ThemedIcon("checkcircle", "ok"), (self._count, 1), self.toggle_button)
-        content.add(self.title, self._missing_layout, self._keys, counted, self._met_box, 4, self._additions_box, None)
-        self.add(ScrollColumn(content))
+        self._scrolled_additions = column(self._additions_box)
+        self._pinned_additions = column(margins=(16, 4, 14, 8))
+        content.add(
+            self.title, self._missing_layout, self._keys, counted, self._met_box, 4, self._scrolled_additions, None
+        )
+        self.add((ScrollColumn(content), 1), self._pinned_additions)
 
     def show_additions(self, suggestions: Sequence[Any]) -> None:
         """List the additions that can be inserted at the cursor."""
@@ -121,6 +126,9 @@ class MissingItemsPanel(Panel):
             suggestion.text for suggestion in self.additions.suggestions
         ]:
             self.additions.show_suggestions(suggestions)
+            # A short list stays in one place. A long one would leave no room for the missing items.
+            layout = self._pinned_additions if len(suggestions) <= _MAX_PINNED_ADDITIONS else self._scrolled_additions
+            layout.addWidget(self._additions_box)
         self._additions_box.setVisible(bool(suggestions))
 
     def show_checks(self, checks: Sequence[MinutesCheck], current: int) -> None:

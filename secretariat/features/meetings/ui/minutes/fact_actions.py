@@ -7,7 +7,8 @@ from datetime import date, datetime, time, timedelta
 from functools import partial
 from zoneinfo import ZoneInfo
 
-from PySide6.QtCore import QObject, QTimer
+from PySide6.QtCore import QObject, Qt, QTimer
+from PySide6.QtGui import QKeyEvent
 
 from secretariat.core.i18n import N_, _
 from secretariat.core.roles import Permission
@@ -34,6 +35,7 @@ from secretariat.features.meetings.minutes.rules.meeting_facts import (
     PauseFact,
     ResolutionFact,
 )
+from secretariat.features.meetings.minutes.rules.result_wording import FieldEdit
 from secretariat.features.meetings.routes import LiveMeetingRoute, MeetingRoute, MeetingStep
 from secretariat.features.meetings.rows import TotalsFormData
 from secretariat.features.meetings.rules.agenda_subjects import get_standard_resolution_text
@@ -88,21 +90,45 @@ class MinutesFactActions(QObject):
         text.result_edit_refused.connect(self._offer_result_correction)
         text.can_correct_fact = lambda: bool(self._build_correction_suggestions())
 
-        self._refused_figure = ""
+        self._field_edit: FieldEdit | None = None
         self._typing_pause = QTimer(self)
         self._typing_pause.setSingleShot(True)
         self._typing_pause.setInterval(_TYPING_PAUSE_MS)
         self._typing_pause.timeout.connect(self._open_offered_correction)
         text.edited.connect(self._typing_pause.stop)
+        filter_suggestion_key = text.key_filter
+        text.is_correction_pending = self._is_correction_pending
+        text.key_filter = lambda event: self._collect_key(event) or filter_suggestion_key(event)
 
-    def _offer_result_correction(self, figure: str) -> None:
+    def _offer_result_correction(self, figure: str, edit: FieldEdit | None) -> None:
         """Open the dialog of a figure once the user stops typing over it. At once, it would catch the next keys."""
-        self._refused_figure = figure
+        self._field_edit = edit
         title = _("Correct “{figure}”", figure=figure) if figure else _("Correct this result")
         detail = _("Names and figures are corrected in their own window.")
         offer = MinutesSuggestion(title, self._open_offered_correction, detail, icon="edit")
         self.suggestions.show_choices([offer], 460)
         self._typing_pause.start()
+
+    def _collect_key(self, event: QKeyEvent) -> bool:
+        """Keep for the dialog the keys that follow a refused one. Return whether the key was taken."""
+        is_backspace = event.key() == Qt.Key.Key_Backspace
+        is_delete = event.key() == Qt.Key.Key_Delete
+        is_character = bool(event.text()) and event.text().isprintable()
+        if not self._is_correction_pending() or not (is_backspace or is_delete or is_character):
+            return False
+
+        if (edit := self._field_edit) is not None:
+            if is_backspace:
+                edit.before = edit.before[:-1]
+            elif is_delete:
+                edit.after = edit.after[1:]
+            else:
+                edit.before += event.text()
+        self._typing_pause.start()
+        return True
+
+    def _is_correction_pending(self) -> bool:
+        return self._typing_pause.isActive() and self.suggestions.list.isVisible()
 
     def _open_offered_correction(self) -> None:
         self._typing_pause.stop()
@@ -111,11 +137,14 @@ class MinutesFactActions(QObject):
         self.suggestions.list.hide()
 
         entry = self._text.current_fact()
-        if entry is not None and entry.kind is MinutesEntryKind.OPENING:
-            is_time = "h" in self._refused_figure.split()
-            self._run_at_cursor(partial(facts.open_opening_dialog, focus_key="opened_at" if is_time else "held_on"))
-        else:
+        edit = self._field_edit
+        if entry is None or edit is None:
             self.correct_current_fact()
+        elif entry.kind is MinutesEntryKind.ATTENDANCE:
+            location = self._save_and_locate_cursor()
+            self.correct_attendance(partial(self._go_to_step, MeetingStep.ATTEND, location), edit)
+        else:
+            self._run_at_cursor(lambda location: facts.open_opening_dialog(location).continue_edit(edit))
 
     def _add_topic(self, location: facts.MinutesLocation) -> None:
         def enter(item_id: int) -> None:
@@ -386,7 +415,7 @@ class MinutesFactActions(QObject):
             corrections.append((_("List the names in the minutes"), show_list))
         return corrections
 
-    def correct_attendance(self, show_list: Callable[[], object]) -> None:
+    def correct_attendance(self, show_list: Callable[[], object], edit: FieldEdit | None = None) -> None:
         """Open the totals of the signed sheet, or call ``show_list`` for a meeting that is counted by name."""
         assert self.page is not None
         context = self._context
@@ -402,9 +431,12 @@ class MinutesFactActions(QObject):
 
         def show(data: TotalsFormData) -> None:
             if data.is_offered:
-                AttendanceTotalsDialog(
+                dialog = AttendanceTotalsDialog(
                     context, self._text, meeting_id, data, on_saved=settle_quorum, on_names=show_list
-                ).ask()
+                )
+                dialog.ask()
+                if edit is not None:
+                    dialog.continue_edit(edit)
             else:
                 show_list()
 

@@ -7,10 +7,11 @@ from typing import Any
 
 from PySide6.QtCore import QSize, Signal
 from PySide6.QtGui import QIcon
-from PySide6.QtWidgets import QWidget
+from PySide6.QtWidgets import QLineEdit, QWidget
 
 from secretariat.core.errors import StaleRecordError, UserError
 from secretariat.core.i18n import _
+from secretariat.features.meetings.minutes.rules.result_wording import FieldEdit
 from secretariat.ui.actions import act, submit_form_command
 from secretariat.ui.context import UiContext
 from secretariat.ui.dialogs.base import ModalDialog
@@ -108,6 +109,14 @@ class FactDialog(ModalDialog):
         else:
             self.form.focus_first_empty()
         return self
+
+    def continue_edit(self, edit: FieldEdit) -> None:
+        """Put into its field what the user typed over the minutes, with the caret where it was."""
+        field = self.form.fields.get(edit.key)
+        if field is not None and isinstance(field.control, QLineEdit):
+            self.form.focus(edit.key)
+            field.control.setText(edit.before + edit.after)
+            field.control.setCursorPosition(len(edit.before))
 
     def submit(self) -> None:
         """Validate the form and run its command, or show the error."""

@@ -22,7 +22,7 @@ from PySide6.QtWidgets import QWidget
 
 from secretariat.core.i18n import _
 from secretariat.features.meetings.minutes.rules.fact_placeholders import MinutesEntry, format_fact_reference
-from secretariat.features.meetings.minutes.rules.result_wording import alters_result, find_lost_figure
+from secretariat.features.meetings.minutes.rules.result_wording import alters_result, find_field_edit, find_lost_figure
 from secretariat.features.meetings.ui.minutes.background_painting import (
     PAGE_WIDTH,
     find_fact_bounds,
@@ -56,7 +56,7 @@ class MinutesTextEdit(RichTextEdit):
 
     laid_out = Signal()
     fact_clicked = Signal()
-    result_edit_refused = Signal(str)  # the date, time or count typed over; empty in a vote
+    result_edit_refused = Signal(str, object)  # the figure or name typed over, empty in a vote; any ``FieldEdit``
     restore_requested = Signal(str)  # the key of a reworded fact
 
     def __init__(self, parent: QWidget | None = None) -> None:
@@ -69,6 +69,7 @@ class MinutesTextEdit(RichTextEdit):
         self.page = MinutesDocument(self.document())
         self.key_filter: Callable[[QKeyEvent], bool] = lambda _event: False
         self.can_correct_fact: Callable[[], bool] = lambda: False
+        self.is_correction_pending: Callable[[], bool] = lambda: False
         self._awaited_key = ""
         self._numbers: Mapping[str, tuple[int, ...]] = {}
         self._render_args: tuple[Sequence[MinutesEntry], tuple[str, str], bool] | None = None
@@ -294,7 +295,9 @@ class MinutesTextEdit(RichTextEdit):
         if cursor.selectionStart() < start or cursor.selectionEnd() > end:
             return False
         text = self.toPlainText()
-        if typed.isdigit() and typed == cursor.selectedText():  # The second key of « 15 », typed over « 5 ».
+        span = (cursor.selectionStart() - start, cursor.selectionEnd() - start)
+        edit = find_field_edit(entry, text[start:end], *span, typed)
+        if typed.isdigit() and typed == cursor.selectedText():  # The first key of « 52 », typed over « 5 ».
             typed = ""
         edited = text[start : cursor.selectionStart()] + typed + text[cursor.selectionEnd() : end]
 
@@ -306,7 +309,7 @@ class MinutesTextEdit(RichTextEdit):
         figure = find_lost_figure(entry, text[start:end], edited)
         is_omission = not typed and len(cursor.selectedText().split()) > len(figure.split())
         if is_altered or (figure and not is_omission and self.can_correct_fact()):
-            self.result_edit_refused.emit(figure)
+            self.result_edit_refused.emit(figure, edit)
             return True
         return False
 
@@ -317,6 +320,9 @@ class MinutesTextEdit(RichTextEdit):
 
     def inputMethodEvent(self, event: QInputMethodEvent) -> None:
         """Make sure that composed characters are handled like typed ones."""
+        if self.is_correction_pending():
+            self.key_filter(QKeyEvent(QEvent.Type.KeyPress, 0, Qt.KeyboardModifier.NoModifier, event.commitString()))
+            return
         if not self.isReadOnly() and (event.commitString() or event.preeditString()):
             if self._refuse_result_edit(self.textCursor(), event.commitString() or event.preeditString()):
                 return
