@@ -260,6 +260,7 @@ class MeetingDetail:
     unconvened: tuple[str, ...] = ()
     has_short_minutes: bool = False
     has_results: bool = False  # of a vote or an election; loaded only for a meeting that is past or closed
+    resolution_count: int = 0  # adopted or rejected; loaded likewise
 
     @property
     def is_typed_up(self) -> bool:

@@ -369,3 +369,14 @@ def test_one_figure_may_cover_those_present_and_represented(app: Application, as
 
     assembly.set_rules(quorum_counts_represented=False)
     assert assembly.list_blocking() == ["Les totaux de la feuille de présence"]
+
+
+def test_more_votes_than_voters_are_kept_on_request_with_a_warning(app: Application, assembly: Assembly) -> None:
+    assembly.count(6, 2)
+    with answering(lambda _question: True):
+        assembly.vote(43, 4)
+    assembly.count(6, 3)
+
+    assert any("plus de voix" in check.hint for check in app.minutes.checks(assembly.id))
+    app.minute_book.finish(assembly.id)
+    assert "43 voix pour" in assembly.read_extract()

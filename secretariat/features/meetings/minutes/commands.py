@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 from dataclasses import dataclass, field
 from datetime import date, datetime, time
+from fractions import Fraction
 
 from secretariat.core.errors import UserError, ValidationError
 from secretariat.core.field_validation import FieldValidator
@@ -94,6 +95,7 @@ class CorrectVote:
     casting: BallotChoice | None = None
     stated: StatedResult | None = None
     outcome: ResolutionState | None = None
+    majority: tuple[Fraction, bool] | None = None  # (share, whether it must be exceeded); None keeps the rule
     spot: MinutesPosition | None = None
 
     def __post_init__(self) -> None:

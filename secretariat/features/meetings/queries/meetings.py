@@ -244,6 +244,8 @@ def load_meeting_detail(session: Session, meeting: Meeting, today: date) -> Meet
     newcomers = set(session.scalars(select_joined_after(sending.last_on)) if messages else ())
     presences = Counter(row.presence for row in session.execute(_select_presences(meeting.id)) if row.votes)
     body, frozen_at = session.execute(_select_committee_and_roll(meeting.id, meeting.body_id)).one()
+    is_over = meeting.is_past_on(today) or meeting.state is MeetingState.CLOSED
+    resolution_count, election_count = _count_results(session, meeting.id) if is_over else (0, 0)
     return copy_fields(
         MeetingDetail,
         meeting,
@@ -263,8 +265,8 @@ def load_meeting_detail(session: Session, meeting: Meeting, today: date) -> Meet
         ),
         unconvened=missing,
         postponements=load_postponement_rows(session, meeting),
-        has_results=(meeting.is_past_on(today) or meeting.state is MeetingState.CLOSED)
-        and _has_results(session, meeting.id),
+        has_results=bool(resolution_count or election_count),
+        resolution_count=resolution_count,
         has_short_minutes=has_short_minutes(session, meeting),
         sending=sending,
         roll_frozen_at=frozen_at,
@@ -275,11 +277,13 @@ def load_meeting_detail(session: Session, meeting: Meeting, today: date) -> Meet
     )
 
 
-def _has_results(session: Session, meeting_id: int) -> bool:
+def _count_results(session: Session, meeting_id: int) -> tuple[int, int]:
+    """Count the decided resolutions and the closed elections of a meeting."""
     is_decided = Resolution.state.in_((ResolutionState.ADOPTED, ResolutionState.REJECTED))
-    decided = select(Resolution.id).where(Resolution.meeting_id == meeting_id, is_decided)
-    closed = select(Election.id).where(Election.meeting_id == meeting_id, Election.is_closed)
-    return session.scalar(decided.union_all(closed).limit(1)) is not None
+    decided = select(func.count(Resolution.id)).where(Resolution.meeting_id == meeting_id, is_decided)
+    closed = select(func.count(Election.id)).where(Election.meeting_id == meeting_id, Election.is_closed)
+    resolutions, elections = session.execute(select(decided.scalar_subquery(), closed.scalar_subquery())).one()
+    return resolutions, elections
 
 
 def _compute_latest_date(meeting: Meeting, statutes: Statutes, association: AssociationDetail) -> date | None:

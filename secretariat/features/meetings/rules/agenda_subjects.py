@@ -11,7 +11,7 @@ from secretariat.core.i18n import N_, TextChoices, _, document_language
 from secretariat.core.text_normalization import normalize
 from secretariat.features.association.rules import ASSEMBLIES, MeetingKind, Statutes
 from secretariat.features.association.rules.financial_years import FinancialYear, FinancialYears
-from secretariat.features.meetings.rules.states import Ballot
+from secretariat.features.meetings.rules.states import AssemblyPart, Ballot
 
 
 class AgendaSubject(TextChoices):
@@ -39,6 +39,14 @@ class AgendaSubject(TextChoices):
 
 SPECIAL_RULE_SUBJECTS = frozenset({AgendaSubject.STATUTES, AgendaSubject.DISSOLUTION})
 """The subjects for which statutes have rules of their own."""
+
+_SUBJECTS_OF_EITHER_PART = (
+    AgendaSubject.OTHER,
+    AgendaSubject.BY_LAWS,
+    AgendaSubject.HEAD_OFFICE,
+    AgendaSubject.FORMALITIES,
+    AgendaSubject.QUESTIONS,
+)
 
 
 def adapt_statutes_to_subject(statutes: Statutes, subject: AgendaSubject) -> Statutes:
@@ -183,6 +191,13 @@ def get_default_ballot(subject: AgendaSubject, otherwise: Ballot, *, elections_a
     if subject is AgendaSubject.ELECTION:
         return Ballot.SECRET if elections_are_secret else Ballot.OPEN
     return Ballot.NONE if subject is AgendaSubject.QUESTIONS else otherwise
+
+
+def get_default_part(subject: AgendaSubject, kind: MeetingKind, otherwise: AssemblyPart) -> AssemblyPart:
+    """Return the part of a mixed assembly that a subject belongs to; ``otherwise`` if nothing decides it."""
+    if kind is not MeetingKind.MIXED or subject in _SUBJECTS_OF_EITHER_PART:
+        return otherwise
+    return AssemblyPart.EXTRAORDINARY if subject in SPECIAL_RULE_SUBJECTS else AssemblyPart.ORDINARY
 
 
 def names_both_reports(title: str) -> bool:

@@ -28,11 +28,11 @@ class MinutesState(TextChoices):
     SEALED = "sealed", N_("sealed")
 
 
-class AssemblyPart(enum.StrEnum):
+class AssemblyPart(TextChoices):
     """Enumerate the parts of a mixed assembly (AG-4)."""
 
-    ORDINARY = "ordinary"
-    EXTRAORDINARY = "extraordinary"
+    ORDINARY = "ordinary", N_("Ordinary part")
+    EXTRAORDINARY = "extraordinary", N_("Extraordinary part")
 
 
 class Ballot(TextChoices):

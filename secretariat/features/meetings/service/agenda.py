@@ -26,6 +26,7 @@ from secretariat.features.meetings.queries.meetings import (
 from secretariat.features.meetings.rules.agenda_subjects import (
     SPECIAL_RULE_SUBJECTS,
     AgendaSubject,
+    get_default_part,
     get_standard_resolution_text,
     guess_subject,
     guess_voted_subject,
@@ -135,11 +136,14 @@ def _add_item(unit: WriteUnit, meeting: Meeting, command: SaveAgendaItem, today:
     check_agenda_not_fixed(meeting)
     items = load_agenda_records(unit.session, meeting.id)
     item = MeetingAgendaItem(**MeetingAgendaItem.column_values(command))
-    item.part = command.part or AssemblyPart.ORDINARY
     item.subject = _settle_announced_subject(meeting, item, command, command.subject or guess_subject(item.title), "")
     item.is_late = _is_agenda_announced(unit.session, meeting, today)
+    item.part = command.part or AssemblyPart.ORDINARY
+    if command.part is None or command.subject not in (None, item.subject):
+        item.part = get_default_part(item.subject, meeting.kind, item.part)
+
     index = _find_default_index(items, item) if command.position is None else max(0, command.position - 1)
-    renumber_agenda_items([*items[:index], item, *items[index:]])
+    renumber_agenda_items([*items[:index], item, *items[index:]], _find_first_part(meeting, items, today))
     return unit.add(item)
 
 
@@ -159,6 +163,8 @@ def _change_item(
     values["is_dropped"] = item.is_dropped and details == item.details
     if subject is not item.subject:
         values["about"] = ""
+        if subject is not command.subject:  # The form could not follow a subject chosen in a question.
+            values["part"] = get_default_part(subject, meeting.kind, command.part or item.part)
         # The standard text of the former subject would be false, and nobody has read that of the new one.
         if details == item.details:
             details = omit_standard_text(details)
@@ -169,8 +175,18 @@ def _change_item(
         details = get_standard_resolution_text(subject, meeting.kind, title)
     if details != item.details and meeting.state is MeetingState.OPEN:
         _check_text_not_voted(unit.session, item)
+
+    items = load_agenda_records(unit.session, meeting.id)
+    first_part = _find_first_part(meeting, items, today)
     unit.save(MeetingAgendaItem, item.id, command, details=details, **values)
-    renumber_agenda_items(load_agenda_records(unit.session, meeting.id))
+    renumber_agenda_items(items, first_part)
+
+
+def _find_first_part(meeting: Meeting, items: Sequence[MeetingAgendaItem], today: date) -> AssemblyPart | None:
+    """Return the part that must lead once an agenda has changed; None to follow the order in which it is typed up."""
+    if len({item.part for item in items}) > 1:
+        return items[0].part
+    return AssemblyPart.ORDINARY if meeting.held_on > today else None
 
 
 def _ask_for_subject(item: MeetingAgendaItem, title: str) -> AgendaSubject:
@@ -227,10 +243,18 @@ def _check_text_not_voted(session: Session, item: MeetingAgendaItem) -> None:
 
 
 def move_item(unit: WriteUnit, item: MeetingAgendaItem, position: int) -> list[MeetingAgendaItem]:
-    """Move an item to a position, counted from 1, and return the agenda in its new order."""
-    others = [other for other in load_agenda_records(unit.session, item.meeting_id) if other.id != item.id]
+    """Move an item to a position, counted from 1, and return the agenda in its new order.
+
+    An item stays in its part. If it already borders the other part and is moved into it, the two parts swap.
+    """
+    items = load_agenda_records(unit.session, item.meeting_id)
+    others = [other for other in items if other.id != item.id]
     index = max(0, min(position - 1, len(others)))
-    return renumber_agenda_items([*others[:index], item, *others[index:]])
+    ordered = renumber_agenda_items([*others[:index], item, *others[index:]], items[0].part)
+
+    if ordered == items and items[index].part is not item.part:
+        return renumber_agenda_items(items, items[-1].part)
+    return ordered
 
 
 def insert_agenda_item(unit: WriteUnit, meeting: Meeting, item: MeetingAgendaItem) -> None:
@@ -251,19 +275,21 @@ def _find_default_index(items: Sequence[MeetingAgendaItem], new: MeetingAgendaIt
         closing = _CLOSING_SUBJECTS[_CLOSING_SUBJECTS.index(new.subject) + 1 :]
     else:
         closing = _CLOSING_SUBJECTS
-    index = len(items)
-    while index and (items[index - 1].subject in closing or _comes_later(items[index - 1], new)):
+    index = max((rank for rank, item in enumerate(items, start=1) if item.part is new.part), default=len(items))
+    while index and items[index - 1].subject in closing:
         index -= 1
     return index
 
 
-def _comes_later(item: MeetingAgendaItem, new: MeetingAgendaItem) -> bool:
-    return item.part is AssemblyPart.EXTRAORDINARY and new.part is AssemblyPart.ORDINARY
+def renumber_agenda_items(
+    items: Sequence[MeetingAgendaItem], first_part: AssemblyPart | None = None
+) -> list[MeetingAgendaItem]:
+    """Renumber the items from 1, part by part, and return them in that order (AG-33).
 
-
-def renumber_agenda_items(items: Sequence[MeetingAgendaItem]) -> list[MeetingAgendaItem]:
-    """Renumber the items from 1, ordinary part first, and return them in that order (AG-33)."""
-    ordered = sorted(items, key=lambda item: item.part is AssemblyPart.EXTRAORDINARY)
+    ``first_part`` defaults to the part of the first item that already has a position.
+    """
+    first_part = first_part or next((item.part for item in items if item.position), AssemblyPart.ORDINARY)
+    ordered = sorted(items, key=lambda item: item.part is not first_part)
     for position, item in enumerate(ordered, start=1):
         if item.position != position:
             item.position = position

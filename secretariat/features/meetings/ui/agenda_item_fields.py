@@ -15,6 +15,7 @@ from secretariat.features.meetings.rows import AgendaRow, MeetingDetail
 from secretariat.features.meetings.rules.agenda_subjects import (
     AgendaSubject,
     get_default_ballot,
+    get_default_part,
     get_standard_resolution_text,
     guess_subject,
     omit_standard_text,
@@ -50,13 +51,14 @@ class AgendaItemFields(QObject):
         self._kind = MeetingKind.ORDINARY
         self._is_secret = False
         self._item: AgendaRow | None = None
-        self._part = AssemblyPart.ORDINARY
+        self._usual_part = AssemblyPart.ORDINARY
         self._usual_ballot = Ballot.OPEN
         self._guessed_subject = AgendaSubject.OTHER
-        self._majorities: Mapping[AgendaSubject, MajorityRule] = {}
+        self._majorities: Mapping[AssemblyPart, Mapping[AgendaSubject, MajorityRule]] = {}
         self._text = QPlainTextEdit()
         self._subject = EnumField(AgendaSubject, get_choice_labels(AgendaSubject))
         self._ballot = EnumField(Ballot, BALLOT_LABELS)
+        self._part = EnumField(AssemblyPart, get_choice_labels(AssemblyPart))
         self.majority = label("", "small", wrap=True)
         self.standard_text_button = button(
             _("Insert the standard text"), "link", compact=True, on=self._insert_standard_text
@@ -65,12 +67,15 @@ class AgendaItemFields(QObject):
         title = QLineEdit()
         form.add("title", _("Title"), title, required=True)
         form.add("subject", _("Item type"), self._subject)
+        self._part_field = form.add("part", _("Part of the meeting"), self._part)
         form.add("ballot", _("Decision"), self._ballot)
         form.add_widget(self.majority)
         form.add_widget(self._standard_text_row)
         form.add("details", _("Text of the resolution or details"), self._text)
         form.add("presenter", _("Presented by"), presenter)
         title.textEdited.connect(self._guess_subject)
+        self._subject.activated.connect(self._propose_part)
+        self._part.currentIndexChanged.connect(self._update_hints)
         self._text.textChanged.connect(self._update_hints)
         for field in (self._subject, self._ballot):
             field.currentIndexChanged.connect(self._on_subject_changed)
@@ -88,30 +93,38 @@ class AgendaItemFields(QObject):
         self._kind = detail.kind
         self._is_secret = detail.statutes.elections_are_secret
         self._item = item
-        self._part = item.part if item else part
+        self._usual_part = item.part if item else part
+        self._part_field.setVisible(detail.kind is MeetingKind.MIXED)
         self._usual_ballot = ballot
         self._guessed_subject = AgendaSubject.OTHER
         self._show_majorities({})
         voting = self._context.opened.voting
+        item_id = item.id if item else None
         act(
             self._context,
-            lambda _progress: voting.load_item_majorities(detail.id, self._part, item.id if item else None),
+            lambda _progress: {each: voting.load_item_majorities(detail.id, each, item_id) for each in AssemblyPart},
             on_done=self._show_majorities,
             owner=self,
         )
-        values = {"title": "", "subject": AgendaSubject.OTHER, "ballot": ballot, "details": "", "presenter": ""}
+        values = {
+            "title": "",
+            "subject": AgendaSubject.OTHER,
+            "part": part,
+            "ballot": ballot,
+            "details": "",
+            "presenter": "",
+        }
         return values if item is None else {key: getattr(item, key) for key in values}
 
     def build_command(self, values: dict[str, Any]) -> SaveAgendaItem:
         return SaveAgendaItem(
             **values,
             meeting_id=self._meeting_id,
-            part=self._part,
             item_id=self._item.id if self._item else None,
             version=self._item.version if self._item else None,
         )
 
-    def _show_majorities(self, majorities: Mapping[AgendaSubject, MajorityRule]) -> None:
+    def _show_majorities(self, majorities: Mapping[AssemblyPart, Mapping[AgendaSubject, MajorityRule]]) -> None:
         self._majorities = majorities
         self._update_hints()
 
@@ -120,8 +133,13 @@ class AgendaItemFields(QObject):
         if self._item is None and self._subject.value() is before:
             self._guessed_subject = guess_subject(title)
             self._subject.set_value(self._guessed_subject)
+            if self._guessed_subject is not before:
+                self._propose_part()
             if self._ballot.value() is self._get_default_ballot(before):
                 self._ballot.set_value(self._get_default_ballot(self._guessed_subject))
+
+    def _propose_part(self) -> None:
+        self._part.set_value(get_default_part(self._subject.value(), self._kind, self._usual_part))
 
     def _get_default_ballot(self, subject: AgendaSubject) -> Ballot:
         usual = self._usual_ballot if subject is AgendaSubject.OTHER else Ballot.OPEN
@@ -144,7 +162,7 @@ class AgendaItemFields(QObject):
         self._standard_text_row.setVisible(bool(self._get_standard_text()) and not self._text.toPlainText().strip())
         self.standard_text_button.setToolTip(self._get_standard_text())
         subject = self._subject.value()
-        rule = self._majorities.get(subject)
+        rule = self._majorities.get(self._part.value(), {}).get(subject)
         self.majority.setText(format_majority_hint(rule) if rule else "")
         self.majority.setVisible(self._ballot.value() is not Ballot.NONE and subject is not AgendaSubject.ELECTION)
 

@@ -177,7 +177,7 @@ def build_meeting_steps(meeting: MeetingDetail, *, is_club: bool = False) -> tup
     is_begun = is_held or meeting.state is MeetingState.OPEN
     is_skipped = is_begun and meeting.convened_on is None
     is_ready = is_held or (bool(meeting.agenda) and not meeting.gaps)
-    voted = sum(item.ballot is not Ballot.NONE for item in meeting.agenda)
+    voted = meeting.resolution_count or sum(item.ballot is not Ballot.NONE for item in meeting.agenda)
     has_proxies = bool(meeting.presences.get(AttendanceStatus.REPRESENTED))
     if meeting.totals is not None:
         has_proxies = meeting.totals.represented > 0

@@ -6,8 +6,7 @@ from pathlib import Path
 
 import pypdfium2
 import pytest
-from PySide6.QtCore import QPoint
-from PySide6.QtWidgets import QAbstractButton, QApplication, QLabel, QWidget
+from PySide6.QtWidgets import QAbstractButton, QApplication, QLabel, QScrollArea, QWidget
 
 from secretariat import bootstrap
 from secretariat.core.workstation_settings import Settings
@@ -38,8 +37,21 @@ class CountingUser:
         self.count = 0
 
     def click(self, widget: QWidget) -> None:
+        """Click the middle of a widget. Scrolling to it counts as one more gesture."""
+        for area in widget.window().findChildren(QScrollArea):
+            if area.isAncestorOf(widget) and not widget.visibleRegion().contains(widget.rect().center()):
+                self.count += 1
+                area.ensureWidgetVisible(widget)
+
         self.count += 1
-        self._hands.click(widget, QPoint(12, widget.height() // 2))  # A check box ignores clicks beyond its text.
+        self._hands.click(widget)
+
+    def add(self, text: str) -> None:
+        """Click an entry of « Ajouter ici »."""
+        self.count += 1
+        additions = self._page.minutes.missing.additions
+        index = additions.model().index([entry.text for entry in additions.suggestions].index(text), 0)
+        self._hands.click(additions.viewport(), additions.visualRect(index).center())
 
     def click_button(self, text: str) -> None:
         """Click the first visible button that has this text, in the dialog if one is open."""
@@ -171,3 +183,37 @@ def test_the_form_says_where_the_remote_members_of_the_sheet_go(page: MeetingsPa
     shown = " ".join(label.text() for label in dialog(AttendanceTotalsDialog).findChildren(QLabel))
     user.press("Escape")
     assert "membres à distance" in shown
+
+
+def test_amendments_are_typed_up_with_their_part_majority_and_blank_votes(
+    page: MeetingsPage, hands: SimulatedUser
+) -> None:
+    app = page.app
+    meeting_id = app.meetings.save_meeting(SaveMeeting(kind=MeetingKind.MIXED, held_on=app.today - timedelta(days=9)))
+    app.meetings.record_totals(meeting_id, AttendanceTotals(present=86))
+    app.minutes.begin_minutes(meeting_id)
+    hands.wait(500)
+    page.go_to(MeetingRoute(meeting_id, MeetingStep.MINUTES))
+    hands.wait(500)
+
+    user = CountingUser(hands, page)
+    user.add("Nouveau point")
+    user.fill(title="Modification des statuts")
+    user.click_button("Enregistrer")
+    assert "Partie extraordinaire" in editor_text(page.minutes)
+
+    user.click_button("résultat du vote")
+    user.click_button("Autre majorité")
+    user.press("Down", "Down", "Down", "Down")
+    user.fill(for_0="70", against_0="13", blank_0="3")
+    user.click_button("Enregistrer")
+    text = " ".join(editor_text(page.minutes).split())
+    assert "trois quarts" in text
+    assert "3 blancs" in text
+    assert "secret" not in text
+
+    user.add("Vote")
+    user.fill(title="Second amendement", for_0="50", against_0="36")
+    user.click_button("Enregistrer")
+    assert [vote.state for vote in app.minutes.facts(meeting_id).resolutions] == ["adopted", "rejected"]
+    assert app.meetings.detail(meeting_id).resolution_count == 2

@@ -8,7 +8,7 @@ from dataclasses import replace
 from datetime import datetime
 from zoneinfo import ZoneInfo
 
-from secretariat.core.i18n import N_, _, document_language, pgettext
+from secretariat.core.i18n import _, document_language, pgettext
 from secretariat.core.locale_formatting import format_date, format_list, format_time
 from secretariat.features.association.rules import MeetingKind
 from secretariat.features.meetings.minutes.rules.attendance_text import (
@@ -54,7 +54,6 @@ from secretariat.features.meetings.minutes.rules.vote_text import (
 from secretariat.features.meetings.rules.agenda_subjects import omit_standard_text
 from secretariat.features.meetings.rules.states import AssemblyPart
 
-_PARTS = {AssemblyPart.ORDINARY: N_("Ordinary part"), AssemblyPart.EXTRAORDINARY: N_("Extraordinary part")}
 _VOTES = (MinutesEntryKind.VOTE, MinutesEntryKind.ELECTION)
 _ITEM_ENTRY_KINDS = (*_VOTES, MinutesEntryKind.NOTE)
 
@@ -261,7 +260,7 @@ class _ProceedingsBuilder:
             self.entries.append(
                 MinutesEntry(
                     key=build_entry_key(MinutesEntryKind.PART, item.part.value),
-                    blocks=(format_markdown_heading(_(_PARTS[item.part]), 1),),
+                    blocks=(format_markdown_heading(_(item.part.label), 1),),
                 )
             )
         self.add(

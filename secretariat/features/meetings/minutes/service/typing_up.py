@@ -97,7 +97,10 @@ class TypedUpActions(MinutesTextActions):
         """Add or change an agenda item, even after its meeting, and return its id."""
         with self._store.write("") as unit:
             meeting = lock_unsigned_meeting(unit, command.meeting_id)
+            former_position = unit.get(MeetingAgendaItem, command.item_id).position if command.item_id else None
             item = store_agenda_item(unit, meeting, command, self._today(unit))
+            if former_position not in (None, item.position):  # It went to the other part.
+                _follow_agenda_order(unit, meeting)
             self._touch_minutes(unit, meeting)
             return item.id
 
@@ -107,19 +110,8 @@ class TypedUpActions(MinutesTextActions):
             item = unit.get(MeetingAgendaItem, item_id)
             meeting = lock_unsigned_meeting(unit, item.meeting_id)
             unit.label(N_("Agenda item “{title}” moved"), title=item.title)
-            item_ids: list[int | None] = [record.id for record in move_item(unit, item, position)]
-            item_ids.append(None)
-
-            # Numbers that were announced in the meeting stay.
-            resolutions = load_resolutions(unit.session, meeting.id)
-            if not any(vote.is_recorded_live for vote in resolutions):
-                resolutions.sort(key=lambda vote: item_ids.index(vote.agenda_item_id))
-                for number, vote in enumerate(resolutions, start=1):
-                    vote.number = number
-
-            minutes = get_or_create_minutes(unit, meeting)
-            keys = [build_entry_key(MinutesEntryKind.ITEM, id_) for id_ in item_ids]
-            minutes.body = reorder_sections(minutes.body, keys)
+            move_item(unit, item, position)
+            _follow_agenda_order(unit, meeting)
             self._touch_minutes(unit, meeting)
 
     def skip_topic(self, item_id: int) -> None:
@@ -180,3 +172,21 @@ def _delete_election(unit: WriteUnit, meeting: Meeting, election: Election) -> N
     for resolution in load_records_by(unit.session, Resolution.election_id, election.id):
         _delete_resolution(unit, resolution)
     delete_election(unit, meeting, election)
+
+
+def _follow_agenda_order(unit: WriteUnit, meeting: Meeting) -> None:
+    """Put the resolutions and the typed text in the order of the agenda."""
+    unit.session.flush()
+    item_ids: list[int | None] = [record.id for record in load_agenda_records(unit.session, meeting.id)]
+    item_ids.append(None)
+
+    # Numbers that were announced in the meeting stay.
+    resolutions = load_resolutions(unit.session, meeting.id)
+    if not any(vote.is_recorded_live for vote in resolutions):
+        resolutions.sort(key=lambda vote: item_ids.index(vote.agenda_item_id))
+        for number, vote in enumerate(resolutions, start=1):
+            vote.number = number
+
+    minutes = get_or_create_minutes(unit, meeting)
+    keys = [build_entry_key(MinutesEntryKind.ITEM, id_) for id_ in item_ids]
+    minutes.body = reorder_sections(minutes.body, keys)

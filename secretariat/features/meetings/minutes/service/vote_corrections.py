@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from dataclasses import replace
 from datetime import date
+from fractions import Fraction
 
 from secretariat.core.field_copying import copy_fields
 from secretariat.core.i18n import N_
@@ -33,12 +34,15 @@ from secretariat.features.meetings.minutes.service.vote_recalculation import (
 )
 from secretariat.features.meetings.models import Meeting, MeetingAgendaItem
 from secretariat.features.meetings.offices.mandate_sync import reapply_elections, set_term
+from secretariat.features.meetings.queries.applicable_statutes import load_statutes_for_subject
 from secretariat.features.meetings.rules.states import AssemblyPart, MeetingState
 from secretariat.features.meetings.voting.commands import RecordRound
 from secretariat.features.meetings.voting.models import Election, ElectionRound, Resolution
 from secretariat.features.meetings.voting.queries import elections as election_queries
 from secretariat.features.meetings.voting.queries.resolutions import (
+    build_majority_rule,
     find_unanimity_shortfall,
+    get_resolution_rule,
     load_attendance_at,
     load_counts,
     load_electorate,
@@ -63,6 +67,7 @@ from secretariat.features.meetings.voting.service.election_rounds import check_o
 from secretariat.features.meetings.voting.service.resolution_setup import (
     add_resolution,
     find_item_resolution,
+    set_majority_rule,
     settle_vote_subject,
 )
 from secretariat.features.meetings.voting.service.service_base import (
@@ -250,6 +255,11 @@ def _save_stated_vote(
     if resolution.election_id is not None and was_decided and outcome not in (None, resolution.state):
         raise ResultWouldChangeError(WINNERS_DIFFER_MESSAGE)
     replace_counts(unit, resolution.id, command.counts, keep=ADVANCE_CHANNELS)
+    if command.majority is not None:
+        _set_majority_share(unit, meeting, resolution, *command.majority)
+    if vote_recalculation.confirm_excess_votes(unit, meeting, resolution, tally, command.at):
+        stated = replace(stated, exceeds_attendance=True)
+
     resolution.stated = stated.to_json()
     resolution.title = collapse_spaces(command.title) or resolution.title
     resolution.method = stated.method or resolution.method
@@ -269,6 +279,19 @@ def _save_stated_vote(
         resolution.opened_at = resolution.closed_at = None
     if not was_decided and resolution.state in _DECIDED:
         apply_slate_result(unit, meeting, resolution)
+
+
+def _set_majority_share(
+    unit: WriteUnit, meeting: Meeting, resolution: Resolution, fraction: Fraction, is_strict: bool
+) -> None:
+    """Set the share of votes that a resolution needs. The statutes' article is cited only for their own rule."""
+    statutory = build_majority_rule(
+        load_statutes_for_subject(unit.session, meeting, resolution.part, resolution.subject)
+    )
+    rule = replace(get_resolution_rule(resolution), fraction=fraction, is_strict=is_strict, article=statutory.article)
+    if rule != statutory:
+        rule = replace(rule, article="")
+    set_majority_rule(resolution, rule)
 
 
 def _check_vote_time(unit: WriteUnit, meeting: Meeting, command: CorrectVote, today: date) -> None:

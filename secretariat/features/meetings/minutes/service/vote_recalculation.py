@@ -9,10 +9,13 @@ from datetime import datetime
 from secretariat.core.errors import UserError
 from secretariat.core.field_copying import copy_fields
 from secretariat.core.i18n import N_, _
+from secretariat.core.questions import ActionQuestion, chooses_alternative
 from secretariat.db.statement_cache import load_records_by
 from secretariat.db.unit_of_work import WriteUnit
+from secretariat.features.association.rules import ASSEMBLIES, MajorityBase
 from secretariat.features.meetings.live_meeting import queries as live_meeting_queries
 from secretariat.features.meetings.models import Meeting
+from secretariat.features.meetings.queries.meetings import load_meeting_statutes
 from secretariat.features.meetings.rules.states import AssemblyPart
 from secretariat.features.meetings.voting.models import Election, Resolution
 from secretariat.features.meetings.voting.queries import elections as election_queries
@@ -97,12 +100,43 @@ def compute_vote_figures_at(
     """
     session = unit.session
     voters, quorum = _load_voters_and_quorum(unit, meeting, resolution, at)
+    stated = StatedResult.from_json(resolution.stated)
+    if stated is not None and stated.exceeds_attendance:
+        return compute_vote_figures(unit, meeting, resolution, voters, quorum, at, casting)
+
     counted = load_counts(session, resolution.id)
     tally = sum((count.tally for count in counted), VoteTally())
     check_tally_within_votes(resolution, tally, voters.votes)
     if resolution.stated is not None:
         check_no_excess_votes(unit, meeting, voters, counted)
     return compute_vote_figures(unit, meeting, resolution, voters, quorum, at, casting)
+
+
+def confirm_excess_votes(
+    unit: WriteUnit, meeting: Meeting, resolution: Resolution, tally: VoteTally, at: datetime
+) -> bool:
+    """Ask whether a typed-up tally that exceeds the attendance is right, and return whether the user keeps it.
+
+    Only an assembly is asked, and only if the tally alone decides the result.
+    """
+    if meeting.kind not in ASSEMBLIES or resolution.base is not MajorityBase.EXPRESSED:
+        return False
+    voters, _quorum = _load_voters_and_quorum(unit, meeting, resolution, at)
+    if not 0 < voters.votes < tally.total or load_meeting_statutes(unit.session, meeting).votes_by_college:
+        return False
+
+    question = ActionQuestion(
+        title=_("More votes than voters"),
+        text=_(
+            "You typed {count} votes, but those present or represented have {votes}. Keep these figures only if more "
+            "votes could be cast on this resolution.",
+            count=tally.total,
+            votes=voters.votes,
+        ),
+        proposed=_("Correct the figures"),
+        alternative=_("Keep these figures"),
+    )
+    return chooses_alternative(question)
 
 
 def recompute_vote(unit: WriteUnit, meeting: Meeting, resolution: Resolution, stored: VoteFigures) -> VoteFigures:
@@ -142,7 +176,7 @@ def _keep_entered_values(resolution: Resolution, figures: VoteFigures, stored: V
 
 def _leaves_result_open(figures: VoteFigures, stated: StatedResult) -> bool:
     """Return whether the votes of the boxes left empty could reverse a result."""
-    if not figures.difference:
+    if not figures.difference or (stated.exceeds_attendance and figures.difference < 0):
         return False
     if not figures.is_adopted:
         return BallotChoice.FOR in stated.empty_boxes
@@ -156,6 +190,9 @@ def apply_stated_outcome(figures: VoteFigures, stated: StatedResult, outcome: Re
 
     Raises ``VoteStateError`` if the figures contradict the outcome, or if neither of them tells the result.
     """
+    if stated.exceeds_attendance:
+        figures = replace(figures, votes_present=max(figures.votes_present, figures.tally.total))
+
     is_open = _leaves_result_open(figures, stated)
     is_partial = bool(figures.difference and stated.empty_boxes)
     if outcome is None and is_open:

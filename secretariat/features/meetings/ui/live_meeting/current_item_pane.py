@@ -41,8 +41,6 @@ from secretariat.ui.widgets.validated_form_grid import FormWidget
 
 _NO_ITEM = 0
 
-_PARTS = {AssemblyPart.ORDINARY: N_("Ordinary part"), AssemblyPart.EXTRAORDINARY: N_("Extraordinary part")}
-
 
 class NewResolutionEditor(FormPanel):
     """Build the command for a new resolution, with or without an agenda item. The caller runs it."""
@@ -64,7 +62,7 @@ class NewResolutionEditor(FormPanel):
             ComboField([(method, _(METHOD_LABELS[method])) for method in VoteProcedure]),
             6,
         )
-        form.add("part", _("Part of the meeting"), ComboField([(part, _(_PARTS[part])) for part in AssemblyPart]), 6)
+        form.add("part", _("Part of the meeting"), ComboField([(part, _(part.label)) for part in AssemblyPart]), 6)
         form.add("fraction", _("Majority"), ComboField(list_majority_options()), 6)
         form.add(
             "base",

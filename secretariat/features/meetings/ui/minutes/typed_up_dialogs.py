@@ -30,7 +30,7 @@ def open_topic_dialog(location: MinutesLocation, item_id: int | None = None) -> 
     items = {row.id: row for row in meeting.agenda}
     item = None if item_id is None else items.get(item_id)
     previous = None if location.item_id is None else items.get(location.item_id)
-    dialog = location.build_dialog(_("Agenda item") if item else _("New item"), height=620)
+    dialog = location.build_dialog(_("Agenda item") if item else _("New item"), height=660)
     fields = AgendaItemFields(location.context, dialog.form, location.build_person_field())
     part = previous.part if previous else AssemblyPart.ORDINARY
     values = fields.prepare(meeting, item, part=part, ballot=Ballot.NONE)

@@ -11,6 +11,7 @@ from typing import Any
 from zoneinfo import ZoneInfo
 
 from PySide6.QtCore import QTimer
+from PySide6.QtWidgets import QSizePolicy
 
 from secretariat.core.date_parsing import DateTense
 from secretariat.core.field_copying import copy_fields
@@ -30,18 +31,19 @@ from secretariat.features.meetings.minutes.rules.meeting_facts import (
     RoundFact,
 )
 from secretariat.features.meetings.rows import AgendaRow
-from secretariat.features.meetings.rules.agenda_subjects import get_standard_resolution_text
+from secretariat.features.meetings.rules.agenda_subjects import SPECIAL_RULE_SUBJECTS, get_standard_resolution_text
 from secretariat.features.meetings.ui import election_dialog
 from secretariat.features.meetings.ui.agenda_item_fields import format_majority_hint
 from secretariat.features.meetings.ui.minutes.fact_dialogs import MinutesLocation
 from secretariat.features.meetings.ui.minutes.generic_fact_dialog import FactDialog
+from secretariat.features.meetings.ui.resolution_editor import AS_STATUTES, list_majority_options, parse_majority_key
 from secretariat.features.meetings.voting.commands import RecordRound
 from secretariat.features.meetings.voting.rules.enums import BallotChoice, ResolutionState, VoteProcedure
 from secretariat.features.meetings.voting.rules.for_against_majority import MajorityRule, Verdict, VoteTally
 from secretariat.features.meetings.voting.rules.result_snapshots import GroupTally
 from secretariat.features.meetings.voting.rules.stated_result import StatedResult
 from secretariat.ui.actions import act
-from secretariat.ui.widgets.basic_controls import label
+from secretariat.ui.widgets.basic_controls import button, label, row, wrap_layout
 from secretariat.ui.widgets.date_time_fields import DateEdit
 from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
 from secretariat.ui.widgets.value_edits import CountEdit
@@ -188,11 +190,15 @@ def open_vote_count_dialog(location: MinutesLocation, fact: ResolutionFact | Non
             form.add_text("title", _("Title"), required=True)
         form.add_paragraphs("text", _("Text voted"))
         form.add_checkbox("is_unanimous", _("Without figures"), text=_("Unanimously"), span=4)
+        # Qt ignores clicks beyond the text of a check box, so the box must not stretch further.
+        form.fields["is_unanimous"].control.setSizePolicy(QSizePolicy.Policy.Maximum, QSizePolicy.Policy.Fixed)
         outcomes = [(state.value, capitalise_first(_(state.label))) for state in _OUTCOMES]
         form.add("outcome", _("Result"), ComboField([(None, _("Calculated from the votes")), *outcomes]), 8)
     values |= _add_count_fields(dialog, tallies, fact)
     _add_majority_hint(dialog, location, fact)
     if not is_live:
+        majorities = [option for option in list_majority_options() if option[0] != AS_STATUTES]
+        form.add("majority", _("Majority"), ComboField([(None, _("Keep the majority applied")), *majorities]))
         add_procedure_field(dialog, 8)
     form.add_time("at", _("Time"), span=4, required=is_live)
     if meeting.statutes.casting_vote:
@@ -203,7 +209,7 @@ def open_vote_count_dialog(location: MinutesLocation, fact: ResolutionFact | Non
         add_removal_actions(dialog, location, resolution_id=fact.id if fact else None)
         _offer_next_vote(dialog, location, resolution_id=fact.id if fact else None)
         dialog.widen()  # even for the last vote, so that the buttons stay in place
-    _show_blank_and_null_if_needed(dialog, tallies)
+    _hide_rare_fields(dialog, tallies)
 
     build_command = partial(_build_vote_correction, location, fact, list(tallies), near, is_live=is_live)
     draft_name = (
@@ -242,6 +248,7 @@ def _build_vote_correction(
         casting=BallotChoice(typed["casting"]) if typed.get("casting") else None,
         stated=None if is_live else read_stated_result(typed, empty),
         outcome=ResolutionState(typed["outcome"]) if typed.get("outcome") else None,
+        majority=parse_majority_key(typed["majority"]) if typed.get("majority") else None,
         spot=None if fact else location.spot,
     )
 
@@ -270,17 +277,32 @@ def _get_stated_values(fact: ResolutionFact) -> dict[str, Any]:
     }
 
 
-def _show_blank_and_null_if_needed(dialog: FactDialog, tallies: Mapping[str, VoteTally]) -> None:
-    """Show the boxes for blank and null votes only if some are recorded, or once a written ballot is chosen."""
+def _hide_rare_fields(dialog: FactDialog, tallies: Mapping[str, VoteTally]) -> None:
+    """Put the majority and the blank and null votes behind a link, unless they are filled or the ballot is written."""
     form = dialog.form
+    keys = [f"{choice}_{rank}" for choice in ("blank", "null") for rank in range(len(tallies))]
+    link_text = _("More options")
+    if "majority" in form.fields:
+        keys.insert(0, "majority")
+        link_text = _("Another majority, blank and null votes")
+
+    def set_shown(is_shown: bool) -> None:
+        for key in keys:
+            form.fields[key].setVisible(is_shown)
+        link_row.setVisible(not is_shown)
+
+    def expand() -> None:
+        set_shown(True)
+        form.focus(keys[0])
 
     def update(_key: str = "") -> None:
         method = form.value("method") if "method" in form.fields else None
-        keys = [f"{choice}_{rank}" for choice in ("blank", "null") for rank in range(len(tallies))]
-        is_needed = method in (VoteProcedure.SECRET, VoteProcedure.PAPER) or any(map(form.value, keys))
-        for key in keys:
-            form.fields[key].setVisible(is_needed)
+        if method in (VoteProcedure.SECRET, VoteProcedure.PAPER) or any(map(form.value, keys)):
+            set_shown(True)
 
+    link_row = wrap_layout(row(button(link_text, "link", compact=True, on=expand), None))
+    form.add_widget(link_row)
+    set_shown(False)
     form.changed.connect(update)
     QTimer.singleShot(0, form, update)  # once the values and any draft are in the form
 
@@ -319,7 +341,7 @@ def _create_vote_dialog(
         subtitle = format_resolution_label(fact)
     if fact is not None and fact.advance_count:
         subtitle = _("{resolution} · excluding votes cast in advance, which are kept", resolution=subtitle)
-    height = min((320 if is_live else 510) + 70 * college_count, _MAX_HEIGHT)
+    height = min((360 if is_live else 550) + 70 * college_count, _MAX_HEIGHT)
     return location.build_dialog(_("Vote count") if is_live else _("Vote"), subtitle, height)
 
 
@@ -337,13 +359,20 @@ def _find_unvoted_item(location: MinutesLocation) -> AgendaRow | None:
 def _add_majority_hint(dialog: FactDialog, location: MinutesLocation, fact: ResolutionFact | None) -> None:
     hint = label("", "small", wrap=True)
     dialog.form.add_widget(hint)
+
+    def hide_if_replaced(key: str) -> None:
+        if key == "majority":
+            hint.setVisible(not dialog.form.value(key))
+
+    dialog.form.changed.connect(hide_if_replaced)
     if fact is not None:
         hint.setText(format_majority_hint(copy_fields(MajorityRule, fact)))
     elif (item := _find_item(location)) is not None:
         voting = location.context.opened.voting
+        item_id = item.id if item.subject in SPECIAL_RULE_SUBJECTS else None  # Amendments share their majority.
         act(
             location.context,
-            lambda _progress: voting.load_item_majorities(location.meeting_id, item.part),
+            lambda _progress: voting.load_item_majorities(location.meeting_id, item.part, item_id),
             on_done=lambda rules: hint.setText(format_majority_hint(rules[item.subject])),
             owner=hint,
         )

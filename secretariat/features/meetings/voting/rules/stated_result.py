@@ -16,13 +16,15 @@ class StatedResult:
 
     It is stored in the ``stated`` column of a resolution or an election. The other columns of such a record that hold
     a time or a way of voting only order and count it, and are never printed. ``empty_boxes`` are the counts left
-    empty: they are unknown, although the tally holds zero.
+    empty: they are unknown, although the tally holds zero. ``exceeds_attendance`` if the user confirmed more votes
+    than the attendance gives.
     """
 
     is_unanimous: bool = False
     method: VoteProcedure | None = None
     at: time | None = None
     empty_boxes: tuple[BallotChoice, ...] = ()
+    exceeds_attendance: bool = False
 
     @property
     def is_secret(self) -> bool | None:
@@ -34,6 +36,7 @@ class StatedResult:
             "method": self.method.value if self.method else None,
             "at": self.at.isoformat() if self.at else None,
             "empty_boxes": [choice.value for choice in self.empty_boxes],
+            "exceeds_attendance": self.exceeds_attendance,
         }
 
     @classmethod
@@ -46,4 +49,5 @@ class StatedResult:
             method=VoteProcedure(data["method"]) if data["method"] else None,
             at=time.fromisoformat(data["at"]) if data["at"] else None,
             empty_boxes=tuple(map(BallotChoice, data["empty_boxes"])),
+            exceeds_attendance=data.get("exceeds_attendance", False),
         )

@@ -93,7 +93,8 @@ class ResolutionSetupActions(VotingServiceBase):
             if resolution is not None and resolution.item is not None:
                 stored = get_resolution_rule(resolution)
                 has_own_subject = resolution.subject is not resolution.item.subject
-                if has_own_subject or stored != rules[resolution.subject] or resolution.is_recorded_live:
+                statutes = load_statutes_for_subject(unit.session, meeting, resolution.part, resolution.subject)
+                if has_own_subject or stored != build_majority_rule(statutes) or resolution.is_recorded_live:
                     return dict.fromkeys(AgendaSubject, stored)
             return rules
 
@@ -127,10 +128,10 @@ class ResolutionSetupActions(VotingServiceBase):
                 item.id: rank for rank, item in enumerate(load_agenda_records(unit.session, meeting_id))
             }
             if any(record.state not in _RENUMBERABLE_STATES for record in existing):
-                _renumber([*existing, *created])
+                _renumber(unit, [*existing, *created])
             else:
                 _renumber(
-                    sorted([*existing, *created], key=lambda record: order.get(record.agenda_item_id, len(order)))
+                    unit, sorted([*existing, *created], key=lambda record: order.get(record.agenda_item_id, len(order)))
                 )
             return tuple(unit.add(record).id for record in created)
 
@@ -163,7 +164,7 @@ class ResolutionSetupActions(VotingServiceBase):
                 set_majority_rule(resolution, command.rule)
             if command.method is not None:
                 change_vote_procedure(unit, meeting, resolution, command.method)
-            _renumber(others)
+            _renumber(unit, others)
             settle_vote_subject(unit, meeting, unit.add(resolution), former_text)
             return resolution.id
 
@@ -240,6 +241,11 @@ def add_resolution(unit: WriteUnit, meeting: Meeting, item_id: int | None, title
         title,
     )
     resolution.has_item_text = item is not None and all(record.agenda_item_id != item_id for record in existing)
+
+    # The amendments of one item all need the same majority, even if it was set by hand.
+    if item is not None and item.subject in SPECIAL_RULE_SUBJECTS and (first := find_item_resolution(unit, item.id)):
+        set_majority_rule(resolution, get_resolution_rule(first))
+
     after = list(takewhile(lambda record: _may_renumber(record) and record.agenda_item_id in later, reversed(existing)))
     resolution.number = after[-1].number if after else max((record.number for record in existing), default=0) + 1
     for record in after:
@@ -279,7 +285,7 @@ def delete_votes(unit: WriteUnit, meeting_id: int, item_id: int | None) -> None:
         _check_none_voted(existing)
     for resolution in to_delete:
         _delete(unit, resolution)
-    _renumber([record for record in existing if record not in to_delete])
+    _renumber(unit, [record for record in existing if record not in to_delete])
     for election in elections:
         for row in (*election_queries.load_candidates(unit.session, election.id), election):
             unit.delete(row)
@@ -444,8 +450,8 @@ def _write_text(unit: WriteUnit, meeting: Meeting, resolution: Resolution, text:
     resolution.own_text = "" if has_item_text else text
 
 
-def _renumber(resolutions: Sequence[Resolution]) -> None:
-    """Renumber resolutions, ordinary part first (AG-33). Once voting has begun, number only new ones."""
+def _renumber(unit: WriteUnit, resolutions: Sequence[Resolution]) -> None:
+    """Renumber resolutions, part by part (AG-33). Once voting has begun, number only new ones."""
     if any(record.state not in _RENUMBERABLE_STATES for record in resolutions):
         free = max((record.number for record in resolutions), default=0)
         for record in resolutions:
@@ -453,7 +459,11 @@ def _renumber(resolutions: Sequence[Resolution]) -> None:
                 free += 1
                 record.number = free
         return
-    ordered = sorted(resolutions, key=lambda record: _PARTS.index(record.part))
+
+    with unit.session.no_autoflush:  # The caller may still be editing a resolution.
+        items = load_agenda_records(unit.session, resolutions[0].meeting_id) if resolutions else []
+    first_part = items[0].part if items else AssemblyPart.ORDINARY
+    ordered = sorted(resolutions, key=lambda record: record.part is not first_part)
     for number, record in enumerate(ordered, start=1):
         if record.number != number:
             record.number = number
