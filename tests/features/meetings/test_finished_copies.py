@@ -215,3 +215,14 @@ def test_an_extract_opens_like_the_minutes(app: Application, assembly: PaperAsse
     extract = read_extract(app, assembly.id, 1)
     assert extract.count("Extrait du procès-verbal") == 1
     assert "se sont réunis en assemblée générale ordinaire." in extract
+
+
+def test_a_chair_who_takes_the_minutes_is_named_and_signs_once(app: Application, assembly: PaperAssembly) -> None:
+    app.minutes.correct_opening(
+        CorrectOpening(meeting_id=assembly.id, chaired_by="Anne Aubert", secretary="Anne Aubert")
+    )
+    app.minute_book.finish(assembly.id)
+
+    minutes = read_pack(app, assembly.id)[1]
+    assert "présidée par Anne Aubert, qui en assure aussi le secrétariat." in minutes
+    assert minutes.count("Anne Aubert") == 2

@@ -40,6 +40,7 @@ def test_an_extract_takes_the_resolutions_that_are_ticked_and_who_certifies(
     extract.boxes[2].setChecked(True)
     extract.boxes[4].setChecked(True)
     assert extract.selected_numbers() == (2, 4)
+    assert extract.whole_text_warning.isHidden()
     settle()
     assert_accessible(extract)
     assert_no_cut_text(extract)

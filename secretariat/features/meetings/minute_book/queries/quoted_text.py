@@ -32,7 +32,10 @@ from secretariat.features.meetings.minutes.documents.minutes import build_full_m
 from secretariat.features.meetings.minutes.documents.quotable_minutes import QuotableMinutes, build_quotable_minutes
 from secretariat.features.meetings.minutes.queries.minutes import load_meeting_facts
 from secretariat.features.meetings.minutes.rules.fact_placeholders import has_references
+from secretariat.features.meetings.minutes.rules.meeting_facts import MeetingFacts
+from secretariat.features.meetings.minutes.rules.minutes_generator import is_linked_to_facts
 from secretariat.features.meetings.models import Meeting
+from secretariat.features.meetings.pdf.minutes import MinutesContent
 from secretariat.features.meetings.queries.meetings import is_short_minutes_started, load_minutes_record
 from secretariat.features.meetings.queries.minutes_data import load_minutes_draft
 from secretariat.features.meetings.rows import MeetingDetail
@@ -68,9 +71,25 @@ def load_draft_text(session: Session, meeting: Meeting, *, now: datetime, today:
 
     draft = load_minutes_draft(session, meeting, today)
     facts = load_meeting_facts(session, meeting, now=now, today=today)
-    return build_quotable_minutes(
-        build_full_minutes(draft, facts), meeting.reference, facts, draft.meeting.minutes.body
-    )
+    return split_into_passages(session, meeting, build_full_minutes(draft, facts), facts, draft.meeting.minutes.body)
+
+
+def split_into_passages(
+    session: Session, meeting: Meeting, document: MinutesContent, facts: MeetingFacts, draft: str
+) -> QuotableMinutes:
+    """Find the passages of formal minutes; ``draft`` is their text before its references were expanded."""
+    minutes = build_quotable_minutes(document, meeting.reference, facts, draft)
+    if is_linked_to_facts(facts, draft) or not has_generated_opening(document.body):
+        return minutes
+
+    # An earlier program version wrote out the facts.
+    found = add_legacy_passages(minutes, build_meeting_snapshot(session, meeting) | {"minutes": {}}, "")
+    return _copy_vote_lines(minutes, found)
+
+
+def _copy_vote_lines(source: QuotableMinutes, target: QuotableMinutes) -> QuotableMinutes:
+    lines = {vote.number: vote.lines for vote in source.votes if vote.number is not None}
+    return replace(target, votes=tuple(replace(vote, lines=lines.get(vote.number or 0, ())) for vote in target.votes))
 
 
 def _load_legacy_notes(session: Session, meeting: Meeting) -> QuotableMinutes:
@@ -126,8 +145,7 @@ def _load_legacy_minutes(
         return minutes
 
     # The seal vouches for the counts in the tables.
-    lines = {vote.number: vote.lines for vote in current.votes if vote.number is not None}
-    return replace(minutes, votes=tuple(replace(vote, lines=lines.get(vote.number or 0, ())) for vote in minutes.votes))
+    return _copy_vote_lines(current, minutes)
 
 
 def _restore_sealed_detail(detail: MeetingDetail, sealed: Mapping[str, Any]) -> MeetingDetail:

@@ -27,7 +27,6 @@ from secretariat.features.meetings.minute_book.corrections import (
     has_changed_records,
 )
 from secretariat.features.meetings.minute_book.documents import build_minute_book_listing
-from secretariat.features.meetings.minute_book.legacy_passages import add_legacy_passages
 from secretariat.features.meetings.minute_book.models import Seal
 from secretariat.features.meetings.minute_book.queries.last_version import (
     DRAFT_COLUMNS,
@@ -35,6 +34,7 @@ from secretariat.features.meetings.minute_book.queries.last_version import (
     load_last_draft,
 )
 from secretariat.features.meetings.minute_book.queries.minutes_approval import load_approval_row
+from secretariat.features.meetings.minute_book.queries.quoted_text import split_into_passages
 from secretariat.features.meetings.minute_book.queries.seals import (
     load_current_documents,
     load_latest_citation,
@@ -57,8 +57,7 @@ from secretariat.features.meetings.minute_book.service.generate_official_documen
 )
 from secretariat.features.meetings.minute_book.service.integrity_verification import MinuteBookVerificationActions
 from secretariat.features.meetings.minute_book.versions import add_version, seal_archived_documents
-from secretariat.features.meetings.minutes.documents.minutes import build_full_minutes, has_generated_opening
-from secretariat.features.meetings.minutes.documents.quotable_minutes import build_quotable_minutes
+from secretariat.features.meetings.minutes.documents.minutes import build_full_minutes
 from secretariat.features.meetings.minutes.queries.minutes import (
     load_annexes,
     load_checks_for_facts,
@@ -285,9 +284,7 @@ def _add_formal_version(unit: WriteUnit, meeting: Meeting, draft: Mapping[str, s
     document = replace(document, annexes=load_embedded_annexes(session, meeting.id))
     values = {"facts": snapshot, "annexes": annexes, "draft": draft}
 
-    printed = build_quotable_minutes(document, meeting.reference, facts, draft["body"])
-    if not is_generated and has_generated_opening(document.body):  # An earlier program version wrote out its facts.
-        printed = add_legacy_passages(printed, snapshot | {"minutes": {}}, "")
+    printed = split_into_passages(session, meeting, document, facts, draft["body"])
     add_version(unit, meeting, SealKind.MINUTES, values, printed, dated=day, today=today)
 
 

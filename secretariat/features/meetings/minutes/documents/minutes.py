@@ -166,6 +166,8 @@ def build_minutes_signatories(facts: MeetingFacts) -> tuple[DocumentSignatory, .
     first = DocumentSignatory(role=format_chair_title(chair), name=chair.text_with_office if chair else "")
     if secretary is None:
         return (first,)
+    if secretary == chair:
+        return (replace(first, role=_("Chair and secretary of the meeting")),)
     return first, DocumentSignatory(role=_("Secretary of the meeting"), name=secretary.text_with_office)
 
 

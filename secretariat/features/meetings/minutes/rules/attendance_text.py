@@ -369,9 +369,11 @@ def _format_venue(facts: MeetingFacts) -> str:
 
 def _format_officers(facts: MeetingFacts) -> str:
     sentences = []
-    if facts.chair is not None:
+    if facts.chair is not None and facts.chair == facts.secretary:
+        sentences.append(_("The meeting is chaired by {name}, who also takes the minutes.", name=facts.chair.text))
+    elif facts.chair is not None:
         sentences.append(_("The meeting is chaired by {name}.", name=facts.chair.text))
-    if facts.secretary is not None:
+    if facts.secretary is not None and facts.secretary != facts.chair:
         sentences.append(_("{name} takes the minutes.", name=facts.secretary.text))
     if facts.tellers:
         sentences.append(_("Tellers: {names}.", names=facts.tellers))
