@@ -3,7 +3,7 @@
 import enum
 from datetime import date
 from decimal import Decimal
-from typing import Any
+from typing import Any, TypedDict
 
 from sqlalchemy import ForeignKey, Index, Text, UniqueConstraint, text
 from sqlalchemy.orm import Mapped, mapped_column
@@ -35,6 +35,14 @@ DELETE_WITH_PARTY = FOLLOWS_MERGE | {"goes_with_party": True}
 """Column ``info`` that marks another feature's rows for deletion together with the party they reference."""
 
 
+class FormerVotingRight(TypedDict):
+    """Hold the right to vote that a category gave before ``changed_on``, an ISO date."""
+
+    changed_on: str
+    is_voting: bool
+    votes: int
+
+
 class Category(Record):
     """Store a member category. Its dues come from the scale and its voting right from the statutes."""
 
@@ -47,14 +55,13 @@ class Category(Record):
     is_honorary: Mapped[bool] = mapped_column(default=False)
     votes: Mapped[int] = mapped_column(default=1)
     is_per_household: Mapped[bool] = mapped_column(default=False)  # its dues are owed once by a household
-    # ``(ISO day of a change, is_voting, votes)`` with the values that it replaced, oldest first
-    former_votes: Mapped[list[Any] | None] = mapped_column(Json, default=None)
+    former_votes: Mapped[list[FormerVotingRight] | None] = mapped_column(Json, default=None)  # oldest first
 
     def get_voting_right(self, day: date) -> tuple[bool, int]:
         """Return ``(is_voting, votes)`` as they were on a day."""
-        for changed_on, is_voting, votes in self.former_votes or ():
-            if day < date.fromisoformat(changed_on):
-                return is_voting, votes
+        for former in self.former_votes or ():
+            if day < date.fromisoformat(former["changed_on"]):
+                return former["is_voting"], former["votes"]
         return self.is_voting, self.votes
 
 

@@ -41,7 +41,7 @@ class Club:
         rate = self.app.members.categories()[0]
         self.app.members.save_category(SaveCategory(id=rate.id, version=rate.version, name=rate.name, votes=votes))
 
-    def set_rule(self, name: str, value: str | bool) -> None:
+    def set_rule(self, name: str, value: str | int) -> None:
         rule = SetStatute(meeting_kind=MeetingKind.ORDINARY, name=name, value=value, effective_on=date(2020, 1, 1))
         self.app.association.set_statute(rule)
 
@@ -105,11 +105,11 @@ def test_updating_shows_the_changes_and_can_be_declined(club: Club) -> None:
         return True
 
     def is_warned() -> bool:
-        return any("list of voters" in check.reason[0] for check in club.app.minutes.checks(club.meeting_id))
+        return any("electoral roll" in check.reason[0] for check in club.app.minutes.checks(club.meeting_id))
 
     with answering(decline):
         club.app.meetings.update_roll(club.meeting_id)
-    assert texts == ["Zoé Vidal : hors liste → 1 voix Votants au 17 juin 2027 : 3 → 4"]
+    assert texts == ["Zoé Vidal : pas sur la liste → 1 voix Votants au 17 juin 2027 : 3 → 4"]
     assert club.list_votes() == [1] * 3
     assert is_warned()
 
@@ -149,3 +149,45 @@ def test_statutes_and_convocation_entered_after_the_ticks_give_the_same_roll(clu
     convocation = RecordExternalConvocation(meeting_id=club.meeting_id, sent_on=date(2027, 6, 5), channel=None)
     club.app.minutes.record_external_convocation(convocation)
     assert club.list_votes() == [1, 0, 0]
+
+
+def test_a_frozen_roll_follows_only_the_rules_that_it_reads_and_only_if_accepted(club: Club) -> None:
+    club.go_to(6, 20)
+    club.tick()
+    add_person(club.app, "Zoé Vidal", joined_on=date(2027, 1, 5))
+
+    club.set_rule("max_proxies", 3)
+    assert club.list_votes() == [1] * 3
+
+    with answering(lambda _question: True):
+        club.set_rule("requires_up_to_date", True)
+    assert club.list_votes() == [1] * 3
+
+
+@pytest.mark.parametrize("is_typed_as_guest", [False, True])
+def test_ticking_a_forgotten_member_offers_to_update_the_roll(club: Club, is_typed_as_guest: bool) -> None:
+    club.go_to(6, 20)
+    club.tick()
+    club.ids = [add_person(club.app, "Zoé Vidal", joined_on=date(2027, 1, 5))]
+
+    if is_typed_as_guest:
+        guest = RecordPresence(meeting_id=club.meeting_id, presence=AttendanceStatus.PRESENT, name="zoe vidal")
+        club.app.meetings.record_presence(guest)
+    else:
+        club.tick()
+
+    assert club.list_votes() == [1] * 4
+    assert club.app.meetings.quorum(club.meeting_id).room == 2
+
+
+@pytest.mark.parametrize("day", [1, 5])
+def test_correcting_the_last_change_of_votes_leaves_earlier_assemblies_alone(club: Club, day: int) -> None:
+    club.go_to(10, 1)
+    club.set_votes(30)
+    club.go_to(10, day)
+    with answering(lambda _question: True):
+        club.set_votes(3)
+    assert club.list_votes() == [1] * 3
+
+    club.meeting_id = club.app.meetings.save_meeting(build_assembly(held_on=date(2027, 10, 2)))
+    assert club.list_votes() == [3] * 3

@@ -14,17 +14,20 @@ from secretariat.core.errors import UserError
 from secretariat.core.field_copying import copy_fields
 from secretariat.core.questions import answering
 from secretariat.db.store import Store
-from secretariat.features.meetings.commands import SaveAgendaItem, SaveMeeting
+from secretariat.features.meetings.commands import RecordPresence, SaveAgendaItem, SaveMeeting
+from secretariat.features.meetings.live_meeting.commands import MeetingCheckIn
 from secretariat.features.meetings.minutes.commands import RecordExternalConvocation
 from secretariat.features.meetings.rows import MeetingDetail
+from secretariat.features.meetings.rules.attendance_totals import AttendanceTotals
 from secretariat.features.meetings.rules.convocation import PostponementRow
-from secretariat.features.meetings.rules.states import Ballot, MeetingState
+from secretariat.features.meetings.rules.states import AttendanceStatus, Ballot, MeetingState
 from secretariat.features.meetings.text.meeting_phrases import format_notice_warning
 from secretariat.features.members.rules.members import Channel
 from tests.helpers.meetings import generate_minutes
 from tests.helpers.services.convening import board
 from tests.helpers.services.convocations import text_of
 from tests.helpers.services.meetings_sample import convoke, mark_convocations_sent, prepare
+from tests.helpers.services.paper_assembly import correct_date
 
 
 def june(day: int) -> date:
@@ -204,7 +207,7 @@ def test_the_way_of_convening_needs_no_date_once_the_meeting_is_past(assembly: A
         assembly.record(None)
     assembly.go_to(30)
     assembly.record(None)
-    assert "par courrier." in assembly.read_minutes()
+    assert "envoyée par courrier." in assembly.read_minutes()
     assert "envoyée le" not in assembly.read_minutes()
 
 
@@ -220,3 +223,57 @@ def test_upgrading_finds_the_postponements_of_an_older_file(tmp_path: Path, cloc
         assert HISTORY in " ".join(generate_minutes(app, 1).split())
         assert app.meetings.detail(1).last_sent_on == june(15)
         assert app.meetings.detail(2).has_unannounced_date
+
+
+def test_the_default_title_follows_a_postponement_to_the_next_year(assembly: Assembly) -> None:
+    assembly.change(title="")
+    assembly.send(2)
+    assembly.change(held_on=date(2028, 1, 14))
+    assert assembly.detail.title == "Assemblée générale ordinaire 2028"
+
+
+def test_a_meeting_cannot_be_moved_before_its_convocation(assembly: Assembly) -> None:
+    assembly.send(10)
+    with pytest.raises(UserError, match="convocation"):
+        assembly.change(held_on=june(9), proxies_due_on=None, candidacies_due_on=None)
+
+
+@pytest.mark.parametrize("way", ["totals", "tick", "check-in"])
+def test_those_who_came_on_the_former_day_are_not_present_on_the_new_one(assembly: Assembly, way: str) -> None:
+    meetings = assembly.app.meetings
+    party_id = assembly.sample.members["Abeille"]
+    assembly.go_to(17)
+    if way == "totals":
+        meetings.record_totals(assembly.id, AttendanceTotals(present=1, represented=0, votes=1))
+    elif way == "tick":
+        meetings.record_presence(
+            RecordPresence(meeting_id=assembly.id, presence=AttendanceStatus.PRESENT, party_id=party_id)
+        )
+    else:
+        assembly.app.live_meeting.check_in(MeetingCheckIn(meeting_id=assembly.id, party_id=party_id))
+
+    with answering(lambda _question: True), pytest.raises(UserError, match="conservées"):
+        assembly.change(held_on=june(30))
+    assert meetings.quorum(assembly.id).room == 1
+
+    assembly.change(held_on=june(30))
+    assembly.go_to(30)
+    assert meetings.quorum(assembly.id).room == 0
+    assert meetings.roll(assembly.id).frozen_at is None
+    assert not assembly.detail.is_past
+
+
+@pytest.mark.parametrize(("day", "move"), [(26, "reportée au 26"), (17, "avancée au 17")])
+def test_a_date_corrected_in_the_minutes_keeps_what_the_letters_said(assembly: Assembly, day: int, move: str) -> None:
+    assembly.send(2)
+    assembly.change(held_on=june(24))
+    assembly.send(15)
+    assembly.go_to(28)
+    assembly.app.meetings.end_meeting(assembly.id, MeetingState.CLOSED)
+
+    correct_date(assembly.app, assembly.id, june(day))
+    assert f"reportée au 24 juin par convocation du 15 juin, {move} juin 2027." in assembly.read_minutes()
+    assert assembly.detail.state is MeetingState.CLOSED
+
+    correct_date(assembly.app, assembly.id, june(24))
+    assert HISTORY in assembly.read_minutes()

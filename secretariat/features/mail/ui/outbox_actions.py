@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Collection
+from datetime import date
 from functools import partial
 from typing import TYPE_CHECKING, Any
 
@@ -136,8 +137,24 @@ class MailingActions(QObject):
     def mark_sent(
         self, mailing_id: int, state: MessageState | None = None, message_ids: Collection[int] | None = None
     ) -> None:
-        """Record as sent today a mailing's messages that are in ``state``, or those of ``message_ids``."""
-        self._run(lambda app: app.outbox.mark_sent(mailing_id, message_ids=message_ids, state=state))
+        """Record as sent today a mailing's messages that are in ``state``, or those of ``message_ids``.
+
+        Asks for the day instead if the messages in ``state`` were prepared before today.
+        """
+
+        def record_or_ask(messages: tuple[MessageRow, ...]) -> None:
+            today = self._context.today()
+            days = [
+                self._context.to_local_time(message.state_at).date() for message in messages if message.state is state
+            ]
+            prepared_on = max(days, default=today)
+            if state is not None and prepared_on < today:
+                MarkSentDialog(self._page, self._context, mailing_id, state, prepared_on).open()
+            else:
+                self._run(lambda app: app.outbox.mark_sent(mailing_id, message_ids=message_ids, state=state))
+
+        outbox = self._context.opened.outbox
+        act(self._context, lambda _progress: outbox.messages(mailing_id), on_done=record_or_ask, owner=self)
 
     @needs(Permission.COMMON)
     def resend(self, messages: Collection[MessageRow]) -> None:
@@ -222,17 +239,19 @@ def save_address_correction(app: Application, command: EditMember | EditContact)
 class MarkSentDialog(ModalDialog):
     """Ask which letters or drafts, according to ``state``, were sent, and when; all are ticked initially."""
 
-    def __init__(self, parent: QWidget, context: UiContext, mailing_id: int, state: MessageState) -> None:
+    def __init__(
+        self, parent: QWidget, context: UiContext, mailing_id: int, state: MessageState, proposed_on: date | None = None
+    ) -> None:
         super().__init__(
             parent,
-            _("Which messages have you sent?"),
+            _("When did you send these messages?") if proposed_on else _("Which messages have you sent?"),
             _("Untick those that are not sent or posted yet."),
             size=_MARK_SENT_SIZE,
         )
         self._context = context
         self._mailing_id = mailing_id
         self._message_state = state
-        self.day = DateEdit(DateTense.PAST, context.today(), today=context.today)
+        self.day = DateEdit(DateTense.PAST, proposed_on or context.today(), today=context.today)
         self.search = SearchField(_("Name"), widths=(200, 280))
         self.model = RowTableModel(
             (checkbox_column(), *build_delivery_columns(context.to_local_time, context.today)),
@@ -245,7 +264,10 @@ class MarkSentDialog(ModalDialog):
         self.body.addWidget(wrap_in_card(self.table), 1)
         self.record = self.add_form_buttons("", on=self._record, is_default=True)
         self.table.selection_count.connect(self._update_button)
-        self.table.setFocus()
+        if proposed_on:
+            self.day.setFocus()
+        else:
+            self.table.setFocus()
         self._live = LiveQuery(self, context, lambda app: app.outbox.messages(mailing_id), self._show)
 
     def _show(self, messages: tuple[MessageRow, ...]) -> None:

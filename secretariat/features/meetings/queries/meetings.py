@@ -245,7 +245,7 @@ def load_meeting_detail(session: Session, meeting: Meeting, today: date) -> Meet
     presences = Counter(row.presence for row in session.execute(_select_presences(meeting.id)) if row.votes)
     body, frozen_at = session.execute(_select_committee_and_roll(meeting.id, meeting.body_id)).one()
     is_over = meeting.is_past_on(today) or meeting.state is MeetingState.CLOSED
-    resolution_count, election_count = _count_results(session, meeting.id) if is_over else (0, 0)
+    resolution_count, election_count = count_results(session, meeting.id) if is_over else (0, 0)
     return copy_fields(
         MeetingDetail,
         meeting,
@@ -277,7 +277,7 @@ def load_meeting_detail(session: Session, meeting: Meeting, today: date) -> Meet
     )
 
 
-def _count_results(session: Session, meeting_id: int) -> tuple[int, int]:
+def count_results(session: Session, meeting_id: int) -> tuple[int, int]:
     """Count the decided resolutions and the closed elections of a meeting."""
     is_decided = Resolution.state.in_((ResolutionState.ADOPTED, ResolutionState.REJECTED))
     decided = select(func.count(Resolution.id)).where(Resolution.meeting_id == meeting_id, is_decided)

@@ -27,15 +27,16 @@ def load_updated_roll(session: Session, meeting: Meeting, today: date, *, keeps_
 
     # Members merged since the meeting keep the id that they have on its attendance list.
     listed_ids = {row.party_id for row in load_attendance_records(session, meeting.id)}
+    survivors = load_merge_survivors(session)
     former_ids = {
         kept_id: absorbed_id
-        for absorbed_id, kept_id in load_merge_survivors(session).items()
+        for absorbed_id, kept_id in survivors.items()
         if absorbed_id in listed_ids and kept_id not in listed_ids
     }
 
-    admitted_ids: set[int] = set()
-    if keeps_admissions and (frozen := load_roll_record(session, meeting.id)) is not None:
-        admitted_ids = {entry.party_id for entry in load_frozen_entries(session, frozen.id) if entry.is_admitted}
+    frozen = load_roll_record(session, meeting.id)
+    frozen_entries = () if frozen is None else load_frozen_entries(session, frozen.id)
+    admitted_ids = {entry.party_id for entry in frozen_entries if entry.is_admitted and keeps_admissions}
 
     entries = []
     for drawn in current:
@@ -43,6 +44,10 @@ def load_updated_roll(session: Session, meeting: Meeting, today: date, *, keeps_
         if entry.party_id in admitted_ids and not entry.may_vote:
             entry = entry.admit()
         entries.append(entry)
+
+    # Two members who were both listed stay two, although only one record is left.
+    merged_ids = (survivors.keys() & listed_ids) - {entry.party_id for entry in entries}
+    entries += [entry for entry in frozen_entries if entry.party_id in merged_ids]
 
     return RollDetail(
         meeting_id=meeting.id,

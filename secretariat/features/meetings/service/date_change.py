@@ -10,12 +10,13 @@ from sqlalchemy.orm import Session
 
 from secretariat.core.date_parsing import add_months
 from secretariat.core.errors import UserError, ValidationError
-from secretariat.core.i18n import N_
+from secretariat.core.i18n import N_, _, document_language
 from secretariat.core.locale_formatting import format_date
 from secretariat.db.column_types import UtcDateTime
 from secretariat.db.model_base import Record
 from secretariat.db.statement_cache import find_record_by, load_records_by
 from secretariat.db.unit_of_work import WriteUnit
+from secretariat.features.association.rules import ASSEMBLIES, MeetingKind
 from secretariat.features.committees.models import Declaration
 from secretariat.features.meetings.decisions.models import MeetingDecision
 from secretariat.features.meetings.decisions.rules import format_decision_reference, format_decision_series
@@ -132,3 +133,10 @@ def _move_end_of_term(election: Election, held_on: date, former_on: date) -> Non
     elif ends_on <= held_on:
         message = N_("The mandates end on {date}. Correct the election first.")
         raise ValidationError({"held_on": UserError(message, date=format_date(ends_on))})
+
+
+@document_language()
+def format_default_meeting_title(kind: MeetingKind, held_on: date) -> str:
+    """Return the default title of a meeting, e.g. « Assemblée générale ordinaire 2027 »."""
+    label = _(kind.label)
+    return f"{label} {held_on.year}" if kind in ASSEMBLIES else label

@@ -13,7 +13,7 @@ from sqlalchemy import select
 
 from secretariat.core.errors import NotFoundError, StaleRecordError, UserError
 from secretariat.core.field_copying import copy_fields
-from secretariat.core.i18n import N_, Reason, _, document_language
+from secretariat.core.i18n import N_, Reason, _
 from secretariat.core.questions import ActionQuestion, chooses_alternative
 from secretariat.core.text_normalization import collapse_spaces
 from secretariat.db.unit_of_work import WriteUnit
@@ -59,13 +59,12 @@ from secretariat.features.meetings.rules.states import (
 from secretariat.features.meetings.service.agenda import AgendaActions
 from secretariat.features.meetings.service.attendance_totals import AttendanceTotalsActions
 from secretariat.features.meetings.service.convocations import ConvocationActions, mark_convened, withdraw_convocations
-from secretariat.features.meetings.service.date_change import propagate_date_change
-from secretariat.features.meetings.service.postponement import record_date_change
+from secretariat.features.meetings.service.date_change import format_default_meeting_title
 from secretariat.features.meetings.service.roll import (
     RollActions,
     ask_whether_video_counts,
     delete_frozen_roll,
-    refresh_roll,
+    offer_roll_update,
 )
 from secretariat.features.meetings.service.service_base import (
     MeetingsServiceBase,
@@ -274,18 +273,20 @@ class MeetingsService(AgendaActions, ConvocationActions, RollActions, Attendance
     def _change_meeting(
         self, unit: WriteUnit, meeting: Meeting, command: SaveMeeting, title: str, body_id: int
     ) -> None:
-        check_meeting_editable(meeting)
-        former_on = meeting.held_on
-        changes_roll = (command.held_on, command.roll_on, command.kind) != (former_on, meeting.roll_on, meeting.kind)
-        unit.save(Meeting, meeting.id, command, title=title, body_id=body_id)
+        from secretariat.features.meetings.service.date_correction import changing_date
 
-        if unit.find_changed_rows(Meeting, *Meeting.list_announced_columns()):
-            withdraw_convocations(unit, meeting, QUEUED_STATES)
-        if meeting.held_on != former_on:
-            record_date_change(unit, meeting, former_on, self._today(unit))
-            propagate_date_change(unit, meeting, former_on)
-        if changes_roll:
-            refresh_roll(unit, meeting, self._today(unit))
+        check_meeting_editable(meeting)
+        today = self._today(unit)
+        former_on = meeting.held_on
+        changes_roll = (command.roll_on, command.kind) != (meeting.roll_on, meeting.kind)
+
+        with changing_date(unit, meeting, today):
+            unit.save(Meeting, meeting.id, command, title=title, body_id=body_id)
+            if unit.find_changed_rows(Meeting, *Meeting.list_announced_columns()):
+                withdraw_convocations(unit, meeting, QUEUED_STATES)
+
+        if changes_roll and meeting.held_on == former_on:  # A new date has already updated the roll.
+            offer_roll_update(unit, meeting, today)
 
     def remove_meeting(self, meeting_id: int, version: int | None = None) -> None:
         """Delete a draft meeting. Raises ``MeetingInUseError`` if it has dependent records."""
@@ -398,10 +399,3 @@ _ENDING_LABELS = {
     MeetingState.QUORUM_FAILED: N_("{title}: quorum not reached"),
     MeetingState.CANCELLED: N_("{title} cancelled"),
 }
-
-
-@document_language()
-def format_default_meeting_title(kind: MeetingKind, held_on: date) -> str:
-    """Return the default title of a meeting, e.g. « Assemblée générale ordinaire 2027 »."""
-    label = _(kind.label)
-    return f"{label} {held_on.year}" if kind in ASSEMBLIES else label

@@ -7,7 +7,7 @@ from datetime import date
 
 from sqlalchemy import func
 
-from secretariat.core.errors import UserError
+from secretariat.core.errors import UserError, ValidationError
 from secretariat.core.i18n import N_, _
 from secretariat.core.locale_formatting import format_date
 from secretariat.core.questions import ActionQuestion, chooses_alternative
@@ -28,23 +28,31 @@ from secretariat.features.meetings.rules.states import MeetingState
 from secretariat.features.meetings.service.convocations import flag_late_items, withdraw_convocations
 
 
-def record_date_change(unit: WriteUnit, meeting: Meeting, former_on: date, today: date) -> None:
-    """Record a postponement if the members were told ``former_on``. The meeting is then to be convened again.
+def record_postponement_if_announced(
+    unit: WriteUnit, meeting: Meeting, former_on: date, today: date, *, is_correction: bool
+) -> bool:
+    """Record a postponement if the members were told ``former_on``, and return whether they were.
 
-    Returning to the last announced date before anything else was sent cancels that postponement instead.
+    A meeting that was not held is then to be convened again. Returning to the last announced date before anything
+    else was sent cancels that postponement instead. With ``is_correction``, only the outbox counts as announcing.
     """
-    if meeting.state not in (MeetingState.DRAFT, MeetingState.CONVENED):
-        return
+    if meeting.state is MeetingState.OPEN:
+        return False
 
     session = unit.session
     last_sent_on = session.scalar(select_current_convocations(meeting.id, func.max(Message.sent_on)))
     unsent_states = {message.state for message in load_unsent_convocations(session, meeting.id)}
     may_have_left = meeting.convened_on is not None or bool(unsent_states.difference(QUEUED_STATES))
-    was_announced = last_sent_on is not None or (may_have_left and _ask_whether_announced(meeting, former_on, today))
+
+    was_announced = last_sent_on is not None
+    if was_announced and is_correction:
+        _confirm_other_day(meeting, former_on)
+    elif not was_announced and may_have_left and not is_correction:
+        was_announced = _ask_whether_announced(meeting, former_on, today)
 
     # Marking these as sent later would convene the meeting with letters that give another day.
     withdraw_convocations(unit, meeting, UNSENT_STATES)
-    if unsent_states & MANUAL_SEND_STATES:
+    if unsent_states & MANUAL_SEND_STATES and not is_correction:
         unit.notices.append(
             _("The convocations already printed or saved as drafts do not show this change. Create them again.")
         )
@@ -52,7 +60,19 @@ def record_date_change(unit: WriteUnit, meeting: Meeting, former_on: date, today
     if was_announced:
         _postpone(unit, meeting, former_on, meeting.convened_on or last_sent_on, today)
     else:
-        cancel_reverted_postponement(unit, meeting)
+        _cancel_reverted_postponement(unit, meeting)
+    return was_announced
+
+
+def _confirm_other_day(meeting: Meeting, former_on: date) -> None:
+    question = ActionQuestion(
+        title=_("Did the meeting take place on {date}?", date=format_date(meeting.held_on)),
+        text=_("The convocations were sent for {date}. The minutes will give both dates.", date=format_date(former_on)),
+        proposed=_("Yes, the meeting is moved"),
+        alternative=_("Keep the date"),
+    )
+    if chooses_alternative(question):
+        raise ValidationError({"held_on": UserError(N_("The date given in the convocations is kept."))})
 
 
 def _ask_whether_announced(meeting: Meeting, former_on: date, today: date) -> bool:
@@ -77,17 +97,18 @@ def _postpone(unit: WriteUnit, meeting: Meeting, former_on: date, convened_on: d
             last_mailing_id=unit.session.scalar(select_all_convocations(meeting.id, func.max(Mailing.id))),
         )
     )
-    meeting.state = MeetingState.DRAFT
+    if meeting.state is MeetingState.CONVENED:
+        meeting.state = MeetingState.DRAFT
     meeting.convened_on = None
     meeting.convened_way = ""
 
-    if meeting.held_on >= today:
+    if meeting.state is MeetingState.DRAFT and meeting.held_on >= today:
         unit.notices.append(_("The members have not been told the new date yet."))
         if meeting.proxies_due_on or meeting.candidacies_due_on:
             unit.notices.append(_("Check the deadlines for proxies and candidacies."))
 
 
-def cancel_reverted_postponement(unit: WriteUnit, meeting: Meeting) -> None:
+def _cancel_reverted_postponement(unit: WriteUnit, meeting: Meeting) -> None:
     """Delete the last postponement if the meeting is back on the date given up, whose convocation counts again."""
     records = load_postponement_records(unit.session, meeting.id)
     if not records or records[-1].planned_on != meeting.held_on:

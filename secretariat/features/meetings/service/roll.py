@@ -12,6 +12,7 @@ from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_, _
 from secretariat.core.locale_formatting import format_list
 from secretariat.core.questions import ActionQuestion, chooses_alternative
+from secretariat.core.text_normalization import normalize
 from secretariat.db.statement_cache import load_records_by
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.rules import ASSEMBLIES
@@ -42,7 +43,12 @@ from secretariat.features.meetings.queries.meetings import (
 from secretariat.features.meetings.queries.members_to_convene import load_unrenewed_names
 from secretariat.features.meetings.queries.roll_update import load_roll_differences, load_updated_roll
 from secretariat.features.meetings.rows import MeetingAttendanceRow, RollDetail
-from secretariat.features.meetings.rules.electoral_roll import RollDifference, RollEntry, find_guardian_note
+from secretariat.features.meetings.rules.electoral_roll import (
+    RollDifference,
+    RollEntry,
+    compare_rolls,
+    find_guardian_note,
+)
 from secretariat.features.meetings.rules.states import AttendanceStatus
 from secretariat.features.meetings.service.service_base import MeetingsServiceBase, check_minutes_not_signed
 from secretariat.features.meetings.text.roll_update import build_admissions_question, build_update_question
@@ -124,6 +130,11 @@ class RollActions(MeetingsServiceBase):
         with self._store.write("") as unit:
             meeting = unit.get(Meeting, command.meeting_id)
             check_minutes_not_signed(meeting)
+            if command.attendance_id is None and command.party_id is None:
+                command = self._match_forgotten_member(unit, meeting, command)
+            elif command.party_id is not None:
+                self._offer_missing_votes(unit, meeting, [command.party_id], command.presence)
+
             attendance = self._find_or_build_attendance(unit, command)
             self._check_against_check_ins(unit, command.meeting_id, [attendance.party_id], command.presence)
             unit.label(N_("{name}: {presence}"), name=attendance.name, presence=presence)
@@ -143,6 +154,7 @@ class RollActions(MeetingsServiceBase):
             check_minutes_not_signed(meeting)
             self._check_against_check_ins(unit, meeting.id, party_ids, command.presence)
             if party_ids:
+                self._offer_missing_votes(unit, meeting, party_ids, command.presence)
                 self._freeze_at_first_tick(unit, meeting, command.presence)
             expected = {entry.party_id: entry for entry in self._load_roll(unit, meeting).entries}
             remaining_ids = dict.fromkeys(party_ids)
@@ -227,6 +239,38 @@ class RollActions(MeetingsServiceBase):
                         line.reasons = serialize_reasons(entry.reasons)
                         line.correction = _("Right to vote confirmed")
                 _copy_votes_to_attendance(unit, meeting, entries.values())
+
+    def _offer_missing_votes(
+        self, unit: WriteUnit, meeting: Meeting, party_ids: Sequence[int], presence: AttendanceStatus
+    ) -> None:
+        """Offer to update the frozen roll if that would give a vote to one of the parties being ticked."""
+        roll = load_roll_record(unit.session, meeting.id)
+        if roll is None or presence in (AttendanceStatus.ABSENT, AttendanceStatus.EXCUSED):
+            return
+
+        voters = select(RollLine.party_id).where(RollLine.roll_id == roll.id, RollLine.may_vote)
+        voteless_ids = set(party_ids).difference(unit.session.scalars(voters))
+        if voteless_ids and any(entry.party_id in voteless_ids for entry in self._load_missing_voters(unit, meeting)):
+            offer_roll_update(unit, meeting, self._today(unit))
+
+    def _match_forgotten_member(self, unit: WriteUnit, meeting: Meeting, guest: RecordPresence) -> RecordPresence:
+        """Offer to update the roll if a guest is a voter whom it lacks; once updated, return the member's command."""
+        words = sorted(normalize(guest.name).split())
+        missing = self._load_missing_voters(unit, meeting)
+        matches = [entry for entry in missing if sorted(normalize(entry.name).split()) == words]
+        if len(matches) != 1:
+            return guest
+
+        member = matches[0]
+        offer_roll_update(unit, meeting, self._today(unit))
+        if any(entry.party_id == member.party_id for entry in self._load_roll(unit, meeting).entries):
+            return replace(guest, party_id=member.party_id, name=member.name)
+        return guest
+
+    def _load_missing_voters(self, unit: WriteUnit, meeting: Meeting) -> list[RollEntry]:
+        """Load the voters whom the frozen roll omits, or lists with other rights than their records give."""
+        differences = load_roll_differences(unit.session, meeting, self._today(unit))
+        return [difference.after for difference in differences if difference.after and difference.after.may_vote]
 
     def _freeze_at_first_tick(self, unit: WriteUnit, meeting: Meeting, presence: AttendanceStatus) -> None:
         """Freeze an assembly's roll once somebody has attended. Replies noted in advance leave it a forecast."""
@@ -358,8 +402,8 @@ def ensure_frozen_roll(unit: WriteUnit, meeting: Meeting, today: date) -> None:
         _copy_votes_to_attendance(unit, meeting, detail.entries)
 
 
-def refresh_roll(unit: WriteUnit, meeting: Meeting, today: date) -> None:
-    """Make a frozen roll follow a change of the meeting's dates or statutes, unless something final rests on it.
+def offer_roll_update(unit: WriteUnit, meeting: Meeting, today: date) -> None:
+    """Draw up a frozen roll again, unless something final rests on it. Asks first if a count would change.
 
     The roll of a meeting that is still to come becomes a forecast again.
     """
@@ -369,8 +413,14 @@ def refresh_roll(unit: WriteUnit, meeting: Meeting, today: date) -> None:
 
     if meeting.held_on > today:
         delete_frozen_roll(unit, meeting)
-    else:
-        _replace_roll(unit, meeting, load_updated_roll(unit.session, meeting, today), today)
+        return
+
+    frozen = load_roll_detail(unit.session, meeting, load_meeting_statutes(unit.session, meeting), today)
+    updated = load_updated_roll(unit.session, meeting, today)
+    affects_counts = any(difference.affects_counts for difference in compare_rolls(frozen.entries, updated.entries))
+    if affects_counts and chooses_alternative(build_update_question(frozen, updated)):
+        return
+    _replace_roll(unit, meeting, updated, today)
 
 
 def _replace_roll(unit: WriteUnit, meeting: Meeting, detail: RollDetail, today: date) -> None:

@@ -26,8 +26,9 @@ from secretariat.features.meetings.queries.applicable_statutes import (
     build_statutes_snapshot,
     load_statutes_for_subject,
 )
-from secretariat.features.meetings.queries.meetings import load_meeting_statutes
-from secretariat.features.meetings.service.roll import refresh_roll
+from secretariat.features.meetings.queries.electoral_roll import draw_up_roll
+from secretariat.features.meetings.queries.meetings import load_meeting_statutes, load_roll_record
+from secretariat.features.meetings.service.roll import offer_roll_update
 from secretariat.features.meetings.statutes import queries
 from secretariat.features.meetings.statutes.commands import AnswerQuestion
 from secretariat.features.meetings.statutes.rows import StatuteEffectsPreview, StatutesInterview
@@ -208,7 +209,7 @@ def sync_resolution_rules(unit: WriteUnit, convened: Sequence[Meeting] = ()) -> 
     past_statutes = {
         meeting: load_meeting_statutes(unit.session, meeting)
         for meeting in (*queries.load_unfrozen_meetings(unit.session), *convened)
-        if meeting.held_on <= today
+        if meeting.held_on <= today and load_roll_record(unit.session, meeting.id) is not None
     }
     before = load_default_rules()
     yield
@@ -217,6 +218,9 @@ def sync_resolution_rules(unit: WriteUnit, convened: Sequence[Meeting] = ()) -> 
         if get_resolution_rule(resolution) == before[resolution] != rule:
             set_majority_rule(resolution, rule)
 
-    for meeting, statutes in past_statutes.items():
-        if load_meeting_statutes(unit.session, meeting) != statutes:
-            refresh_roll(unit, meeting, today)
+    for meeting, former in past_statutes.items():
+        current = load_meeting_statutes(unit.session, meeting)
+        if current == former:
+            continue
+        if draw_up_roll(unit.session, meeting, current, today) != draw_up_roll(unit.session, meeting, former, today):
+            offer_roll_update(unit, meeting, today)

@@ -4,16 +4,16 @@ from __future__ import annotations
 
 from datetime import date, timedelta
 from fractions import Fraction
-from typing import Any
 
 from secretariat.core.i18n import N_, _
+from secretariat.core.locale_formatting import format_date
 from secretariat.core.questions import ActionQuestion, chooses_alternative
 from secretariat.core.text_normalization import normalize
 from secretariat.db.change_journal import load_insertion_times
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.base_service import BaseService
 from secretariat.features.members.commands import SaveCategory, SaveCollege
-from secretariat.features.members.models import Category, College
+from secretariat.features.members.models import Category, College, FormerVotingRight
 from secretariat.features.members.rules.errors import CollegeWeightsExceededError, NameTakenError
 from secretariat.features.members.service.deletion import check_row_unreferenced
 
@@ -29,7 +29,7 @@ class CategoryAndCollegeActions(BaseService):
         with self._store.write(N_("Category {name} recorded"), name=command.name) as unit:
             _check_name_free(unit, Category, command.name, command.id)
             if command.id is not None:
-                former_votes = _date_voting_change(unit, unit.get(Category, command.id), command, self._today(unit))
+                former_votes = _build_voting_history(unit, unit.get(Category, command.id), command, self._today(unit))
                 return unit.save(Category, command.id, command, former_votes=former_votes).id
             return unit.save(Category, None, command).id
 
@@ -57,26 +57,45 @@ class CategoryAndCollegeActions(BaseService):
             unit.delete(row)
 
 
-def _date_voting_change(unit: WriteUnit, category: Category, command: SaveCategory, today: date) -> list[Any] | None:
-    """Return a category's ``former_votes`` after a command, asking whether a change also holds for the past."""
-    if (command.is_voting, command.votes) == (category.is_voting, category.votes):
+def _build_voting_history(
+    unit: WriteUnit, category: Category, command: SaveCategory, today: date
+) -> list[FormerVotingRight] | None:
+    """Return a category's ``former_votes`` after a command. A correction reaches back to the last change only."""
+    right = (command.is_voting, command.votes)
+    if right == (category.is_voting, category.votes):
         return category.former_votes
 
-    created_at = load_insertion_times(unit.session, Category.__tablename__, [category.id]).get(category.id)
-    age = timedelta.max if created_at is None else unit.now - created_at
+    history = list(category.former_votes or ())
+    if not _ask_whether_correction(unit, category, today):
+        history.append(
+            FormerVotingRight(changed_on=today.isoformat(), is_voting=category.is_voting, votes=category.votes)
+        )
+    elif history and right == (history[-1]["is_voting"], history[-1]["votes"]):
+        history.pop()
+    return history or None
+
+
+def _ask_whether_correction(unit: WriteUnit, category: Category, today: date) -> bool:
+    """Ask whether a category's current right to vote was a mistake. One entered the same day is taken to be."""
+    if category.former_votes:
+        changed_on = date.fromisoformat(category.former_votes[-1]["changed_on"])
+        age = today - changed_on
+        since = _("Since {date}", date=format_date(changed_on))
+    else:
+        created_at = load_insertion_times(unit.session, Category.__tablename__, [category.id]).get(category.id)
+        age = timedelta.max if created_at is None else unit.now - created_at
+        since = _("Since always")
     if age < timedelta(days=1):
-        return None
+        return True
 
     question = ActionQuestion(
         title=_("Since when does this right to vote apply?"),
         text=_("If it applies from today, past assemblies keep the former votes of “{name}”.", name=category.name),
         proposed=_("From today"),
-        alternative=_("Since always"),
+        alternative=since,
         highlights_alternative=age < _SETUP_PERIOD,
     )
-    if chooses_alternative(question):
-        return None
-    return [*(category.former_votes or ()), [today.isoformat(), category.is_voting, category.votes]]
+    return chooses_alternative(question)
 
 
 def _check_weights(unit: WriteUnit, command: SaveCollege) -> None:

@@ -20,6 +20,7 @@ from secretariat.features.dues.commands import RecordPayment
 from secretariat.features.ledger.rules.kinds import PaymentMethod
 from secretariat.features.mail.commands import QueueMailing
 from secretariat.features.mail.mail_merge import queue_mailing
+from secretariat.features.mail.models import Message
 from secretariat.features.mail.routes import FailedDeliveriesRoute, LettersToPostRoute, MailingRoute
 from secretariat.features.mail.rows import MailAttachment, OutgoingMessage
 from secretariat.features.mail.rules.message_states import MessageState, ReturnReason, StaleReason
@@ -205,6 +206,23 @@ def test_letters_are_posted_by_one_click_or_only_some_of_them(driver: MailPageDr
     assert {row.sent_on for row in rows} == {driver.window.context.today(), None}
     driver.hands.click(page.panel.posted_all.all)
     assert set(states(driver.app.outbox.messages(letters)).values()) == {"posted"}
+
+
+def test_letters_marked_as_posted_on_a_later_day_ask_for_the_day(driver: MailPageDriver) -> None:
+    letters = write_to(driver.app, PAPER, PAPER)
+    with driver.app.store.write("Printed earlier") as unit:
+        printed_at = unit.now - timedelta(days=20)
+        for message in unit.session.query(Message).filter_by(mailing_id=letters):
+            message.state_at = printed_at
+    printed_on = driver.window.context.to_local_time(printed_at).date()
+
+    driver.hands.click(driver.open(LettersToPostRoute()).panel.posted_all.all)
+    assert {row.sent_on for row in driver.app.outbox.messages(letters)} == {None}
+
+    dialog = driver.dialog(MarkSentDialog)
+    assert isinstance(dialog, MarkSentDialog)
+    driver.hands.click(dialog.record)
+    assert {row.sent_on for row in driver.app.outbox.messages(letters)} == {printed_on}
 
 
 @pytest.mark.parametrize("uses_dialog", [False, True])

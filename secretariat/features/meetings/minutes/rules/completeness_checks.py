@@ -391,7 +391,7 @@ def _build_notice_check(warning: str) -> MinutesCheck:
 def _build_outdated_roll_check() -> MinutesCheck:
     """Warn that the records now give other votes than the frozen roll, which may still be the right one."""
     hint = _("Records have changed since this list was drawn up.")
-    check = _build_check(N_("an up-to-date list of voters"), False, MinutesFixTarget.ATTENDANCE, hint=hint)
+    check = _build_check(N_("an up-to-date electoral roll"), False, MinutesFixTarget.ATTENDANCE, hint=hint)
     return replace(check, is_required=False)
 
 

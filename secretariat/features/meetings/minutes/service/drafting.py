@@ -36,7 +36,7 @@ from secretariat.features.meetings.rules.convocation import VERBAL_CONVOCATION
 from secretariat.features.meetings.rules.states import MeetingState, MinutesState
 from secretariat.features.meetings.service.convocations import mark_convened
 from secretariat.features.meetings.service.postponement import replace_postponements
-from secretariat.features.meetings.service.roll import refresh_roll
+from secretariat.features.meetings.service.roll import offer_roll_update
 from secretariat.features.meetings.service.service_base import MeetingsServiceBase, check_minutes_not_signed
 
 # Earlier versions recorded a convocation by adding this sentence to the draft, where it would state a second day.
@@ -102,7 +102,7 @@ class MinutesTextActions(MeetingsServiceBase):
 
             cutoff = load_meeting_statutes(unit.session, meeting).reference_day
             if is_new_date and cutoff is VotingRightsCutoff.CONVOCATION and meeting.held_on <= today:
-                refresh_roll(unit, meeting, today)
+                offer_roll_update(unit, meeting, today)
             if command.sent_on and (minutes := load_minutes_record(unit.session, meeting.id)) is not None:
                 minutes.body = _FORMER_CONVOCATION_SENTENCE.sub("", minutes.body)
 

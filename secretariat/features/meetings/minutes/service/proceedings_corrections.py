@@ -2,11 +2,11 @@
 
 from __future__ import annotations
 
-from datetime import datetime
+from datetime import date, datetime
 
 from sqlalchemy import select
 
-from secretariat.core.errors import UserError
+from secretariat.core.errors import UserError, ValidationError
 from secretariat.core.i18n import N_
 from secretariat.core.text_normalization import collapse_spaces
 from secretariat.db.unit_of_work import WriteUnit
@@ -29,9 +29,8 @@ from secretariat.features.meetings.live_meeting.service.service_base import (
 )
 from secretariat.features.meetings.minutes.commands import CorrectMovement, CorrectOpening, CorrectPause
 from secretariat.features.meetings.minutes.queries.minutes import load_meeting_facts
-from secretariat.features.meetings.minutes.rows import TITLE_AND_PLACE_FIELDS, get_opening_values
+from secretariat.features.meetings.minutes.rows import TITLE_AND_PLACE_FIELDS, can_correct_date, get_opening_values
 from secretariat.features.meetings.minutes.rules.fact_placeholders import MinutesEntryKind, build_entry_key
-from secretariat.features.meetings.minutes.service.date_correction import correct_meeting_date
 from secretariat.features.meetings.minutes.service.drafting import (
     MinutesTextActions,
     get_or_create_minutes,
@@ -43,7 +42,8 @@ from secretariat.features.meetings.proxies.models import Proxy
 from secretariat.features.meetings.proxies.mutations import changing_attendance
 from secretariat.features.meetings.queries.meetings import load_attendance_records
 from secretariat.features.meetings.rules.states import AttendanceStatus
-from secretariat.features.meetings.service.meetings import format_default_meeting_title
+from secretariat.features.meetings.service.date_change import format_default_meeting_title
+from secretariat.features.meetings.service.date_correction import changing_date
 from secretariat.features.meetings.voting.vote_times import load_vote_decision_times
 
 
@@ -214,9 +214,21 @@ class ProceedingsCorrectionActions(MinutesTextActions):
 
             # The times above were given on the former date, so they move with it.
             if command.held_on is not None and command.held_on != meeting.held_on:
-                correct_meeting_date(unit, meeting, command.held_on, self._today(unit))
-                unit.label(N_("Date of “{title}” corrected"), title=meeting.title)
+                self._correct_date(unit, meeting, command.held_on)
             self._touch_minutes(unit, meeting)
+
+    def _correct_date(self, unit: WriteUnit, meeting: Meeting, held_on: date) -> None:
+        today = self._today(unit)
+        if not can_correct_date(self._load_detail(unit, meeting.id)):
+            message = N_("To change the date, choose “Edit the meeting” on the meeting’s page.")
+            raise ValidationError({"held_on": UserError(message)})
+        if held_on > today:
+            message = N_("This date is in the future. Enter the day on which the meeting took place.")
+            raise ValidationError({"held_on": UserError(message)})
+
+        with changing_date(unit, meeting, today, is_correction=True):
+            meeting.held_on = held_on
+        unit.label(N_("Date of “{title}” corrected"), title=meeting.title)
 
     def _correct_times(
         self, unit: WriteUnit, meeting: Meeting, live_meeting: LiveMeeting, opened_at: datetime, closed_at: datetime
