@@ -12,6 +12,7 @@ from secretariat.core.routes import CommitteesRoute
 from secretariat.features.association.routes import SignatoriesRoute
 from secretariat.features.committees import FEATURE
 from secretariat.features.committees.rules import CommitteeKind
+from secretariat.features.committees.terms import select_last_known
 from secretariat.hookspecs.dashboard import TODO_ITEMS, TodoItem, Urgency
 
 if TYPE_CHECKING:
@@ -21,15 +22,15 @@ if TYPE_CHECKING:
 @TODO_ITEMS.implement(FEATURE, order=54)
 def _iter_renewal_todos(app: Application, now: datetime) -> Iterator[TodoItem]:
     today = now.date()
-    mandates = app.committees.mandates(on=today)
-    overdue = [mandate for mandate in mandates if mandate.is_overdue and mandate.awaits_renewal]
+    mandates = select_last_known(app.committees.mandates(on=today), today)
+    overdue = [mandate for mandate in mandates if mandate.awaits_renewal and (mandate.planned_end_on or today) < today]
     if not overdue:
         return
 
     since = min(mandate.planned_end_on or today for mandate in overdue)
     count = len({mandate.person_id for mandate in overdue})
     is_board = any(mandate.body_kind is CommitteeKind.BOARD for mandate in overdue)
-    has_board = any(mandate.body_kind is CommitteeKind.BOARD and mandate.is_sitting for mandate in mandates)
+    has_board = any(mandate.body_kind is CommitteeKind.BOARD for mandate in mandates)
 
     assembly_on = app.committees.next_assembly_date()
     if has_board and not is_board:

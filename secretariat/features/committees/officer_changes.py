@@ -24,7 +24,6 @@ from secretariat.features.committees.queries.mandates import (
     load_committee_mandates,
     load_mandate_rows,
 )
-from secretariat.features.committees.rows import MandateRow
 from secretariat.features.committees.rules import (
     GOVERNING_KINDS,
     PRESIDENCY,
@@ -42,6 +41,7 @@ from secretariat.features.committees.rules import (
     list_held_offices,
     parse_offices,
 )
+from secretariat.features.committees.terms import is_term_due, select_last_known
 from secretariat.features.members.commands import NewContact
 from secretariat.features.members.models import Party
 from secretariat.features.members.mutations.find_or_create_persons import build_person_values
@@ -77,7 +77,7 @@ class ElectedPerson:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class CommitteeRenewal:
-    """Describe an election to ``body``, by person id. ``staying_ids`` keep a seat although their office is taken."""
+    """Describe an election to ``body``, by person id. ``staying_ids`` keep a seat, even if their term is due."""
 
     body: Committee
     day: date
@@ -86,7 +86,6 @@ class CommitteeRenewal:
     elected: Mapping[int, ElectedPerson]
     leaving_ids: Collection[int]
     staying_ids: Collection[int]
-    is_at_assembly: bool
 
 
 def get_or_create_committee(unit: WriteUnit, kind: CommitteeKind) -> Committee:
@@ -156,7 +155,6 @@ def seat_officers(unit: WriteUnit, renewal: CommitteeRenewal) -> dict[str, Any]:
     """
     seating = _Seating(unit, renewal)
     seating.carry_over_offices()
-    seating.end_expired_seats()
     seating.end_seats()
     seating.change_mandates()
     seating.keep_seats()
@@ -244,13 +242,6 @@ class _Seating:
         )
         self._filled = expand_presidency({office for offices in self._elected.values() for office in offices})
         self._filled.discard(MandateFunction.MEMBER)
-        self._rows = self._load_rows()
-        self._held_before = [row for row in self._mandates if row.starts_on < day and self._rows[row.id].is_sitting]
-        self._former_mandates = {
-            (mandate.person_id, frozenset(_get_offices(mandate))): mandate
-            for mandate in self._mandates
-            if self._rows[mandate.id].is_sitting
-        }
         self.changes: dict[str, Any] = {
             "day": day.isoformat(),
             "last_id": unit.session.scalar(select(func.max(Mandate.id))) or 0,
@@ -260,8 +251,34 @@ class _Seating:
             "removed_signatories": [],
         }
 
-    def _load_rows(self) -> dict[int, MandateRow]:
-        return {row.id: row for row in load_mandate_rows(self._unit.session, self._day)}
+        self._confirm_due_terms()
+        self._rows = {row.id: row for row in load_mandate_rows(unit.session, day)}
+        self._held_before = [row for row in self._mandates if row.starts_on < day and self._rows[row.id].is_sitting]
+        self._former_mandates = {
+            (mandate.person_id, frozenset(_get_offices(mandate))): mandate
+            for mandate in self._mandates
+            if self._rows[mandate.id].is_sitting
+        }
+
+    def _confirm_due_terms(self) -> None:
+        """Record that the people whom the election names were in office until then, and that some stay after it."""
+        renewal = self._renewal
+        eve = self._day - timedelta(days=1)
+        named_ids = {*renewal.elected, *renewal.leaving_ids, *renewal.staying_ids}
+        mandates = {row.id: row for row in self._mandates if row.body_id in (renewal.body.id, self._bureau_id)}
+
+        for row in select_last_known(load_mandate_rows(self._unit.session, eve), eve):
+            if row.id not in mandates or row.person_id not in named_ids or not is_term_due(row, self._day):
+                continue
+            if (row.confirmed_on or date.min) >= self._day:
+                continue
+
+            # Offices given to others with their seats on the board say nothing about this person's office.
+            keeps_office = bool(self._elected) and row.person_id in renewal.elected and row.body_id != renewal.body.id
+            if row.person_id in renewal.staying_ids or keeps_office:
+                self._update(mandates[row.id], confirmed_on=self._day)
+            elif not row.is_in_office_after(eve):
+                self._update(mandates[row.id], confirmed_on=eve)
 
     def carry_over_offices(self) -> None:
         """Give each renewed seat the office and the power of signature of the seat that it follows."""
@@ -273,19 +290,6 @@ class _Seating:
             if is_won and former and body_id != self._bureau_id and not (_get_offices(seat) or seat.title):
                 signature = seat.signature or former.signature
                 self._update(seat, function=former.function, title=former.title, signature=signature)
-
-    def end_expired_seats(self) -> None:
-        """End the expired seats that were awaiting this assembly or this new board, however few people it elects."""
-        body = self._renewal.body
-        is_awaited = body.kind is CommitteeKind.BOARD or self._renewal.is_at_assembly
-        if not (is_awaited and self._renewal.elected):
-            return
-
-        for mandate in self._held_before:
-            is_expired = mandate.ended_on is None and (mandate.planned_end_on or date.max) <= self._day
-            if mandate.body_id == body.id and is_expired and self._is_running(mandate):
-                self._update(mandate, ended_on=self._day)
-        self._rows = self._load_rows()
 
     def mark_reelections(self) -> None:
         """Mark the new mandates of those who are said to be re-elected, but whose former mandate is unknown."""
@@ -336,11 +340,12 @@ class _Seating:
     def keep_seats(self) -> None:
         """Give a plain seat, for the rest of their term, to those who stay and sat only through their office."""
         body_id = self._renewal.body.id
+        ended_ids = {mandate_id for mandate_id, field, *_values in self.changes["updated"] if field == "ended_on"}
         for person_id in self._renewal.staying_ids:
             mandates = load_records_by(self._unit.session, Mandate.person_id, person_id)
             if any(row.body_id in (body_id, self._bureau_id) and self._is_running(row) for row in mandates):
                 continue
-            if former := next((row for row in mandates if row.ended_on == self._day), None):
+            if former := next((row for row in mandates if row.id in ended_ids), None):
                 seat = Mandate(
                     body_id=body_id,
                     person_id=person_id,

@@ -64,6 +64,7 @@ class MandateRow:
     as_of: date
     in_office_until: date | None
     awaits_renewal: bool = False
+    confirmed_on: date | None = None
     body_kind: CommitteeKind = CommitteeKind.BOARD
     replaces_id: int | None = None
     replaces: str = ""

@@ -44,10 +44,38 @@ def extend_until_renewal(mandates: Sequence[MandateRow]) -> list[MandateRow]:
     return [extended[mandate.id] for mandate in mandates]
 
 
+def is_term_due(mandate: MandateRow, day: date) -> bool:
+    """Return whether an election on a date is expected to renew a term: it has run out, or soon will."""
+    return _is_renewable(mandate) and (mandate.planned_end_on or date.max) - day <= MAX_GAP
+
+
+def is_general_renewal(elected_count: int, due_count: int) -> bool:
+    """Return whether an election fills most of the seats that are due, unlike one that only replaces the treasurer."""
+    return 2 * elected_count > due_count
+
+
+def select_last_known(mandates: Sequence[MandateRow], on: date) -> list[MandateRow]:
+    """Select the mandates held at the end of a date, and those past ``MAX_EXTENSION`` that nothing has followed."""
+    last_starts: dict[int, date] = {}
+    started = [row for row in mandates if row.starts_on <= on]
+    for row in started:
+        last_starts[row.body_id] = max(row.starts_on, last_starts.get(row.body_id, date.min))
+
+    return [
+        row
+        for row in started
+        if row.is_in_office_after(on) or (row.awaits_renewal and row.is_in_office(last_starts[row.body_id]))
+    ]
+
+
+def _is_renewable(mandate: MandateRow) -> bool:
+    is_elective = mandate.body_kind in GOVERNING_KINDS and mandate.origin is not MandateOrigin.BY_RIGHT
+    return is_elective and mandate.ended_on is None
+
+
 def _extend(mandate: MandateRow, committee: Sequence[MandateRow], board_seats: Sequence[MandateRow]) -> MandateRow:
     planned_end = mandate.planned_end_on
-    is_renewable = mandate.body_kind in GOVERNING_KINDS and mandate.origin is not MandateOrigin.BY_RIGHT
-    if planned_end is None or mandate.ended_on is not None or not is_renewable:
+    if planned_end is None or not _is_renewable(mandate):
         return mandate
 
     ends = [*_iter_successions(mandate, planned_end, committee), *_iter_renewals(mandate, planned_end, committee)]
@@ -55,8 +83,9 @@ def _extend(mandate: MandateRow, committee: Sequence[MandateRow], board_seats: S
         ends.append(_find_board_departure(mandate, board_seats))
 
     end = min(ends, default=date.max)
-    if end - planned_end > MAX_EXTENSION:
-        return replace(mandate, in_office_until=planned_end + MAX_EXTENSION, awaits_renewal=True)
+    last_known = max(planned_end, mandate.confirmed_on or planned_end)
+    if end - last_known > MAX_EXTENSION:
+        return replace(mandate, in_office_until=last_known + MAX_EXTENSION, awaits_renewal=True)
     return replace(mandate, in_office_until=max(end, planned_end))
 
 
@@ -75,15 +104,14 @@ def _iter_renewals(mandate: MandateRow, planned_end: date, committee: Sequence[M
     elected_counts = Counter(
         other.starts_on
         for other in committee
-        if other.starts_on > mandate.starts_on and -MAX_GAP <= other.starts_on - planned_end <= MAX_EXTENSION
+        if other.starts_on > (mandate.confirmed_on or mandate.starts_on) and planned_end - other.starts_on <= MAX_GAP
         if other.origin in ELECTED_ORIGINS and not other.is_continuation
     )
     expiring = [row for row in committee if row.planned_end_on and abs(row.planned_end_on - planned_end) <= MAX_GAP]
 
     for day, elected_count in elected_counts.items():
         holder_ids = {row.person_id for row in expiring if row.starts_on < day <= (row.ended_on or day)}
-        # Replacing the treasurer alone does not put the rest of the bureau out of office.
-        if day == planned_end or 2 * elected_count > len(holder_ids):
+        if day == planned_end or is_general_renewal(elected_count, len(holder_ids)):
             yield day
 
 

@@ -19,7 +19,6 @@ from secretariat.db.statement_cache import alias
 from secretariat.features.association.queries import load_association_detail, load_signatories
 from secretariat.features.association.rules import Territory
 from secretariat.features.association.rules.financial_years import FinancialYear
-from secretariat.features.committees.queries.officers import find_other_holders
 from secretariat.features.gifts.models import TaxEntitlement, TaxReceipt, TaxReceiptLine
 from secretariat.features.gifts.rows import (
     DonorDetails,
@@ -242,7 +241,7 @@ def _build_donor_details(party: Party) -> DonorDetails:
     )
 
 
-def load_entitlement(session: Session, today: date) -> EntitlementRow | None:
+def load_entitlement(session: Session) -> EntitlementRow | None:
     """Load the association's statement, or a proposal for it; None where French tax receipts do not exist."""
     association = load_association_detail(session)
     if association.territory is not Territory.METROPOLE:
@@ -251,19 +250,10 @@ def load_entitlement(session: Session, today: date) -> EntitlementRow | None:
     if not association.has_address:
         missing |= {"street": association.street, "postcode": association.postcode, "city": association.city}
     if (stored := session.scalar(select(TaxEntitlement))) is not None:
-        # An officer signs the receipts only until somebody succeeds her.
-        successors = find_other_holders(session, stored.signatory_name, stored.signatory_title, today) or {}
-        name, title = next(iter(successors.items()), (stored.signatory_name, stored.signatory_title))
+        has_signature = find_signature(load_signatories(session), stored.signatory_name) is not None
         return copy_fields(
-            EntitlementRow,
-            stored,
-            purpose=association.purpose,
-            missing=missing,
-            signatory_name=name,
-            signatory_title=title,
-            has_signature=find_signature(load_signatories(session), name) is not None,
+            EntitlementRow, stored, purpose=association.purpose, missing=missing, has_signature=has_signature
         )
-
     signer = max(load_signatories(session), key=lambda row: row.is_default, default=None)
     return EntitlementRow(
         purpose=association.purpose,
@@ -332,7 +322,7 @@ def load_gift_book(session: Session, today: date, year: int | None = None) -> Gi
             row for row in reversed(receipts) if any(years.find(line.given_on) == period for line in row.gifts)
         ),
         declaration=load_declaration(session, period),
-        entitlement=load_entitlement(session, today),
+        entitlement=load_entitlement(session),
         currency=association.currency,
     )
 

@@ -14,6 +14,7 @@ from secretariat.core.i18n import N_, _, document_language
 from secretariat.core.locale_formatting import format_money, join_details
 from secretariat.core.postal_addresses import PostalAddress, format_address_lines
 from secretariat.core.progress import Progress
+from secretariat.core.questions import ActionQuestion, chooses_alternative
 from secretariat.core.text_normalization import collapse_spaces, name_key
 from secretariat.db.attachments import read_attachment_file, store_attachment
 from secretariat.db.unit_of_work import WriteUnit
@@ -29,6 +30,7 @@ from secretariat.features.association.queries import (
     load_today,
 )
 from secretariat.features.association.service import build_image_attachment
+from secretariat.features.committees.queries.officers import find_other_holders
 from secretariat.features.gifts import queries
 from secretariat.features.gifts.commands import (
     CancelTaxReceipt,
@@ -96,7 +98,7 @@ class GiftsService(LetterServiceBase):
             "signature", read_attachment_file(command.signature) if command.signature else None
         )
         with self._store.write(N_("Settings of tax receipts saved")) as unit:
-            if queries.load_entitlement(unit.session, load_today(unit)) is None:
+            if queries.load_entitlement(unit.session) is None:
                 raise TaxReceiptError(NOT_IN_NEW_CALEDONIA)
             stored_id = unit.session.scalar(select(TaxEntitlement.id))
             if stored_id is not None and command.version is None:
@@ -221,11 +223,36 @@ def _find_or_add_signatory(unit: WriteUnit, command: SaveEntitlement) -> Associa
     )
 
 
+def _offer_new_signatory(unit: WriteUnit) -> None:
+    """Ask who signs the receipts from now on, if somebody has succeeded their signatory in her office."""
+    stored = unit.session.scalar(select(TaxEntitlement).where(TaxEntitlement.is_confirmed))
+    if stored is None:
+        return
+    successors = find_other_holders(unit.session, stored.signatory_name, stored.signatory_title, load_today(unit))
+    if not successors:
+        return
+
+    name, title = next(iter(successors.items()))
+    question = ActionQuestion(
+        title=_("Who signs the tax receipts?"),
+        text=_(
+            "{name} no longer holds the office “{title}”.", name=stored.signatory_name, title=stored.signatory_title
+        ),
+        proposed=stored.signatory_name,
+        alternative=name,
+        highlights_alternative=True,
+    )
+    if chooses_alternative(question):
+        stored.signatory_name = name
+        stored.signatory_title = title
+
+
 def _load_and_hold_issuer(unit: WriteUnit) -> ReceiptIssuer:
     """Load what receipts say about the association, and keep other workstations from issuing until the commit."""
     unit.session.execute(select(TaxEntitlement.id).with_for_update())
+    _offer_new_signatory(unit)
     association = load_association_detail(unit.session)
-    entitlement = queries.load_entitlement(unit.session, load_today(unit))
+    entitlement = queries.load_entitlement(unit.session)
     if entitlement is None:
         raise TaxReceiptError(NOT_IN_NEW_CALEDONIA)
     if not entitlement.is_confirmed or entitlement.quality is None:

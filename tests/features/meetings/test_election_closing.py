@@ -13,6 +13,7 @@ from secretariat.core.clock import FixedClock
 from secretariat.core.errors import UserError
 from secretariat.features.committees.commands import SaveMandate
 from secretariat.features.committees.models import Mandate
+from secretariat.features.committees.officer_changes import add_person_by_name
 from secretariat.features.committees.rules import CommitteeKind, MandateFunction
 from secretariat.features.meetings.commands import SaveMinutes
 from secretariat.features.meetings.live_meeting.commands import MeetingCheckIn, MeetingCheckOut
@@ -475,3 +476,27 @@ def test_a_wrong_name_is_corrected_after_a_live_count(app: Application, clock: F
     assert scores == ({"Léa": 12, "Hugo": 5} if is_candidate else {"Zoé": 12, "Léa": 5})
     seated = {mandate.person.split()[0] for mandate in app.committees.mandates(row.body_id)}
     assert seated & {"Hugo", "Léa", "Zoé"} == {"Léa" if is_candidate else "Zoé"}
+
+
+@pytest.mark.parametrize("days_late", [-5, 5])
+def test_the_minutes_of_a_live_count_name_who_is_not_re_elected(
+    app: Application, clock: FixedClock, days_late: int
+) -> None:
+    board = board_in_session(app, clock)
+    election = add_election(board)
+    with app.store.write("Person added") as unit:
+        person_id = add_person_by_name(unit, "Yves Briand").id
+    seat = SaveMandate(
+        body_id=app.voting.election(election).body_id,
+        person_id=person_id,
+        starts_on=HELD_ON - timedelta(days=365),
+        planned_end_on=HELD_ON - timedelta(days=days_late),
+    )
+    app.committees.save_mandate(seat)
+    hugo, léa = stand(board, election, "Hugo", "Léa")
+    hold_round(board, clock, election, {hugo: 12, léa: 10})
+    app.voting.close_election(election)
+
+    assert "Yves Briand quitte ses fonctions." in minutes_text(board)
+    change = app.committees.officers_change(HELD_ON - timedelta(days=1), HELD_ON)
+    assert [row.first_name for row in change.outgoing] == ["Yves"]

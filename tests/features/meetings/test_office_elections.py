@@ -117,7 +117,7 @@ def test_the_sentence_states_only_what_was_entered(club):
     item_id = club.app.meetings.save_agenda_item(SaveAgendaItem(meeting_id=club.meeting_id, title="Élection du bureau"))
     club.elect((Office.TREASURER, club.camille), (Office.PRESIDENT, club.alice))
     (election,) = club.app.voting.elections(club.meeting_id)
-    names = "Mme Alice Zola comme présidente et Camille Morel au poste de trésorier"
+    names = "Mme Alice Zola comme présidente et Camille Morel à la trésorerie"
 
     def word(**fields):
         club.elect((Office.TREASURER, club.camille), (Office.PRESIDENT, club.alice), election_id=election.id, **fields)

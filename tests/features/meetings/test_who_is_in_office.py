@@ -5,20 +5,22 @@ from datetime import timedelta
 import pytest
 
 from secretariat.core.errors import UserError
+from secretariat.core.questions import answering
 from secretariat.features.association.commands import SetStatute
 from secretariat.features.association.rules import MeetingKind
 from secretariat.features.committees.commands import EndMandate, NameOfficers, SaveMandate
 from secretariat.features.committees.rules import CommitteeKind
 from secretariat.features.committees.rules import MandateFunction as Office
 from secretariat.features.gifts.service import GiftsService
-from secretariat.features.meetings.commands import SaveMeeting
-from secretariat.features.meetings.minutes.commands import StatedCandidate
+from secretariat.features.meetings.commands import SaveAgendaItem, SaveMeeting
+from secretariat.features.meetings.minutes.commands import StatedCandidate, TypeUpElection
 from secretariat.features.meetings.short_minutes.rows import MinutesBody
 from secretariat.features.meetings.voting.commands import SaveCandidate, SaveElection
 from secretariat.hookspecs.dashboard import TODO_ITEMS
+from tests.helpers.club import create_club
 from tests.helpers.families import add_person
 from tests.helpers.pdf.pdf_samples import flat, texts
-from tests.helpers.services.gifts import confirm_entitlement
+from tests.helpers.services.gifts import confirm_entitlement, give, issue
 from tests.helpers.services.office_elections import Club, finish_minutes
 
 YEAR = timedelta(days=365)
@@ -132,16 +134,98 @@ def test_replacing_the_treasurer_while_awaiting_the_assembly_leaves_the_others_i
     }
 
 
-@pytest.mark.parametrize("days_late", [0, 12])
-@pytest.mark.parametrize("kind", [CommitteeKind.BOARD, CommitteeKind.BUREAU])
-def test_expired_members_who_are_not_re_elected_leave_with_their_offices(club, days_late, kind):
-    elect_first_board(club, days_late, body_id=kind)
-    commits = []
-    club.app.changes.subscribe(commits.append)
-    elect(club, {club.alice: Office.PRESIDENT}, body_id=kind)
+def choosing(label):
+    """Answer every question with the button whose label starts with some words, or else with the proposed one."""
+    return answering(lambda question: question.alternative.startswith(label))
 
-    assert "Les mandats de Bruno Caron, Étienne Abeille et Denise Roy ne sont pas renouvelés." in commits[-1].notices
-    assert read_change(club) == {"outgoing": {"Bruno", "Denise", "Étienne"}, "unchanged": {"Alice"}}
+
+@pytest.mark.parametrize("days_late", [-5, 0, 5, 730])
+@pytest.mark.parametrize("kind", [CommitteeKind.BOARD, CommitteeKind.BUREAU])
+class TestUnrenewedTerms:
+    def test_replacing_the_treasurer_leaves_the_others_in_office(self, club, days_late, kind):
+        elect_first_board(club, days_late, body_id=kind)
+        elect(club, {club.camille: Office.TREASURER}, body_id=kind, leaving_ids=frozenset({club.bruno}))
+
+        assert club.statement().endswith(". M. Bruno Caron quitte ses fonctions.")
+        assert read_change(club)["outgoing"] == {"Bruno"}
+        assert club.seats(kind) == ["Alice", "Camille", "Denise", "Étienne"]
+
+    def test_those_who_leave_are_in_the_minutes_and_on_the_list(self, club, days_late, kind):
+        elect_first_board(club, days_late, body_id=kind)
+        with choosing("Terminer"):
+            elect(club, {club.alice: Office.PRESIDENT}, body_id=kind)
+
+        assert "M. Étienne Abeille, M. Bruno Caron et Mme Denise Roy quittent leurs fonctions." in club.statement()
+        assert read_change(club) == {"outgoing": {"Bruno", "Denise", "Étienne"}, "unchanged": {"Alice"}}
+
+    def test_somebody_may_stay_while_all_the_others_are_re_elected(self, club, days_late, kind):
+        elect_first_board(club, days_late, body_id=kind)
+        before = club.app.committees.mandates()
+        offices = {club.alice: Office.PRESIDENT, club.bruno: Office.TREASURER, club.denise: None}
+        with choosing("Maintenir"):
+            election_id = elect(club, offices, body_id=kind)
+        with answering(lambda question: pytest.fail(question.title)):
+            elect(club, offices, body_id=kind, election_id=election_id, staying_ids=frozenset({club.etienne}))
+
+        assert "quitte" not in club.statement()
+        assert club.officers()["Étienne"] == "Secrétaire"
+        assert not [day for day in club.changes_to_declare() if day >= club.day]
+
+        club.remove(election_id)
+        assert [row.in_office_until for row in club.app.committees.mandates()] == [
+            row.in_office_until for row in before
+        ]
+
+
+@pytest.mark.parametrize("days_late", [-5, 5])
+def test_the_minutes_name_who_leaves_a_board_that_was_typed_afterwards(club, days_late):
+    club.elect_board(club.alice, club.denise, club.etienne)
+    elect_first_board(club, days_late)
+
+    assert "M. Bruno Caron quitte ses fonctions." in club.statement()
+    assert read_change(club)["outgoing"] == {"Bruno"}
+
+
+def test_nobody_leaves_who_is_re_elected_by_a_second_vote(club):
+    elect_first_board(club)
+    club.elect_board(club.alice, club.denise, club.etienne)
+    club.elect_board(club.bruno)
+
+    assert "quitte" not in club.statement()
+    assert club.officers() == FIRST_BOARD
+
+
+@pytest.mark.parametrize("days_late", [-5, 5])
+def test_the_election_of_the_bureau_does_not_bring_back_who_left_the_board(club, days_late):
+    elect_first_board(club, days_late)
+    club.elect((Office.TREASURER, club.denise), staying_ids=frozenset({club.alice, club.bruno, club.etienne}))
+    club.elect_board(club.alice, club.denise, club.etienne, club.camille, leaving_ids=frozenset({club.bruno}))
+
+    assert read_change(club) == RENEWAL
+
+
+def test_the_home_page_still_asks_for_an_assembly_after_two_years(club):
+    elect_first_board(club, days_late=730)
+
+    assert "aucune assemblée générale n’est prévue" in read_todos(club.app)["Renouveler le conseil"]
+
+
+@pytest.mark.parametrize("has_members", [True, False])
+def test_a_winner_is_said_not_to_be_a_member_only_if_the_file_has_members(app, has_members):
+    create_club(app)
+    if has_members:
+        add_person(app, "Alice Zola", joined_on=app.today - YEAR)
+    meeting = SaveMeeting(kind=MeetingKind.ORDINARY, held_on=app.today - timedelta(days=2), starts=None)
+    meeting_id = app.meetings.save_meeting(meeting)
+    item_id = app.meetings.save_agenda_item(SaveAgendaItem(meeting_id=meeting_id, title="Élection du conseil"))
+    candidates = (StatedCandidate(person="Anne Bubert"),)
+    app.minutes.type_up_election(
+        TypeUpElection(
+            meeting_id=meeting_id, agenda_item_id=item_id, body_id=CommitteeKind.BOARD, candidates=candidates
+        )
+    )
+
+    assert any("éligibilité" in check.text for check in app.minutes.checks(meeting_id)) is has_members
 
 
 def test_the_bureau_may_be_typed_before_the_board_of_the_same_day(club):
@@ -166,12 +250,21 @@ def test_last_years_list_is_unchanged_by_the_election_of_another_president(club)
     assert read_list() == before
 
 
-def test_tax_receipts_are_signed_by_the_new_president(club):
+def test_tax_receipts_pass_to_the_new_president_only_on_request(club):
     club.app.committees.name_officers(NameOfficers(officers=((Office.PRESIDENT, "Claire Aubert"),)))
     confirm_entitlement(club.app)
     club.elect((Office.PRESIDENT, club.etienne))
 
-    entitlement = club.app.service(GiftsService).book().entitlement
+    gifts = club.app.service(GiftsService)
+    issue(club.app, give(club.app, "20"))
+    with choosing("Étienne"):
+        issue(club.app, give(club.app, "30"))
+
+    assert {row.amount: row.issuer.signatory_name for row in gifts.receipts()} == {
+        20: "Claire Aubert",
+        30: "Étienne Abeille",
+    }
+    entitlement = gifts.book().entitlement
     assert (entitlement.signatory_name, entitlement.signatory_title) == ("Étienne Abeille", "Président")
 
 

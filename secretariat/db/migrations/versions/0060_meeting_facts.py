@@ -24,6 +24,7 @@ def upgrade() -> None:
     _describe_voted_texts()
     _add_correction_state()
     _unify_term_limit()
+    _add_mandate_confirmation()
     _name_company_groups()
 
 
@@ -154,6 +155,10 @@ def _describe_voted_texts() -> None:
 def _add_correction_state() -> None:
     op.add_column("minutes", sa.Column("correction_identity", sa.Text(), nullable=True))
     op.add_column("minutes", sa.Column("correction_hash", sa.String(), nullable=True))
+
+
+def _add_mandate_confirmation() -> None:
+    op.add_column("mandate", sa.Column("confirmed_on", sa.Date(), nullable=True))
 
 
 def _unify_term_limit() -> None:

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
+from dataclasses import replace
 from datetime import date, timedelta
 
 from sqlalchemy import select
@@ -27,6 +28,7 @@ from secretariat.features.committees.rules import (
     MandateFunction,
     list_held_offices,
 )
+from secretariat.features.committees.terms import is_term_due, select_last_known
 from secretariat.features.meetings.minutes.rules.fact_placeholders import MinutesEntryKind, build_entry_key
 from secretariat.features.meetings.minutes.rules.name_formatting import build_formatted_name, format_deciding_committee
 from secretariat.features.meetings.models import Meeting, MeetingAgendaItem
@@ -53,7 +55,8 @@ from secretariat.features.members.models import Party
 def load_sitting_members(session: Session, body: Committee, day: date) -> tuple[SittingMember, ...]:
     """Load who sat on a committee on the eve of a date, including those whose term ran out while awaiting it."""
     eve = day - timedelta(days=1)
-    running = [row for row in load_mandate_rows(session, eve) if row.is_in_office_after(eve)]
+    # However old the last known board is, an election is the occasion to say what became of it.
+    running = [replace(row, in_office_until=None) for row in select_last_known(load_mandate_rows(session, eve), eve)]
     officers = {
         row.person_id: row
         for row in running
@@ -71,7 +74,7 @@ def load_sitting_members(session: Session, body: Committee, day: date) -> tuple[
                 offices=offices,
                 title=held.title if offices else held.given_title,
                 is_undated=held.starts_on == SINCE_ALWAYS,
-                is_expired=(seat.planned_end_on or date.max) <= day,
+                is_due=seat.body_id == body.id and is_term_due(seat, day),
             )
         )
     return tuple(members)
@@ -229,7 +232,8 @@ def load_remarks(session: Session, election: Election) -> str:
                 "The mandate runs until the next assembly.", "The mandates run until the next assembly.", len(winners)
             )
         )
-    leaving = session.scalars(select(Party).where(Party.id.in_(election.leaving_ids)).order_by(Party.sort_key))
+    leaving_ids = election_queries.load_leaving_ids(session, election)
+    leaving = session.scalars(select(Party).where(Party.id.in_(leaving_ids)).order_by(Party.sort_key))
     names = [build_formatted_name(person.name, person.civility).text for person in leaving]
     if names and not election.former_ids:
         sentences.append(

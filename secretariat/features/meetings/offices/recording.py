@@ -10,7 +10,7 @@ from sqlalchemy import select
 
 from secretariat.core.errors import UserError, ValidationError
 from secretariat.core.field_copying import copy_fields
-from secretariat.core.i18n import N_, _, ngettext
+from secretariat.core.i18n import N_, _
 from secretariat.core.locale_formatting import format_list
 from secretariat.core.questions import ActionQuestion, chooses_alternative
 from secretariat.core.text_normalization import collapse_spaces
@@ -22,15 +22,12 @@ from secretariat.features.committees.officer_changes import (
     add_person_by_name,
     get_or_create_committee,
 )
-from secretariat.features.committees.queries.mandates import load_mandate_rows
 from secretariat.features.committees.rules import (
     GOVERNING_KINDS,
-    MAX_GAP,
     PRESIDENCY,
     PROTOCOL_ORDER,
     CommitteeKind,
     MandateFunction,
-    expand_presidency,
 )
 from secretariat.features.meetings.minutes.commands import StatedBallots, StatedCandidate, TypeUpElection
 from secretariat.features.meetings.models import Meeting, MeetingAgendaItem
@@ -48,7 +45,14 @@ from secretariat.features.meetings.offices.mandate_sync import (
 )
 from secretariat.features.meetings.offices.queries import load_sitting_members
 from secretariat.features.meetings.offices.text import is_office_election_title
+from secretariat.features.meetings.offices.unrenewed_terms import (
+    is_replaced,
+    load_departed_ids,
+    load_unsettled_members,
+    settle_unrenewed_terms,
+)
 from secretariat.features.meetings.queries.meetings import load_agenda_records, load_meeting_statutes
+from secretariat.features.meetings.rules.states import LOCKED_MINUTES, MeetingState
 from secretariat.features.meetings.voting.models import Candidate, Election, ElectionRound, OnlineBox
 from secretariat.features.meetings.voting.queries import elections as election_queries
 from secretariat.features.meetings.voting.queries.imported_ballots import has_imported_ballots
@@ -97,6 +101,8 @@ _PERSON_COLUMNS = (
 def record_election(unit: WriteUnit, meeting: Meeting, command: TypeUpElection) -> Election:
     """Store an election and apply it to the mandates. The caller has locked the meeting."""
     election = None if command.election_id is None else unit.load(Election, command.election_id, command.version)
+    former_result = None if election is None else _load_result(unit, election)
+
     with reapply_elections(unit, meeting.held_on):
         if election is not None and election.is_closed and election.stated is None:
             records = _match_counted_candidates(unit, election, command)
@@ -106,35 +112,43 @@ def record_election(unit: WriteUnit, meeting: Meeting, command: TypeUpElection) 
             records = _save_candidates(unit, election, command)
             _save_winners(unit, meeting, election, records, command)
         _save_offices(unit, meeting, election, records, command)
+
+        if _load_result(unit, election) != former_result:
+            election.staying_ids = []  # The earlier answers were about another result.
+        _save_departures(unit, meeting, election, command)
+
         set_term(unit, election, command.ends_on, ends_at_next_assembly=command.ends_at_next_assembly)
         election.is_accepted = command.is_accepted
         check_seats_allowed(unit, meeting, election)
         election.is_closed = True
     unit.touch(election)
-    _announce_unrenewed_terms(unit, election, meeting.held_on)
+    _settle_next_election(unit, election.body_id, meeting.held_on)
     return election
 
 
-def _announce_unrenewed_terms(unit: WriteUnit, election: Election, day: date) -> None:
-    """Name those who leave only because their term is not renewed: the user may have forgotten to re-elect them."""
-    mandates = load_mandate_rows(unit.session, day, election.body_id)
-    settled_ids = {*(election.leaving_ids or ()), *(row.person_id for row in mandates if row.starts_on >= day)}
+def _load_result(unit: WriteUnit, election: Election) -> set[tuple[object, ...]]:
+    """Load who won what in which committee, to tell whether a correction changes it."""
+    candidates = election_queries.load_candidates(unit.session, election.id)
+    return {(election.body_id, row.person_id, *row.offices) for row in candidates if keeps_seat(row)}
 
-    names = []
-    for mandate in mandates:
-        is_expiring = (mandate.planned_end_on or date.max) <= day + MAX_GAP and not mandate.awaits_renewal
-        if mandate.is_sitting and is_expiring and mandate.person_id not in settled_ids:
-            names.append(mandate.person)
 
-    if names:
-        unit.notices.append(
-            ngettext(
-                "The term of {names} is not renewed.",
-                "The terms of {names} are not renewed.",
-                len(names),
-                names=format_list(names),
-            )
-        )
+def _settle_next_election(unit: WriteUnit, body_id: int, day: date) -> None:
+    """Ask what became of the winners at the following election, if it was typed first and can still change."""
+    query = (
+        select(Election, Meeting)
+        .join(Meeting, Meeting.id == Election.meeting_id)
+        .where(Election.body_id == body_id, Election.is_closed)
+        .where(Meeting.held_on > day, Meeting.state != MeetingState.CANCELLED)
+        .order_by(Meeting.held_on, Election.id)
+    )
+    following = unit.session.execute(query.limit(1)).first()
+    if following is None:
+        return
+
+    election, meeting = following
+    if meeting.minutes_state not in LOCKED_MINUTES and load_unsettled_members(unit.session, meeting, election):
+        with reapply_elections(unit, meeting.held_on):
+            settle_unrenewed_terms(unit.session, meeting, election)
 
 
 def delete_election(unit: WriteUnit, meeting: Meeting, election: Election) -> None:
@@ -434,7 +448,7 @@ def _save_rounds(
 def _save_offices(
     unit: WriteUnit, meeting: Meeting, election: Election, records: list[Candidate], command: TypeUpElection
 ) -> None:
-    """Store the offices won and who leaves. Ask about those who stay although another person takes their office."""
+    """Store the offices won, and who is re-elected."""
     body = unit.get(Committee, election.body_id)
     sitting = {member.person_id: member for member in load_sitting_members(unit.session, body, meeting.held_on)}
     for record, typed in zip(records, command.candidates, strict=True):
@@ -449,11 +463,21 @@ def _save_offices(
     filled = [office for record in records if keeps_seat(record) for office in record.offices]
     if MandateFunction.PRESIDENT in filled and sum(office in PRESIDENCY for office in filled) > 1:
         raise UserError(N_("Several people share the presidency. Choose “Co-president” for each of them."))
-    leaving_ids = sorted(command.leaving_ids)
-    staying_ids = []
-    for person_id in sorted(command.staying_ids & sitting.keys()):
-        member = sitting[person_id]
-        if not member.offices or not expand_presidency(set(filled)).issuperset(member.offices):
+
+
+def _save_departures(unit: WriteUnit, meeting: Meeting, election: Election, command: TypeUpElection) -> None:
+    """Store who leaves and who stays. Ask about those whose term is due, or whose office another person takes."""
+    session = unit.session
+    answered_ids = command.staying_ids.intersection(election.staying_ids or ())
+    election.leaving_ids = sorted(command.leaving_ids)
+    election.staying_ids = sorted(answered_ids)
+    settle_unrenewed_terms(session, meeting, election)
+
+    staying_ids = {*command.staying_ids, *election.staying_ids} - load_departed_ids(session, meeting, election)
+    staying_ids -= election_queries.load_winner_ids(session, election)
+
+    for member in load_sitting_members(session, unit.get(Committee, election.body_id), meeting.held_on):
+        if member.person_id not in staying_ids - answered_ids or not is_replaced(session, election, member):
             continue
         question = ActionQuestion(
             title=_("Does {name} remain a member?", name=member.name),
@@ -461,9 +485,8 @@ def _save_offices(
             proposed=_("Keep as a member"),
             alternative=_("End the mandate"),
         )
-        if person_id not in (election.staying_ids or ()) and chooses_alternative(question):
-            leaving_ids.append(person_id)
-        else:
-            staying_ids.append(person_id)
-    election.leaving_ids = leaving_ids
-    election.staying_ids = staying_ids
+        if chooses_alternative(question):
+            staying_ids.remove(member.person_id)
+            election.leaving_ids = [*election.leaving_ids, member.person_id]
+
+    election.staying_ids = sorted(staying_ids)

@@ -19,7 +19,7 @@ class SittingMember:
     offices: tuple[MandateFunction, ...]
     title: str
     is_undated: bool  # entered as in office since always, perhaps after the meeting
-    is_expired: bool
+    is_due: bool  # has a term of her own in this committee, which has run out or soon will
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

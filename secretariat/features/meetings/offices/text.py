@@ -8,7 +8,7 @@ from collections.abc import Iterator, Sequence
 from secretariat.core.i18n import N_, _, ngettext, pgettext
 from secretariat.core.locale_formatting import format_list
 from secretariat.core.text_normalization import capitalise_first, normalize
-from secretariat.features.committees.rules import CommitteeKind, MandateFunction, format_offices_title
+from secretariat.features.committees.rules import CommitteeKind, MandateFunction, format_offices_title, neutralise_title
 from secretariat.features.meetings.minutes.rules.name_formatting import build_formatted_name
 from secretariat.features.meetings.voting.rules.list_vote import ListVote
 from secretariat.features.members.rules.members import Gender, infer_gender
@@ -136,7 +136,18 @@ def format_winner(name: str, civility: str, organisation: str, offices: Sequence
     if offices[0] is MandateFunction.MEMBER:
         return _("{name} as a member of the executive committee", name=name)
 
-    office = format_offices_title(offices, civility).lower()
     if infer_gender(civility) is Gender.NONE:
-        return _("{name} to the office of {office}", name=name, office=office)
-    return _("{name} as {office}", name=name, office=office)
+        won = [_format_neutral_office(office) for office in offices if office is not MandateFunction.MEMBER]
+        return f"{name} {format_list(won)}"
+    return _("{name} as {office}", name=name, office=format_offices_title(offices, civility).lower())
+
+
+def _format_neutral_office(office: MandateFunction) -> str:
+    """Name an office won without assuming its holder's gender: « à la présidence », « au secrétariat »."""
+    if office is MandateFunction.LEADER:
+        return _("to lead the group")
+
+    noun = neutralise_title(_(office.label), "").lower()
+    if office in (MandateFunction.SECRETARY, MandateFunction.DEPUTY_SECRETARY):
+        return pgettext("masculine office", "to the office of {office}").format(office=noun)
+    return pgettext("feminine office", "to the office of {office}").format(office=noun)

@@ -227,7 +227,7 @@ class _ElectionForm:
         name.setFocusPolicy(Qt.FocusPolicy.NoFocus)
         self._form.add(f"person_{line}", _("In office"), name, 3)
         results = [
-            (_Result.STAYS, _("Term over") if member.is_expired else _("Stays on")),
+            (_Result.STAYS, _("Stays on")),
             (_Result.ELECTED, _("Re-elected")),
             (_Result.LEAVES, _("Steps down")),
         ]
@@ -416,9 +416,7 @@ class _ElectionForm:
         )
         elected = {candidate.person for candidate in candidates if candidate.is_elected}
         results = {self._members[line].person_id: typed[f"result_{line}"] for line in member_lines}
-        stay_ids = {
-            row.person_id for row in self._get_body().members if not row.is_expired and row.person_id not in elected
-        }
+        stay_ids = {row.person_id for row in self._get_body().members if row.person_id not in elected}
         return TypeUpElection(
             meeting_id=self._choices.meeting_id,
             election_id=election.id if election else None,

@@ -10,6 +10,7 @@ from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.committees.models import Committee
 from secretariat.features.meetings.models import Meeting
 from secretariat.features.meetings.offices.mandate_sync import check_seats_allowed, reapply_elections
+from secretariat.features.meetings.offices.unrenewed_terms import settle_unrenewed_terms
 from secretariat.features.meetings.voting.models import Candidate, Election, Resolution
 from secretariat.features.meetings.voting.queries import elections as election_queries
 from secretariat.features.meetings.voting.queries.resolutions import find_slate_resolution
@@ -33,6 +34,7 @@ def end_started_elections(unit: WriteUnit, meeting: Meeting) -> None:
 def end_election(unit: WriteUnit, meeting: Meeting, election: Election) -> tuple[int, ...]:
     """Close an election, create the winners' mandates from the meeting's date and return their ids."""
     with reapply_elections(unit, meeting.held_on):
+        settle_unrenewed_terms(unit.session, meeting, election)
         check_seats_allowed(unit, meeting, election)
         election.is_closed = True
     return tuple(
