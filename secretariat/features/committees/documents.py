@@ -75,7 +75,7 @@ def write_officers(
         if rows:
             blocks.append(Block(tuple(rows), header=header))
         for part in document.parts:
-            if not part.rows:
+            if not part.rows and part.empty:
                 blocks.append(Block((gap(2.0), *paragraph(part.empty, wide=wide, size=9.5))))
 
         ending: list[Strip] = [gap(3.0)]
@@ -94,7 +94,15 @@ def build_officers_list(
 
     Missing details are left blank, to be completed by hand.
     """
-    deadline = compute_declaration_deadline(change.changed_on, association.territory)
+    deadline = compute_declaration_deadline(change.first_changed_on or change.changed_on, association.territory)
+    period = _("Change of {date}", date=format_long_date(change.changed_on))
+    if change.first_changed_on is not None:
+        period = _(
+            "Changes from {first} to {last}",
+            first=format_date(change.first_changed_on),
+            last=format_date(change.changed_on),
+        )
+
     identifiers = []
     if association.rna:
         identifiers.append(_("RNA {number}", number=association.rna))
@@ -121,7 +129,7 @@ def build_officers_list(
     gone = OfficersSection(
         title=_("Outgoing officers"),
         rows=[_build_cells(officer) for officer in change.outgoing],
-        empty=_("Nobody left office."),
+        empty=_("Nobody left office.") if change.has_former_officers else "",
     )
     return OfficersList(
         letterhead=build_letterhead(association, logo),
@@ -129,7 +137,7 @@ def build_officers_list(
         facts=tuple(
             text
             for text in (
-                _("Change of {date}", date=format_long_date(change.changed_on)),
+                period,
                 numbers,
                 _(
                     "To be declared to the registry of associations by {date} (law of 1 July 1901, article 5).",

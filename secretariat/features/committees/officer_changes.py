@@ -35,6 +35,7 @@ from secretariat.features.committees.rules import (
     SignaturePower,
     compute_planned_end,
     expand_presidency,
+    find_feminine_title,
     format_offices_title,
     get_mandate_end,
     guess_office,
@@ -86,6 +87,7 @@ class CommitteeRenewal:
     elected: Mapping[int, ElectedPerson]
     leaving_ids: Collection[int]
     staying_ids: Collection[int]
+    keeps_terms: bool  # a change of office continues the running term
 
 
 def get_or_create_committee(unit: WriteUnit, kind: CommitteeKind) -> Committee:
@@ -388,7 +390,10 @@ class _Seating:
             return
         if is_same and not (is_bureau and is_elected):
             return
-        if is_bureau and is_elected:
+
+        has_term_left = mandate.planned_end_on is not None and not is_term_due(self._rows[mandate.id], self._day)
+        continues_term = self._renewal.keeps_terms and has_term_left and not is_same
+        if is_bureau and is_elected and not continues_term:
             following = self._build_bureau_mandate(mandate.person_id, mandate.organisation_id)
         else:
             following = Mandate(
@@ -476,6 +481,8 @@ class _Seating:
                     unit.delete(signatory)
             for person, offices in people.items():
                 title = format_offices_title([held for held in offices if held in group], person.civility)
+                if len(offices) == 1:
+                    title = find_feminine_title(self._renewal.elected[person.id].title) or title
                 added = unit.add(AssociationSignatory(name=person.name, title=title, **place))
                 self.changes["added_signatories"].append(added.id)
 

@@ -184,6 +184,8 @@ class OfficersDiff:
     incoming: tuple[OfficerRow, ...]
     changed: tuple[OfficerRow, ...]
     unchanged: tuple[OfficerRow, ...]
+    has_former_officers: bool = True  # false: they were never entered, so who left is unknown
+    first_changed_on: date | None = None  # set if several changes are declared together
 
     @property
     def is_empty(self) -> bool:

@@ -130,6 +130,18 @@ def parse_offices(text: str) -> tuple[tuple[MandateFunction, ...], str]:
     return offices, "" if all(part in usual for part in parts) else title
 
 
+def find_feminine_title(text: str) -> str:
+    """Return the usual title that a text gives in the feminine, such as « Trésorière »; otherwise an empty text."""
+    offices, _title = parse_offices(text)
+    if not offices:
+        return ""
+
+    feminine = format_offices_title(offices, "Mme")
+    if normalize(text) == normalize(feminine) and feminine != format_offices_title(offices, ""):
+        return feminine
+    return ""
+
+
 def list_held_offices(function: MandateFunction, title: str) -> tuple[MandateFunction, ...]:
     """Return a mandate's function, then the other offices of a title such as « Trésorier et secrétaire ».
 

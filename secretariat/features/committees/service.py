@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections import defaultdict
 from dataclasses import replace
-from datetime import date, timedelta
+from datetime import date
 from pathlib import Path
 
 from sqlalchemy.orm import Session
@@ -465,6 +465,6 @@ class CommitteesService(BaseService):
             association = association_queries.load_association_detail(unit.session)
             logo = association_queries.load_logo(unit.session)
             signatories = officers.load_signatories_on(unit.session, changed_on)
-            change = officers.load_officers_change(unit.session, changed_on - timedelta(days=1), changed_on)
+            change = officers.load_change_to_declare(unit.session, association.territory, changed_on, self._today(unit))
         document = documents.build_officers_list(association, logo, change, signatories)
         return write_officers(target, document, progress=progress, invariant=invariant)

@@ -4,7 +4,9 @@ from datetime import timedelta
 
 import pytest
 
+from secretariat.core.date_parsing import add_months
 from secretariat.core.errors import UserError
+from secretariat.core.locale_formatting import format_date
 from secretariat.core.questions import answering
 from secretariat.features.association.commands import SetStatute
 from secretariat.features.association.rules import MeetingKind
@@ -316,3 +318,36 @@ def test_a_correction_of_notes_cannot_be_discarded_while_its_election_differs(cl
     app.undo()
     app.short_minutes.discard(meeting_id)
     assert club.officers()["Denise"] == "Trésorière"
+
+
+def read_printed_list(club, path, day):
+    club.app.committees.print_officers(path, day)
+    return flat(" ".join(texts(path.read_bytes())))
+
+
+@pytest.mark.parametrize("is_known", [True, False])
+def test_the_list_says_that_nobody_left_only_if_the_former_board_is_known(club, tmp_path, is_known):
+    if is_known:
+        club.name_first_officers()
+    club.elect_board(club.denise)
+
+    assert ("quitté ses fonctions" in read_printed_list(club, tmp_path / "list.pdf", club.day)) is is_known
+
+
+def test_the_list_covers_every_undeclared_change(club, tmp_path):
+    elect_first_board(club)
+    renew(club)
+    day = club.day + timedelta(days=4)
+    club.elect((Office.SECRETARY, club.camille), meeting_id=club.add_meeting(day, MeetingKind.BOARD))
+
+    text = read_printed_list(club, tmp_path / "list.pdf", day)
+    assert "CARON" in text.partition("Dirigeants sortants")[2]
+    assert flat(format_date(add_months(club.day, 3))) in text
+
+
+def test_another_office_between_assemblies_keeps_the_end_of_the_term(club):
+    elect_first_board(club, days_late=-300, body_id=CommitteeKind.BUREAU)
+    club.elect((Office.TREASURER, club.denise), meeting_id=club.add_meeting(club.day, MeetingKind.BUREAU))
+
+    ends = {row.planned_end_on for row in club.app.committees.mandates() if row.is_sitting}
+    assert ends == {club.day + timedelta(days=300)}

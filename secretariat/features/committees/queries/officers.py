@@ -56,11 +56,25 @@ def load_officers_change(session: Session, since: date, on: date) -> OfficersDif
     stayed = [officer for officer in after.values() if officer.person_id in before]
     return OfficersDiff(
         changed_on=on,
+        has_former_officers=bool(_select_held(mandates, since)),
         outgoing=tuple(officer for officer in before.values() if officer.person_id not in after),
         incoming=tuple(officer for officer in after.values() if officer.person_id not in before),
         changed=tuple(officer for officer in stayed if officer.functions != before[officer.person_id].functions),
         unchanged=tuple(officer for officer in stayed if officer.functions == before[officer.person_id].functions),
     )
+
+
+def load_change_to_declare(session: Session, territory: Territory, changed_on: date, today: date) -> OfficersDiff:
+    """Load a change of officers together with the earlier ones that are still to be declared."""
+    undeclared = [row.changed_on for row in load_declarations(session, territory, today) if row.declared_on is None]
+    days = [*sorted(day for day in undeclared if day < changed_on), changed_on]
+    changes = [load_officers_change(session, day - timedelta(days=1), changed_on) for day in days]
+    if len(changes) == 1:
+        return changes[0]
+
+    # Somebody may have both arrived and left since the first change.
+    outgoing = {officer.person_id: officer for change in changes for officer in change.outgoing}
+    return replace(changes[0], outgoing=tuple(outgoing.values()), first_changed_on=days[0])
 
 
 def load_signatories_on(session: Session, on: date) -> list[SignatoryRow]:

@@ -16,7 +16,7 @@ from secretariat.core.i18n import N_
 from secretariat.db.statement_cache import load_records_by
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association import queries as association_queries
-from secretariat.features.association.rules import MeetingKind
+from secretariat.features.association.rules import ASSEMBLIES, MeetingKind
 from secretariat.features.association.rules.statutes_in_force import SINCE_ALWAYS
 from secretariat.features.committees.models import Committee, Mandate
 from secretariat.features.committees.officer_changes import (
@@ -142,6 +142,7 @@ def _apply(unit: WriteUnit, meeting: Meeting, election: Election, edits: _LaterE
         elected={person_id: copy_fields(ElectedPerson, candidate) for person_id, candidate in winners.items()},
         leaving_ids=[resolve(person_id) for person_id in election_queries.load_leaving_ids(unit.session, election)],
         staying_ids=[resolve(person_id) for person_id in election.staying_ids or ()],
+        keeps_terms=not (meeting.kind in ASSEMBLIES or election.mandate_ends_on or election.ends_at_next_assembly),
     )
     changes = seat_officers(unit, renewal) | {"granted": {}, "is_bureau": body.kind is CommitteeKind.BUREAU}
     for mandate_id in changes["added"]:

@@ -28,6 +28,7 @@ from secretariat.features.committees.rules import (
     PROTOCOL_ORDER,
     CommitteeKind,
     MandateFunction,
+    find_feminine_title,
 )
 from secretariat.features.meetings.minutes.commands import StatedBallots, StatedCandidate, TypeUpElection
 from secretariat.features.meetings.models import Meeting, MeetingAgendaItem
@@ -84,6 +85,7 @@ from secretariat.features.meetings.voting.service.resolution_setup import delete
 from secretariat.features.meetings.voting.service.resolution_vote_lifecycle import check_no_excess_votes
 from secretariat.features.meetings.voting.service.service_base import VoteStateError
 from secretariat.features.members.models import Party
+from secretariat.features.members.rules.members import Gender, infer_gender
 
 RECORDED_LIVE_MESSAGE = N_("The votes on “{title}” were recorded during the meeting. Correct their figures instead.")
 _PERSON_COLUMNS = (
@@ -454,11 +456,14 @@ def _save_offices(
     for record, typed in zip(records, command.candidates, strict=True):
         record.functions = [office.value for office in PROTOCOL_ORDER if office in typed.offices]
         record.title = collapse_spaces(typed.title)
+        custom_title = "" if find_feminine_title(record.title) else record.title
+        if record.person_id and infer_gender(unit.get(Party, record.person_id).civility) is not Gender.NONE:
+            record.title = custom_title  # The civility gives a usual title its gender.
         record.replaces_offices = typed.replaces_offices
         record.is_newcomer = typed.is_newcomer
         member = None if record.person_id is None else sitting.get(record.person_id)
         won = set(typed.offices) - {MandateFunction.MEMBER}
-        is_same = member is not None and won <= set(member.offices) and record.title in ("", member.title)
+        is_same = member is not None and won <= set(member.offices) and custom_title in ("", member.title)
         record.is_reelected = typed.is_reelected if member is None else is_same and not typed.is_newcomer
     filled = [office for record in records if keeps_seat(record) for office in record.offices]
     if MandateFunction.PRESIDENT in filled and sum(office in PRESIDENCY for office in filled) > 1:

@@ -20,6 +20,7 @@ from secretariat.features.committees.rows import CommitteePersonChoice
 from secretariat.features.committees.rules import (
     CommitteeKind,
     MandateFunction,
+    find_feminine_title,
     format_offices_title,
     parse_offices,
 )
@@ -466,7 +467,7 @@ class _ElectionForm:
             is_elected=result in (_Result.ELECTED, _Result.REELECTED, _Result.NEWCOMER),
             is_reelected=result is _Result.REELECTED,
             offices=offices,
-            title=title,
+            title=title or find_feminine_title(typed[f"office_{line}"]),
             replaces_offices=member is not None and not keeps_office,
         )
         if isinstance(person, str):

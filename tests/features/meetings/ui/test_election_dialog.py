@@ -253,3 +253,23 @@ def test_enter_goes_to_the_next_name_among_the_members_of_a_board(
     assert form.window().focusWidget() is form.person_fields["other_1"]
     hands.press("Ctrl+Return")
     settle(window)
+
+
+def test_a_feminine_title_is_printed_as_typed_without_a_civility(window: MainWindow, home: Path) -> None:
+    club = Club(bootstrap.new_association(home / "club.secretariat", Settings(actor="Catherine Bertin")))
+    club.app.close_without_backup()
+    open_on_blank_page(window, str(home / "club.secretariat"))
+    window.go_to(MeetingRoute(club.meeting_id))
+    settle(window)
+    page = window.findChildren(MeetingsPage)[0]
+    club.app = page.context.opened
+
+    open_election_dialog(page, club.meeting_id)
+    settle(window)
+    (dialog,) = (child for child in window.findChildren(FactDialog) if child.isVisible())
+    dialog.form.fields["person_0"].control.setText("Camille Morel")
+    submit_fact_dialog(lambda: settle(window), office_0="présidente")
+
+    assert "Camille Morel comme présidente" in club.statement()
+    assert club.officers() == {"Camille": "Présidente"}
+    assert ("Camille Morel", "Présidente") in club.signatories()
