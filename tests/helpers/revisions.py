@@ -16,6 +16,7 @@ from secretariat.db.store import Store
 
 # The rows of tables before revision 0017, read from a current file that is attached as « full ».
 FORMER_TABLES = {
+    "association": "(SELECT *, 0 AS letters_on_recto FROM full.association)",
     "decision": "(SELECT *, 'to_do' AS state, 'short' AS horizon, NULL AS closed_on, '' AS outcome FROM full.decision)",
     "counter": "(SELECT * FROM full.counter WHERE series NOT LIKE 'BIL-%')",
     "payment": "(SELECT * FROM full.payment WHERE kind = 'payment')",
@@ -66,4 +67,5 @@ def copy_rows(app: Application, old_file: Path, *more_tables: str) -> None:
             columns = [column[1] for column in old.execute(f"PRAGMA table_info({table})")]
             marks = ", ".join("?" * len(columns))
             for row in current.exec_driver_sql(f"SELECT * FROM {table}").mappings():
-                old.execute(f"INSERT INTO {table} VALUES ({marks})", [row.get(name) for name in columns])
+                values = {"letters_on_recto": False, **row}  # required until migration 0060 dropped it
+                old.execute(f"INSERT INTO {table} VALUES ({marks})", [values.get(name) for name in columns])

@@ -247,9 +247,12 @@ def test_a_file_of_the_first_version_keeps_every_row_and_can_be_used(
         connection.execute("UPDATE main.meeting SET minutes_state = 'signed' WHERE minutes_state = 'approved'")
         connection.execute("PRAGMA user_version = 0")  # the first version sealed nothing
         connection.commit()
+        association_columns = [row[1] for row in connection.execute("PRAGMA main.table_info(association)")]
     if kind == "encrypted":
         encrypt_file(file)
     before = _contents(file)
+    dropped = association_columns.index("letters_on_recto")  # by migration 0060
+    before["association"] = [row[:dropped] + row[dropped + 1 :] for row in before["association"]]
     before["meeting"] = [tuple("approved" if cell == "signed" else cell for cell in row) for row in before["meeting"]]
     monkeypatch.undo()
     store = Store.open(file)

@@ -10,6 +10,7 @@ STOPWATCH = re.compile(r"\b(?:perf_counter|monotonic|process_time|thread_time|ti
 WITH_ONE = {
     "helpers/relative_timing.py": "compares two works in the same run",
     "helpers/microsoft_servers.py": "defines a simulated clock, and reads no real one",
+    "helpers/cups_server.py": "stops waiting for a server that does not start",
     "helpers/writer_process.py": "lets a program live for a while before it is killed",
     "helpers/random_kills.py": "learns how long each stage of a work takes here, to break it off within",
     "helpers/random_tester/player.py": "stops waiting for a job or for a control that does not come",
