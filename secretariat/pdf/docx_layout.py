@@ -20,6 +20,7 @@ from PIL import Image
 
 from secretariat.core.clock import read_system_time
 from secretariat.core.i18n import _
+from secretariat.core.locale_formatting import join_details
 from secretariat.core.rich_text import (
     BULLET,
     LINE_BREAK,
@@ -386,7 +387,7 @@ def _add_letterhead(header: Any, head: Letterhead) -> None:
     _add_text(name, head.name, is_bold=True, size=12.0)
     if head.is_demonstration:
         _add_text(name, "\t" + _("Demonstration").upper(), is_bold=True, size=8.5)
-    _add_text(details, " · ".join(text for text in (head.tagline, *head.address_lines[:2]) if text))
+    _add_text(details, join_details(head.tagline, *head.address_lines[:2]))
     table._tbl.addnext(_set_spacer(header.paragraphs[0], 12.0)._p)  # a header must end with a paragraph
 
 

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 from contextlib import nullcontext
 
+from secretariat.core.locale_formatting import join_details
 from secretariat.core.progress import Progress
 from secretariat.pdf.accessibility_tags import PARAGRAPH, TITLE
 from secretariat.pdf.block_layout import Block, BlockSlice, Strip, gap, paginate, paragraph
@@ -89,7 +90,7 @@ def _draw_head(pdf: PdfWriter, canvas: PdfCanvas, head: Letterhead) -> None:
     name = fit_lines(head.name, Face.BOLD, 12.0, 8.0, max_width, 1)
     canvas.tag(PARAGRAPH)
     canvas.draw_spans(left, 17.8, name.lines[0], size=name.size)
-    about = " · ".join(text for text in (head.tagline, *head.address_lines[:2]) if text)
+    about = join_details(head.tagline, *head.address_lines[:2])
     if about:
         fitted = fit_line(about, Face.REGULAR, (8.5, 8.0, 7.0), right - left)
         canvas.tag(PARAGRAPH)

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from secretariat.core.field_copying import copy_fields
 from secretariat.core.i18n import _, document_language
-from secretariat.core.locale_formatting import NO_BREAK, format_phone, format_ridet, format_siret
+from secretariat.core.locale_formatting import NO_BREAK, format_phone, format_ridet, format_siret, join_details
 from secretariat.features.association.rows import AssociationDetail
 from secretariat.pdf.letterhead import Letterhead
 
@@ -33,8 +33,8 @@ def build_letterhead(detail: AssociationDetail, logo: bytes | None) -> Letterhea
         detail,
         address_lines=tuple(line for line in lines if line),
         footer_lines=(
-            " · ".join(part for part in numbers if part),
-            " · ".join(part for part in contact if part),
+            join_details(*numbers),
+            join_details(*contact),
         ),
         logo=logo,
     )

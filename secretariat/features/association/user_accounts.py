@@ -166,7 +166,7 @@ class UserAccountsService(BaseService):
         return user_id
 
     def remove(self, user_id: int) -> None:
-        with self._store.write("") as unit:
+        with self._store.write() as unit:
             user = unit.get(UserAccount, user_id)
             if len(_load_users(unit.session)) == 1:
                 raise UserError(_LAST_FULL_USER)

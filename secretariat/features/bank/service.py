@@ -213,7 +213,7 @@ class BankService(ReconciliationActions):
 
         Raises ``LineStillMatchedError``.
         """
-        with self._store.write("") as unit:
+        with self._store.write() as unit:
             statement = unit.get(BankStatement, statement_id)
             unit.label(N_("Bank statement “{file}” removed"), file=statement.file_name)
             delete_statement(unit, statement)

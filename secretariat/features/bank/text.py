@@ -285,7 +285,7 @@ def format_share_labels(share: BankLineShare) -> tuple[str, str]:
 
 def format_shares_summary(shares: Sequence[BankLineShare]) -> str:
     """Describe all the shares of a bank line on one line."""
-    return " + ".join(" · ".join(filter(None, format_share_labels(share))) for share in shares)
+    return " + ".join(join_details(*format_share_labels(share)) for share in shares)
 
 
 def format_late_booking(lines: Sequence[tuple[ReconciliationLineRow, Sequence[BankLineShare]]]) -> str:

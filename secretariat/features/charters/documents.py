@@ -10,7 +10,7 @@ from typing import Any
 
 from secretariat.core.file_names import safe_file_name
 from secretariat.core.i18n import _, document_language
-from secretariat.core.locale_formatting import format_date, format_short_date
+from secretariat.core.locale_formatting import format_date, format_short_date, join_details
 from secretariat.core.text_normalization import add_non_breaking_spaces
 from secretariat.features.charters.rows import CharterDetail, CharterRow, SignatoryLine
 from secretariat.features.charters.rules import CharterKind
@@ -182,7 +182,7 @@ SIGNING_FORM_KEY = "sheet"
 
 
 def _format_subtitle(charter: CharterRow) -> str:
-    return " · ".join(filter(None, (format_edition(charter.edition), charter.edition.adopted_by)))
+    return join_details(format_edition(charter.edition), charter.edition.adopted_by)
 
 
 def build_signing_form(charter: CharterRow, line: SignatoryLine | None) -> CharterSigningForm:

@@ -89,7 +89,7 @@ class ChartersService(BaseService):
 
         Raises ``ValidationError``, ``NotFoundError`` or ``StaleRecordError``.
         """
-        with self._store.write("") as unit:
+        with self._store.write() as unit:
             if command.dated_on > self._today(unit):
                 raise _build_field_error("dated_on", _FUTURE_DATE_MESSAGE)
             editions = () if command.id is None else queries.load_charter(unit.session, command.id).editions
@@ -125,7 +125,7 @@ class ChartersService(BaseService):
 
         Raises ``UserError`` if the edition was signed or sent.
         """
-        with self._store.write("") as unit:
+        with self._store.write() as unit:
             charter = queries.load_charter(unit.session, pledge_id)
             unit.label(N_("“{title}”: version {number} removed"), title=charter.title, number=charter.edition.number)
             sent = select(Mailing.id).where(
@@ -148,7 +148,7 @@ class ChartersService(BaseService):
 
         Raises ``ValidationError``, ``ArchivedPartyError`` or ``StaleRecordError``.
         """
-        with self._store.write("") as unit:
+        with self._store.write() as unit:
             detail = queries.load_charter_detail(unit.session, command.pledge_id, self._today(unit))
             charter = detail.charter
             edition = _get_edition(charter, command.number or charter.edition.number)
@@ -171,7 +171,7 @@ class ChartersService(BaseService):
 
         Raises ``UserError`` if a selected party may not sign or all have already signed.
         """
-        with self._store.write("") as unit:
+        with self._store.write() as unit:
             detail = queries.load_charter_detail(unit.session, command.pledge_id, self._today(unit))
             selected_ids = set(command.line_ids)
             if selected_ids - {line.id for line in detail.lines if line.is_counted}:
@@ -229,7 +229,7 @@ class ChartersService(BaseService):
     def _attach_file(self, kind: type[CharterSignature | CharterEdition], row_id: int, path: Path) -> None:
         content = read_attachment_file(path)
         media_type = guess_media_type(path.name)
-        with self._store.write("") as unit:
+        with self._store.write() as unit:
             unit.label(N_("“{file}” attached"), file=path.name)
             _load_record(unit, kind, row_id).digest = store_attachment(
                 unit.session, content, file_name=path.name, media_type=media_type

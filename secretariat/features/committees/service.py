@@ -273,7 +273,7 @@ class CommitteesService(BaseService):
 
     def remove_committee(self, body_id: int, version: int | None = None) -> None:
         """Delete an unused committee. Raises ``CommitteeInUseError`` if records refer to it."""
-        with self._store.write("") as unit:
+        with self._store.write() as unit:
             body = unit.load(Committee, body_id, version)
             unit.label(N_("Committee “{name}” deleted"), name=body.name)
             if has_mandates(unit.session, body_id):
@@ -299,7 +299,7 @@ class CommitteesService(BaseService):
         ``InvalidPredecessorError``.
         """
         assert command.starts_on is not None
-        with self._store.write("") as unit:
+        with self._store.write() as unit:
             if command.person_id is None:
                 person = add_person_by_name(unit, command.new_person)
                 command = replace(command, person_id=person.id)
@@ -353,7 +353,7 @@ class CommitteesService(BaseService):
 
         Raises ``MandateDateOrderError`` if they all ended before it.
         """
-        with self._store.write("") as unit:
+        with self._store.write() as unit:
             unit.label(N_("Start dates in “{name}” recorded"), name=unit.get(Committee, body_id).name)
             undated = [row for row in load_committee_mandates(unit.session, body_id) if row.starts_on == SINCE_ALWAYS]
             running = [
@@ -367,7 +367,7 @@ class CommitteesService(BaseService):
 
     def end_mandate(self, command: EndMandate) -> None:
         """Record a mandate's actual end date and the reason."""
-        with self._store.write("") as unit:
+        with self._store.write() as unit:
             mandate = unit.load(Mandate, command.mandate_id, command.version)
             person = unit.get(Party, mandate.person_id)
             unit.label(
@@ -380,7 +380,7 @@ class CommitteesService(BaseService):
 
     def ratify(self, mandate_id: int, on: date, version: int | None = None) -> None:
         """Record the date on which the assembly ratified a co-option (CA-4). Raises ``NotCoOptedError``."""
-        with self._store.write("") as unit:
+        with self._store.write() as unit:
             mandate = unit.load(Mandate, mandate_id, version)
             person = unit.get(Party, mandate.person_id)
             unit.label(N_("Co-option of {person} ratified"), person=person.name)
@@ -394,7 +394,7 @@ class CommitteesService(BaseService):
 
     def remove_mandate(self, mandate_id: int, version: int | None = None) -> None:
         """Delete a mandate entered by mistake; real mandates should be ended instead."""
-        with self._store.write("") as unit:
+        with self._store.write() as unit:
             mandate = unit.load(Mandate, mandate_id, version)
             person = unit.get(Party, mandate.person_id)
             unit.label(N_("Mandate of {person} removed"), person=person.name)

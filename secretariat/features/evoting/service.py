@@ -156,7 +156,7 @@ class EvotingService(ResolutionVotingActions, RoundActions):
         Raises ``VoteFileRejectedError``, ``VotingNotAllowedError`` or, for a closed meeting, ``NoQuorumError``.
         """
         channel = command.answers.counted_as
-        with self._store.write("") as unit:
+        with self._store.write() as unit:
             meeting = self._lock_meeting(unit, command.meeting_id, until_signed=True)
             switch_to_names(meeting)  # Totals cannot tell who also voted online.
             context = load_vote_import_context(unit.session, meeting, now=unit.now, today=self._today(unit))

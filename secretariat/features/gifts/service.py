@@ -115,7 +115,7 @@ class GiftsService(LetterServiceBase):
 
     def issue_receipt(self, command: IssueTaxReceipt) -> int:
         """Issue a receipt dated today and return its id. Raises ``TaxReceiptError`` or ``ValidationError``."""
-        with self._store.write("") as unit:
+        with self._store.write() as unit:
             issuer = _load_and_hold_issuer(unit)
             pending = queries.load_pending_gifts(unit.session, queries.load_gifts(unit.session))
             if not command.gift_keys or not pending.keys() >= set(command.gift_keys):
@@ -135,7 +135,7 @@ class GiftsService(LetterServiceBase):
 
         Donors with a missing mention are left out. Raises ``TaxReceiptError``.
         """
-        with self._store.write("") as unit:
+        with self._store.write() as unit:
             issuer = _load_and_hold_issuer(unit)
             receipts = [
                 _add_receipt(unit, issuer, donor.details, gifts)
@@ -148,7 +148,7 @@ class GiftsService(LetterServiceBase):
 
     def cancel_receipt(self, command: CancelTaxReceipt) -> None:
         """Cancel a receipt, which keeps its number; its gifts can then change or get another one."""
-        with self._store.write("") as unit:
+        with self._store.write() as unit:
             receipt = unit.get(TaxReceipt, command.id)
             if receipt.cancelled_on is not None:
                 raise TaxReceiptError(N_("This tax receipt was already cancelled."))
@@ -158,7 +158,7 @@ class GiftsService(LetterServiceBase):
 
     def mark_declared(self, year: int) -> None:
         """Note that the receipts of the financial year whose key is ``year`` were declared."""
-        with self._store.write("") as unit:
+        with self._store.write() as unit:
             period = load_financial_years(unit.session).get(year)
             unit.label(N_("Gifts of {year} declared"), year=period.label)
             for entitlement in unit.session.scalars(select(TaxEntitlement)):

@@ -12,6 +12,7 @@ from zipfile import ZIP_DEFLATED, ZipFile
 
 from secretariat.core import locale_formatting
 from secretariat.core.i18n import _, document_language, pgettext
+from secretariat.core.locale_formatting import join_details
 from secretariat.core.money import EUR
 from secretariat.core.text_normalization import normalize
 from secretariat.features.association.letterhead_data import build_letterhead, format_registered_address
@@ -186,15 +187,10 @@ class DossierPdfWriter:
         row = self._row
         detail = self._detail
         association = self._association
-        contact_details = " · ".join(
-            filter(
-                None,
-                (
-                    locale_formatting.format_phone(association.phone) if association.phone else "",
-                    association.email,
-                    association.website,
-                ),
-            )
+        contact_details = join_details(
+            locale_formatting.format_phone(association.phone) if association.phone else "",
+            association.email,
+            association.website,
         )
         lines = [
             (label, self._format_amount(planned) if planned else _BLANK[:3])

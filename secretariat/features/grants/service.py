@@ -164,7 +164,7 @@ class ExpenseActions(GrantServiceBase):
 
     def save_budget(self, command: SaveActionBudget) -> None:
         """Set the budget of a grant's action for a year. Raises ``ValidationError`` or ``GrantSettledError``."""
-        with self._store.write("") as unit:
+        with self._store.write() as unit:
             row = self._load_editable_row(unit, command.subsidy_id)
             unit.label(N_("“{title}”: budget recorded"), title=row.title)
             _check_year(row, command.year)
@@ -187,7 +187,7 @@ class ExpenseActions(GrantServiceBase):
 
         Raises ``UserError``, ``ValidationError`` or ``GrantSettledError``.
         """
-        with self._store.write("") as unit, self._protect_reported_shares(unit, command.subsidy_id):
+        with self._store.write() as unit, self._protect_reported_shares(unit, command.subsidy_id):
             row = self._load_editable_row(unit, command.subsidy_id)
             unit.label(N_("“{title}”: expenses recorded"), title=row.title)
             years = {cost.id: cost.year for costs in book.load_costs(unit.session, row) for cost in costs}
@@ -202,7 +202,7 @@ class ExpenseActions(GrantServiceBase):
 
     def remove_expense(self, subsidy_id: int, expense_id: int) -> None:
         """Take an expense off a grant's action; its transaction stays in the book."""
-        with self._store.write("") as unit, self._protect_reported_shares(unit, subsidy_id):
+        with self._store.write() as unit, self._protect_reported_shares(unit, subsidy_id):
             row = self._load_editable_row(unit, subsidy_id)
             session = unit.session
             unit.label(N_("“{title}”: expense removed"), title=row.title)
@@ -367,7 +367,7 @@ class GrantDossierActions(GrantServiceBase):
 
         A narrative left as drafted keeps being regenerated from the figures.
         """
-        with self._store.write("") as unit:
+        with self._store.write() as unit:
             unit.label(N_("“{title}”: answers recorded"), title=self._load_editable_row(unit, command.subsidy_id).title)
             grant = unit.load(Grant, command.subsidy_id, command.version)
             answers = {**grant.answers, **command.answers}
@@ -384,7 +384,7 @@ class GrantDossierActions(GrantServiceBase):
         self, subsidy_id: int, step: GrantStepKind, requirements: Mapping[GrantDocumentKind, bool]
     ) -> None:
         """Save which documents the funder requires for a step. Applies to all of that funder's grants."""
-        with self._store.write("") as unit:
+        with self._store.write() as unit:
             funder = unit.get(Funder, unit.get(Grant, subsidy_id).funder_id)
             unit.label(N_("List of documents for {funder} changed"), funder=funder.name)
             stored = {document_kind.value: is_wanted for document_kind, is_wanted in requirements.items()}
@@ -429,7 +429,7 @@ class GrantDossierActions(GrantServiceBase):
             raise UserError(N_("This type of document is not part of this grant file. Choose another type."))
         if len(files) > 1 and document_kind not in MULTI_FILE_KINDS:
             raise UserError(N_("This document takes a single file. Choose one, or add them as “Other document”."))
-        with self._store.write("") as unit:
+        with self._store.write() as unit:
             unit.label(N_("“{title}”: files added"), title=self._load_row(unit, subsidy_id).title)
             if expense_id is not None:
                 unit.get(Transaction, expense_id)
@@ -475,7 +475,7 @@ class GrantDossierActions(GrantServiceBase):
 
     def remove_file(self, file_id: int) -> None:
         """Remove a file from a grant. Raises ``UserError`` for the copy of a dossier that was sent."""
-        with self._store.write("") as unit:
+        with self._store.write() as unit:
             file = unit.get(GrantFile, file_id)
             if (
                 file.paper is GrantDocumentKind.DOSSIER
@@ -594,7 +594,7 @@ class GrantsService(GrantDossierActions, ExpenseActions):
 
         Raises ``ValidationError`` or ``GrantSettledError``.
         """
-        with self._store.write("") as unit:
+        with self._store.write() as unit:
             check_amounts(unit, command, "asked")
             before = None if command.id is None else self._load_editable_row(unit, command.id)
             if before and before.received and (before.aid is AidType.IN_KIND) != (command.aid is AidType.IN_KIND):
@@ -617,7 +617,7 @@ class GrantsService(GrantDossierActions, ExpenseActions):
 
         Returns the id of the new grant.
         """
-        with self._store.write("") as unit:
+        with self._store.write() as unit:
             old = unit.get(Grant, subsidy_id)
             next_year = self._load_row(unit, subsidy_id).next_year
             identity = {"funder_id": old.funder_id, "action_id": old.action_id, "year_from": next_year}
@@ -644,7 +644,7 @@ class GrantsService(GrantDossierActions, ExpenseActions):
 
         Raises ``UserError`` if a payment was received.
         """
-        with self._store.write("") as unit:
+        with self._store.write() as unit:
             row = self._load_row(unit, subsidy_id)
             if row.received:
                 raise UserError(N_("Payments were received for this grant. Delete them first."))
@@ -660,7 +660,7 @@ class GrantsService(GrantDossierActions, ExpenseActions):
 
         Clearing the sending date reopens the step. Raises ``ValidationError``.
         """
-        with self._store.write("") as unit:
+        with self._store.write() as unit:
             row = self._load_row(unit, command.subsidy_id)
             if command.kind is GrantStepKind.REPORT:
                 _check_granted(row)
@@ -668,7 +668,7 @@ class GrantsService(GrantDossierActions, ExpenseActions):
 
     def record_decision(self, command: RecordGrantDecision) -> None:
         """Record the funder's decision on a grant. Raises ``ValidationError`` or ``GrantSettledError``."""
-        with self._store.write("") as unit:
+        with self._store.write() as unit:
             row = self._load_row(unit, command.subsidy_id)
             if row.granted:
                 self._load_editable_row(unit, row.id)
@@ -687,7 +687,7 @@ class GrantsService(GrantDossierActions, ExpenseActions):
 
     def record_agreement(self, command: RecordGrantAgreement) -> None:
         """Record the dates and terms of a grant agreement. Raises ``ValidationError`` or ``GrantSettledError``."""
-        with self._store.write("") as unit:
+        with self._store.write() as unit:
             row = self._load_editable_row(unit, command.subsidy_id)
             if command.done_on:
                 _check_granted(row)
@@ -723,7 +723,7 @@ class GrantsService(GrantDossierActions, ExpenseActions):
         A balance below what is left gives up the rest, if every advance came. Raises ``ValidationError``, or
         ``UserError`` if it looks like a duplicate or nothing is granted yet.
         """
-        with self._store.write("") as unit:
+        with self._store.write() as unit:
             # Touching locks the grant against concurrent payments.
             unit.touch(unit.load(Grant, command.subsidy_id, command.grant_version))
             row = self._load_row(unit, command.subsidy_id)
@@ -759,7 +759,7 @@ class GrantsService(GrantDossierActions, ExpenseActions):
 
         A short balance gives up the rest, as in :meth:`save_instalment`.
         """
-        with self._store.write("") as unit:
+        with self._store.write() as unit:
             row = self._load_row(unit, subsidy_id)
             received = _find_instalment(row, None, payment_id)
             if received.done_on is None or not row.awaited:
@@ -772,7 +772,7 @@ class GrantsService(GrantDossierActions, ExpenseActions):
 
     def remove_instalment(self, subsidy_id: int, step: GrantStepRow) -> None:
         """Delete a planned payment, or a received one with its transaction. Raises ``UserError``."""
-        with self._store.write("") as unit:
+        with self._store.write() as unit:
             row = self._load_row(unit, subsidy_id)
             unit.label(N_("“{title}”: payment removed"), title=row.title)
             if step.id is not None:

@@ -16,7 +16,7 @@ from secretariat.core import locale_formatting
 from secretariat.core.errors import NotFoundError, UserError, ValidationError
 from secretariat.core.field_copying import copy_fields
 from secretariat.core.i18n import N_, _, document_language
-from secretariat.core.locale_formatting import format_date, format_money
+from secretariat.core.locale_formatting import format_date, format_money, join_details
 from secretariat.core.money import get_currency
 from secretariat.core.postal_addresses import PostalAddress, get_address_country
 from secretariat.core.progress import Progress
@@ -546,7 +546,7 @@ def iter_timeline_entries(session: Session, party_id: int, currency: str) -> Ite
             "euro",
             "ok",
             title.format(number=invoice.number),
-            " · ".join(filter(None, (format_money(invoice.net + invoice.tax, currency), invoice.reason))),
+            join_details(format_money(invoice.net + invoice.tax, currency), invoice.reason),
             invoice.issued_on,
             route=SendInvoicesRoute((invoice.id,)),
         )

@@ -144,7 +144,7 @@ class LedgerService(BaseService):
 
     def delete_account(self, account_id: int) -> None:
         """Delete an account that was never used. Raises ``UserError``."""
-        with self._store.write("") as unit:
+        with self._store.write() as unit:
             account = unit.get(Account, account_id)
             unit.label(N_("Account deleted: {name}"), name=account.display_name)
             _check_kind_remains(account, unit.session.scalars(select(Account)).all(), "name")
@@ -186,7 +186,7 @@ class LedgerService(BaseService):
 
     def delete_category(self, category_id: int) -> None:
         """Delete a category that the user added and never used, with its budgets. Raises ``NotEditableError``."""
-        with self._store.write("") as unit:
+        with self._store.write() as unit:
             category = unit.get(FinanceCategory, category_id)
             unit.label(N_("Category deleted: {name}"), name=category.display_name)
             refusal = NotEditableError(N_("This category cannot be deleted. Hide it instead."))
@@ -198,7 +198,7 @@ class LedgerService(BaseService):
 
     def save_transaction(self, command: SaveTransaction) -> int:
         """Record or correct a transaction and return its id. Raises like :func:`record_transaction`."""
-        with self._store.write("") as unit:
+        with self._store.write() as unit:
             transaction = record_typed_transaction(unit, command)
             if command.id is not None:
                 message = N_("Transaction of {amount} corrected")
@@ -215,7 +215,7 @@ class LedgerService(BaseService):
 
     def record_refund(self, command: RecordRefund) -> int:
         """Record the refund of an expense or an income in its category, and return its id. Raises ``UserError``."""
-        with self._store.write("") as unit:
+        with self._store.write() as unit:
             refund = _record_refund(unit, command)
             amount = format_money(command.amount, load_currency(unit.session))
             unit.label(N_("Refund of {amount} recorded"), amount=amount)
@@ -295,7 +295,7 @@ class LedgerService(BaseService):
 
     def waive_claim(self, command: WaiveClaim) -> int:
         """Settle what is left of a claim by a gift, and return the transaction's id. Raises ``UserError``."""
-        with self._store.write("") as unit:
+        with self._store.write() as unit:
             unit.session.execute(select(Receivable.id).where(Receivable.id == command.id).with_for_update())
             claim = unit.load(Receivable, command.id, command.version)
             amount, paid = load_amount_and_paid(unit.session, claim.id)
@@ -319,7 +319,7 @@ class LedgerService(BaseService):
 
         Raises ``NotEditableError`` or ``ValidationError``.
         """
-        with self._store.write("") as unit:
+        with self._store.write() as unit:
             receivable = _load_own_receivable(unit, receivable_id)
             fact_on = load_amount_date(unit, receivable)
             given_up_on = ask_new_fact_date(unit, fact_on, changed_on)
@@ -365,7 +365,7 @@ class LedgerService(BaseService):
 
     def set_budget(self, category_id: int, year: int, amount: Decimal | None) -> None:
         """Set or, with None, remove a category's budget for the year whose key is ``year``. Raises ``UserError``."""
-        with self._store.write("") as unit:
+        with self._store.write() as unit:
             category = unit.get(FinanceCategory, category_id)
             label = load_financial_years(unit.session).get(year).label
             unit.label(N_("Budget {year} saved: {name}"), year=label, name=category.display_name)

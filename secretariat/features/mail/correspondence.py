@@ -15,7 +15,7 @@ from typing import Any, ClassVar, Self
 
 from secretariat.core.file_names import safe_file_name
 from secretariat.core.i18n import DOCUMENT_LANGUAGE, N_, _, document_language, for_document, for_screen, get_language
-from secretariat.core.locale_formatting import format_date, format_list
+from secretariat.core.locale_formatting import format_date, format_list, join_details
 from secretariat.core.progress import Progress
 from secretariat.core.tones import OptionalTone
 from secretariat.features.association.letterhead_data import build_letterhead
@@ -424,7 +424,7 @@ class LetterCorrespondence(Correspondence):
         number = reader.number if addressee.family is None or len(addressee.family.members) == 1 else ""
         return Letter(
             subject=render_subject(self.subject, values),
-            subtitle=" · ".join(filter(None, (self.format_subtitle(addressee), addressee.delivery_mention))),
+            subtitle=join_details(self.format_subtitle(addressee), addressee.delivery_mention),
             parts=self._build_parts(addressee, values),
             signatories=tuple(
                 DocumentSignatory(role=signatory.title, name=signatory.name, image=signatory.signature)

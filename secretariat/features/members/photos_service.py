@@ -41,12 +41,12 @@ class PhotosService(BaseService):
     def set_photo(self, party_id: int, source: Path | bytes) -> None:
         """Add or replace a person's photograph. Raises ``UserError`` unless the source is a PNG or JPEG."""
         portrait = _read_portrait(source)
-        with self._store.write("") as unit:
+        with self._store.write() as unit:
             unit.label(N_("Photo saved: {name}"), name=unit.get(Party, party_id).name)
             self._replace_photo(unit, party_id, portrait)
 
     def remove_photo(self, party_id: int) -> None:
-        with self._store.write("") as unit:
+        with self._store.write() as unit:
             unit.label(N_("Photo removed: {name}"), name=unit.get(Party, party_id).name)
             if photo := _find_photo(unit, party_id):
                 unit.delete(photo)

@@ -9,7 +9,7 @@ from secretariat.cli.command_context import CommandContext, CommandFailedError, 
 from secretariat.cli.console import echo, echo_error, echo_json, echo_json_rows, echo_table
 from secretariat.core.errors import NotFoundError, UserError
 from secretariat.core.i18n import N_, _, ngettext
-from secretariat.core.locale_formatting import NOTHING, format_list, format_money, format_short_date
+from secretariat.core.locale_formatting import NOTHING, format_list, format_money, format_short_date, join_details
 from secretariat.hookspecs.cli import Subparsers
 
 if TYPE_CHECKING:
@@ -199,7 +199,7 @@ def _echo_consequences(lines: tuple[MergeEffect, ...]) -> None:
 
 
 def _format_consequences(lines: tuple[MergeEffect, ...]) -> list[str]:
-    return [" · ".join(filter(None, (line.title, line.detail))) for line in lines]
+    return [join_details(line.title, line.detail) for line in lines]
 
 
 def _echo_result(context: CommandContext, arguments: Namespace, payload: dict[str, Any]) -> None:

@@ -8,6 +8,7 @@ from datetime import date
 from decimal import Decimal
 
 from secretariat.core.i18n import _
+from secretariat.core.locale_formatting import join_details
 from secretariat.features.merge.rules import ComparedValue
 
 
@@ -132,7 +133,7 @@ class UnmergePreview:
         # the two records often have the same name
         number = self.merge.number and _("No. {number}", number=self.merge.number)
         both = (
-            (_("Returned to {name}", name=" · ".join(filter(None, (self.merge.name, number)))), self.returns),
+            (_("Returned to {name}", name=join_details(self.merge.name, number)), self.returns),
             (_("Added since the merge, and kept by {name}", name=self.merge.kept), self.stays),
         )
         return tuple(part for part in both if part[1])

@@ -122,7 +122,7 @@ class MergeService(BaseService):
 
     def mark_not_duplicates(self, one_id: int, other_id: int) -> None:
         """Record that two similar records are distinct, so that they are never proposed for merging."""
-        with self._store.write("") as unit:
+        with self._store.write() as unit:
             first, second = (unit.get(Party, party_id) for party_id in sorted((one_id, other_id)))
             if first is second:
                 raise CannotMergeError(N_("You chose the same record twice. Choose another one."))
@@ -162,7 +162,7 @@ class MergeService(BaseService):
 
         Raises ``ValidationError``, ``ContactChangeError``, or a ``UserError`` for a stale record.
         """
-        with self._store.write("") as unit:
+        with self._store.write() as unit:
             record_death(unit, command, self._today(unit))
 
     def become_contact(self, command: BecomeContact) -> None:
@@ -170,7 +170,7 @@ class MergeService(BaseService):
 
         Raises ``ValidationError``, ``ContactChangeError``, or a ``UserError`` if they cannot resign.
         """
-        with self._store.write("") as unit:
+        with self._store.write() as unit:
             person = unit.get(Party, command.person_id)
             if person.kind is not PartyKind.PERSON:
                 raise ContactChangeError(

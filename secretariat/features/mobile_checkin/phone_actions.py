@@ -13,7 +13,7 @@ from typing import TYPE_CHECKING, Any
 from secretariat.core.errors import InfrastructureError, NotFoundError, StaleRecordError, UserError
 from secretariat.core.field_copying import copy_fields
 from secretariat.core.i18n import N_, _, ngettext
-from secretariat.core.locale_formatting import format_money, format_time
+from secretariat.core.locale_formatting import format_money, format_time, join_details
 from secretariat.core.signed_qr_codes import UNKNOWN_CODE_MESSAGE, CodeRejectedError, is_scanned_code
 from secretariat.core.text_normalization import collapse_spaces
 from secretariat.core.tones import Tone
@@ -194,7 +194,7 @@ class PhoneActionHandler:
             if not question:
                 return result
             doubt = _("{question} If so, correct the registration on the computer.", question=question)
-            return replace(result, tone="warn", detail=" · ".join(filter(None, (result.detail, doubt))))
+            return replace(result, tone="warn", detail=join_details(result.detail, doubt))
         return self._scan(action, arrived_at)
 
     def _check_in(self, registration_id: int, arrived_at: datetime | None) -> PhoneActionResult:

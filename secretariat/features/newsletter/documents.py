@@ -11,6 +11,7 @@ from urllib.parse import quote
 
 from secretariat.core import locale_formatting
 from secretariat.core.i18n import N_, Reason, _, document_language, ngettext, pgettext
+from secretariat.core.locale_formatting import join_details
 from secretariat.features.association.letterhead_data import format_registered_address
 from secretariat.features.mail.correspondence import LetterCorrespondence
 from secretariat.features.mail.rows import Addressee, MailAttachment
@@ -251,7 +252,7 @@ def _build_tender_item(tender: TenderRow, domains: tuple[str, ...], *, by_email:
         len(domains),
         domains=locale_formatting.format_list(domains),
     )
-    summary = " · ".join(filter(None, (until, concerned if domains else "")))
+    summary = join_details(until, concerned if domains else "")
     page = "" if by_email else re.sub(r"^https?://(www\.)?|/$", "", tender.link)
     return NewsItem(text=tender.title, address=tender.link, detail="\n".join(filter(None, (summary, page))))
 

@@ -48,7 +48,7 @@ class PressService(BaseService):
 
         Raises ``ValidationError``, ``NotFoundError`` or ``StaleRecordError``.
         """
-        with self._store.write("") as unit:
+        with self._store.write() as unit:
             today = self._today(unit)
             for other in queries.load_press_contacts(unit.session, today):
                 if command.email and other.id != command.id and other.email.casefold() == command.email.casefold():
@@ -75,7 +75,7 @@ class PressService(BaseService):
 
     def remove_contact(self, contact_id: int) -> None:
         """Delete a press contact; its messages stay in the outbox. Raises ``NotFoundError``."""
-        with self._store.write("") as unit:
+        with self._store.write() as unit:
             contact = unit.get(PressContact, contact_id)
             unit.label(N_("Press contact deleted: {name}"), name=contact.name or contact.medium)
             unit.delete(contact)

@@ -17,6 +17,7 @@ from sqlalchemy.orm import Session
 from secretariat.core import locale_formatting
 from secretariat.core.atomic_write import write_atomically
 from secretariat.core.i18n import TextChoices, _
+from secretariat.core.locale_formatting import join_details
 from secretariat.core.untrusted_files import mark_as_downloaded
 from secretariat.db.attachments import attachment
 from secretariat.db.change_journal import from_journal_value, to_journal_value
@@ -196,7 +197,7 @@ class _DossierBuilder:
             for row in self._scan.mentions[spec.name].values():
                 texts = collect_strings([row[name] for name in spec.text_columns if name not in _INTERNAL_COLUMNS])
                 excerpt = max(map(self._scan.traces.excerpt, texts), key=len, default="")
-                where = " · ".join(filter(None, (_(spec.title), find_row_label(self._session, spec.table, row))))
+                where = join_details(_(spec.title), find_row_label(self._session, spec.table, row))
                 lines |= {(where, excerpt): None} if excerpt else {}
         return DossierSection(
             key="mentions",

@@ -8,7 +8,7 @@ from collections.abc import Iterator
 
 from secretariat.core.file_names import safe_file_name
 from secretariat.core.i18n import _
-from secretariat.core.locale_formatting import NOTHING, format_date
+from secretariat.core.locale_formatting import NOTHING, format_date, join_details
 from secretariat.features.association.letterhead_data import build_letterhead
 from secretariat.features.association.rows import Stationery
 from secretariat.features.mail.rows import MailAttachment
@@ -31,7 +31,7 @@ def format_dossier_title(dossier: PersonalDataDossier) -> str:
 def build_dossier_pdf(dossier: PersonalDataDossier, stationery: Stationery) -> MailAttachment:
     """Build the PDF of a person's data: a table per category, then the legally required notices."""
     dateline = _("Data as of {date}", date=format_date(dossier.on))
-    notes = (" · ".join(filter(None, (dateline, stationery.actor and _("Handled by {name}", name=stationery.actor)))),)
+    notes = (join_details(dateline, stationery.actor and _("Handled by {name}", name=stationery.actor)),)
     ending = sectioned_summary.SummarySection(
         title=_("Use of your data, retention and your rights"), texts=tuple(_iter_rights_notices(dossier, stationery))
     )

@@ -158,7 +158,7 @@ class PrivacyService(BaseService):
         """
         from secretariat.features.privacy.erasure import anonymise
 
-        with self._store.write("") as unit:
+        with self._store.write() as unit:
             names, traces = anonymise(
                 unit,
                 person_ids,
@@ -184,7 +184,7 @@ class PrivacyService(BaseService):
         """Keep these people's data for one year from today. Raises ``NotFoundError``."""
         from secretariat.features.privacy.queries.data_subjects import load_selected_subjects
 
-        with self._store.write("") as unit:
+        with self._store.write() as unit:
             today = self._today(unit)
             subjects = load_selected_subjects(unit.session, person_ids, today)
             until = years_after(today, 1)
@@ -229,7 +229,7 @@ class PrivacyService(BaseService):
 
     def remove_request(self, request_id: int) -> None:
         """Delete a GDPR request entered by mistake."""
-        with self._store.write("") as unit:
+        with self._store.write() as unit:
             row = unit.load(DataRequest, request_id)
             unit.label(N_("Request of {name} removed"), name=row.name)
             unit.delete(row)

@@ -147,7 +147,7 @@ class ProjectsService(LetterServiceBase):
 
     def admit(self, project_id: int) -> None:
         """Mark a project's application as admissible today. Raises ``ProjectLeadNotMemberError``."""
-        with self._store.write("") as unit:
+        with self._store.write() as unit:
             project, row = lock_active_project(unit, project_id, N_("Project “{title}” is admissible"))
             if row.admitted_on is not None:
                 raise ProjectStageError(N_("“{title}” has already been declared admissible."), title=row.title)
@@ -163,7 +163,7 @@ class ProjectsService(LetterServiceBase):
 
     def name_rapporteurs(self, command: NameRapporteurs) -> None:
         """Appoint the two reviewers, rejecting anybody linked to the carrier or a partner (NET-35)."""
-        with self._store.write("") as unit:
+        with self._store.write() as unit:
             project, row = lock_active_project(unit, command.project_id, N_("Rapporteurs appointed for “{title}”"))
             check_project_undecided(row)
             if row.admitted_on is None:
@@ -200,7 +200,7 @@ class ProjectsService(LetterServiceBase):
 
     def give_marks(self, command: SaveReviewScores) -> None:
         """Record one reviewer's marks; the first marks freeze the project's scoring grid."""
-        with self._store.write("") as unit:
+        with self._store.write() as unit:
             review = unit.get(Review, command.review_id)
             project_id = review.project_id
             project, row = lock_active_project(unit, project_id, N_("Scores for “{title}” saved"))
@@ -225,7 +225,7 @@ class ProjectsService(LetterServiceBase):
 
     def save_follow_up(self, command: SaveFollowUp) -> int:
         """Add or correct a labelled project's progress report and funding; return the report's id."""
-        with self._store.write("") as unit:
+        with self._store.write() as unit:
             project, row = lock_active_project(unit, command.project_id, N_("Update on “{title}” saved"))
             if row.labelled_on is None:
                 raise ProjectStageError(
@@ -250,7 +250,7 @@ class ProjectsService(LetterServiceBase):
 
     def remove_follow_up(self, follow_up_id: int, version: int | None = None) -> None:
         """Delete a progress report; deleting the only one also clears the project's funding."""
-        with self._store.write("") as unit:
+        with self._store.write() as unit:
             follow_up = unit.load(FollowUp, follow_up_id, version)
             project, row = lock_active_project(unit, follow_up.project_id, N_("Update on “{title}” deleted"))
             if len(row.follow_ups) == 1:
@@ -259,7 +259,7 @@ class ProjectsService(LetterServiceBase):
 
     def stop(self, command: StopProject) -> None:
         """End a project as inadmissible, withdrawn by its carrier, or stripped of its label."""
-        with self._store.write("") as unit:
+        with self._store.write() as unit:
             project, row = lock_active_project(unit, command.project_id, N_("Project “{title}” stopped"))
             if row.stage is ProjectStage.SCHEDULED:
                 raise ProjectStageError(
@@ -278,7 +278,7 @@ class ProjectsService(LetterServiceBase):
 
     def resume(self, project_id: int) -> None:
         """Reopen a project that was ended."""
-        with self._store.write("") as unit:
+        with self._store.write() as unit:
             project = unit.get(Project, project_id)
             unit.label(N_("Project “{title}” resumed"), title=project.title)
             if project.stop is None:
@@ -289,7 +289,7 @@ class ProjectsService(LetterServiceBase):
 
     def remove(self, project_id: int, version: int | None = None) -> None:
         """Delete a project entered by mistake. Raises ``ProjectStageError`` if it was put on an agenda."""
-        with self._store.write("") as unit:
+        with self._store.write() as unit:
             project = unit.load(Project, project_id, version)
             unit.label(N_("Project “{title}” removed"), title=project.title)
             if load_project(unit, project_id).opinions:
@@ -315,7 +315,7 @@ class ProjectsService(LetterServiceBase):
 
         A new meeting without ``body_id`` belongs to the labelling committee, which is created if missing.
         """
-        with self._store.write("") as unit:
+        with self._store.write() as unit:
             _project, row = lock_active_project(unit, command.project_id, N_("Project “{title}” put on the agenda"))
             check_project_undecided(row)
             if row.admitted_on is None:
@@ -343,7 +343,7 @@ class ProjectsService(LetterServiceBase):
 
     def unschedule(self, project_id: int) -> None:
         """Take a project off its agenda; once voting has begun, its resolution stays as withdrawn."""
-        with self._store.write("") as unit:
+        with self._store.write() as unit:
             _project, row = lock_active_project(unit, project_id, N_("Project “{title}” taken off the agenda"))
             current = _require_awaited_opinion(row)
             if current.state is not ResolutionState.PENDING:
@@ -372,7 +372,7 @@ class ProjectsService(LetterServiceBase):
         Until it is notified, an adopted opinion can get its missing reasons or advice; its verdict can be set only if
         the resolution leaves it unclear.
         """
-        with self._store.write("") as unit:
+        with self._store.write() as unit:
             _project, row = lock_active_project(unit, command.project_id, N_("Opinion on “{title}” written"))
             current = row.current_opinion
             if current is None or not current.is_voted:
@@ -409,7 +409,7 @@ class ProjectsService(LetterServiceBase):
         Returns the numbers, which are never reused, even after undo (NET-36). Raises ``ProjectStageError`` if there is
         none to issue.
         """
-        with self._store.write("") as unit:
+        with self._store.write() as unit:
             unit.session.execute(select(Meeting.id).where(Meeting.id == meeting_id).with_for_update())
             projects = load_projects(unit.session)
             unnumbered = [project.label for project in projects if project.label and project.awaits_number(meeting_id)]

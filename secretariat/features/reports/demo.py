@@ -76,7 +76,7 @@ def write_report_to_approve(demo: DemoContext) -> None:
     year = compute_report_year(demo.today) - 1
     write_demo_report(app, year, _APPROVED_WORD, _APPROVED_CHAPTERS)
     assembly = find_last_assembly(app)
-    with app.store.write("") as unit:
+    with app.store.write() as unit:
         versions = load_report_versions(unit.session, year)
         if not versions:
             return

@@ -301,7 +301,7 @@ class ReportsService(BaseService):
 
     def start_new_version(self, year: int) -> int:
         """Start a draft after a frozen report, copying what was written; return the version number."""
-        with self._store.write("") as unit:
+        with self._store.write() as unit:
             last = mutations.get_or_create_report_version(unit, year)
             label = association.load_year_starting_in(unit.session, year).label
             if last.frozen_at is None:

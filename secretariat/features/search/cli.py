@@ -8,7 +8,7 @@ from secretariat.cli.command_context import CommandContext, add_command, parse_p
 from secretariat.cli.console import echo, echo_json
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_, _
-from secretariat.core.locale_formatting import format_short_date
+from secretariat.core.locale_formatting import format_short_date, join_details
 from secretariat.features.search.rows import format_search_changes
 from secretariat.features.search.rules import MatchQuality
 from secretariat.hookspecs.cli import Subparsers
@@ -68,4 +68,4 @@ def search(context: CommandContext, arguments: Namespace) -> None:
         for answer in section.results:
             day = answer.entry.day if answer.group is not SearchGroup.OCCASIONS else None
             echo(f"  {answer.line.text}")
-            echo("    " + " · ".join(filter(None, (answer.detail.text, format_short_date(day) if day else ""))))
+            echo("    " + join_details(answer.detail.text, format_short_date(day) if day else ""))

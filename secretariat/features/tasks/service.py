@@ -68,7 +68,7 @@ class PartyFileActions(BaseService):
             is_email = path.suffix.casefold() == ".eml"
             email = read_email(content, longest=MAX_NOTE_LENGTH, progress=progress) if is_email else None
             files_by_digest[sha256(content).hexdigest()] = path.name, content, email
-        with self._store.write("") as unit:
+        with self._store.write() as unit:
             party = load_writable_party(unit, party_id)
             existing_digests = set(unit.session.scalars(select(PartyFile.digest).where(PartyFile.party_id == party.id)))
             new = [file for digest, file in files_by_digest.items() if digest not in existing_digests]
@@ -121,7 +121,7 @@ class PartyFileActions(BaseService):
 
     def remove_file(self, file_id: int) -> None:
         """Detach a file from its party; the content stays in the database for undo."""
-        with self._store.write("") as unit:
+        with self._store.write() as unit:
             file = unit.get(PartyFile, file_id)
             unit.label(N_("“{file}” removed from the record"), file=file.name)
             unit.delete(file)
@@ -148,7 +148,7 @@ class NotesService(PartyFileActions):
 
         Raises ``UserError`` if the party is missing or archived.
         """
-        with self._store.write("") as unit:
+        with self._store.write() as unit:
             party = load_writable_party(unit, command.party_id)
             label = N_("Note and task saved for {name}") if command.tasks else N_("Note saved for {name}")
             unit.label(label, name=party.name)
@@ -161,13 +161,13 @@ class NotesService(PartyFileActions):
 
     def edit_note(self, command: EditNote) -> None:
         """Correct a note. Raises ``UserError`` if it was deleted or changed meanwhile."""
-        with self._store.write("") as unit:
+        with self._store.write() as unit:
             note = unit.save(Note, command.id, command)
             unit.label(N_("Note of {name} changed"), name=unit.get(Party, note.party_id).name)
 
     def pin_note(self, note_id: int, *, pinned: bool = True) -> None:
         """Pin or unpin a note on its party's record, unpinning any other note."""
-        with self._store.write("") as unit:
+        with self._store.write() as unit:
             note = unit.get(Note, note_id)
             label = N_("Note of {name} pinned") if pinned else N_("Note of {name} unpinned")
             unit.label(label, name=unit.get(Party, note.party_id).name)
@@ -177,7 +177,7 @@ class NotesService(PartyFileActions):
 
     def remove_note(self, note_id: int) -> None:
         """Delete a note and its e-mail files; tasks created from the note are kept."""
-        with self._store.write("") as unit:
+        with self._store.write() as unit:
             note = unit.get(Note, note_id)
             unit.label(N_("Note of {name} removed"), name=unit.get(Party, note.party_id).name)
             for task in unit.session.scalars(select(Task).where(Task.note_id == note_id)).all():
@@ -192,7 +192,7 @@ class NotesService(PartyFileActions):
 
         Raises ``UserError`` if the party is missing or archived, or the task was changed meanwhile.
         """
-        with self._store.write("") as unit:
+        with self._store.write() as unit:
             name = find_colleague(command.assignee, queries.load_colleagues(unit.session)) or command.assignee
             unit.label(N_("Task recorded") if name in ("", unit.actor) else N_("Task recorded for {name}"), name=name)
             if command.id is None:
@@ -221,7 +221,7 @@ class NotesService(PartyFileActions):
 
     def finish_task(self, task_id: int, *, done: bool = True) -> None:
         """Mark a task as done, or reopen it. A task already done keeps its completion time."""
-        with self._store.write("") as unit:
+        with self._store.write() as unit:
             task = unit.get(Task, task_id)
             unit.label(N_("Done: {task}") if done else N_("To do again: {task}"), task=task.text)
             task.done_at = (task.done_at or unit.now) if done else None
@@ -244,7 +244,7 @@ class NotesService(PartyFileActions):
 
     def remove_objective(self, objective_id: int) -> None:
         """Delete an objective; its tasks are kept."""
-        with self._store.write("") as unit:
+        with self._store.write() as unit:
             objective = unit.get(Objective, objective_id)
             unit.label(N_("Objective “{title}” removed"), title=objective.title)
             for task in unit.session.scalars(select(Task).filter_by(objective_id=objective_id)).all():

@@ -48,7 +48,7 @@ class VolunteeringService(BaseService):
 
     def save_hours(self, command: SaveHours) -> int:
         """Add or update a volunteer hours entry and return its id."""
-        with self._store.write("") as unit:
+        with self._store.write() as unit:
             assert command.person_id is not None
             person = unit.get(Party, command.person_id)
             unit.label(N_("Hours of {person} recorded"), person=person.name)
@@ -62,7 +62,7 @@ class VolunteeringService(BaseService):
 
     def remove_hours(self, hours_id: int, version: int | None = None) -> None:
         """Delete a volunteer hours entry."""
-        with self._store.write("") as unit:
+        with self._store.write() as unit:
             row = unit.load(VolunteerHours, hours_id, version)
             unit.label(N_("Hours of {person} removed"), person=unit.get(Party, row.person_id).name)
             unit.delete(row)
@@ -153,7 +153,7 @@ class VolunteeringService(BaseService):
 
         ``default_minutes`` applies to occasions of unknown duration. Raises ``NoHoursToRecordError``.
         """
-        with self._store.write("") as unit:
+        with self._store.write() as unit:
             # Acts as a lock, so two workstations cannot both record.
             unit.take_number("hours from presences")
             unrecorded = queries.load_unrecorded_occasions(

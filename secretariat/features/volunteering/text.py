@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from secretariat.core.i18n import _, ngettext
-from secretariat.core.locale_formatting import format_date, format_duration, format_money, format_number
+from secretariat.core.locale_formatting import format_date, format_duration, format_money, format_number, join_details
 from secretariat.features.volunteering.rows import AnnualVolunteerHours, HoursRow
 from secretariat.features.volunteering.rules import (
     WAGE_KNOWN_UNTIL,
@@ -16,7 +16,7 @@ from secretariat.features.volunteering.rules import (
 def format_hours_purpose(entry: HoursRow) -> str:
     """Join an entry's committee, event and task, omitting the committee if the event's title starts with it."""
     body = "" if entry.event.startswith(entry.body) else entry.body
-    return " · ".join(part for part in (body, entry.event, entry.task) if part)
+    return join_details(body, entry.event, entry.task)
 
 
 def format_hourly_rate(rate: VolunteerRate, currency: str) -> str:
@@ -41,7 +41,7 @@ def format_hours_summary(year: AnnualVolunteerHours) -> str:
             figure=format_number(days),
         ),
     )
-    return " · ".join(filter(None, parts))
+    return join_details(*parts)
 
 
 def format_rate_warning(year: AnnualVolunteerHours) -> str:

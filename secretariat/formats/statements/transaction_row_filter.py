@@ -9,6 +9,7 @@ from dataclasses import dataclass
 from typing import NamedTuple
 
 from secretariat.core.i18n import _, ngettext
+from secretariat.core.locale_formatting import join_details
 from secretariat.core.text_normalization import normalize
 from secretariat.formats.statements import bank_keywords
 from secretariat.formats.statements.cell_parsing import get_cell, is_date_cell, parse_amount_cell
@@ -129,7 +130,7 @@ def _has_ambiguous_balance_label(row: Row) -> bool:
 
 
 def _format_sample(rows: Sequence[Row]) -> str:
-    return "\n".join(" · ".join(filter(None, row.cells)) for row in rows[:_SAMPLE_ROWS])
+    return "\n".join(join_details(*row.cells) for row in rows[:_SAMPLE_ROWS])
 
 
 def _confirm_balance_lines(doubted: Sequence[Row], answers: Mapping[str, str]) -> frozenset[int]:

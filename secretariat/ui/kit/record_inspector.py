@@ -8,6 +8,7 @@ from dataclasses import dataclass, field
 from PySide6.QtWidgets import QBoxLayout
 
 from secretariat.core.i18n import _
+from secretariat.core.locale_formatting import join_details
 from secretariat.ui.indicator_painting import PillSpec
 from secretariat.ui.kit.menus import MenuItem, build_grouped_menu, popup_under_button
 from secretariat.ui.kit.side_panel_form import SIDE_PANEL_WIDTH
@@ -73,7 +74,7 @@ class RecordInspector(Inspector):
         actions = [*actions[:button_count], *menu_items]
         self._actions = actions
         self.title.setText(summary.title)
-        self._subtitle.setText(" · ".join(filter(None, summary.subtitles)))
+        self._subtitle.setText(join_details(*summary.subtitles))
         status = summary.status or PillSpec(text="")
         self.state.set_state(status.text, status.tone, status.sign)
         for action_button, (text, call, condition) in zip(self.buttons, actions, strict=False):

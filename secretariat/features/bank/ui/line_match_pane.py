@@ -12,7 +12,7 @@ from PySide6.QtWidgets import QApplication, QPushButton, QWidget
 
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_, _, ngettext, pgettext
-from secretariat.core.locale_formatting import format_date, format_short_date
+from secretariat.core.locale_formatting import format_date, format_short_date, join_details
 from secretariat.core.roles import Permission
 from secretariat.features.bank.rows import MatchChoices, ReconciliationLineRow
 from secretariat.features.bank.rules.line_text_parsing import find_named_counterpart
@@ -82,7 +82,7 @@ def build_share_row(share: BankLineShare, currency: str) -> QWidget:
     return wrap_layout(
         row(
             *([Pill(tag)] if tag else []),
-            (ElidedLabel(" · ".join(filter(None, (name, noted if tag != noted and share.label else "")))), 1),
+            (ElidedLabel(join_details(name, noted if tag != noted and share.label else "")), 1),
             label(format_bank_amount(share.amount, currency), "strong"),
             *left,
             spacing=10,
@@ -522,7 +522,7 @@ class LineMatchPane(Panel):
             category_button.setVisible(self._find_quick_category(key) is not None)
         self._text.setText(movement.text)
         self._subtitle.setText(
-            " · ".join(filter(None, (format_date(movement.booked_on), movement.payer, movement.email, movement.iban)))
+            join_details(format_date(movement.booked_on), movement.payer, movement.email, movement.iban)
         )
         self._amount.setText(format_bank_amount(movement.amount, line.currency))
         self._show_proposals(line.proposals)

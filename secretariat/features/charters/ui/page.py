@@ -13,7 +13,7 @@ from PySide6.QtWidgets import QMenu, QWidget
 from secretariat.application import Application
 from secretariat.core.file_names import safe_file_name
 from secretariat.core.i18n import _, for_document, ngettext, pgettext
-from secretariat.core.locale_formatting import NOTHING, format_number
+from secretariat.core.locale_formatting import NOTHING, format_number, join_details
 from secretariat.core.progress import Progress
 from secretariat.core.roles import Permission
 from secretariat.core.routes import MemberRoute, Route
@@ -128,9 +128,7 @@ class CharterCard(CardPanel):
         to_ask = detail.to_ask
         self.title.setText(format_signature_rate(detail))
         open_to = _("open to all") if charter.is_open else _("for members only")
-        self.detail.setText(
-            " · ".join(filter(None, (format_edition(charter.edition), charter.edition.adopted_by, open_to)))
-        )
+        self.detail.setText(join_details(format_edition(charter.edition), charter.edition.adopted_by, open_to))
         text, route = build_ask_button_action(detail)
         self.ask.setText(text)
         restrict(route.permission, self.ask)

@@ -10,7 +10,7 @@ from PySide6.QtWidgets import QWidget
 
 from secretariat.application import Application
 from secretariat.core.i18n import _
-from secretariat.core.locale_formatting import NOTHING, format_date, format_short_date
+from secretariat.core.locale_formatting import NOTHING, format_date, format_short_date, join_details
 from secretariat.core.routes import Route
 from secretariat.core.tones import Tone
 from secretariat.features.charters.routes import ChartersRoute
@@ -151,7 +151,7 @@ class SignatoryInspector(Inspector):
             membership_text = ""
         else:
             membership_text = _("Not a member")
-        self._about.setText(" · ".join(filter(None, (membership_text, signatory.city))))
+        self._about.setText(join_details(membership_text, signatory.city))
         state = build_signatory_pill(signatory)
         self.state.set_state(state.text, state.tone, state.sign)
         request_text = ""

@@ -11,6 +11,7 @@ from PySide6.QtWidgets import QFrame, QGridLayout, QWidget
 
 from secretariat.core import locale_formatting
 from secretariat.core.i18n import N_, _
+from secretariat.core.locale_formatting import join_details
 from secretariat.core.roles import Permission
 from secretariat.hookspecs.dashboard import (
     KeyFigure,
@@ -105,7 +106,7 @@ class TodoRow(QFrame):
             when.setProperty("weight", "strong")
         self.action_button = button(item.verb, "primary" if is_primary else "secondary", compact=True)
         self.action_button.setAccessibleName(f"{item.verb} : {item.title}")
-        self.action_button.setAccessibleDescription(" · ".join(filter(None, (item.detail, item.when))))
+        self.action_button.setAccessibleDescription(join_details(item.detail, item.when))
         layout = row(IconTile(item.icon, item.tone, 36), 4, (column(title, detail, spacing=1), 1), spacing=8)
         for widget in (when, self.action_button):
             fill_layout(layout, widget, 4 if widget is when else 0)

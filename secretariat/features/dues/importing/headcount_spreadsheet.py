@@ -9,7 +9,7 @@ from itertools import islice
 
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_, _, ngettext
-from secretariat.core.locale_formatting import format_list
+from secretariat.core.locale_formatting import format_list, join_details
 from secretariat.core.text_normalization import build_firm_key, name_key, normalize, search_key
 from secretariat.features.dues.rows.headcounts import DueHeadcountRow, HeadcountAnswers
 from secretariat.features.dues.rules.headcount_corrections import HeadcountOutcome
@@ -92,7 +92,7 @@ def parse_headcount_answers(
         if name.isdecimal() and not number:
             number = name
             name = ""
-        label = " · ".join(filter(None, (name or number or _("line {line}", line=line), text if count is None else "")))
+        label = join_details(name or number or _("line {line}", line=line), text if count is None else "")
         row = DueHeadcountRow(
             id=-line, name=label, search_key=search_key(label), declared=count, outcome=HeadcountOutcome.UNKNOWN
         )

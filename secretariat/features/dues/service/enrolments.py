@@ -90,7 +90,7 @@ class EnrolmentActions(BaseService):
         The cancelled due of a member who is named is asked again. ``with_household`` adds those who share a household
         rate with them. Raises ``NobodyToEnrolError``, or ``UserError`` for a season that is closed or too far ahead.
         """
-        with self._store.write("") as unit:
+        with self._store.write() as unit:
             terms = load_season_terms(unit.session, self._today(unit), year)
             check_can_enrol(unit.session, terms)
             if on is not None or terms.ends_on < terms.today:
@@ -154,7 +154,7 @@ class EnrolmentActions(BaseService):
 
         Raises ``ValidationError``, or ``UserError`` if the season is closed or the rate has no price.
         """
-        with self._store.write("") as unit:
+        with self._store.write() as unit:
             return save_enrolment(unit, command)
 
     def change_enrolment(self, command: ChangeEnrolment) -> None:
@@ -187,7 +187,7 @@ class EnrolmentActions(BaseService):
 
     def save_activities(self, activities: Sequence[PricedActivity], year: int | None = None) -> None:
         """Replace the activities of a season; dues follow. Raises like :func:`write_activities`."""
-        with self._store.write("") as unit, following_prices(unit, year):
+        with self._store.write() as unit, following_prices(unit, year):
             season = load_season_to_price(unit, year)
             unit.label(N_("Activities of {year} saved"), year=season.label)
             write_activities(unit, activities, season.year, find_season_to_keep(unit, season))

@@ -129,7 +129,7 @@ class RateActions(BaseService):
 
         Raises like :func:`write_rates` and ``write_activities``, or ``ValidationError`` for ``late_joining``.
         """
-        with self._store.write("") as unit, following_prices(unit, command.year):
+        with self._store.write() as unit, following_prices(unit, command.year):
             period = load_season_to_price(unit, command.year)
             unit.label(N_("Rates of {year} saved"), year=period.label)
             _check_not_stale(unit, command)

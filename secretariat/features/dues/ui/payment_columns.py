@@ -10,6 +10,7 @@ from secretariat.core.locale_formatting import (
     format_money,
     format_short_date,
     format_short_money,
+    join_details,
 )
 from secretariat.core.tones import ForegroundColour, Tone
 from secretariat.features.dues.rows.dues import PaymentRow
@@ -55,7 +56,7 @@ def build_payment_columns(context: DuesColumnContext) -> tuple[TableColumn, ...]
         # The next column already names the due.
         is_due_reference = any(part.reference == row.reference for part in row.parts)
         payer_reference = "" if is_due_reference else row.reference
-        return " · ".join(filter(None, (method.text(row), row.cheque_number or payer_reference)))
+        return join_details(method.text(row), row.cheque_number or payer_reference)
 
     def format_parts(row: PaymentRow) -> str:
         return ", ".join(describe_payment_parts(row, context.currency, with_references=True))

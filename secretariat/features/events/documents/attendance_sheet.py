@@ -12,6 +12,7 @@ from secretariat.core.locale_formatting import (
     format_short_day_month,
     format_time,
     format_time_range,
+    join_details,
 )
 from secretariat.features.association.letterhead_data import build_letterhead
 from secretariat.features.association.rows import AssociationDetail
@@ -80,7 +81,7 @@ def build_event_attendance_sheet(
 def _build_row(number: int, row: RegistrationRow, price: str, *, shows_arrival: bool) -> AttendanceSheetRow:
     """Build a participant's line with the price and, if there is one signature column, the arrival time."""
     arrival = format_time(row.arrived_at.time()) if row.arrived_at is not None and shows_arrival else ""
-    detail = " · ".join(filter(None, (row.organisation_name, price)))
+    detail = join_details(row.organisation_name, price)
     return AttendanceSheetRow(number=str(number), name=row.name, detail=detail, note=arrival)
 
 

@@ -61,7 +61,7 @@ class AttendanceService(BaseService):
 
         Raises ``ValidationError`` if the date is outside the event or the hours overlap another half-day.
         """
-        with self._store.write("") as unit:
+        with self._store.write() as unit:
             detail, rows = persist_half_days(unit, command.event_id)
             event = detail.event
             hours = HalfDayHours((command.starts_on - event.starts_on).days, command.starts, command.ends)
@@ -85,7 +85,7 @@ class AttendanceService(BaseService):
 
     def remove_half_day(self, event_id: int, hours: HalfDayHours) -> None:
         """Remove a half-day. Raises ``HalfDayNotRemovableError`` if it was attended or is the only one."""
-        with self._store.write("") as unit:
+        with self._store.write() as unit:
             detail, rows = persist_half_days(unit, event_id)
             unit.label(N_("Half-day of {day} removed"), day=format_date(hours.compute_date(detail.event.starts_on)))
             if hours not in rows:
@@ -104,7 +104,7 @@ class AttendanceService(BaseService):
         Attending one half-day marks a person as present. A person left with none is expected again, unless checked in.
         Raises ``HalfDayNotStartedError`` or ``NotFoundError``.
         """
-        with self._store.write("") as unit:
+        with self._store.write() as unit:
             detail, rows = persist_half_days(unit, event_id)
             if not rows.keys() >= set(half_days) or not detail.attended.keys() >= set(registration_ids):
                 raise NotFoundError(N_("The list has changed in the meantime. Check it, then try again."))

@@ -148,7 +148,7 @@ class EventKindActions(BaseService):
 
     def remove_kind(self, key: str) -> None:
         """Remove an unused custom event kind. Raises ``EventKindInUseError`` for any other kind."""
-        with self._store.write("") as unit:
+        with self._store.write() as unit:
             kind_id = parse_custom_kind_id(key)
             if kind_id is None:
                 raise EventKindInUseError(
@@ -283,7 +283,7 @@ class EventsService(EventKindActions, RegistrationActions):
 
         A copy is skipped if an event has the same title, place and start. Raises ``UserError`` if all of them are.
         """
-        with self._store.write("") as unit:
+        with self._store.write() as unit:
             copies = [
                 copy
                 for event_id, day in command.copies
@@ -348,7 +348,7 @@ class EventsService(EventKindActions, RegistrationActions):
 
         Its places stay owed until ``changed_on``, if it is given.
         """
-        with self._store.write("") as unit:
+        with self._store.write() as unit:
             event = unit.load(Event, event_id)
             title = _("Cancel the following sessions too?")
             events = [event, *choose_following_events(unit.session, event, title, after=event.starts_at)]
@@ -371,7 +371,7 @@ class EventsService(EventKindActions, RegistrationActions):
 
         Raises ``EventHasRegistrationsError`` if anyone ever registered.
         """
-        with self._store.write("") as unit:
+        with self._store.write() as unit:
             event = unit.load(Event, event_id, version)
             title = _("Delete the following sessions too?")
             events = [event, *choose_following_events(unit.session, event, title, after=event.starts_at)]
@@ -381,7 +381,7 @@ class EventsService(EventKindActions, RegistrationActions):
 
     def delete_events(self, event_ids: Sequence[int]) -> None:
         """Delete several events; none is deleted if one of them has registrations."""
-        with self._store.write("") as unit:
+        with self._store.write() as unit:
             events = [unit.get(Event, event_id) for event_id in event_ids]
             _set_journal_label(unit, events, N_("Event “{title}” deleted"), N_("{count} events deleted"))
             for event in events:
@@ -449,7 +449,7 @@ class EventsService(EventKindActions, RegistrationActions):
         return write_attendance_sheet(target, document, progress=progress)
 
     def _set_field_on_events(self, event_ids: Sequence[int], name: str, value: object, labels: tuple[str, str]) -> None:
-        with self._store.write("") as unit:
+        with self._store.write() as unit:
             events = [unit.get(Event, event_id) for event_id in event_ids]
             events = [event for event in events if getattr(event, name) != value]
             if not events:

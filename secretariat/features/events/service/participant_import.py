@@ -161,7 +161,7 @@ class ParticipantImportActions(BaseService):
         Unknown people of known firms become contacts, never members. Works even if registrations are closed; a list
         with nothing new changes nothing. Raises like ``preview_import``, and also if a value is still unknown.
         """
-        with self._store.write("") as unit:
+        with self._store.write() as unit:
             event = _check_not_cancelled(lock_event(unit, command.event_id))
             context = load_participant_import_context(unit.session, event, command, unit.now)
             if unknown := [question for question in context.questions if question.key not in command.values]:

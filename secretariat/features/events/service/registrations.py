@@ -246,7 +246,7 @@ class RegistrationActions(BaseService):
         Nobody needs a registration. People who had no place owe nothing, unless ``charges_price``. Raises ``UserError``
         for an event that is cancelled or still to come.
         """
-        with self._store.write("") as unit:
+        with self._store.write() as unit:
             event = lock_event(unit, event_id)
             unit.label(N_("Attendance at “{title}” recorded"), title=event.title)
             _check_not_cancelled(event)

@@ -116,7 +116,7 @@ class TicketsService(ParticipantImportActions):
 
         Raises ``ValidationError`` for a future date or more than was paid, and a ``UserError`` for a likely duplicate.
         """
-        with self._store.write("") as unit:
+        with self._store.write() as unit:
             row = _lock_registration(unit, command.registration_id)
             amount = _validate_amount(unit, "amount", command.amount)
             code = load_zone_and_currency(unit.session)[1]
@@ -153,7 +153,7 @@ class TicketsService(ParticipantImportActions):
 
         Raises ``NotFoundError``, or ``PaymentNotEditableError`` if it is on a deposit slip or a statement.
         """
-        with self._store.write("") as unit:
+        with self._store.write() as unit:
             payment = unit.get(Transaction, payment_id)
             unit.label(N_("Payment of {name} removed"), name=get_payer_name(unit, payment))
             check_payment_editable(unit, payment, is_matched=payment.is_cleared)  # type: ignore[arg-type]
@@ -167,7 +167,7 @@ class TicketsService(ParticipantImportActions):
 
         Raises ``NoOverpaymentError`` if there is none.
         """
-        with self._store.write("") as unit:
+        with self._store.write() as unit:
             row = _lock_registration(unit, registration_id)
             if row.left >= 0:
                 raise NoOverpaymentError(N_("There is nothing to refund to {name}."), name=row.name)
@@ -182,7 +182,7 @@ class TicketsService(ParticipantImportActions):
 
         Raises ``ValidationError`` for an invalid price.
         """
-        with self._store.write("") as unit:
+        with self._store.write() as unit:
             event = lock_event(unit, command.event_id)
             former = load_event_prices(unit.session, event)
             check_value_unchanged(command.previous, (former.ticket_types, late_pay_as_guests(unit.session)))

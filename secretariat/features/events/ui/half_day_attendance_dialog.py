@@ -14,7 +14,7 @@ from PySide6.QtWidgets import QHeaderView, QStyledItemDelegate, QStyleOptionView
 from secretariat.core.date_parsing import DateTense
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import _, for_document, ngettext, pgettext
-from secretariat.core.locale_formatting import format_short_day_month, format_time_range, format_weekday
+from secretariat.core.locale_formatting import format_short_day_month, format_time_range, format_weekday, join_details
 from secretariat.core.progress import Progress
 from secretariat.core.roles import Permission
 from secretariat.features.events.commands.events import SaveHalfDay
@@ -135,7 +135,7 @@ class PresenceModel(QAbstractTableModel):
         if role == _ROLE.AccessibleTextRole:
             return f"{name}, {self.headerData(index.column(), Qt.Orientation.Horizontal)}" if index.column() else name
         if role == _ROLE.ToolTipRole and person and not index.column():
-            return " · ".join(filter(None, (name, person.organisation_name)))
+            return join_details(name, person.organisation_name)
         return name if role == _ROLE.DisplayRole and not index.column() else None
 
 
@@ -299,9 +299,7 @@ class HalfDaysDialog(ModalDialog):
         self.grid.show_detail(detail)
         count = ngettext("{count} half-day", "{count} half-days", len(detail.half_days))
         guess_hint = "" if detail.is_recorded else _("half-days suggested from the event’s times, to be checked")
-        self.set_subtitle(
-            " · ".join(filter(None, (detail.event.title, count, format_total_duration(detail.half_days), guess_hint)))
-        )
+        self.set_subtitle(join_details(detail.event.title, count, format_total_duration(detail.half_days), guess_hint))
         self.certify.setVisible(detail.event.group is EventGroup.TRAINING)
         self._update_buttons()
 

@@ -12,6 +12,7 @@ from PySide6.QtWidgets import QWidget
 
 from secretariat.core import locale_formatting
 from secretariat.core.i18n import _, document_language, ngettext, pgettext
+from secretariat.core.locale_formatting import join_details
 from secretariat.core.roles import Permission
 from secretariat.features.dues.routes import SendReceivableReceiptsRoute, SendReceivableRemindersRoute
 from secretariat.features.events.rows.events import EventDetail, RegistrationRow
@@ -94,15 +95,13 @@ def build_caterer_list(detail: EventDetail) -> ExportableList:
         )
         for question, answers in requests.items()
     )
-    when = " · ".join(
-        filter(None, (event_text.format_long_schedule(detail.row.starts_at, detail.row.ends_at), detail.row.place))
-    )
+    when = join_details(event_text.format_long_schedule(detail.row.starts_at, detail.row.ends_at), detail.row.place)
     requesters = [
         row for row in coming if any(is_affirmative_answer(_get_answer(question, row)) for question in requests)
     ]
     return ExportableList(
         title=_("For the caterer: {title}", title=detail.row.title),
-        notes=(event_text.format_answer((_("Event"), when)), " · ".join(filter(None, (count, waiting_text))), *totals),
+        notes=(event_text.format_answer((_("Event"), when)), join_details(count, waiting_text), *totals),
         columns=(TableColumn(key="name", title=lambda: _("Name"), width=200), *map(_build_question_column, requests)),
         rows=sorted(requesters or coming, key=lambda row: row.sort_key or row.search_key),
     )

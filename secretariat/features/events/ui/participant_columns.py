@@ -6,6 +6,7 @@ from dataclasses import replace
 from typing import Any
 
 from secretariat.core.i18n import _
+from secretariat.core.locale_formatting import join_details
 from secretariat.core.tones import ForegroundColour
 from secretariat.features.events.rows.events import RegistrationRow, last_name_sort_key
 from secretariat.features.events.rules.events import RegistrationState
@@ -85,7 +86,7 @@ def build_wide_participant_columns(is_over: Any, second_line: Any) -> tuple[Tabl
 
 
 def _format_answers(row: RegistrationRow) -> str:
-    return " · ".join(filter(None, (row.tariff, *map(event_text.format_answer, row.options), row.note)))
+    return join_details(row.tariff, *map(event_text.format_answer, row.options), row.note)
 
 
 _NON_SIGNING_STATES = (RegistrationState.WAITING, RegistrationState.EXCUSED, RegistrationState.CANCELLED)

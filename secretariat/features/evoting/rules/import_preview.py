@@ -11,7 +11,7 @@ from datetime import datetime, time
 
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_, Reason, _
-from secretariat.core.locale_formatting import format_list, format_long_date
+from secretariat.core.locale_formatting import format_list, format_long_date, join_details
 from secretariat.features.association.rules import Statutes
 from secretariat.features.evoting.rules.anonymous_ballots import count_anonymous_ballots, has_anonymous_ballots
 from secretariat.features.evoting.rules.ballot_lines import (
@@ -527,7 +527,7 @@ def _check_totals(preview: VoteImportPreview, context: VoteImportContext) -> Non
                 is_at_most=not box.voters,
             )
             if reason is not None:
-                name = " · ".join(filter(None, (box.poll.name, college)))
+                name = join_details(box.poll.name, college)
                 preview.block_import(
                     VoteImportBlocker.TOTALS,
                     N_("{name}: {reason}"),

@@ -12,7 +12,7 @@ from PySide6.QtWidgets import QMenu, QWidget
 
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import _, ngettext, pgettext
-from secretariat.core.locale_formatting import format_file_size, format_long_date, format_short_date
+from secretariat.core.locale_formatting import format_file_size, format_long_date, format_short_date, join_details
 from secretariat.core.progress import Progress
 from secretariat.core.roles import Permission
 from secretariat.features.grants import text as grants_text
@@ -226,9 +226,7 @@ class GrantDossierDialog(ModalDialog):
         due = next((deadline.due_on for deadline in grant.deadlines if deadline.kind is dossier.step), None)
         until = _("to send by {day}", day=format_long_date(due)) if due else ""
         subtitle_parts = (grant.title, grants_text.format_grant_subtitle(grant), until)
-        super().__init__(
-            page, _("Prepare the grant file"), " · ".join(filter(None, subtitle_parts)), size=QSize(1224, 720)
-        )
+        super().__init__(page, _("Prepare the grant file"), join_details(*subtitle_parts), size=QSize(1224, 720))
         self._page = page
         self._context = context
         self._on_sent = on_sent

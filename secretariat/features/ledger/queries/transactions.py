@@ -13,7 +13,7 @@ from sqlalchemy import ColumnElement, Select, func, select
 from sqlalchemy.orm import Session
 
 from secretariat.core.i18n import N_, _, pgettext
-from secretariat.core.locale_formatting import format_money, format_short_date
+from secretariat.core.locale_formatting import format_money, format_short_date, join_details
 from secretariat.core.money import Currency
 from secretariat.core.text_normalization import search_key
 from secretariat.db.statement_cache import Query, alias
@@ -110,7 +110,7 @@ def _load_entry_rows(session: Session, chosen: TransactionFilter) -> list[Transa
         state = _(_CAUSE_LABELS[entry.cause])
         if debt is not None and entry.cause in (EntryCause.CALLED, EntryCause.BEGUN):
             state = _describe_settlement(debt, currency)
-        label = " · ".join(filter(None, (name, debt.label if debt else entry.description, state)))
+        label = join_details(name, debt.label if debt else entry.description, state)
         row = _build_derived_row(-index, entry.on, label, share, currency, number=entry.voucher, name=name)
         destination = categories[category_id].display_name if category_id else ""
         rows.append(_link_to_receivable(row, entry.party_id, entry.receivable_id, category_id, destination))

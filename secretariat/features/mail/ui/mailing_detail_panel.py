@@ -15,6 +15,7 @@ from secretariat.core import locale_formatting
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import _, ngettext
 from secretariat.core.identifier_validation import check_email
+from secretariat.core.locale_formatting import join_details
 from secretariat.core.roles import Permission
 from secretariat.core.routes import MemberRoute
 from secretariat.core.text_normalization import matches_search_key
@@ -422,7 +423,7 @@ class MailingPanel(SidePanel):
         when = _(
             "{date} at {time}", date=day[:1].upper() + day[1:], time=locale_formatting.format_time(created_at.time())
         )
-        self.detail.setText(" · ".join(filter(None, (when, mailing.created_by))))
+        self.detail.setText(join_details(when, mailing.created_by))
         self._show_figures(mailing)
         self._show_recipients()
 

@@ -32,7 +32,7 @@ class DecisionsService(BaseService):
     def save_decision(self, command: SaveDecision) -> int:
         """Add or change a decision and return its id. A new one gets the next reference of its series."""
         message = N_("Decision {reference} changed") if command.decision_id else N_("Decision {reference} recorded")
-        with self._store.write("") as unit:
+        with self._store.write() as unit:
             meeting = unit.get(Meeting, command.meeting_id)
             if command.decision_id is None:
                 number = unit.take_number(f"decision-{format_decision_series(meeting.kind, meeting.held_on)}")
@@ -50,7 +50,7 @@ class DecisionsService(BaseService):
 
     def remove(self, decision_id: int, version: int | None = None) -> None:
         """Delete a decision recorded by mistake, with its task. Its reference is not reused."""
-        with self._store.write("") as unit:
+        with self._store.write() as unit:
             decision = unit.load(MeetingDecision, decision_id, version)
             unit.label(N_("Decision {reference} removed"), reference=decision.reference)
             delete_decision(unit, decision)

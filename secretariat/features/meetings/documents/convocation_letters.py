@@ -13,7 +13,7 @@ from typing import Any, ClassVar, Self
 from secretariat.core.date_parsing import compute_end_datetime
 from secretariat.core.file_names import safe_file_name
 from secretariat.core.i18n import N_, Reason, _, document_language, for_document, ngettext
-from secretariat.core.locale_formatting import format_date, format_long_date, format_short_date
+from secretariat.core.locale_formatting import format_date, format_long_date, format_short_date, join_details
 from secretariat.core.progress import Progress
 from secretariat.core.tones import OptionalTone
 from secretariat.features.association.rows import SignatoryRow
@@ -326,9 +326,7 @@ def build_convocation_letters(
         subject=subject,
         body=draft.templates[template.name],
         title=title,
-        called=" · ".join(
-            filter(None, (_("Convocation {to_meeting}", to_meeting=to_meeting), _("corrected") if is_erratum else ""))
-        ),
+        called=join_details(_("Convocation {to_meeting}", to_meeting=to_meeting), _("corrected") if is_erratum else ""),
         subtitle=subtitle,
         about_table=Meeting.__tablename__,
         about_id=meeting.id,

@@ -60,14 +60,14 @@ class AgendaActions(MeetingsServiceBase):
 
     def save_agenda_item(self, command: SaveAgendaItem) -> int:
         """Add or change an agenda item and return its id. An item added after convening is late (AG-10)."""
-        with self._store.write("") as unit:
+        with self._store.write() as unit:
             meeting = unit.get(Meeting, command.meeting_id)
             check_meeting_editable(meeting)
             return store_agenda_item(unit, meeting, command, self._today(unit)).id
 
     def move_agenda_item(self, item_id: int, position: int) -> None:
         """Move an agenda item to another position, counted from 1."""
-        with self._store.write("") as unit:
+        with self._store.write() as unit:
             item = unit.load(MeetingAgendaItem, item_id)
             unit.label(N_("Agenda item “{title}” moved"), title=item.title)
             check_meeting_editable(unit.get(Meeting, item.meeting_id))
@@ -77,7 +77,7 @@ class AgendaActions(MeetingsServiceBase):
         """Delete an agenda item and its prepared votes. Raises ``UserError`` if it was already voted on."""
         from secretariat.features.meetings.voting.service.resolution_setup import delete_votes
 
-        with self._store.write("") as unit:
+        with self._store.write() as unit:
             item = unit.load(MeetingAgendaItem, item_id, version)
             unit.label(N_("Agenda item “{title}” removed"), title=item.title)
             meeting = unit.get(Meeting, item.meeting_id)
@@ -111,7 +111,7 @@ class AgendaActions(MeetingsServiceBase):
 
     def remove_document(self, document_id: int, version: int | None = None) -> None:
         """Remove a document from a meeting. Its attached file stays in the database."""
-        with self._store.write("") as unit:
+        with self._store.write() as unit:
             document = unit.load(MeetingDocument, document_id, version)
             unit.label(N_("Document “{title}” removed"), title=document.title)
             check_minutes_not_signed(unit.get(Meeting, document.meeting_id))

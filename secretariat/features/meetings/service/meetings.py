@@ -83,7 +83,7 @@ class DraftMinutesActions(MeetingsServiceBase):
 
     def save_minutes(self, command: SaveMinutes) -> int:
         """Save the minutes and return the version to pass next time. Unchanged text is not journaled."""
-        with self._store.write("") as unit:
+        with self._store.write() as unit:
             meeting = unit.get(Meeting, command.meeting_id)
             unit.label(N_("Minutes of “{title}” saved"), title=meeting.title)
             check_minutes_not_signed(meeting)
@@ -292,7 +292,7 @@ class MeetingsService(AgendaActions, ConvocationActions, RollActions, Attendance
         """Delete a draft meeting. Raises ``MeetingInUseError`` if it has dependent records."""
         from secretariat.features.meetings.voting.service.resolution_setup import delete_votes
 
-        with self._store.write("") as unit:
+        with self._store.write() as unit:
             meeting = unit.load(Meeting, meeting_id, version)
             unit.label(N_("{title} removed"), title=meeting.title)
             if meeting.held_on <= self._today(unit) and can_replace_roll(unit.session, meeting):
@@ -317,7 +317,7 @@ class MeetingsService(AgendaActions, ConvocationActions, RollActions, Attendance
 
     def convene(self, meeting_id: int, version: int | None = None, on: date | None = None) -> None:
         """Mark a meeting as convened outside the program (default today) and freeze its statutes."""
-        with self._store.write("") as unit:
+        with self._store.write() as unit:
             meeting = unit.load(Meeting, meeting_id, version)
             unit.label(N_("{title} convened"), title=meeting.title)
             if meeting.state is not MeetingState.DRAFT:
@@ -327,7 +327,7 @@ class MeetingsService(AgendaActions, ConvocationActions, RollActions, Attendance
 
     def end_meeting(self, meeting_id: int, state: MeetingState, version: int | None = None) -> None:
         """Record that the meeting was held (closed), failed for want of a quorum, or is cancelled."""
-        with self._store.write("") as unit:
+        with self._store.write() as unit:
             meeting = unit.load(Meeting, meeting_id, version)
             unit.label(_ENDING_LABELS.get(state, ""), title=meeting.title)
             if awaits_closing(meeting.state, meeting.minutes_state):

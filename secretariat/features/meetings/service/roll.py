@@ -83,7 +83,7 @@ class RollActions(MeetingsServiceBase):
 
     def freeze_roll(self, meeting_id: int) -> None:
         """Store the current electoral roll, so that later payments no longer change it (AG-14)."""
-        with self._store.write("") as unit:
+        with self._store.write() as unit:
             meeting = unit.get(Meeting, meeting_id)
             unit.label(N_("Roll of “{title}” frozen"), title=meeting.title)
             if meeting.kind not in ASSEMBLIES:
@@ -127,7 +127,7 @@ class RollActions(MeetingsServiceBase):
     def record_presence(self, command: RecordPresence) -> int:
         """Record or change one person's attendance and return the id of the record."""
         presence = _(command.presence.label)
-        with self._store.write("") as unit:
+        with self._store.write() as unit:
             meeting = unit.get(Meeting, command.meeting_id)
             check_minutes_not_signed(meeting)
             if command.attendance_id is None and command.party_id is None:
@@ -200,7 +200,7 @@ class RollActions(MeetingsServiceBase):
 
     def remove_presence(self, attendance_id: int) -> None:
         """Delete an attendance record."""
-        with self._store.write("") as unit:
+        with self._store.write() as unit:
             attendance = unit.load(Attendance, attendance_id)
             unit.label(N_("Attendance of {name} removed"), name=attendance.name)
             self._delete_presences(unit, unit.get(Meeting, attendance.meeting_id), [attendance])

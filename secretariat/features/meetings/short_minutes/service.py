@@ -103,7 +103,7 @@ class ShortMinutesService(MinutesOutputActions):
         Finished minutes change only with ``is_correction``, which starts their next version.
         Raises ``StaleRecordError`` if a colleague changed one of these fields.
         """
-        with self._store.write("") as unit:
+        with self._store.write() as unit:
             if after.held_on > self._today(unit):
                 raise ShortMinutesError(N_("This meeting has not taken place yet. Check its date."))
             if meeting_id is None:
@@ -134,7 +134,7 @@ class ShortMinutesService(MinutesOutputActions):
 
     def finish(self, meeting_id: int) -> None:
         """Lock the minutes and add them to the minute book, as a new version if they were corrected."""
-        with self._store.write("") as unit:
+        with self._store.write() as unit:
             session = unit.session
             meeting = _lock_short_meeting(unit, meeting_id)
             today = self._today(unit)
@@ -173,7 +173,7 @@ class ShortMinutesService(MinutesOutputActions):
 
     def discard(self, meeting_id: int) -> None:
         """Give up a correction, or delete a draft with its decisions, its tasks and, unless planned, its meeting."""
-        with self._store.write("") as unit:
+        with self._store.write() as unit:
             meeting = _lock_short_meeting(unit, meeting_id)
             page = queries.load_page(unit.session, meeting)
             if page.is_finished:
@@ -206,7 +206,7 @@ class ShortMinutesService(MinutesOutputActions):
 
     def choose_formal(self, meeting_id: int, *, is_formal: bool = True) -> None:
         """Choose the kind of minutes of a meeting and of its committee's next ones. Text already typed is kept."""
-        with self._store.write("") as unit:
+        with self._store.write() as unit:
             meeting = lock_meeting(unit, meeting_id)
             unit.label(N_("Type of minutes of “{title}” changed"), title=meeting.title)
             if load_last_content(unit.session, meeting_id):

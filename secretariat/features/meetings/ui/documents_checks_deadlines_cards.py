@@ -10,7 +10,7 @@ from PySide6.QtGui import QDragEnterEvent, QDropEvent
 from PySide6.QtWidgets import QGridLayout, QPushButton, QSizePolicy, QWidget
 
 from secretariat.core.i18n import _, ngettext
-from secretariat.core.locale_formatting import format_date, format_weekday
+from secretariat.core.locale_formatting import format_date, format_weekday, join_details
 from secretariat.core.roles import Permission
 from secretariat.features.meetings.planning.rows import MeetingPlan
 from secretariat.features.meetings.planning.rules import DeadlineStatus, MeetingDeadline, PlanningStep
@@ -404,7 +404,7 @@ def _build_description_cell(deadline: MeetingDeadline, plan: MeetingPlan) -> QWi
     is_bad = deadline.status is DeadlineStatus.LATE and not deadline.is_advisory
     texts = column(label(format_deadline_name(deadline), "medium", tone="bad" if is_bad else "", wrap=True), spacing=0)
     count = _format_count(deadline, plan)
-    explanation = " · ".join(filter(None, (format_deadline_rule(deadline, plan.held_on), count)))
+    explanation = join_details(format_deadline_rule(deadline, plan.held_on), count)
     warning = format_late_warning(deadline)
     if explanation:
         texts.addWidget(label(explanation, "small", wrap=True))

@@ -13,7 +13,7 @@ from PySide6.QtWidgets import QLineEdit, QWidget
 from secretariat.core.date_parsing import DateTense
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import _, ngettext
-from secretariat.core.locale_formatting import format_short_date
+from secretariat.core.locale_formatting import format_short_date, join_details
 from secretariat.db.change_feed import Changes
 from secretariat.features.committees.rows import CommitteePersonChoice, CommitteeRow
 from secretariat.features.committees.rules import GOVERNING_KINDS, JOINABLE_KINDS, CommitteeKind
@@ -163,7 +163,7 @@ class ElectionSetupDialog(ModalDialog):
             body = self.form.fields["body_id"].control
             assert isinstance(body, ComboField)
             secrecy = _("Secret ballot") if self.form.value("is_secret") else ""
-            self._folded_summary.setText(" · ".join(filter(None, (body.currentText(), secrecy))))
+            self._folded_summary.setText(join_details(body.currentText(), secrecy))
 
     def _unfold(self) -> None:
         self._is_folded = False
@@ -289,16 +289,11 @@ class ElectionSetupDialog(ModalDialog):
 
     def _build_candidate_row(self, candidate: CandidateRow) -> QWidget:
         received = candidate.received_on
-        detail = " · ".join(
-            filter(
-                None,
-                (
-                    candidate.list_name,
-                    candidate.organisation,
-                    _("received on {date}", date=format_short_date(received)) if received is not None else "",
-                    format_reasons(candidate.warnings),
-                ),
-            )
+        detail = join_details(
+            candidate.list_name,
+            candidate.organisation,
+            _("received on {date}", date=format_short_date(received)) if received is not None else "",
+            format_reasons(candidate.warnings),
         )
         texts = column(label(candidate.name, "medium"), spacing=0)
         if detail:

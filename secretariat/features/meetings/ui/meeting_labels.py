@@ -11,6 +11,7 @@ from secretariat.core.locale_formatting import (
     format_list,
     format_short_day_month,
     format_time,
+    join_details,
 )
 from secretariat.core.tones import Tone
 from secretariat.features.association.rules import ASSEMBLIES, MeetingKind
@@ -55,7 +56,7 @@ def format_list_subtitle(row: MeetingRow) -> str:
     venue = row.place or (_("by video link") if row.has_video else "")
     if row.place and row.has_video:
         venue = _("{place} and video", place=row.place)
-    return " · ".join(part for part in (format_time(row.starts), venue) if part)
+    return join_details(format_time(row.starts), venue)
 
 
 def build_list_pill(row: MeetingRow, today: date) -> PillSpec | None:
@@ -286,7 +287,7 @@ def format_date_and_venue(meeting: MeetingDetail, *, is_short: bool = False) -> 
         venue = _("{place}, and video link", place=venue)
     elif meeting.video_link:
         venue = _("by video link")
-    return " · ".join(part for part in (when, venue) if part)
+    return join_details(when, venue)
 
 
 def list_meeting_kinds(features: Collection[str], kept: MeetingKind | None = None) -> list[tuple[MeetingKind, str]]:

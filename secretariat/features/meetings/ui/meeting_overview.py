@@ -23,7 +23,7 @@ from PySide6.QtWidgets import (
 )
 
 from secretariat.core.i18n import _, ngettext
-from secretariat.core.locale_formatting import format_date
+from secretariat.core.locale_formatting import format_date, join_details
 from secretariat.core.roles import Permission
 from secretariat.core.text_normalization import capitalise_first
 from secretariat.features.association.rules import ASSEMBLIES, MeetingKind
@@ -215,7 +215,7 @@ def format_agenda_item_subtitle(item: AgendaRow) -> str:
     """Format an agenda item's second line: extraordinary part, presenter and first line of details."""
     details = item.details.strip().split("\n")[0]
     part = _("Extraordinary part") if item.part is AssemblyPart.EXTRAORDINARY else ""
-    return " · ".join(text for text in (part, item.presenter, details) if text)
+    return join_details(part, item.presenter, details)
 
 
 def _format_accessible_text(item: AgendaRow) -> str:

@@ -14,7 +14,7 @@ from PySide6.QtGui import QKeySequence, QResizeEvent, QShortcut
 from PySide6.QtWidgets import QPushButton, QSizePolicy, QVBoxLayout, QWidget
 
 from secretariat.core.i18n import _
-from secretariat.core.locale_formatting import format_list
+from secretariat.core.locale_formatting import format_list, join_details
 from secretariat.core.tones import Tone
 from secretariat.features.member_import.rows import (
     STATUS_LABELS,
@@ -79,7 +79,7 @@ def iter_line_options(line: ImportLine) -> Iterator[ImportLineOption]:
     if duplicate is not None and duplicate.party_id is not None:
         details = (_("No. {number}", number=duplicate.number) if duplicate.number else "", duplicate.place)
         evidence = sorted(duplicate.evidence, key=lambda item: item[0])[:_MAX_EVIDENCE]  # differences first
-        yield ImportLineOption(MemberImportAction.MERGE, duplicate.name, " · ".join(filter(None, details)), evidence)
+        yield ImportLineOption(MemberImportAction.MERGE, duplicate.name, join_details(*details), evidence)
         yield from (
             ImportLineOption(MemberImportAction.CREATE, _("Somebody else"), _("A new record will be created")),
             skip,

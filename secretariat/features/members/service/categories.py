@@ -35,7 +35,7 @@ class CategoryAndCollegeActions(BaseService):
 
     def remove_category(self, category_id: int) -> None:
         """Remove an unused category. Raises ``InUseError`` if it is in use."""
-        with self._store.write("") as unit:
+        with self._store.write() as unit:
             row = unit.load(Category, category_id)
             unit.label(N_("Category {name} removed"), name=row.name)
             check_row_unreferenced(unit, Category, row.id, row.name)
@@ -50,7 +50,7 @@ class CategoryAndCollegeActions(BaseService):
 
     def remove_college(self, college_id: int) -> None:
         """Remove an unused college. Raises ``InUseError`` if it is in use."""
-        with self._store.write("") as unit:
+        with self._store.write() as unit:
             row = unit.load(College, college_id)
             unit.label(N_("College {name} removed"), name=row.name)
             check_row_unreferenced(unit, College, row.id, row.name)

@@ -27,7 +27,7 @@ class ContactActions(BaseService):
     def add_contact(self, command: AddContact) -> int:
         """Add a person to an organisation and return the contact id. A new representative replaces the old one."""
         contact = command.contact
-        with self._store.write("") as unit:
+        with self._store.write() as unit:
             organisation = unit.get(Party, command.organisation_id)
             since = contact.since or self._today(unit)
             person_id = contact.person_id or find_existing_persons(unit, [contact]).get(build_person_key(contact))
@@ -44,7 +44,7 @@ class ContactActions(BaseService):
 
     def edit_contact(self, command: EditContact) -> None:
         """Change a contact, its person and its roles. Raises ``UserError`` if the record changed meanwhile."""
-        with self._store.write("") as unit:
+        with self._store.write() as unit:
             contact = unit.edit(Contact, command.contact_id, command.version)
             person = unit.get(Party, contact.person_id)
             old_name = person.name
@@ -62,7 +62,7 @@ class ContactActions(BaseService):
 
     def remove_contact(self, contact_id: int, on: date | None = None) -> None:
         """End a contact and its roles on the day before ``on`` (default: today), keeping the person and history."""
-        with self._store.write("") as unit:
+        with self._store.write() as unit:
             contact = unit.load(Contact, contact_id)
             unit.label(N_("Contact {name} removed"), name=unit.get(Party, contact.person_id).name)
             end_contact(unit, contact, on or self._today(unit))
@@ -72,7 +72,7 @@ class ContactActions(BaseService):
 
         Raises ``ValidationError`` if the date is in the future.
         """
-        with self._store.write("") as unit:
+        with self._store.write() as unit:
             person = unit.get(Party, command.party_id)
             if command.given_on > self._today(unit):
                 raise ValidationError({"given_on": UserError(N_("This date is in the future."))})

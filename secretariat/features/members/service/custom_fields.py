@@ -54,7 +54,7 @@ class CustomFieldActions(BaseService):
 
     def remove_custom_field(self, field_id: int) -> None:
         """Remove a custom field and its values."""
-        with self._store.write("") as unit:
+        with self._store.write() as unit:
             row = unit.load(CustomField, field_id)
             unit.label(N_("Field {name} removed"), name=row.name)
             for party in unit.session.query(Party).filter(Party.extra != {}):

@@ -24,12 +24,12 @@ class HouseholdActions(BaseService):
 
     def remove_from_household(self, party_id: int) -> None:
         """Take a person out of their household, if any. A household left with one person is deleted."""
-        with self._store.write("") as unit:
+        with self._store.write() as unit:
             unit.label(N_("{name} removed from the household"), name=unit.get(Party, party_id).name)
             households.remove_from_household(unit, party_id)
 
     def set_guardian(self, minor_id: int, guardian: int | NewGuardian | None) -> int | None:
         """Name, replace or remove a minor's guardian, as :func:`households.set_guardian` does."""
-        with self._store.write("") as unit:
+        with self._store.write() as unit:
             unit.label(N_("Legal guardian of {name} changed"), name=unit.get(Party, minor_id).name)
             return households.set_guardian(unit, minor_id, guardian)

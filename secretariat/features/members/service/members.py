@@ -302,7 +302,7 @@ class MembersService(
 
     def archive_members(self, party_ids: Sequence[int], *, archived: bool = True) -> None:
         """Archive members without deleting anything, or restore them if ``archived`` is false."""
-        with self._store.write("") as unit:
+        with self._store.write() as unit:
             rows = [unit.load(Party, party_id) for party_id in party_ids]
             _set_journal_label(unit, rows, _ARCHIVED if archived else _RESTORED)
             today = self._today(unit)
@@ -322,7 +322,7 @@ class MembersService(
 
         Raises ``InUseError`` if dues or meetings reference one of them.
         """
-        with self._store.write("") as unit:
+        with self._store.write() as unit:
             rows = [unit.load(Party, party_id) for party_id in party_ids]
             _set_journal_label(unit, rows, _DELETED)
             remove_parties(unit, rows)
@@ -356,7 +356,7 @@ class MembersService(
 
     def admit_members(self, command: AdmitMembers) -> int:
         """Admit several members by one decision and return how many changed. Raises ``WrongStateError``."""
-        with self._store.write("") as unit:
+        with self._store.write() as unit:
             assert command.admitted_on is not None
             self._check_not_future(unit, command.admitted_on)
             changed = bulk_admission.apply_admission(unit, command, self._today(unit))

@@ -50,7 +50,7 @@ class SavedListServiceMixin(BaseService):
 
     def remove_saved_list(self, list_id: int) -> None:
         """Delete a saved list without changing any member."""
-        with self._store.write("") as unit:
+        with self._store.write() as unit:
             row = unit.load(SavedList, list_id)
             unit.label(N_("List “{name}” removed"), name=row.name)
             unit.delete(row)

@@ -13,6 +13,7 @@ from secretariat.core.date_parsing import DateTense
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_, _, pgettext
 from secretariat.core.identifier_validation import check_email
+from secretariat.core.locale_formatting import join_details
 from secretariat.core.roles import Permission
 from secretariat.features.members.rules.members import PartyKind
 from secretariat.features.members.ui.shared.field_widgets import FormattedCodeEdit
@@ -136,7 +137,7 @@ class ContactHandoverCard(CardPanel):
         field.activated.connect(lambda _index: self._chosen.update({(title, 0): field.value()}))
         update_hint()
         self.successor = field
-        return _build_line("usercheck", " · ".join(filter(None, (title, departure.assembly))), hint, field)
+        return _build_line("usercheck", join_details(title, departure.assembly), hint, field)
 
     def _build_choice_line(
         self, icon: str, item: ContactAffiliation, stays: str, segments: dict[int, SegmentedControl]
@@ -342,7 +343,7 @@ def _add_new_employer_fields(
     firms = {row.id: row for row in page.model.rows if row.kind is PartyKind.ORGANISATION and row.id != excluded_id}
 
     def describe_firm(id_: int) -> tuple[str, str]:
-        return "ok", " · ".join(filter(None, (_("No. {number}", number=firms[id_].number), firms[id_].city)))
+        return "ok", join_details(_("No. {number}", number=firms[id_].number), firms[id_].city)
 
     unknown = N_("No record has this name. Choose an organisation from the list, or add it as a prospect first.")
     field = NamePicker(map(describe_member, firms.values()), unknown=unknown)

@@ -11,6 +11,7 @@ from PySide6.QtWidgets import QBoxLayout, QSizePolicy, QWidget
 
 from secretariat.core import locale_formatting
 from secretariat.core.i18n import _, pgettext
+from secretariat.core.locale_formatting import join_details
 from secretariat.core.roles import Permission
 from secretariat.core.routes import Route
 from secretariat.features.members.routes import CustomFieldsRoute
@@ -419,7 +420,7 @@ class MemberInspector(Inspector):
         street = ", ".join(part for part in (detail.building, detail.street, detail.locality) if part)
         town = f"{detail.postcode} {detail.city}".strip()
         departement = cell_values.format_departement(detail.departement) if detail.departement else ""
-        second = " · ".join(part for part in (town, departement) if part)
+        second = join_details(town, departement)
         self._address.set_fact(street or second, second if street else "", hint=copy)
         phone = detail.phone or detail.mobile
         self._show_phone(locale_formatting.format_phone(phone) if phone else "")

@@ -13,6 +13,7 @@ from PySide6.QtWidgets import QBoxLayout, QGridLayout, QSizePolicy, QWidget
 
 from secretariat.core import locale_formatting
 from secretariat.core.i18n import _
+from secretariat.core.locale_formatting import join_details
 from secretariat.features.dues.rows.dues import DueRow
 from secretariat.features.dues.rules.settlement import DuesStatus
 from secretariat.features.mail.rows import MessageRow
@@ -108,7 +109,7 @@ class MemberHeader(Panel):
             cell_values.format_employee_count(member.headcount) if is_large and member.headcount is not None else "",
             _("since {year}", year=since.year) if since is not None else "",
         )
-        facts_text = " · ".join(part for part in parts if part)
+        facts_text = join_details(*parts)
         self._facts.setText(facts_text[:1].upper() + facts_text[1:])
         pills = []
         if not setting.is_season_running:
@@ -167,12 +168,12 @@ def build_contact_entry(contact: ContactRow, today: date) -> ListEntry:
     phones = [
         locale_formatting.format_phone(number) for number in dict.fromkeys((contact.mobile, contact.phone)) if number
     ]
-    detail = " · ".join(filter(None, (*phones, contact.function or contact.email)))
+    detail = join_details(*phones, contact.function or contact.email)
     if contact.since is not None and contact.since > today:
         detail = _("from {day} on", day=locale_formatting.format_short_day_month(contact.since, today))
     elif contact.until is not None:
-        detail = " · ".join(
-            filter(None, (_("until {day}", day=locale_formatting.format_short_day_month(contact.until, today)), detail))
+        detail = join_details(
+            _("until {day}", day=locale_formatting.format_short_day_month(contact.until, today)), detail
         )
     return ListEntry(title=contact.name, detail=detail, pills=pills, avatar=True, tip=_("Open the contact"))
 
@@ -188,7 +189,7 @@ def build_relative_entries(detail: MemberDetail) -> dict[int, ListEntry]:
     for title, persons in links:
         for person in persons:
             phone = locale_formatting.format_phone(person.phone) if person.phone and person is detail.guardian else ""
-            text = " · ".join(filter(None, (title, phone)))
+            text = join_details(title, phone)
             entries.setdefault(person.party_id, ListEntry(title=person.name, detail=text, avatar=True, tip=_("Open")))
     return entries
 
@@ -218,7 +219,7 @@ def build_due_entry(due: DueRow, setting: MemberPageSettings) -> ListEntry:
     if due.unpaid > 0 and not due.is_cancelled:
         right = _("{amount} left", amount=right)
     return ListEntry(
-        title=" · ".join(filter(None, (due.label, due.reference))),
+        title=join_details(due.label, due.reference),
         detail=detail,
         right=right,
         icon=icon,
@@ -235,7 +236,7 @@ def build_attendance_entry(attendance: AttendedRow, member_name: str, today: dat
         attendance.person if attendance.person != member_name else "",
     )
     icon = "calendar" if attendance.occasion is GatheringKind.EVENT else "meeting"
-    return ListEntry(title=attendance.title, detail=" · ".join(filter(None, parts)), icon=icon, tip=_("Open"))
+    return ListEntry(title=attendance.title, detail=join_details(*parts), icon=icon, tip=_("Open"))
 
 
 def build_message_entry(message: MessageRow, setting: MemberPageSettings) -> ListEntry:

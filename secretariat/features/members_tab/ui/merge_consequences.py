@@ -8,7 +8,7 @@ from PySide6.QtCore import Qt
 from PySide6.QtWidgets import QLabel, QRadioButton, QSizePolicy, QWidget
 
 from secretariat.core.i18n import _, ngettext
-from secretariat.core.locale_formatting import format_money
+from secretariat.core.locale_formatting import format_money, join_details
 from secretariat.features.ledger.rules.kinds import ZERO
 from secretariat.features.merge.rows import DuplicateDues, MergeEffect, MergePreview
 from secretariat.ui import theme
@@ -83,7 +83,7 @@ class DuplicateDueBox(Panel):
             name = self.fontMetrics().elidedText(
                 card.name, Qt.TextElideMode.ElideMiddle, theme.current().px(_NAME_WIDTH)
             )
-            caption = " · ".join(filter(None, (card.number and _("No. {number}", number=card.number), call.reference)))
+            caption = join_details(card.number and _("No. {number}", number=card.number), call.reference)
             choice = self.choices[call.id] = QRadioButton(f"{amount} · {name}".replace("&", "&&"), self)
             choice.setAccessibleName(f"{amount} · {card.name} · {caption}")
             choice.setChecked(call is duplicate.pick_due_to_keep(chosen)[0])

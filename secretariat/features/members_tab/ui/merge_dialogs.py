@@ -10,7 +10,7 @@ from PySide6.QtWidgets import QAbstractButton, QGridLayout, QSizePolicy, QWidget
 
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_, _, ngettext
-from secretariat.core.locale_formatting import NOTHING, format_date, format_list
+from secretariat.core.locale_formatting import NOTHING, format_date, format_list, join_details
 from secretariat.core.roles import Permission
 from secretariat.core.tones import Tone
 from secretariat.features.members.rows import DuplicatePairRow
@@ -247,7 +247,7 @@ def _build_identical_fields_grid(comparison: MergePreview) -> QGridLayout:
     grid = _build_grid()
     for index, point in enumerate(comparison.same):
         grid.addWidget(label(point.title, "small", wrap=True), index, 0)
-        grid.addWidget(ElidedLabel(" · ".join(filter(None, (point.kept.text, point.kept.note)))), index, 1, 1, 2)
+        grid.addWidget(ElidedLabel(join_details(point.kept.text, point.kept.note)), index, 1, 1, 2)
     return grid
 
 

@@ -14,6 +14,7 @@ from PySide6.QtWidgets import QListView, QPlainTextEdit, QStyle, QStyledItemDele
 
 from secretariat.core import locale_formatting
 from secretariat.core.i18n import _
+from secretariat.core.locale_formatting import join_details
 from secretariat.core.roles import Permission
 from secretariat.core.text_normalization import matches_search_key, search_key
 from secretariat.features.members_tab.rows import MemberTimelineEntry, MemberTimelineTopic
@@ -172,9 +173,7 @@ class _JournalDelegate(QStyledItemDelegate):
             painter.drawPixmap(right - 20, rect.center().y() - 7, icon_pixmap("more", "text2", 16, ratio))
             right -= _MENU_BUTTON_WIDTH
         is_pinned = line.note is not None and line.note.is_pinned
-        when = " · ".join(
-            filter(None, (_("pinned") if is_pinned else "", format_journal_time(line, self._view.lines.today)))
-        )
+        when = join_details(_("pinned") if is_pinned else "", format_journal_time(line, self._view.lines.today))
         time_width = QFontMetrics(small).horizontalAdvance(when) + 2
         left = tile.right() + 13
         half = look.px(18)
@@ -417,7 +416,7 @@ class TimelineEntryDialog(ModalDialog):
         title = _(note.kind.label) if note and note.text.startswith(line.title) else line.title
         is_short = len(line.text) < _SHORT_TEXT_LENGTH and line.text.count("\n") < 5
         size = QSize(680, 320 if is_short else 560)
-        super().__init__(parent, title, " · ".join(filter(None, (when, *people))), size=size)
+        super().__init__(parent, title, join_details(when, *people), size=size)
         self.text = with_accessible_name(QPlainTextEdit(line.text), title)
         self.text.setReadOnly(True)
         self.text.setTabChangesFocus(True)

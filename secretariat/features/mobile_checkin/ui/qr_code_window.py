@@ -12,7 +12,7 @@ from PySide6.QtWidgets import QWidget
 
 from secretariat.core.errors import SecretariatError
 from secretariat.core.i18n import _, ngettext, pgettext
-from secretariat.core.locale_formatting import format_list, format_time
+from secretariat.core.locale_formatting import format_list, format_time, join_details
 from secretariat.core.progress import Progress
 from secretariat.features.events.letter_templates import REGISTRATION
 from secretariat.features.events.routes import WriteToParticipantsRoute
@@ -286,7 +286,7 @@ class MobileCheckInWindow(QWidget, ScanHandler):
         self.title.setText(_("Check-in on phones is off") if trouble and not server else _("Check-in on phones is on"))
         closes = server and format_time(self._context.to_local_time(server.closes_at).time())
         until = _("until {time}, unless you stop it earlier", time=closes) if server else ""
-        self.until.setText(" · ".join(filter(None, (self._event.title, until))))
+        self.until.setText(join_details(self._event.title, until))
         self.code.set_link(server.link if server and is_reached else "")
         self.trouble.setText(trouble)
         self.close_button.setText(_("Stop check-in") if server else _("Close"))

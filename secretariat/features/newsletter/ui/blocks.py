@@ -13,7 +13,7 @@ from PySide6.QtWidgets import QApplication, QCheckBox, QFrame, QGridLayout, QLin
 from secretariat.core.date_parsing import DateTense
 from secretariat.core.errors import StaleRecordError, UserError
 from secretariat.core.i18n import _, ngettext
-from secretariat.core.locale_formatting import format_day_month, format_short_day_month, format_time
+from secretariat.core.locale_formatting import format_day_month, format_short_day_month, format_time, join_details
 from secretariat.core.member_kind import MemberKind
 from secretariat.features.mail.text.template_engine import TemplateType
 from secretariat.features.mail.ui.shared.letter_editor import LetterTemplateEditor
@@ -453,7 +453,7 @@ def format_newcomer_count(issue: IssueDetail) -> str:
 def format_tender_summary(tender: TenderRow) -> str:
     """Format a tender's deadline and domains: « 15 janv. · Cybersécurité, Réseaux »."""
     until = format_short_day_month(tender.answer_by) if tender.answer_by else ""
-    return " · ".join(filter(None, (until, _("Everybody") if tender.is_for_all else ", ".join(tender.domains))))
+    return join_details(until, _("Everybody") if tender.is_for_all else ", ".join(tender.domains))
 
 
 class TenderForm(QWidget):

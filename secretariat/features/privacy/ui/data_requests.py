@@ -12,6 +12,7 @@ from secretariat.core import locale_formatting
 from secretariat.core.date_parsing import DateTense
 from secretariat.core.i18n import _, get_choice_labels
 from secretariat.core.identifier_validation import check_email
+from secretariat.core.locale_formatting import join_details
 from secretariat.core.name_matching import NameChoice
 from secretariat.core.roles import Permission
 from secretariat.core.routes import Route
@@ -44,7 +45,7 @@ def _describe_requester(person: DataSubjectRow | str) -> tuple[str, str]:
     """Return the hint that shows which person was recognised. Any other name is valid, since anybody may ask."""
     if isinstance(person, str):
         return "warning", _("No record has this name. The request will be recorded anyway.")
-    return "ok", " · ".join(filter(None, (person.standing, person.organisation, person.email)))
+    return "ok", join_details(person.standing, person.organisation, person.email)
 
 
 def format_requester(person: DataSubjectRow) -> str:
@@ -202,7 +203,7 @@ class GdprRequestsSection(PrivacySection):
                 width=240,
                 min_width=170,
                 stretch=4,
-                second=lambda row: " · ".join(filter(None, (_(row.kind.label), row.answer))),
+                second=lambda row: join_details(_(row.kind.label), row.answer),
             ),
             TableColumn(
                 key="received_on",

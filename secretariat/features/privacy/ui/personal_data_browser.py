@@ -10,6 +10,7 @@ from PySide6.QtCore import Qt
 from PySide6.QtWidgets import QGridLayout, QWidget
 
 from secretariat.core.i18n import _, for_document, ngettext
+from secretariat.core.locale_formatting import join_details
 from secretariat.core.progress import Progress
 from secretariat.core.roles import Permission
 from secretariat.core.routes import Route
@@ -81,7 +82,7 @@ class PersonalDataSummary(QWidget):
         person = dossier.person
         clear_layout(self._box)
         state = Pill(person.standing, "warn" if person.until and person.until < dossier.on else "neutral", small=True)
-        subtitle = " · ".join(filter(None, (person.organisation, person.email)))
+        subtitle = join_details(person.organisation, person.email)
         name = column(label(person.name, "sub", wrap=True), label(subtitle, "small", wrap=True), spacing=1)
         fill_layout(self._box, wrap_layout(row(Avatar(person.name, 40), (name, 1), state, spacing=12)))
         if person.standing:
@@ -123,9 +124,7 @@ def _build_field_grid(part: DossierSection) -> QWidget:
 
 
 def _build_latest_rows(part: DossierSection) -> QWidget:
-    labels = [
-        label(_truncate(" · ".join(filter(None, cells))), wrap=True) for cells in reversed(part.rows[-_MAX_ROWS:])
-    ]
+    labels = [label(_truncate(join_details(*cells)), wrap=True) for cells in reversed(part.rows[-_MAX_ROWS:])]
     if (more := len(part.rows) - _MAX_ROWS) > 0:
         labels.append(label(ngettext("and {count} other, in the PDF", "and {count} others, in the PDF", more), "small"))
     return wrap_layout(column(*labels, spacing=4))

@@ -6,6 +6,7 @@ from PySide6.QtWidgets import QSizePolicy, QWidget
 
 from secretariat.core import locale_formatting
 from secretariat.core.i18n import _
+from secretariat.core.locale_formatting import join_details
 from secretariat.core.routes import Route
 from secretariat.ui.context import UiContext
 from secretariat.ui.kit.settings_section import SettingsSection
@@ -19,7 +20,7 @@ PERSON_COLUMNS = (
         kind="two_lines",
         sort=lambda row: row.sort_key,
         width=220,
-        second=lambda row: " · ".join(filter(None, (row.organisation, row.email))),
+        second=lambda row: join_details(row.organisation, row.email),
         min_width=170,
         stretch=4,
     ),

@@ -13,7 +13,14 @@ from PySide6.QtGui import QResizeEvent
 from PySide6.QtWidgets import QApplication, QBoxLayout, QFrame, QGridLayout, QLabel, QWidget
 
 from secretariat.core.i18n import _, ngettext
-from secretariat.core.locale_formatting import format_date, format_list, format_long_date, format_money, format_percent
+from secretariat.core.locale_formatting import (
+    format_date,
+    format_list,
+    format_long_date,
+    format_money,
+    format_percent,
+    join_details,
+)
 from secretariat.core.roles import Permission
 from secretariat.features.projects import text as projects_text
 from secretariat.features.projects.rows import FollowUpRow, LabelRulesRow, OpinionRow, ProjectRow, ReviewRow
@@ -190,7 +197,7 @@ def build_opinion_card(project: ProjectRow, opinion: OpinionRow, on_action: Proj
         _("notified on {date}", date=format_date(opinion.notified_on)) if opinion.notified_on else "",
     )
     if any(facts):
-        card.add(label(" · ".join(filter(None, facts)), "small", wrap=True))
+        card.add(label(join_details(*facts), "small", wrap=True))
     return card
 
 
@@ -213,7 +220,7 @@ def build_follow_up_card(
         )
     for news in reversed(project.follow_ups):
         jobs = ngettext("{count} job created", "{count} jobs created", news.jobs) if news.jobs else ""
-        title = " · ".join(filter(None, (format_date(news.noted_on), _(news.advance.label), jobs)))
+        title = join_details(format_date(news.noted_on), _(news.advance.label), jobs)
         tools = (
             (
                 icon_button(
@@ -282,11 +289,7 @@ def build_project_deadlines_card(project: ProjectRow, delays: ProjectLeadTimes, 
             look = ("alert", "bad")
         else:
             look = None
-        card.add(
-            _build_icon_row(
-                *(look or ("clock", "text2")), title, " · ".join(filter(None, (format_long_date(day), more)))
-            )
-        )
+        card.add(_build_icon_row(*(look or ("clock", "text2")), title, join_details(format_long_date(day), more)))
     card.add(
         _build_icon_row("calendar", "text2", _("Call closing date"), format_long_date(project.closes_on)),
         explanation,
@@ -424,7 +427,7 @@ class ProjectView(QFrame):
                 project.carrier,
                 projects_text.format_project_call(project),
             )
-            self.heading.subtitle.setText(" · ".join(filter(None, subtitle_parts)))
+            self.heading.subtitle.setText(join_details(*subtitle_parts))
 
     def resizeEvent(self, event: QResizeEvent) -> None:
         """Refit the heading, and stack the two columns when the view is narrow."""

@@ -12,7 +12,7 @@ from PySide6.QtGui import QFontMetrics
 from PySide6.QtWidgets import QStackedWidget
 
 from secretariat.core.i18n import N_, _
-from secretariat.core.locale_formatting import NOTHING, format_short_day_month, join_texts
+from secretariat.core.locale_formatting import NOTHING, format_short_day_month, join_details, join_texts
 from secretariat.core.routes import AllTasksRoute, EventRoute, MemberRoute, Route
 from secretariat.features.dues.routes import MemberDuesRoute
 from secretariat.features.mail.routes import MailingRoute
@@ -190,7 +190,7 @@ class DrillDownPanel(Panel):
         self._set_header(
             _("Details of this figure"),
             _("{name}: {figures}", name=indicator_label, figures=value),
-            " · ".join(filter(None, about)),
+            join_details(*about),
             reports_text.format_figure_definition(report, figure),
             recount_notice if figure.key in detail.changed else "",
         )

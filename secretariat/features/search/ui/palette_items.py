@@ -8,7 +8,7 @@ from datetime import date
 from functools import cached_property
 
 from secretariat.core.i18n import _
-from secretariat.core.locale_formatting import format_short_day_month
+from secretariat.core.locale_formatting import format_short_day_month, join_details
 from secretariat.core.routes import EventRoute, HelpRoute, MemberRoute, Route
 from secretariat.core.search_excerpts import HighlightedText, highlight_matches
 from secretariat.core.search_query import SearchQuery
@@ -94,7 +94,7 @@ class PaletteItem:
         if result is not None and result.group is SearchGroup.PHONES:
             return result.matched_phone[1]
         day = result.entry.day if result is not None and result.group is not SearchGroup.OCCASIONS else None
-        return " · ".join(filter(None, (near, format_short_day_month(day, today) if day else "")))
+        return join_details(near, format_short_day_month(day, today) if day else "")
 
 
 @dataclass(frozen=True, slots=True)

@@ -386,7 +386,7 @@ def _date_columns() -> tuple[TableColumn, ...]:
             width=220,
             min_width=120,
             stretch=1,
-            second=lambda entry: " · ".join(filter(None, (entry.hour, entry.place))),
+            second=lambda entry: join_details(entry.hour, entry.place),
         ),
         TableColumn(
             key="present",

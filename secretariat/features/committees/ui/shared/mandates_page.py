@@ -15,7 +15,7 @@ from PySide6.QtWidgets import QComboBox, QStackedWidget, QWidget
 from secretariat.application import Application
 from secretariat.core.date_parsing import DateTense
 from secretariat.core.i18n import _, pgettext
-from secretariat.core.locale_formatting import format_short_date
+from secretariat.core.locale_formatting import format_short_date, join_details
 from secretariat.core.roles import Permission
 from secretariat.core.text_normalization import search_key
 from secretariat.core.tones import Tone
@@ -116,7 +116,7 @@ def _format_origin(mandate: MandateRow) -> str:
     lot = "" if mandate.lot is None else _("renewal group {number}", number=mandate.lot)
     if mandate.origin is MandateOrigin.ELECTED and (lot or mandate.body_kind in JOINABLE_KINDS):
         return lot
-    return " · ".join(part for part in (_(ORIGIN_LABELS[mandate.origin]), lot) if part)
+    return join_details(_(ORIGIN_LABELS[mandate.origin]), lot)
 
 
 MANDATES = "mandates"

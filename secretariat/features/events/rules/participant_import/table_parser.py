@@ -14,6 +14,7 @@ from typing import NamedTuple
 from secretariat.core.date_parsing import DateTense, parse_date
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_
+from secretariat.core.locale_formatting import join_details
 from secretariat.core.money import Currency, check_amount
 from secretariat.core.text_normalization import collapse_spaces, is_named_in, is_same_name, name_key, split_words
 from secretariat.core.total_row_detection import is_likely_total
@@ -321,7 +322,7 @@ class _ParticipantTableReader:
             ticket=self._read_ticket(row),
             reference=cell(ParticipantColumn.ORDER),
             ordered_at=self._parse_time(cell(ParticipantColumn.DAY)),
-            status=" · ".join(filter(None, map(cell, _ANSWER_COLUMNS))),
+            status=join_details(*map(cell, _ANSWER_COLUMNS)),
             tariff=cell(ParticipantColumn.TARIFF),
             amount=amount,
             is_final_price=self._is_sold and self._is_final_price(row),
@@ -355,7 +356,7 @@ class _ParticipantTableReader:
         status = self.get_cell(row, ParticipantColumn.STATUS)
         if is_disputed or any(word.startswith(("partiel", "partial")) for word in split_words(status)):
             parts.append(status)
-        return " · ".join(filter(None, parts))
+        return join_details(*parts)
 
     def _parse_time(self, cell: str) -> datetime | None:
         """Return the time of an answer or an order; a day without a year, such as « 16.12 », is the last such day."""

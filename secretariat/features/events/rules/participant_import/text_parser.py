@@ -8,6 +8,7 @@ from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from itertools import takewhile
 
+from secretariat.core.locale_formatting import join_details
 from secretariat.core.name_recognition import is_civility, is_first_name, is_organisation_name, is_person_name
 from secretariat.core.text_normalization import collapse_spaces, name_key, normalize, split_words
 from secretariat.features.events.rules.participant_import.columns import has_participant_headers
@@ -213,7 +214,7 @@ def _parse_list_entry(typed: str, start: int, directory: DirectoryIndex, is_sign
         span = (offset, offset + len(name)) if len(names) > 1 and offset >= 0 else (0, len(typed))
         email = emails[0] if emails and len(names) == 1 else ""
         line = _build_line(name, organisation, email, (start + span[0], start + span[1]))
-        people.append(replace(line, note=" · ".join(filter(None, (line.note, *remarks)))))
+        people.append(replace(line, note=join_details(line.note, *remarks)))
     if not companions:
         return people
     for rank in range(1, int(companions[1] or 1) + 1):

@@ -17,6 +17,7 @@ from PySide6.QtWidgets import QCheckBox, QProgressBar, QWidget
 from secretariat.core import locale_formatting
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_, _, ngettext, pgettext
+from secretariat.core.locale_formatting import join_details
 from secretariat.core.roles import Permission
 from secretariat.core.tones import Tone
 from secretariat.features.events.commands.tickets import ImportParticipants, ParticipantFile
@@ -185,7 +186,7 @@ class ParticipantImportFrame(ModalDialog):
         if file is not None and not (prices.member or prices.guest):
             parts.append(_("free of charge"))
         parts.append(_("registrations closed") if event.state is EventState.CLOSED else "")
-        self.set_subtitle(" · ".join(filter(None, parts)))
+        self.set_subtitle(join_details(*parts))
 
     def update_empty_state(self) -> None:
         """Replace the table with an explanation when it has no visible line."""

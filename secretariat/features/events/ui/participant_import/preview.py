@@ -10,7 +10,7 @@ from PySide6.QtGui import QKeyEvent, QMouseEvent, QTextCursor
 from PySide6.QtWidgets import QPlainTextEdit, QTextEdit, QWidget
 
 from secretariat.core.i18n import _, ngettext, pgettext
-from secretariat.core.locale_formatting import format_day_month, format_money
+from secretariat.core.locale_formatting import format_day_month, format_money, join_details
 from secretariat.core.tones import Tone
 from secretariat.features.dues.text.dues_phrases import format_payment_method
 from secretariat.features.events.rows.participant_import import ParticipantImportDetail
@@ -360,7 +360,7 @@ def _format_card_titles(candidate: ParticipantCandidate, step: ParticipantImport
     if candidate.sort is ParticipantCandidateKind.KNOWN:
         if candidate.name == step.line.name and candidate.organisation_name:
             return candidate.organisation_name, candidate.function
-        return candidate.name, " · ".join(filter(None, (candidate.organisation_name, candidate.function)))
+        return candidate.name, join_details(candidate.organisation_name, candidate.function)
     if candidate.sort is ParticipantCandidateKind.NEW_CONTACT:
         return _("New contact"), candidate.organisation_name
     if candidate.sort is ParticipantCandidateKind.SAME:

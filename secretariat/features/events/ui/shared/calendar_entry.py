@@ -6,6 +6,7 @@ from dataclasses import dataclass
 from datetime import date, datetime
 
 from secretariat.core import locale_formatting
+from secretariat.core.locale_formatting import join_details
 from secretariat.core.routes import EventRoute, Route
 from secretariat.core.tones import Tone
 from secretariat.features.events.rows.events import EventRow
@@ -59,7 +60,7 @@ class EventCalendarEntry:
     def sentence(self) -> str:
         """Return a one-line description of the entry for tooltips and screen readers."""
         parts = (self.title, event_text.format_long_schedule(self.starts_at, self.ends_at), self.place, self.state.text)
-        return " · ".join(part for part in parts if part)
+        return join_details(*parts)
 
 
 def build_event_entry(row: EventRow) -> EventCalendarEntry:

@@ -7,6 +7,7 @@ from typing import NamedTuple
 
 from secretariat.core import locale_formatting
 from secretariat.core.i18n import _, ngettext
+from secretariat.core.locale_formatting import join_details
 from secretariat.core.tones import Tone
 from secretariat.features.events.rows.events import (
     EventCardHolder,
@@ -84,7 +85,7 @@ def build_promotion_message(promoted: Sequence[PromotedParticipant]) -> CheckInM
     text = ngettext("The place goes to {names}", "The places go to {names}", len(promoted), names=names)
     if len(promoted) == 1:
         phone = locale_formatting.format_phone(promoted[0].phone) if promoted[0].phone else ""
-        contact_details = " · ".join(filter(None, (phone, promoted[0].email)))
+        contact_details = join_details(phone, promoted[0].email)
         return CheckInMessage(
             "warn", text, contact_details or _("No phone number or e-mail address is known. Notify them another way.")
         )

@@ -8,6 +8,7 @@ from functools import partial
 
 from secretariat.core import locale_formatting
 from secretariat.core.i18n import N_, _, ngettext, pgettext
+from secretariat.core.locale_formatting import join_details
 from secretariat.core.text_normalization import matches_search_key, search_key
 from secretariat.core.tones import Tone
 from secretariat.features.events.rows.events import EventDetail, EventRow, RegistrationRow
@@ -142,7 +143,7 @@ def format_venue(detail: EventDetail) -> str:
         parts[0] = _("Video conference")
     if row.capacity is not None:
         parts.append(ngettext("{count} place", "{count} places", row.capacity))
-    return " · ".join(part for part in parts if part)
+    return join_details(*parts)
 
 
 def format_prices(detail: EventDetail) -> str:

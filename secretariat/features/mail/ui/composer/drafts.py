@@ -12,6 +12,7 @@ from PySide6.QtWidgets import QPushButton
 
 from secretariat.core.draft_storage import Draft
 from secretariat.core.i18n import _, ngettext
+from secretariat.core.locale_formatting import join_details
 from secretariat.core.routes import Route
 from secretariat.features.association.default_letter_texts import load_default_template
 from secretariat.features.mail.correspondence import Correspondence
@@ -142,7 +143,7 @@ class LetterDraftsMenu:
             )
         custom_lines = (line for line in body.splitlines() if line not in default_body)
         excerpt = shorten(_TEMPLATE_SYNTAX.sub("", " ".join(custom_lines)), _EXCERPT_LENGTH, placeholder="…")
-        return " · ".join(filter(None, (draft["title"], excerpt)))
+        return join_details(draft["title"], excerpt)
 
     def _discard(self, name: str) -> None:
         drafts = self._context.drafts

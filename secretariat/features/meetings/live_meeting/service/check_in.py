@@ -64,7 +64,7 @@ class MeetingCheckInActions(LiveMeetingServiceBase):
 
     def check_in(self, command: MeetingCheckIn) -> MeetingCheckInResult:
         """Record an arrival, or a switch between room and video. Raises ``AlreadyPresentError``."""
-        with self._store.write("") as unit:
+        with self._store.write() as unit:
             meeting = lock_meeting(unit, command.meeting_id)
             check_meeting_editable(meeting)
             self._ensure_live_meeting(unit, meeting)
@@ -133,7 +133,7 @@ class MeetingCheckInActions(LiveMeetingServiceBase):
 
     def check_out(self, command: MeetingCheckOut) -> int:
         """Record a departure, with any proxy given on leaving, and return the id of the movement."""
-        with self._store.write("") as unit:
+        with self._store.write() as unit:
             meeting = lock_meeting(unit, command.meeting_id)
             check_meeting_editable(meeting)
             name = unit.get(Party, command.party_id).name
@@ -150,7 +150,7 @@ class MeetingCheckInActions(LiveMeetingServiceBase):
 
     def remove_arrival(self, meeting_id: int, party_id: int) -> None:
         """Delete a party's latest arrival, recorded by mistake. Raises ``UserError`` once a vote has relied on it."""
-        with self._store.write("") as unit:
+        with self._store.write() as unit:
             check_meeting_editable(lock_meeting(unit, meeting_id))
             name = unit.get(Party, party_id).name
             unit.label(N_("Arrival or departure of {name} removed"), name=name)
@@ -169,7 +169,7 @@ class MeetingCheckInActions(LiveMeetingServiceBase):
 
         It applies from now on: the opening and earlier votes keep their figures. Raises ``NotOnRollError``.
         """
-        with self._store.write("") as unit:
+        with self._store.write() as unit:
             meeting = lock_meeting(unit, command.meeting_id)
             check_meeting_editable(meeting)
             self._ensure_live_meeting(unit, meeting)
@@ -196,7 +196,7 @@ class MeetingCheckInActions(LiveMeetingServiceBase):
 
         Raises ``NotOnRollError`` if nobody is missing. Earlier figures stay as they were.
         """
-        with self._store.write("") as unit:
+        with self._store.write() as unit:
             meeting = lock_meeting(unit, meeting_id)
             check_meeting_editable(meeting)
             statutes = load_meeting_statutes(unit.session, meeting)

@@ -147,7 +147,7 @@ class NoteActions(LiveMeetingServiceBase):
 
     def take_note(self, command: TakeNote) -> int:
         """Add or change a note for the minutes and return its id."""
-        with self._store.write("") as unit:
+        with self._store.write() as unit:
             meeting = unit.get(Meeting, command.meeting_id)
             check_meeting_editable(meeting)
             unit.label(N_("Note added to “{title}”"), title=meeting.title)
@@ -181,7 +181,7 @@ class LiveMeetingService(MeetingCheckInActions, NoteActions):
 
     def open_meeting(self, command: OpenLiveMeeting) -> None:
         """Open a meeting and freeze its roll. A missing quorum does not prevent the opening."""
-        with self._store.write("") as unit:
+        with self._store.write() as unit:
             meeting = lock_meeting(unit, command.meeting_id)
             unit.label(N_("Meeting “{title}” opened"), title=meeting.title)
             self._open(unit, meeting, command)
@@ -217,7 +217,7 @@ class LiveMeetingService(MeetingCheckInActions, NoteActions):
         Until a vote is opened or the chair leaves, this corrects the names. After that it records a handover, and empty
         fields keep their value. Raises ``InvalidMeetingTimeError``.
         """
-        with self._store.write("") as unit:
+        with self._store.write() as unit:
             meeting = lock_meeting(unit, command.meeting_id)
             unit.label(N_("Officers of meeting “{title}” recorded"), title=meeting.title)
             check_meeting_editable(meeting)
@@ -234,7 +234,7 @@ class LiveMeetingService(MeetingCheckInActions, NoteActions):
 
     def pause(self, meeting_id: int, at: datetime | None = None) -> None:
         """Suspend the meeting."""
-        with self._store.write("") as unit:
+        with self._store.write() as unit:
             meeting = self._lock_open_meeting(unit, meeting_id)
             unit.label(N_("Meeting “{title}” suspended"), title=meeting.title)
             if _find_running_pause(unit, meeting_id) is not None:
@@ -246,7 +246,7 @@ class LiveMeetingService(MeetingCheckInActions, NoteActions):
 
     def resume(self, meeting_id: int, at: datetime | None = None) -> None:
         """Resume a suspended meeting."""
-        with self._store.write("") as unit:
+        with self._store.write() as unit:
             meeting = self._lock_open_meeting(unit, meeting_id)
             unit.label(N_("Meeting “{title}” resumed"), title=meeting.title)
             pause = _find_running_pause(unit, meeting_id)
@@ -260,12 +260,12 @@ class LiveMeetingService(MeetingCheckInActions, NoteActions):
         Voted elections are closed too and their winners get mandates. Raises ``UserError`` if this fails or a vote is
         still open.
         """
-        with self._store.write("") as unit:
+        with self._store.write() as unit:
             self._close(unit, meeting_id, at, without_quorum=without_quorum)
 
     def record_quorum_failure(self, command: OpenLiveMeeting) -> None:
         """Open a meeting and close it for lack of a quorum in one action, so that undoing it returns to check-in."""
-        with self._store.write("") as unit:
+        with self._store.write() as unit:
             meeting = lock_meeting(unit, command.meeting_id)
             if meeting.state is not MeetingState.OPEN:
                 self._open(unit, meeting, command)

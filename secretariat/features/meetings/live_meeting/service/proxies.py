@@ -64,7 +64,7 @@ class ProxiesService(LiveMeetingServiceBase):
         With ``even_if_void`` it is recorded anyway: it is listed with the reason and carries no vote.
         """
         assert command.giver_id is not None
-        with self._store.write("") as unit:
+        with self._store.write() as unit:
             meeting = unit.get(Meeting, command.meeting_id)
             giver = unit.get(Party, command.giver_id).name
             unit.label(N_("Proxy of {name} recorded"), name=giver)
@@ -104,7 +104,7 @@ class ProxiesService(LiveMeetingServiceBase):
 
     def assign(self, proxy_id: int, holder_id: int, version: int | None = None) -> None:
         """Assign a blank proxy, or one that its holder cannot use, to another holder."""
-        with self._store.write("") as unit:
+        with self._store.write() as unit:
             proxy = unit.load(Proxy, proxy_id, version)
             meeting = lock_meeting(unit, proxy.meeting_id)
             _check_proxies_editable(unit, meeting)
@@ -165,7 +165,7 @@ class ProxiesService(LiveMeetingServiceBase):
 
     def withdraw(self, proxy_id: int, reason: str = "", version: int | None = None) -> None:
         """Withdraw a proxy at its giver's request. The proxy stays in the list."""
-        with self._store.write("") as unit:
+        with self._store.write() as unit:
             proxy = unit.load(Proxy, proxy_id, version)
             meeting = unit.get(Meeting, proxy.meeting_id)
             _check_proxies_editable(unit, meeting)
@@ -178,7 +178,7 @@ class ProxiesService(LiveMeetingServiceBase):
 
     def overrule(self, proxy_id: int, version: int | None = None) -> None:
         """Count a void proxy all the same, which the minutes state. Raises ``InvalidProxyError``."""
-        with self._store.write("") as unit:
+        with self._store.write() as unit:
             proxy = unit.load(Proxy, proxy_id, version)
             meeting = lock_meeting(unit, proxy.meeting_id)
             name = unit.get(Party, proxy.giver_id).name
@@ -193,7 +193,7 @@ class ProxiesService(LiveMeetingServiceBase):
 
     def remove(self, proxy_id: int, version: int | None = None) -> None:
         """Delete a proxy entered by mistake."""
-        with self._store.write("") as unit:
+        with self._store.write() as unit:
             proxy = unit.load(Proxy, proxy_id, version)
             meeting = unit.get(Meeting, proxy.meeting_id)
             name = unit.get(Party, proxy.giver_id).name

@@ -107,7 +107,7 @@ class MinuteBookService(MinutesOutputActions, MinuteBookVerificationActions):
         They are dated ``on`` (default today) at ``place``, and the meeting is recorded as held. Minutes signed with an
         earlier program version are added as they are. Raises ``MinutesIncompleteError`` or ``MinutesStateError``.
         """
-        with self._store.write("") as unit:
+        with self._store.write() as unit:
             meeting = lock_meeting(unit, meeting_id)
             today = self._today(unit)
             unit.label(N_("Minutes of “{title}” sealed"), title=meeting.title)
@@ -124,7 +124,7 @@ class MinuteBookService(MinutesOutputActions, MinuteBookVerificationActions):
 
     def correct(self, meeting_id: int) -> None:
         """Make finished minutes a draft again, whose text and facts can change. Their versions stay in the book."""
-        with self._store.write("") as unit:
+        with self._store.write() as unit:
             meeting = lock_meeting(unit, meeting_id)
             unit.label(N_("Correction of “{title}” started"), title=meeting.title)
             unit.is_undoable = False  # An undo would lock the meeting again without checking its facts.
@@ -143,7 +143,7 @@ class MinuteBookService(MinutesOutputActions, MinuteBookVerificationActions):
 
     def discard_correction(self, meeting_id: int) -> None:
         """Return to the last version of formal minutes. Raises ``MinutesStateError`` if a fact was changed since."""
-        with self._store.write("") as unit:
+        with self._store.write() as unit:
             meeting = lock_unsigned_meeting(unit, meeting_id)
             unit.label(N_("Correction of “{title}” discarded"), title=meeting.title)
             unit.is_undoable = False
@@ -167,7 +167,7 @@ class MinuteBookService(MinutesOutputActions, MinuteBookVerificationActions):
 
         The date defaults to that of the approving meeting, else today. Raises ``MinutesStateError``.
         """
-        with self._store.write("") as unit:
+        with self._store.write() as unit:
             meeting = unit.load(Meeting, meeting_id)
             unit.label(N_("Minutes of “{title}” approved"), title=meeting.title)
             check_minutes_finished(meeting)

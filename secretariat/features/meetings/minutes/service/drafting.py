@@ -60,7 +60,7 @@ class MinutesTextActions(MeetingsServiceBase):
 
     def save_text(self, meeting_id: int, before: str | None, text: str) -> None:
         """Save the minutes' text. Raises ``StaleRecordError`` unless the stored text is ``before``, if given."""
-        with self._store.write("") as unit:
+        with self._store.write() as unit:
             meeting = lock_unsigned_meeting(unit, meeting_id)
             unit.label(N_("Minutes of “{title}” saved"), title=meeting.title)
             minutes = get_or_create_minutes(unit, meeting)
@@ -72,7 +72,7 @@ class MinutesTextActions(MeetingsServiceBase):
 
     def begin_minutes(self, meeting_id: int) -> None:
         """Generate a meeting's minutes from its records, keeping draft text that repeats no fact."""
-        with self._store.write("") as unit:
+        with self._store.write() as unit:
             meeting = lock_unsigned_meeting(unit, meeting_id)
             unit.label(N_("Minutes of “{title}” generated from the records"), title=meeting.title)
             minutes = get_or_create_minutes(unit, meeting)
@@ -87,7 +87,7 @@ class MinutesTextActions(MeetingsServiceBase):
         A meeting that is still to come becomes convened. Raises ``ValidationError`` for a day after the meeting or in
         the future.
         """
-        with self._store.write("") as unit:
+        with self._store.write() as unit:
             meeting = lock_unsigned_meeting(unit, command.meeting_id)
             today = self._today(unit)
             unit.label(N_("{title} convened"), title=meeting.title)
@@ -114,7 +114,7 @@ class MinutesTextActions(MeetingsServiceBase):
 
         Raises ``ValidationError`` on ``sent_on_<rank in days>`` for a day that is impossible.
         """
-        with self._store.write("") as unit:
+        with self._store.write() as unit:
             meeting = lock_unsigned_meeting(unit, command.meeting_id)
             today = self._today(unit)
             unit.label(N_("Convocation of “{title}” corrected"), title=meeting.title)
@@ -157,7 +157,7 @@ class MinutesTextActions(MeetingsServiceBase):
 
     def rename_annex(self, annex_id: int, title: str) -> None:
         """Rename an annex; an empty title falls back to its file name."""
-        with self._store.write("") as unit:
+        with self._store.write() as unit:
             annex = unit.get(Annex, annex_id)
             meeting = lock_unsigned_meeting(unit, annex.meeting_id)
             annex.title = collapse_spaces(title) or annex.file_name
@@ -166,7 +166,7 @@ class MinutesTextActions(MeetingsServiceBase):
 
     def remove_annex(self, annex_id: int) -> None:
         """Delete an annex of the minutes; later annexes are renumbered."""
-        with self._store.write("") as unit:
+        with self._store.write() as unit:
             annex = unit.get(Annex, annex_id)
             meeting = lock_unsigned_meeting(unit, annex.meeting_id)
             unit.label(N_("Annex “{title}” removed"), title=annex.title)

@@ -59,7 +59,7 @@ class ProceedingsCorrectionActions(MinutesTextActions):
 
         The voters and quorum of later votes are recomputed.
         """
-        with self._store.write("") as unit:
+        with self._store.write() as unit:
             meeting, live_meeting = self._lock_closed_meeting(unit, command.meeting_id)
             before = self._load_live_detail(unit, meeting)
             elector = next((other for other in before.electors if other.party_id == command.party_id), None)
@@ -103,7 +103,7 @@ class ProceedingsCorrectionActions(MinutesTextActions):
 
     def remove_movement(self, movement_id: int) -> None:
         """Delete a wrongly recorded arrival or departure, with any proxy given on leaving."""
-        with self._store.write("") as unit:
+        with self._store.write() as unit:
             movement = unit.get(AttendeeMovement, movement_id)
             meeting, _live_meeting = self._lock_closed_meeting(unit, movement.meeting_id)
             before = self._load_live_detail(unit, meeting)
@@ -116,7 +116,7 @@ class ProceedingsCorrectionActions(MinutesTextActions):
 
     def correct_pause(self, command: CorrectPause) -> int:
         """Add or correct a suspension after the meeting and return its id."""
-        with self._store.write("") as unit:
+        with self._store.write() as unit:
             meeting, live_meeting = self._lock_closed_meeting(unit, command.meeting_id)
             unit.label(N_("Suspension of “{title}” recorded"), title=meeting.title)
             for at in (command.from_at, command.to_at):
@@ -173,7 +173,7 @@ class ProceedingsCorrectionActions(MinutesTextActions):
 
     def correct_opening(self, command: CorrectOpening) -> None:
         """Correct a meeting's chair, secretary, tellers, date, title, place, and opening and closing times."""
-        with self._store.write("") as unit:
+        with self._store.write() as unit:
             meeting = lock_unsigned_meeting(unit, command.meeting_id)
             unit.label(N_("Officers of meeting “{title}” recorded"), title=meeting.title)
             if command.over is not None:

@@ -54,7 +54,7 @@ class TypedUpActions(MinutesTextActions):
 
     def type_up_election(self, command: TypeUpElection) -> int:
         """Record or correct the result of an election, with the mandates from that day, and return its id."""
-        with self._store.write("") as unit:
+        with self._store.write() as unit:
             meeting = lock_unsigned_meeting(unit, command.meeting_id)
             is_to_come = meeting.held_on > self._today(unit) and meeting.state in (
                 MeetingState.DRAFT,
@@ -95,7 +95,7 @@ class TypedUpActions(MinutesTextActions):
 
     def write_topic(self, command: SaveAgendaItem) -> int:
         """Add or change an agenda item, even after its meeting, and return its id."""
-        with self._store.write("") as unit:
+        with self._store.write() as unit:
             meeting = lock_unsigned_meeting(unit, command.meeting_id)
             former_position = unit.get(MeetingAgendaItem, command.item_id).position if command.item_id else None
             item = store_agenda_item(unit, meeting, command, self._today(unit))
@@ -106,7 +106,7 @@ class TypedUpActions(MinutesTextActions):
 
     def move_topic(self, item_id: int, position: int) -> None:
         """Move an agenda item, with its text and its votes, to a position counted from 1."""
-        with self._store.write("") as unit:
+        with self._store.write() as unit:
             item = unit.get(MeetingAgendaItem, item_id)
             meeting = lock_unsigned_meeting(unit, item.meeting_id)
             unit.label(N_("Agenda item “{title}” moved"), title=item.title)
@@ -116,7 +116,7 @@ class TypedUpActions(MinutesTextActions):
 
     def skip_topic(self, item_id: int) -> None:
         """Note that an agenda item was not dealt with, and drop the votes that it awaited."""
-        with self._store.write("") as unit:
+        with self._store.write() as unit:
             meeting, item = _clear_item(unit, item_id, N_("Agenda item “{title}” changed"))
             item.ballot = Ballot.NONE
             item.is_dropped = True
@@ -126,7 +126,7 @@ class TypedUpActions(MinutesTextActions):
 
     def remove_topic(self, item_id: int) -> None:
         """Delete an agenda item with the votes typed up under it. Its notes and typed text stay in the minutes."""
-        with self._store.write("") as unit:
+        with self._store.write() as unit:
             meeting, item = _clear_item(unit, item_id, N_("Agenda item “{title}” removed"))
             check_agenda_not_fixed(meeting)
             for note in load_records_by(unit.session, LiveMeetingNote.agenda_item_id, item_id):

@@ -89,7 +89,7 @@ class RecountActions(MinutesTextActions):
         Raises ``InconsistentCountsError``, or ``ResultWouldChangeError`` if the winners would differ, since mandates
         were already granted.
         """
-        with self._store.write("") as unit:
+        with self._store.write() as unit:
             round_ = unit.get(ElectionRound, command.round_id)
             election = unit.get(Election, round_.election_id)
             meeting = lock_unsigned_meeting(unit, election.meeting_id)
@@ -134,7 +134,7 @@ class RecountActions(MinutesTextActions):
 
     def correct_roll_call(self, command: CorrectRollCall) -> None:
         """Correct a voter's roll-call choice and decide the vote again. Raises ``NotAVoterError``."""
-        with self._store.write("") as unit:
+        with self._store.write() as unit:
             resolution = unit.get(Resolution, command.resolution_id)
             meeting = lock_unsigned_meeting(unit, resolution.meeting_id)
             if resolution.figures is None:
@@ -161,7 +161,7 @@ class VoteCorrectionActions(MinutesTextActions):
 
     def write_resolution(self, command: WriteResolution) -> None:
         """Complete or correct a resolution's text, voted or not, without changing its figures."""
-        with self._store.write("") as unit:
+        with self._store.write() as unit:
             resolution = unit.get(Resolution, command.resolution_id)
             meeting = lock_unsigned_meeting(unit, resolution.meeting_id)
             unit.label(N_("Text of resolution {number} recorded"), number=resolution.number)
@@ -181,7 +181,7 @@ class VoteCorrectionActions(MinutesTextActions):
         a slate never voted on; ``ResultWouldChangeError`` if a slate's result would change; another ``UserError`` for
         a wrong time, too many votes or an unsettled tie.
         """
-        with self._store.write("") as unit:
+        with self._store.write() as unit:
             meeting = lock_unsigned_meeting(unit, command.meeting_id)
             _check_vote_time(unit, meeting, command, self._today(unit))
             resolution = _get_or_add_resolution(unit, meeting, command)
@@ -214,7 +214,7 @@ class VoteCorrectionActions(MinutesTextActions):
 
     def set_mandate_end(self, election_id: int, ends_on: date) -> None:
         """Set the date on which the mandates of an election's winners end."""
-        with self._store.write("") as unit:
+        with self._store.write() as unit:
             election = unit.get(Election, election_id)
             meeting = lock_unsigned_meeting(unit, election.meeting_id)
             unit.label(N_("End of the mandates of “{title}” recorded"), title=election.title)

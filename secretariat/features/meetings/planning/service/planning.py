@@ -298,7 +298,7 @@ class MeetingPlanningService(BaseService):
 
         Raises ``NoSuggestionError`` if none of them is still suggested.
         """
-        with self._store.write("") as unit:
+        with self._store.write() as unit:
             meeting = unit.get(Meeting, command.meeting_id)
             check_meeting_editable(meeting)
             check_agenda_not_fixed(meeting)
@@ -329,7 +329,7 @@ class MeetingPlanningService(BaseService):
         Raises ``NoSecondMeetingError`` or ``SecondMeetingTooEarlyError`` (AG-11).
         """
         assert command.held_on is not None
-        with self._store.write("") as unit:
+        with self._store.write() as unit:
             first = unit.get(Meeting, command.meeting_id)
             unit.label(N_("{title}: second meeting created"), title=first.title)
             if first.state is not MeetingState.QUORUM_FAILED:

@@ -6,7 +6,7 @@ from collections.abc import Sequence
 from typing import TYPE_CHECKING
 
 from secretariat.core.i18n import _, ngettext, pgettext
-from secretariat.core.locale_formatting import format_list
+from secretariat.core.locale_formatting import format_list, join_details
 from secretariat.features.association.rules import MajorityBase
 from secretariat.features.meetings.live_meeting.rows import MovementRow
 from secretariat.features.meetings.live_meeting.rules import (
@@ -86,7 +86,7 @@ def _format_movement_detail(live: LiveMeetingState, row: MovementRow, proxy_coun
             text = format_votes_held(live.snapshot, row.party_id, proxy_count)
         else:
             text = pgettext("movement", "arrived")
-    return " · ".join(part for part in (organisation, text) if part)
+    return join_details(organisation, text)
 
 
 def format_majority_name(rule: MajorityRule) -> str:

@@ -9,7 +9,7 @@ from PySide6.QtCore import QTimer, Signal
 from PySide6.QtWidgets import QFrame, QWidget
 
 from secretariat.core.i18n import _
-from secretariat.core.locale_formatting import format_time
+from secretariat.core.locale_formatting import format_time, join_details
 from secretariat.features.meetings.rules.states import MeetingState
 from secretariat.features.meetings.text.meeting_phrases import format_notice_warning
 from secretariat.features.meetings.ui.live_meeting.meeting_state import LiveMeetingState
@@ -94,7 +94,7 @@ class LiveMeetingHeader(QFrame):
         venue = ", ".join(part for part in (detail.meeting.room, detail.meeting.city) if part)
         if detail.meeting.video_link:
             venue = _("{place} and video", place=venue) if venue else _("By video link")
-        self.venue.setText(" · ".join(part for part in (self._association, venue) if part))
+        self.venue.setText(join_details(self._association, venue))
         self.notice_warning.setText(format_notice_warning(detail.meeting))
         if detail.closed_at is not None:
             if detail.meeting.state is MeetingState.QUORUM_FAILED:

@@ -7,7 +7,7 @@ from PySide6.QtWidgets import QCheckBox, QLineEdit, QWidget
 from shiboken6 import isValid
 
 from secretariat.core.i18n import _, for_document, ngettext
-from secretariat.core.locale_formatting import format_list
+from secretariat.core.locale_formatting import format_list, join_details
 from secretariat.core.tones import Tone
 from secretariat.features.association.rules import ASSEMBLIES
 from secretariat.features.meetings.live_meeting.rules import Elector, ParticipationMode
@@ -355,9 +355,7 @@ class MeetingCheckInPanel(Panel):
         live = self._live
         assert live is not None
         last = live.last_movement(elector.party_id)
-        detail = " · ".join(
-            part for part in (format_representative(elector.representative, elector.reasons), elector.number) if part
-        )
+        detail = join_details(format_representative(elector.representative, elector.reasons), elector.number)
         if not live.is_present(elector.party_id):
             if not elector.may_vote:
                 detail = format_no_vote(elector.reasons) or _("no voting right")

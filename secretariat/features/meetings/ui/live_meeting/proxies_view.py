@@ -16,7 +16,7 @@ from secretariat.application import Application
 from secretariat.core.date_parsing import DateTense
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_, Reason, _, ngettext, pgettext
-from secretariat.core.locale_formatting import format_date, format_short_date, format_time
+from secretariat.core.locale_formatting import format_date, format_short_date, format_time, join_details
 from secretariat.core.roles import Permission
 from secretariat.core.text_normalization import capitalise_first, search_key
 from secretariat.core.tones import Tone
@@ -90,9 +90,7 @@ def build_proxy_columns() -> tuple[TableColumn, ...]:
             width=220,
             min_width=160,
             stretch=2,
-            second=lambda row: " · ".join(
-                part for part in (row.giver_number, format_vote_count(row.giver_votes)) if part
-            ),
+            second=lambda row: join_details(row.giver_number, format_vote_count(row.giver_votes)),
             sort=lambda row: row.sort_key,
         ),
         TableColumn(

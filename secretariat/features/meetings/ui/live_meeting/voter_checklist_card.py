@@ -9,6 +9,7 @@ from PySide6.QtCore import Signal
 from PySide6.QtWidgets import QWidget
 
 from secretariat.core.i18n import _
+from secretariat.core.locale_formatting import join_details
 from secretariat.core.signed_qr_codes import ScannedCodeVerifier
 from secretariat.features.meetings.live_meeting.rules import Elector
 from secretariat.features.meetings.text.meeting_phrases import format_vote_count
@@ -149,14 +150,10 @@ class VoterChecklistCard(CardPanel):
         return self._build_line(voter)
 
     def _build_line(self, voter: VoterRow) -> PersonLine:
-        detail = " · ".join(
-            part
-            for part in (
-                voter.representative,
-                format_vote_count(voter.votes + self._proxy_votes[voter.party_id]),
-                _("represented by {name}", name=voter.holder) if voter.holder else "",
-            )
-            if part
+        detail = join_details(
+            voter.representative,
+            format_vote_count(voter.votes + self._proxy_votes[voter.party_id]),
+            _("represented by {name}", name=voter.holder) if voter.holder else "",
         )
         picture = _ICONS.get(voter.way, "globe")
         token = "text2"

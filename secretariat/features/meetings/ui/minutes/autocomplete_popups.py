@@ -13,6 +13,7 @@ from PySide6.QtGui import QInputMethodEvent, QKeyEvent, QPainter, QPen, QTextCur
 from PySide6.QtWidgets import QStyle, QStyledItemDelegate, QStyleOptionViewItem, QWidget
 
 from secretariat.core.i18n import _, pgettext
+from secretariat.core.locale_formatting import join_details
 from secretariat.core.rich_text import MarkdownRun
 from secretariat.features.meetings.live_meeting.rules import ParticipationMode
 from secretariat.features.meetings.minutes.rules.speaker_autocomplete import Speaker, SpeakerIndex
@@ -106,7 +107,7 @@ class MinutesSuggestionList(TextList):
 
     def show_suggestions(self, suggestions: Sequence[MinutesSuggestion]) -> None:
         self.suggestions = suggestions
-        self.set_texts([" · ".join(filter(None, (suggestion.text, suggestion.detail))) for suggestion in suggestions])
+        self.set_texts([join_details(suggestion.text, suggestion.detail) for suggestion in suggestions])
         self.setCurrentRow(0)
         self.ensurePolished()
         self.setFixedHeight(sum(map(self.sizeHintForRow, range(len(suggestions)))) + 2 * self.frameWidth())
@@ -365,4 +366,4 @@ def _format_speaker_detail(speaker: Speaker, hour: datetime | None) -> str:
         ParticipationMode.REMOTE: _("by video"),
         None: _("not present at this time"),
     }
-    return " · ".join(filter(None, (speaker.organisation, mode_labels[speaker.get_mode_at(hour)])))
+    return join_details(speaker.organisation, mode_labels[speaker.get_mode_at(hour)])

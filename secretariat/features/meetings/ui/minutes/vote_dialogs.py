@@ -16,6 +16,7 @@ from PySide6.QtWidgets import QSizePolicy
 from secretariat.core.date_parsing import DateTense
 from secretariat.core.field_copying import copy_fields
 from secretariat.core.i18n import _
+from secretariat.core.locale_formatting import join_details
 from secretariat.core.text_normalization import capitalise_first
 from secretariat.features.meetings.minutes.commands import (
     CorrectRollCall,
@@ -51,7 +52,7 @@ from secretariat.ui.widgets.value_edits import CountEdit
 
 def format_resolution_label(fact: ResolutionFact) -> str:
     """Format the number and title of a resolution, e.g. « Résolution 5 · Budget 2027 »."""
-    return " · ".join(filter(None, (_("Resolution {number}", number=fact.number), fact.title)))
+    return join_details(_("Resolution {number}", number=fact.number), fact.title)
 
 
 def _read_result(resolution_id: int, page: MinutesEditorData) -> object:

@@ -12,6 +12,7 @@ from PySide6.QtGui import QKeyEvent
 from PySide6.QtWidgets import QLineEdit, QWidget
 
 from secretariat.core.i18n import _
+from secretariat.core.locale_formatting import join_details
 from secretariat.core.name_matching import starts_distinct_words
 from secretariat.core.signed_qr_codes import (
     CodeStatus,
@@ -419,7 +420,5 @@ class VoterPicker(QWidget):
 
 def build_voter_line(elector: Elector) -> PersonLine:
     """Build the list row of a voter, with member number and representative."""
-    detail = " · ".join(
-        part for part in (elector.number, format_representative(elector.representative, elector.reasons)) if part
-    )
+    detail = join_details(elector.number, format_representative(elector.representative, elector.reasons))
     return PersonLine(id=elector.party_id, icon="user", token="text2", text=elector.name, detail=detail)

@@ -11,7 +11,7 @@ from PySide6.QtGui import QPainter, QPaintEvent, QPen
 from PySide6.QtWidgets import QAbstractButton, QFrame, QSizePolicy, QWidget
 
 from secretariat.core.i18n import _
-from secretariat.core.locale_formatting import format_date
+from secretariat.core.locale_formatting import format_date, join_details
 from secretariat.core.roles import Permission
 from secretariat.core.text_normalization import matches_search_key, search_key
 from secretariat.features.association.rules import MeetingKind
@@ -193,7 +193,7 @@ class StatuteEffectsPanel(Panel):
         after = outcome.after[question.effect]
         change = _build_card(_("Effect of the change"))
         value = after.value if before.value == after.value else f"{before.value} → {after.value}"
-        detail = " · ".join(filter(None, (after.title, after.detail)))
+        detail = join_details(after.title, after.detail)
         change.add(_build_entry(outcome.title or format_assembly_caption(outcome), value, detail))
         if outcome.frozen_held_on is not None and question.main.kind is not MeetingKind.BOARD:
             title = _("Assembly of {day}", day=format_date(outcome.frozen_held_on))

@@ -70,7 +70,7 @@ class RoundActions(VotingServiceBase):
 
     def open_round(self, election_id: int, at: datetime | None = None) -> int:
         """Open an election's next round and return its id. The meeting must be in session with a quorum."""
-        with self._store.write("") as unit:
+        with self._store.write() as unit:
             meeting, election = self._lock_running_election(unit, election_id)
             rounds = election_queries.load_round_rows(unit.session, election_id)
             candidates = election_queries.load_candidates(unit.session, election_id)
@@ -96,7 +96,7 @@ class RoundActions(VotingServiceBase):
 
     def record_round(self, command: RecordRound) -> None:
         """Save an election round's counts; they can be corrected until the round is closed."""
-        with self._store.write("") as unit:
+        with self._store.write() as unit:
             meeting, election, round_ = self._lock_open_round(unit, command.round_id)
             unit.load(ElectionRound, command.round_id, command.version)
             unit.label(N_("Round {number} of “{title}” counted"), number=round_.number, title=election.title)
@@ -135,7 +135,7 @@ class RoundActions(VotingServiceBase):
             proclaims: If no seat remains, also close the election and grant the mandates.
             leaves_tie: Defer a tie to the next round, if the statutes have no tie-break rule.
         """
-        with self._store.write("") as unit:
+        with self._store.write() as unit:
             meeting, election, round_ = self._lock_open_round(unit, round_id)
             unit.label(N_("Round {number} of “{title}” closed"), number=round_.number, title=election.title)
             when = at or compute_round_end_time(
@@ -190,7 +190,7 @@ class RoundActions(VotingServiceBase):
 
     def draw_lot(self, round_id: int, order: Sequence[int] = ()) -> tuple[int, ...]:
         """Record the drawn order of tied candidates, drawing it at random if not given, and return it."""
-        with self._store.write("") as unit:
+        with self._store.write() as unit:
             meeting, election, round_ = self._lock_open_round(unit, round_id)
             unit.label(N_("Lots drawn in “{title}”"), title=election.title)
             tie = self._compute_round_outcome(unit, meeting, election, round_).tie
@@ -208,7 +208,7 @@ class RoundActions(VotingServiceBase):
 
     def record_birth_dates(self, round_id: int, birth_dates: Mapping[int, date]) -> None:
         """Record the birth dates, by candidate id, needed to break a tie in an open round."""
-        with self._store.write("") as unit:
+        with self._store.write() as unit:
             meeting, election, round_ = self._lock_open_round(unit, round_id)
             unit.label(N_("Dates of birth recorded for “{title}”"), title=election.title)
             tie = self._compute_round_outcome(unit, meeting, election, round_).tie
@@ -226,7 +226,7 @@ class RoundActions(VotingServiceBase):
         A further round that is due is waived with ``leaves_vacant``, or once the meeting is closed. Allowed until the
         minutes are signed.
         """
-        with self._store.write("") as unit:
+        with self._store.write() as unit:
             meeting, election = self._lock_running_election(unit, election_id, until_signed=True)
             unit.label(N_("Election “{title}” closed"), title=election.title)
             rounds = election_queries.load_round_rows(unit.session, election_id)

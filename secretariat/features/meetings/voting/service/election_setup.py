@@ -65,7 +65,7 @@ class ElectionSetupActions(VotingServiceBase):
 
     def save_election(self, command: SaveElection) -> int:
         """Add an election, or update one before its first round, and return its id."""
-        with self._store.write("") as unit:
+        with self._store.write() as unit:
             body = _prepare_committee(unit, command)
             title = collapse_spaces(command.title) or body.name
             unit.label(N_("Election “{title}” recorded"), title=title)
@@ -102,7 +102,7 @@ class ElectionSetupActions(VotingServiceBase):
 
     def remove_election(self, election_id: int, version: int | None = None) -> None:
         """Remove an election and its candidates before the first round."""
-        with self._store.write("") as unit:
+        with self._store.write() as unit:
             _meeting, election = self._lock_unstarted_election(unit, election_id, version)
             unit.label(N_("Election “{title}” removed"), title=election.title)
             for resolution in load_records_by(unit.session, Resolution.election_id, election_id):
@@ -120,7 +120,7 @@ class ElectionSetupActions(VotingServiceBase):
         Eligibility problems are only warnings unless the statutes enforce them. Raises ``IneligibleCandidateError``,
         ``DuplicateCandidateError`` or ``CandidateListRequiredError``.
         """
-        with self._store.write("") as unit:
+        with self._store.write() as unit:
             meeting, election = self._lock_unstarted_election(unit, command.election_id)
             person = None if command.person_id is None else unit.get(Party, command.person_id)
             organisation = None if command.organisation_id is None else unit.get(Party, command.organisation_id)
@@ -156,7 +156,7 @@ class ElectionSetupActions(VotingServiceBase):
 
         Raises ``VoteStateError`` during a round or once the election is closed.
         """
-        with self._store.write("") as unit:
+        with self._store.write() as unit:
             candidate = unit.load(Candidate, candidate_id)
             unit.label(N_("Candidacy of {name} withdrawn"), name=candidate.name)
             election = unit.get(Election, candidate.election_id)

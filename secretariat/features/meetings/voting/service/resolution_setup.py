@@ -104,7 +104,7 @@ class ResolutionSetupActions(VotingServiceBase):
         Rules come from the statutes. In a mixed assembly the extraordinary part follows the extraordinary rules, and
         numbering continues across both parts (AG-33).
         """
-        with self._store.write("") as unit:
+        with self._store.write() as unit:
             meeting = self._lock_meeting(unit, meeting_id)
             unit.label(N_("Resolutions of “{title}” prepared from the agenda"), title=meeting.title)
             existing = load_resolutions(unit.session, meeting_id)
@@ -170,7 +170,7 @@ class ResolutionSetupActions(VotingServiceBase):
 
     def amend(self, resolution_id: int, text: str, proposed_by: str = "") -> None:
         """Amend a resolution's text before its vote opens; during the meeting the original is kept too."""
-        with self._store.write("") as unit:
+        with self._store.write() as unit:
             meeting, resolution = self._lock_resolution(unit, resolution_id, *_EDITABLE_STATES)
             unit.label(N_("Resolution “{title}” changed"), title=resolution.title)
             if not text.strip():
@@ -184,7 +184,7 @@ class ResolutionSetupActions(VotingServiceBase):
 
     def set_method(self, resolution_id: int, method: VoteProcedure, version: int | None = None) -> None:
         """Change the procedure (show of hands, roll call, secret ballot…) of a pending or open vote."""
-        with self._store.write("") as unit:
+        with self._store.write() as unit:
             states = (ResolutionState.PENDING, ResolutionState.OPEN)
             meeting, resolution = self._lock_resolution(unit, resolution_id, *states, version=version)
             unit.label(N_("Voting method of resolution {number} changed"), number=resolution.number)
@@ -192,7 +192,7 @@ class ResolutionSetupActions(VotingServiceBase):
 
     def mark_not_put_to_vote(self, resolution_id: int, reason: str) -> None:
         """Record that a resolution's vote was skipped or abandoned, with the mandatory reason."""
-        with self._store.write("") as unit:
+        with self._store.write() as unit:
             states = (ResolutionState.PENDING, ResolutionState.OPEN)
             meeting, resolution = self._lock_resolution(unit, resolution_id, *states)
             unit.label(N_("Resolution {number} not put to the vote"), number=resolution.number)
@@ -486,7 +486,7 @@ class SecretBallotRequestActions(VotingServiceBase):
         Raises ``VotingNotAllowedError`` if the statutes give no such right, ``TooFewRequestersError`` or
         ``TooManyRequestersError``.
         """
-        with self._store.write("") as unit:
+        with self._store.write() as unit:
             states = (ResolutionState.PENDING, ResolutionState.OPEN)
             meeting, resolution = self._lock_resolution(unit, resolution_id, *states, version=version)
             unit.label(N_("Secret ballot requested for resolution {number}"), number=resolution.number)

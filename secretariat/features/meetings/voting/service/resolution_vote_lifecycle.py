@@ -112,7 +112,7 @@ class ResolutionVotingActions(VotingServiceBase):
         Raises ``UserError`` out of session, without a quorum, during another vote, or for an unannounced resolution
         (AG-10).
         """
-        with self._store.write("") as unit:
+        with self._store.write() as unit:
             meeting, resolution = self._lock_resolution(unit, resolution_id, ResolutionState.PENDING)
             unit.label(N_("Vote on resolution {number} opened"), number=resolution.number)
             when = at or unit.now
@@ -131,7 +131,7 @@ class ResolutionVotingActions(VotingServiceBase):
 
     def recuse(self, resolution_id: int, party_id: int, reason: str = "") -> None:
         """Exclude a voter from one vote and from its majority base (CA-8)."""
-        with self._store.write("") as unit:
+        with self._store.write() as unit:
             meeting, resolution = self._lock_resolution(unit, resolution_id, *_UNDECIDED_STATES)
             party = unit.get(Party, party_id)
             unit.label(N_("{name} takes no part in resolution {number}"), name=party.name, number=resolution.number)
@@ -147,7 +147,7 @@ class ResolutionVotingActions(VotingServiceBase):
 
     def unrecuse(self, resolution_id: int, party_id: int) -> None:
         """Cancel a voter's recusal from a vote."""
-        with self._store.write("") as unit:
+        with self._store.write() as unit:
             _meeting, resolution = self._lock_resolution(unit, resolution_id, *_UNDECIDED_STATES)
             party = unit.get(Party, party_id)
             unit.label(N_("{name} takes part in resolution {number}"), name=party.name, number=resolution.number)
@@ -174,7 +174,7 @@ class ResolutionVotingActions(VotingServiceBase):
             casting: The chair's choice in a tie, if the statutes give a casting vote.
             explanation: Why the counts differ from the votes present.
         """
-        with self._store.write("") as unit:
+        with self._store.write() as unit:
             meeting, resolution = self._lock_resolution(unit, resolution_id, *_OPEN, version=version)
             when = at or compute_vote_end_time(unit.session, meeting, resolution, unit.now, self._today(unit))
             if resolution.opened_at is not None and when < resolution.opened_at:

@@ -45,7 +45,7 @@ class CountActions(VotingServiceBase):
 
     def record_counts(self, command: RecordCounts) -> None:
         """Save the counts of a vote in progress; they can be corrected until the result is proclaimed."""
-        with self._store.write("") as unit:
+        with self._store.write() as unit:
             meeting, resolution = self._lock_resolution(unit, command.resolution_id, *_OPEN, version=command.version)
             unit.label(N_("Votes on resolution {number} counted"), number=resolution.number)
             if resolution.method is VoteProcedure.ROLL_CALL:
@@ -72,7 +72,7 @@ class CountActions(VotingServiceBase):
 
     def record_named_votes(self, command: RecordNamedVotes) -> None:
         """Record or correct roll-call choices; a proxy holder's choice also applies to the givers."""
-        with self._store.write("") as unit:
+        with self._store.write() as unit:
             meeting, resolution = self._lock_resolution(unit, command.resolution_id, *_OPEN)
             unit.label(N_("Roll call on resolution {number}"), number=resolution.number)
             if resolution.method is not VoteProcedure.ROLL_CALL:
@@ -99,7 +99,7 @@ class CountActions(VotingServiceBase):
 
         Raises ``NotAVoterError`` or ``AlreadyVotedError``.
         """
-        with self._store.write("") as unit:
+        with self._store.write() as unit:
             voters = self._begin_marking(unit, command)
             marked = set(
                 load_ballot_marks(unit.session, resolution_id=command.resolution_id, round_id=command.round_id)
@@ -129,7 +129,7 @@ class CountActions(VotingServiceBase):
 
     def unmark_voted(self, command: MarkVoted) -> None:
         """Remove the « has voted » marks of voters and their proxy givers, except for advance votes."""
-        with self._store.write("") as unit:
+        with self._store.write() as unit:
             voters = self._begin_marking(unit, command)
             marked = load_ballot_marks(unit.session, resolution_id=command.resolution_id, round_id=command.round_id)
             for party_id in command.party_ids:

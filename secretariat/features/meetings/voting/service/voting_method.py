@@ -30,7 +30,7 @@ class VotingMethodActions(VotingServiceBase):
 
         Raises ``VotesAlreadyCountedError`` if votes were cast; ``starts_again`` discards them instead.
         """
-        with self._store.write("") as unit:
+        with self._store.write() as unit:
             election = unit.get(Election, election_id)
             meeting = self._lock_meeting(unit, election.meeting_id)
             unit.session.refresh(election)

@@ -11,6 +11,7 @@ from PySide6.QtWidgets import QWidget
 
 from secretariat.core.date_parsing import DateTense
 from secretariat.core.i18n import _, for_document
+from secretariat.core.locale_formatting import join_details
 from secretariat.core.member_kind import MemberKind
 from secretariat.core.roles import Permission
 from secretariat.features.members.commands import AddConsent
@@ -72,7 +73,7 @@ class ConsentHistoryWidget(QWidget):
 def _format_consent(consent: ConsentRow) -> str:
     quoted_text = consent.wording and _("“{text}”", text=consent.wording)
     dates_text = format_consent_answer(consent.given_on, consent.withdrawn_on, consent.is_undated)
-    return " · ".join(filter(None, (dates_text, quoted_text)))
+    return join_details(dates_text, quoted_text)
 
 
 def open_consent_dialog(

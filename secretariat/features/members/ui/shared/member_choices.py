@@ -3,6 +3,7 @@
 from collections.abc import Iterable
 
 from secretariat.core.i18n import _, pgettext
+from secretariat.core.locale_formatting import join_details
 from secretariat.core.name_matching import NameChoice
 from secretariat.features.members.rows import PayerRow
 from secretariat.ui.widgets.name_picker import NamePicker
@@ -11,7 +12,7 @@ from secretariat.ui.widgets.name_picker import NamePicker
 def format_payer_label(payer: PayerRow) -> str:
     """Format a member's name and number, such as « Nacelle · 0003 », noting if it has left."""
     left = pgettext("member", "has left") if payer.has_left else ""
-    return " · ".join(filter(None, (payer.name, payer.number, left)))
+    return join_details(payer.name, payer.number, left)
 
 
 def describe_payer(payer: PayerRow) -> NameChoice[int]:

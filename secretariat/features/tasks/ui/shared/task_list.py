@@ -13,6 +13,7 @@ from PySide6.QtWidgets import QCheckBox, QLayout, QSizePolicy, QWidget
 from shiboken6 import isValid
 
 from secretariat.core.i18n import _, ngettext
+from secretariat.core.locale_formatting import join_details
 from secretariat.core.roles import Permission
 from secretariat.core.routes import MemberRoute, TaskMeetingRoute
 from secretariat.features.tasks.rows import ObjectiveRow, TaskRow
@@ -120,7 +121,7 @@ class TaskLine(QWidget):
             _("for {name}", name=task.assignee) if is_for_colleague else "",
             _(task.state.label) if task.state in (TaskState.IN_PROGRESS, TaskState.DROPPED) else "",
         )
-        self.text_button.set_texts(task.text, " · ".join(filter(None, captions)))
+        self.text_button.set_texts(task.text, join_details(*captions))
         self.progress.setText(" ".join(task.progress.split()))
         self.progress.setVisible(bool(task.progress))
         self.party.setText(task.party if len(task.party) <= _LONGEST_NAME else f"{task.party[:_LONGEST_NAME]}…")
