@@ -313,7 +313,7 @@ def test_what_is_deleted_cannot_be_read_in_the_file(tmp_path: Path) -> None:
     file = tmp_path / "a.secretariat"
     store = Store.create(file)
     for statement in ("INSERT INTO counter VALUES ('secret-of-some-length', 1)", "DELETE FROM counter WHERE next = 1"):
-        with store.write("") as unit:
+        with store.write() as unit:
             unit.session.connection().exec_driver_sql(statement)
     store.close()
     assert b"some-length" not in file.read_bytes()

@@ -151,7 +151,7 @@ class TestOfficeServer:
         app = open_association(office.url(user, "amis", **options), Settings())
         assert "Vous ne pouvez que consulter" in str(app.store.read_only_error)
         app.store.read_only_error = None  # as if the right were withdrawn after the opening
-        with pytest.raises(ReadOnlyError, match="Vous ne pouvez que consulter") as caught, app.store.write("") as unit:
+        with pytest.raises(ReadOnlyError, match="Vous ne pouvez que consulter") as caught, app.store.write() as unit:
             if user != "reader":
                 unit.session.execute(text("SET TRANSACTION READ ONLY"))
             unit.add(Category(name="Écoles"))

@@ -1,11 +1,11 @@
-"""Provide shared test setup: migrations."""
+"""Insert rows through a raw SQLite connection, to fill a file of an earlier revision."""
 
 from __future__ import annotations
 
 import sqlite3
 
 
-def _insert(connection: sqlite3.Connection, table: str, **values: object) -> None:
+def insert_raw_row(connection: sqlite3.Connection, table: str, **values: object) -> None:
     """Insert a row, filling missing required columns with placeholders."""
     for _cid, name, kind, is_needed, default, is_key in connection.execute(f'PRAGMA table_info("{table}")').fetchall():
         if is_needed and default is None and not is_key and name not in values:

@@ -8,8 +8,8 @@ import pytest
 
 from secretariat.db.raw_sqlite import raw_connection
 from secretariat.db.store import Store
+from tests.helpers.raw_rows import insert_raw_row
 from tests.helpers.revisions import create_at_revision
-from tests.helpers.whole.migrations import _insert
 
 pytestmark = pytest.mark.gate
 
@@ -28,10 +28,10 @@ def test_the_items_of_an_older_file_get_their_subjects(tmp_path: Path, monkeypat
     create_at_revision("0023", file, tmp_path, monkeypatch)
     monkeypatch.undo()
     with raw_connection(file, mode="rw") as connection:
-        _insert(connection, "body", id=1, kind="assembly")
-        _insert(connection, "meeting", id=1, kind="ordinary", state="draft", minutes_state="none")
+        insert_raw_row(connection, "body", id=1, kind="assembly")
+        insert_raw_row(connection, "meeting", id=1, kind="ordinary", state="draft", minutes_state="none")
         for title in SUBJECTS:
-            _insert(connection, "agenda_item", title=title, ballot="open")
+            insert_raw_row(connection, "agenda_item", title=title, ballot="open")
         connection.commit()
     Store.open(file).close()
     with raw_connection(file) as connection:

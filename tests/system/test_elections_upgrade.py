@@ -8,8 +8,8 @@ from secretariat.db.raw_sqlite import raw_connection
 from secretariat.db.store import Store
 from secretariat.features.meetings.minute_book.queries.snapshot_for_sealing import build_meeting_snapshot
 from secretariat.features.meetings.models import Meeting
+from tests.helpers.raw_rows import insert_raw_row
 from tests.helpers.revisions import create_at_revision
-from tests.helpers.whole.migrations import _insert
 
 pytestmark = pytest.mark.gate
 
@@ -23,12 +23,12 @@ def test_the_sealed_rows_of_an_election_of_officers_survive(tmp_path: Path, monk
     create_at_revision("0043", file, tmp_path, monkeypatch)
     monkeypatch.undo()
     with raw_connection(file, mode="rw") as connection:
-        _insert(connection, "body", id=1, kind="assembly")
-        _insert(connection, "party", id=1, kind="person")
-        _insert(connection, "meeting", id=1, kind="ordinary", state="closed", minutes_state="sealed")
-        _insert(connection, "office_election", **ELECTION)
+        insert_raw_row(connection, "body", id=1, kind="assembly")
+        insert_raw_row(connection, "party", id=1, kind="person")
+        insert_raw_row(connection, "meeting", id=1, kind="ordinary", state="closed", minutes_state="sealed")
+        insert_raw_row(connection, "office_election", **ELECTION)
         for officer in OFFICERS:
-            _insert(connection, "elected_officer", **officer)
+            insert_raw_row(connection, "elected_officer", **officer)
         connection.commit()
     store = Store.open(file)
     with store.read() as unit:
@@ -47,8 +47,8 @@ def test_a_limit_of_terms_entered_for_the_assembly_becomes_the_only_one(
     monkeypatch.undo()
     with raw_connection(file, mode="rw") as connection:
         rule = {"name": "max_successive_mandates", "value": "2"}
-        _insert(connection, "statute_parameter", meeting_kind="ordinary", is_silent=False, **rule)
-        _insert(connection, "statute_parameter", meeting_kind="board", is_silent=True, **rule)
+        insert_raw_row(connection, "statute_parameter", meeting_kind="ordinary", is_silent=False, **rule)
+        insert_raw_row(connection, "statute_parameter", meeting_kind="board", is_silent=True, **rule)
         connection.commit()
 
     Store.open(file).close()

@@ -13,7 +13,7 @@ from secretariat.core.roles import Permission
 from secretariat.db.change_journal import RowChange
 from secretariat.db.model_base import Base
 from secretariat.db.permissions import SUPPORT_TABLES, find_needed_permission, get_declared_permission
-from tests.helpers.whole.role_trials import list_write_sites
+from tests.helpers.roles.role_trials import list_write_sites
 
 pytestmark = pytest.mark.release  # scenarios across features
 
@@ -43,7 +43,7 @@ def test_undeclared_table_is_only_for_the_full_role() -> None:
 @pytest.mark.timeout(1200)
 def test_every_write_action_is_allowed_or_refused_as_each_role_expects(tmp_path: Path) -> None:
     """For a new action, name a test that performs it in role_scenarios.txt, and its roles in role_expectations.py."""
-    command = [sys.executable, "-m", "pytest", "-n0", "-p", "tests.helpers.whole.role_trials", "-m", "not postgresql"]
+    command = [sys.executable, "-m", "pytest", "-n0", "-p", "tests.helpers.roles.role_trials", "-m", "not postgresql"]
     run = subprocess.run(
         [*command, f"--basetemp={tmp_path / 'scenarios'}", "-p", "no:cacheprovider", f"@{_SCENARIOS}"],
         cwd=Path(__file__).parents[2],

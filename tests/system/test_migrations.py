@@ -32,9 +32,9 @@ from secretariat.features.meetings.models import Meeting
 from secretariat.features.members.models import Party
 from secretariat.features.members.rules.members import Channel, PartyKind
 from tests.helpers.encrypted_files import FILE_KINDS, copy_as, encrypt_file
+from tests.helpers.raw_rows import insert_raw_row
 from tests.helpers.revisions import FORMER_TABLES, close_old_store, create_at_revision, open_old_store
 from tests.helpers.services.meetings_sample import list_convocations
-from tests.helpers.whole.migrations import _insert
 
 pytestmark = pytest.mark.gate(postgresql=True)
 
@@ -282,11 +282,11 @@ def test_the_last_holder_of_a_pouvoir_becomes_its_first_handing_on(
     with raw_connection(file, mode="rw") as connection:
         connection.execute("PRAGMA foreign_keys = OFF")
         for party in (1, 2, 3):
-            _insert(connection, "party", id=party, name=f"P{party}", kind="person")
-        _insert(connection, "body", id=1)
-        _insert(connection, "meeting", id=1, body_id=1, kind="board")
+            insert_raw_row(connection, "party", id=party, name=f"P{party}", kind="person")
+        insert_raw_row(connection, "body", id=1)
+        insert_raw_row(connection, "meeting", id=1, body_id=1, kind="board")
         for proxy_id, assigned_id, assigned_at in ((7, 3, "2027-06-17 13:12:00.000000"), (8, None, None)):
-            _insert(
+            insert_raw_row(
                 connection,
                 "proxy",
                 id=proxy_id,
@@ -297,7 +297,7 @@ def test_the_last_holder_of_a_pouvoir_becomes_its_first_handing_on(
                 assigned_at=assigned_at,
             )
         for message in ("Proxy of {name} given to {holder}", "Arrival of {name} recorded"):
-            _insert(connection, "journal_entry", message=message, is_undoable=1)
+            insert_raw_row(connection, "journal_entry", message=message, is_undoable=1)
         connection.commit()
     monkeypatch.undo()
     Store.open(file).close()

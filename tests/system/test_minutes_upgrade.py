@@ -14,8 +14,8 @@ from secretariat.db.store import Store
 from secretariat.db.undo import NothingToUndoError
 from secretariat.features.association.commands import CreateAssociation
 from secretariat.features.meetings.rules.states import MinutesState
+from tests.helpers.raw_rows import insert_raw_row
 from tests.helpers.revisions import create_at_revision
-from tests.helpers.whole.migrations import _insert
 
 pytestmark = pytest.mark.gate
 
@@ -79,11 +79,11 @@ def test_begun_minutes_do_not_gain_the_text_of_a_dropped_vote(tmp_path: Path, mo
     create_at_revision("0059", file, tmp_path, monkeypatch)
     monkeypatch.undo()
     with raw_connection(file, mode="rw") as connection:
-        _insert(connection, "body", id=1, kind="board")
+        insert_raw_row(connection, "body", id=1, kind="board")
         for number, state in enumerate(("draft", "sealed", "none"), start=1):
             values = {"id": number, "reference": state, "held_on": "2020-06-01", "minutes_state": state}
-            _insert(connection, "meeting", kind="board", state="convened", **values)
-            _insert(
+            insert_raw_row(connection, "meeting", kind="board", state="convened", **values)
+            insert_raw_row(
                 connection, "agenda_item", id=number, meeting_id=number, ballot="none", details="Le conseil décide."
             )
         connection.commit()

@@ -8,8 +8,8 @@ import pytest
 
 from secretariat.db.raw_sqlite import raw_connection
 from secretariat.db.store import Store
+from tests.helpers.raw_rows import insert_raw_row
 from tests.helpers.revisions import create_at_revision
-from tests.helpers.whole.migrations import _insert
 
 pytestmark = pytest.mark.gate
 
@@ -20,7 +20,7 @@ def test_the_former_names_of_an_older_file_are_kept_one_by_one(tmp_path: Path, m
     monkeypatch.undo()
     with raw_connection(file, mode="rw") as connection:
         extra = '{"formerly": "Bocage ; Au Bon Pain", "sponsor": "Léa"}'
-        _insert(connection, "party", id=1, kind="organisation", channel="email", extra=extra, parent_id=None)
+        insert_raw_row(connection, "party", id=1, kind="organisation", channel="email", extra=extra, parent_id=None)
         connection.commit()
     Store.open(file).close()
     with raw_connection(file) as connection:

@@ -234,7 +234,7 @@ def test_an_encrypted_file_keeps_its_key_in_a_file_and_warns_of_a_server(
 
 
 def act_on(app: Application, number: int) -> None:
-    with app.store.write("") as unit:
+    with app.store.write() as unit:
         unit.reserve_undoable_numbers("test", number, number)
 
 

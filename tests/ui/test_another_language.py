@@ -32,7 +32,7 @@ def invent(file: Path) -> None:
 
 
 def test_a_language_that_is_one_new_file_is_offered_and_spoken(
-    opened: MainWindow, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+    demo_window: MainWindow, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     folder = i18n._folder()
     (tmp_path / "fr.po").write_bytes((folder / "fr.po").read_bytes())
@@ -40,20 +40,20 @@ def test_a_language_that_is_one_new_file_is_offered_and_spoken(
     monkeypatch.setattr(i18n, "_folder", lambda: tmp_path)
     assert i18n.list_languages() == {"fr": "Français", "eo": "⟦English⟧", "en": "English"}
     try:
-        opened.choose_language("eo")
-        settle(opened)
-        page = show(opened, "members")
+        demo_window.choose_language("eo")
+        settle(demo_window)
+        page = show(demo_window, "members")
         texts = [widget.text() for kind in (QAbstractButton, QLabel) for widget in page.findChildren(kind)]
         assert sum(text.startswith("⟦") for text in texts) > 30
         silent = [
             action.text()
-            for menu in opened.menuBar().actions()
+            for menu in demo_window.menuBar().actions()
             for action in menu.menu().actions()  # type: ignore[attr-defined]
             if action.text() and "⟦" not in action.text()
         ]
         assert not silent, "said in no language"
     finally:
-        opened.choose_language("fr")
+        demo_window.choose_language("fr")
         i18n._catalogues.pop("eo", None)
 
 

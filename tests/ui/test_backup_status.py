@@ -20,35 +20,35 @@ from tests.helpers.ui.windows import settle
 
 
 def test_a_second_place_is_chosen_once_and_the_first_page_says_when_a_copy_was_verified(
-    opened: MainWindow, home: Path, hands: SimulatedUser, monkeypatch: pytest.MonkeyPatch
+    demo_window: MainWindow, home: Path, user: SimulatedUser, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     stick = home / "CLE USB"
     stick.mkdir()
     monkeypatch.setattr("secretariat.startup.ui.settings.backups.ask_folder", lambda *_given: stick)
-    dialog = opened.show_settings("backups")
-    settle(opened)
+    dialog = demo_window.show_settings("backups")
+    settle(demo_window)
     (section,) = dialog.findChildren(BackupsSection)
-    hands.click(section.backup_button)
+    user.click(section.backup_button)
     menu = QApplication.activePopupWidget()
-    click_entry(hands, menu, list_entries(menu)[-1])
-    settle(opened)
+    click_entry(user, menu, list_entries(menu)[-1])
+    settle(demo_window)
     assert "CLE USB" in section.copy_status.detail.text()
     assert len(list(stick.glob("*/*.secretariat"))) == 1
     assert "même disque" in section.copy_status.text.text()
     monkeypatch.setattr("secretariat.core.unsafe_locations.is_on_same_disk", lambda *_files: False)  # as a real stick
     section.load()
-    settle(opened)
+    settle(demo_window)
     assert section.copy_status.property("strip") == "info"
     stick.rename(home / "drawer")
     section.load()
-    settle(opened)
+    settle(demo_window)
     assert section.copy_status.property("strip") == "warn"
     assert "Branchez" in section.copy_status.detail.text()
     (home / "drawer").rename(stick)
     dialog.close()
-    (page,) = opened.findChildren(HomePage)
+    (page,) = demo_window.findChildren(HomePage)
     page.activate()
-    settle(opened)
+    settle(demo_window)
     assert "sauvegarde vérifiée à" in page.header.subtitle.text()
     assert "CLE USB" in page.header.subtitle.toolTip()
 
@@ -67,7 +67,7 @@ def test_an_older_copy_and_none_at_all_are_said_as_such() -> None:
 @pytest.mark.postgresql
 @pytest.mark.parametrize("target", ["postgresql"], indirect=True)
 def test_a_backup_of_a_server_is_listed_and_viewed_but_not_restored(
-    run: Any, target: str, window: MainWindow, hands: SimulatedUser
+    run: Any, target: str, window: MainWindow, user: SimulatedUser
 ) -> None:
     assert run("new", target, "--name", "Les Amis").code == 0  # closing makes the day's backup
     window.open_target(target)
@@ -78,7 +78,7 @@ def test_a_backup_of_a_server_is_listed_and_viewed_but_not_restored(
     settle(window)
     (section,) = dialog.findChildren(BackupsSection)
     assert not section.restore_button.isVisible()
-    hands.click(section.view_button)
+    user.click(section.view_button)
     settle(window)
     (look,) = window.looks
     settle(look)

@@ -69,9 +69,9 @@ def test_no_live_assembly_or_privacy_screen_uses_a_company_word(club: MainWindow
     assert not find_company_words(placed_texts)
 
 
-def test_the_same_reading_finds_company_words_in_a_cluster(opened: MainWindow) -> None:
-    show(opened, "members")
-    assert "Effectif" in find_company_words(("members", text) for text in iter_screen_texts(opened))
+def test_the_same_reading_finds_company_words_in_a_cluster(demo_window: MainWindow) -> None:
+    show(demo_window, "members")
+    assert "Effectif" in find_company_words(("members", text) for text in iter_screen_texts(demo_window))
 
 
 def test_no_help_page_uses_a_company_word(club: MainWindow) -> None:

@@ -14,7 +14,7 @@ from tests.helpers.ui.simulated_user import SimulatedUser
 
 
 @pytest.mark.parametrize("typed", ["ndiaye", "N'DIAYE", "awa n diaye", "diaye"])
-def test_a_name_is_offered_however_it_is_typed(qtbot: QtBot, hands: SimulatedUser, typed: str) -> None:
+def test_a_name_is_offered_however_it_is_typed(qtbot: QtBot, user: SimulatedUser, typed: str) -> None:
     """The lists that complete a name compare names as everything else does."""
     field = QLineEdit()
     qtbot.addWidget(field)
@@ -22,18 +22,18 @@ def test_a_name_is_offered_however_it_is_typed(qtbot: QtBot, hands: SimulatedUse
     field.setCompleter(completer)
     field.show()
     field.activateWindow()
-    hands.type(typed, into=field)
+    user.type(typed, into=field)
     popup = completer.popup()
     assert popup.isVisible()
     assert [popup.model().index(at, 0).data() for at in range(popup.model().rowCount())] == ["Awa N’Diaye"]
-    hands.press("Down", "Return")
+    user.press("Down", "Return")
     assert field.text() == "Awa N’Diaye"
 
 
 @pytest.mark.parametrize("words", [["BNP", "Crédit Agricole"], QStringListModel(["BNP", "Crédit Agricole"])])
 @pytest.mark.parametrize("key", ["Ctrl+Return", "Ctrl+S"])
 def test_an_open_list_does_not_keep_the_keys_that_record(
-    qtbot: QtBot, hands: SimulatedUser, words: list[str] | QStringListModel, key: str
+    qtbot: QtBot, user: SimulatedUser, words: list[str] | QStringListModel, key: str
 ) -> None:
     """The cheque was not recorded, and the next name was typed behind its bank."""
     form = FormWidget()
@@ -44,15 +44,15 @@ def test_an_open_list_does_not_keep_the_keys_that_record(
     field.setCompleter(make_completer(words, field))
     form.show()
     form.activateWindow()
-    hands.type("BNP", into=field)
+    user.type("BNP", into=field)
     assert field.completer().popup().isVisible()
     with qtbot.waitSignal(form.submitted):
-        hands.press(key)
+        user.press(key)
     assert (field.text(), field.completer().popup().isVisible()) == ("BNP", False)
 
 
 @pytest.mark.parametrize("key", ["Ctrl+K", "F1", "Alt+Left"])
-def test_an_open_list_does_not_keep_the_shortcuts_of_the_window(qtbot: QtBot, hands: SimulatedUser, key: str) -> None:
+def test_an_open_list_does_not_keep_the_shortcuts_of_the_window(qtbot: QtBot, user: SimulatedUser, key: str) -> None:
     form = FormWidget()
     field = QLineEdit()
     form.add("bank", "Banque", field)
@@ -65,6 +65,6 @@ def test_an_open_list_does_not_keep_the_shortcuts_of_the_window(qtbot: QtBot, ha
     field.setCompleter(make_completer(["BNP"], field))
     form.show()
     form.activateWindow()
-    hands.type("BN", into=field)
-    hands.press(key)
+    user.type("BN", into=field)
+    user.press(key)
     assert (len(done), field.text(), field.completer().popup().isVisible()) == (1, "BN", False)

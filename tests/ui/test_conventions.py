@@ -45,8 +45,8 @@ def show_list(window: MainWindow, name: str) -> RowTableView:
 
 
 @pytest.fixture(params=LISTS)
-def listed(opened: MainWindow, request: pytest.FixtureRequest) -> RowTableView:
-    return show_list(opened, request.param)
+def listed(demo_window: MainWindow, request: pytest.FixtureRequest) -> RowTableView:
+    return show_list(demo_window, request.param)
 
 
 # Keys
@@ -68,40 +68,40 @@ def test_keys_have_their_french_names(window: MainWindow, key: str, in_menus: st
     assert format_shortcut(key) == on_caps
 
 
-def test_no_key_does_two_things_wherever_one_is(opened: MainWindow) -> None:
+def test_no_key_does_two_things_wherever_one_is(demo_window: MainWindow) -> None:
     for tab in list_page_keys():
-        opened.show_page(tab)
-        settle(opened)
+        demo_window.show_page(tab)
+        settle(demo_window)
         keys = [
             key.toString()
-            for action in opened.findChildren(QAction)
+            for action in demo_window.findChildren(QAction)
             if action.isEnabled() and action.shortcutContext() is Qt.ShortcutContext.WindowShortcut
             for key in action.shortcuts()
         ]
         keys += [
             shortcut.key().toString()
-            for shortcut in opened.findChildren(QShortcut)
+            for shortcut in demo_window.findChildren(QShortcut)
             if shortcut.context() is Qt.ShortcutContext.WindowShortcut
         ]
         assert [key for key, count in Counter(keys).items() if key and count > 1] == [], tab
 
 
-def test_ctrl_k_goes_to_the_search_everywhere(opened: MainWindow, qtbot: QtBot) -> None:
-    opened.show_tab("members")
-    settle(opened)
-    qtbot.keyClick(opened.focusWidget() or opened, Qt.Key.Key_K, Qt.KeyboardModifier.ControlModifier)
-    assert opened.search_palette is not None
-    qtbot.waitUntil(opened.search_palette.field.hasFocus)
+def test_ctrl_k_goes_to_the_search_everywhere(demo_window: MainWindow, qtbot: QtBot) -> None:
+    demo_window.show_tab("members")
+    settle(demo_window)
+    qtbot.keyClick(demo_window.focusWidget() or demo_window, Qt.Key.Key_K, Qt.KeyboardModifier.ControlModifier)
+    assert demo_window.search_palette is not None
+    qtbot.waitUntil(demo_window.search_palette.field.hasFocus)
 
 
 @pytest.mark.parametrize("tab", list_page_keys())
 @pytest.mark.leaves_home
-def test_every_control_of_a_tab_is_reached_with_the_keyboard_and_has_a_name(opened: MainWindow, tab: str) -> None:
-    opened.show_page(tab)
-    settle(opened)
-    assert_accessible(opened.centralWidget())
-    controls = opened.centralWidget().findChildren(QAbstractButton)
-    controls += opened.centralWidget().findChildren(QLineEdit)
+def test_every_control_of_a_tab_is_reached_with_the_keyboard_and_has_a_name(demo_window: MainWindow, tab: str) -> None:
+    demo_window.show_page(tab)
+    settle(demo_window)
+    assert_accessible(demo_window.centralWidget())
+    controls = demo_window.centralWidget().findChildren(QAbstractButton)
+    controls += demo_window.centralWidget().findChildren(QLineEdit)
     mouse_only = [
         f"{type(widget).__name__} {widget.accessibleName() or widget.toolTip()}"
         for widget in controls
@@ -153,19 +153,19 @@ def test_every_column_sorts_one_way_then_the_other_as_people_expect(listed: RowT
 
 @pytest.mark.leaves_home
 def test_columns_are_chosen_by_a_right_click_kept_over_a_restart_and_restored(
-    opened: MainWindow, home: Path, qtbot: QtBot
+    demo_window: MainWindow, home: Path, qtbot: QtBot
 ) -> None:
     """The choice stays open from tick to tick, and leaves the list in sight."""
     chosen: dict[str, str] = {}
     for name in LISTS:
-        view = show_list(opened, name)
+        view = show_list(demo_window, name)
         header = view.horizontalHeader()
         at = header.rect().center()
         asked = QContextMenuEvent(QContextMenuEvent.Reason.Mouse, at, header.mapToGlobal(at))
         QApplication.sendEvent(header.viewport(), asked)
         choice = QApplication.activePopupWidget()
         assert isinstance(choice, ColumnChooser)
-        assert choice.height() <= opened.height() * 0.55
+        assert choice.height() <= demo_window.height() * 0.55
         ticked = [key for key, box in choice.boxes.items() if box.isChecked() and key not in ("name", "title")]
         for key in ticked[:2]:
             choice.boxes[key].click()
@@ -173,27 +173,27 @@ def test_columns_are_chosen_by_a_right_click_kept_over_a_restart_and_restored(
             assert key not in [column.key for column in view.shown_columns()]
         choice.close()
         chosen[name] = ticked[0]
-    target = opened.settings.last_file
-    opened.close_association()
-    settle(opened)
-    opened.open_target(target)
-    settle(opened)
+    target = demo_window.settings.last_file
+    demo_window.close_association()
+    settle(demo_window)
+    demo_window.open_target(target)
+    settle(demo_window)
     for name, key in chosen.items():
-        view = show_list(opened, name)
+        view = show_list(demo_window, name)
         assert key not in [column.key for column in view.shown_columns()], name
         view.restore_columns()
         assert key in [column.key for column in view.shown_columns()], name
 
 
 @pytest.mark.leaves_home
-def test_a_double_click_and_entree_open_the_row(opened: MainWindow, qtbot: QtBot) -> None:
+def test_a_double_click_and_entree_open_the_row(demo_window: MainWindow, qtbot: QtBot) -> None:
     def close_dialog() -> None:
-        settle(opened)
+        settle(demo_window)
         if dialog := QApplication.activeModalWidget():
             dialog.close()
 
     for name in LISTS:
-        view = show_list(opened, name)
+        view = show_list(demo_window, name)
         row = next(row for row in view.shown_rows())
         view.select_id(row.id)
         with qtbot.waitSignal(view.activated_row):
@@ -222,10 +222,10 @@ def test_cells_are_written_for_people(listed: RowTableView) -> None:
 
 
 @pytest.mark.leaves_home
-def test_typing_in_the_search_filters_at_once_without_accents_or_order(opened: MainWindow, qtbot: QtBot) -> None:
+def test_typing_in_the_search_filters_at_once_without_accents_or_order(demo_window: MainWindow, qtbot: QtBot) -> None:
     for name in LISTS:
-        view = show_list(opened, name)
-        page = opened.current_page()
+        view = show_list(demo_window, name)
+        page = demo_window.current_page()
         row = view.shown_rows()[0]
         title = row.title if hasattr(row, "title") else row.name
         words = " ".join(reversed(re.findall(r"\w+", title))).upper()
@@ -236,8 +236,8 @@ def test_typing_in_the_search_filters_at_once_without_accents_or_order(opened: M
         qtbot.waitUntil(lambda view=view, row=row: row.id in [shown_row.id for shown_row in view.shown_rows()])
         field.setText("zzz introuvable")
         qtbot.waitUntil(lambda view=view: not view.shown_rows())
-        opened.current_page().on_escape()  # type: ignore[union-attr]
-        settle(opened)
+        demo_window.current_page().on_escape()  # type: ignore[union-attr]
+        settle(demo_window)
 
 
 @pytest.fixture

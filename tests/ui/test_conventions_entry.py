@@ -22,24 +22,24 @@ FORMS = ("member", "event", "meeting", "association", "seat")
 
 
 @pytest.fixture(params=FORMS)
-def form(opened: MainWindow, request: pytest.FixtureRequest) -> Iterator[FormWidget]:
+def form(demo_window: MainWindow, request: pytest.FixtureRequest) -> Iterator[FormWidget]:
     """Each of the program's forms, open in the real window; what it records goes nowhere."""
     name = request.param
     if name in ("association", "seat"):
-        opened.show_settings(name)
+        demo_window.show_settings(name)
     else:
         tab = {"member": "members", "event": "events", "meeting": "meetings"}[name]
-        opened.show_tab(tab)
-        settle(opened)
-        opened.new_record()
-    settle(opened)
+        demo_window.show_tab(tab)
+        settle(demo_window)
+        demo_window.new_record()
+    settle(demo_window)
     visible_form = next(
-        child for child in opened.findChildren(FormWidget) if child.isVisible() and len(child.fields) > 2
+        child for child in demo_window.findChildren(FormWidget) if child.isVisible() and len(child.fields) > 2
     )
     if name != "seat":  # each of its changes holds at once
         visible_form.submitted.disconnect()
     yield visible_form
-    for dialog in opened.findChildren(SettingsDialog):
+    for dialog in demo_window.findChildren(SettingsDialog):
         dialog.close()
 
 

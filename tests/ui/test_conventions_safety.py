@@ -39,17 +39,17 @@ SIZES = ((1366, 768), (1366, 688), (1092, 614), (1097, 617), (960, 540), (910, 5
 
 @pytest.mark.parametrize("tab", list_page_keys())
 @pytest.mark.leaves_home
-def test_nothing_is_cut_at_any_size_or_in_the_dark(opened: MainWindow, tab: str) -> None:
-    opened.show_page(tab)
-    settle(opened)
+def test_nothing_is_cut_at_any_size_or_in_the_dark(demo_window: MainWindow, tab: str) -> None:
+    demo_window.show_page(tab)
+    settle(demo_window)
     for scheme in ("light", "dark"):
-        opened.choose_theme(scheme)
+        demo_window.choose_theme(scheme)
         for size in SIZES:
-            opened.resize(*size)
-            settle(opened)
-            assert (opened.width(), opened.height()) == size, "the window cannot be that small"
-            assert_no_cut_text(opened.centralWidget(), allow_elided=True)
-    assert_accessible(opened.centralWidget())
+            demo_window.resize(*size)
+            settle(demo_window)
+            assert (demo_window.width(), demo_window.height()) == size, "the window cannot be that small"
+            assert_no_cut_text(demo_window.centralWidget(), allow_elided=True)
+    assert_accessible(demo_window.centralWidget())
 
 
 def test_nothing_is_cut_when_the_screen_is_scaled(tmp_path: Path) -> None:
@@ -97,38 +97,40 @@ def test_a_window_on_a_screen_that_is_gone_comes_back_in_sight(window: MainWindo
     assert any(screen.availableGeometry().intersects(window.frameGeometry()) for screen in QApplication.screens())
 
 
-def test_the_last_association_opens_at_start_unless_told_otherwise(opened: MainWindow, qtbot: QtBot) -> None:
-    target = opened.settings.last_file
-    opened.close_association()
-    settle(opened)
-    assert opened.settings.recent_files[0] == target
-    opened.settings.open_last = False
-    opened.opening.open_at_startup(None)
-    settle(opened)
-    assert isinstance(opened.current_page(), WelcomePage)
-    opened.settings.open_last = True
-    opened.opening.open_at_startup(None)
-    settle(opened)
-    assert opened.context.app is not None
+def test_the_last_association_opens_at_start_unless_told_otherwise(demo_window: MainWindow, qtbot: QtBot) -> None:
+    target = demo_window.settings.last_file
+    demo_window.close_association()
+    settle(demo_window)
+    assert demo_window.settings.recent_files[0] == target
+    demo_window.settings.open_last = False
+    demo_window.opening.open_at_startup(None)
+    settle(demo_window)
+    assert isinstance(demo_window.current_page(), WelcomePage)
+    demo_window.settings.open_last = True
+    demo_window.opening.open_at_startup(None)
+    settle(demo_window)
+    assert demo_window.context.app is not None
 
 
 @pytest.mark.parametrize("tab", list_page_keys())
 @pytest.mark.leaves_home
-def test_the_demonstration_is_marked_on_every_tab(opened: MainWindow, tab: str) -> None:
-    opened.show_page(tab)
-    settle(opened)
+def test_the_demonstration_is_marked_on_every_tab(demo_window: MainWindow, tab: str) -> None:
+    demo_window.show_page(tab)
+    settle(demo_window)
     for width in (1366, 900):
-        opened.resize(width, 600)
-        settle(opened)
-        assert opened.header._demonstration.isVisible()
-    assert "Démonstration" in opened.windowTitle()
+        demo_window.resize(width, 600)
+        settle(demo_window)
+        assert demo_window.header._demonstration.isVisible()
+    assert "Démonstration" in demo_window.windowTitle()
 
 
 @pytest.mark.parametrize("tab", ["members", "dues", "events", "meetings"])
 @pytest.mark.leaves_home
-def test_every_list_prints_and_exports_under_a_dated_and_safe_name(opened: MainWindow, home: Path, tab: str) -> None:
-    opened.show_page(tab)
-    settle(opened)
+def test_every_list_prints_and_exports_under_a_dated_and_safe_name(
+    demo_window: MainWindow, home: Path, tab: str
+) -> None:
+    demo_window.show_page(tab)
+    settle(demo_window)
     names: list[str] = []
     target = home / "liste"
 
@@ -136,15 +138,15 @@ def test_every_list_prints_and_exports_under_a_dated_and_safe_name(opened: MainW
         names.append(name)
         return target.with_suffix(Path(name).suffix)
 
-    opened.context.ask_save = ask_save
-    opened.print_list()
-    settle(opened)
+    demo_window.context.ask_save = ask_save
+    demo_window.print_list()
+    settle(demo_window)
     preview = preview_shown()
     preview.save_as()
-    settle(opened)
+    settle(demo_window)
     preview.reject()
-    opened.export_list()
-    settle(opened)
+    demo_window.export_list()
+    settle(demo_window)
     assert len(names) == 2
     for name in names:
         assert re.search(r"20\d\d", name), name

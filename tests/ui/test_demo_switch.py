@@ -22,7 +22,7 @@ def find_links(window: MainWindow) -> dict[str, QPushButton]:
 
 
 def test_the_other_demonstration_is_built_and_the_first_is_reopened_where_it_was(
-    opened: MainWindow, home: Path, monkeypatch: pytest.MonkeyPatch
+    demo_window: MainWindow, home: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     def build_empty_club(app: Application, _progress: object, *, profile: str) -> None:
         command = CreateAssociation(name=profile, member_kind=MemberKind.PERSONS, is_demonstration=True)
@@ -30,21 +30,21 @@ def test_the_other_demonstration_is_built_and_the_first_is_reopened_where_it_was
 
     monkeypatch.setattr(build, "build_demo", build_empty_club)
     monkeypatch.setattr(unsafe_database_location_banner, "get_default_database_folder", lambda: home)
-    title = opened.windowTitle()
-    find_links(opened)["Essayer avec un club"].click()
-    settle(opened)
-    assert opened.windowTitle().startswith("club (")
-    find_links(opened)["Essayer avec un réseau d’entreprises"].click()
-    settle(opened)
-    assert (opened.windowTitle(), opened.settings.last_file) == (title, str(home / "demo.secretariat"))
+    title = demo_window.windowTitle()
+    find_links(demo_window)["Essayer avec un club"].click()
+    settle(demo_window)
+    assert demo_window.windowTitle().startswith("club (")
+    find_links(demo_window)["Essayer avec un réseau d’entreprises"].click()
+    settle(demo_window)
+    assert (demo_window.windowTitle(), demo_window.settings.last_file) == (title, str(home / "demo.secretariat"))
 
 
-def test_a_real_association_has_no_link(opened: MainWindow, home: Path) -> None:
+def test_a_real_association_has_no_link(demo_window: MainWindow, home: Path) -> None:
     file = str(home / "amis.secretariat")
-    app = opened.opening.new_with(file, opened.settings)
+    app = demo_window.opening.new_with(file, demo_window.settings)
     app.association.create_association(CreateAssociation(name="Les Amis"))
     app.close_without_backup()
-    assert find_links(opened)
-    opened.open_target(file)
-    settle(opened)
-    assert not find_links(opened)
+    assert find_links(demo_window)
+    demo_window.open_target(file)
+    settle(demo_window)
+    assert not find_links(demo_window)

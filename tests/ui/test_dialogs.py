@@ -371,14 +371,14 @@ def visible_dialogs() -> list[QWidget]:
 
 
 @pytest.mark.parametrize("screen", SIZES)
-def test_every_dialog_is_whole_and_closed_by_echap(opened: MainWindow, hands: SimulatedUser, screen: str) -> None:
+def test_every_dialog_is_whole_and_closed_by_echap(demo_window: MainWindow, user: SimulatedUser, screen: str) -> None:
     """No button outside of the screen, and Échap closes, at every scale."""
-    opened.resize(*SIZES[screen])
+    demo_window.resize(*SIZES[screen])
     faults = []
     for dialog_class, opener in OPENERS.items():
         name = dialog_class.__name__
-        opener(opened)
-        settle(opened)
+        opener(demo_window)
+        settle(demo_window)
         shown = visible_dialogs()
         if not shown:
             faults.append(f"{name}: not opened")
@@ -395,13 +395,13 @@ def test_every_dialog_is_whole_and_closed_by_echap(opened: MainWindow, hands: Si
                 look(dialog)
             except AssertionError as error:
                 faults.append(f"{name}: {error}")
-        if not opened.geometry().contains(dialog.geometry()):
+        if not demo_window.geometry().contains(dialog.geometry()):
             faults.append(f"{name}: leaves the window")
-        hands.press("Esc")
+        user.press("Esc")
         if isValid(dialog) and dialog.isVisible():
             faults.append(f"{name}: Échap does not close it")
             dialog.reject()  # type: ignore[attr-defined]
-        settle(opened)
+        settle(demo_window)
     assert not faults, "\n".join(faults)
 
 
@@ -412,13 +412,13 @@ def test_every_dialog_is_walked() -> None:
 
 
 def test_a_sheet_that_is_told_to_stand_in_the_corner_finds_its_place_again(
-    window: QWidget, hands: SimulatedUser
+    window: QWidget, user: SimulatedUser
 ) -> None:
     dialog = ModalDialog(window, "Titre")
     dialog.open()
-    hands.wait()
+    user.wait()
     position = dialog.pos()
     dialog.move(0, 0)
-    hands.wait()
+    user.wait()
     assert (dialog.pos(), position.isNull()) == (position, False)
     dialog.reject()

@@ -27,10 +27,10 @@ pytestmark = pytest.mark.leaves_home
 
 
 @pytest.fixture(autouse=True)
-def french_afterwards(opened: MainWindow) -> Iterator[None]:
+def french_afterwards(demo_window: MainWindow) -> Iterator[None]:
     yield
-    opened.choose_language("fr")
-    settle(opened)
+    demo_window.choose_language("fr")
+    settle(demo_window)
 
 
 def export_lists(window: MainWindow, name: str, folder: Path) -> list[str]:
@@ -68,29 +68,29 @@ def read_proposed_texts(window: MainWindow, tab: str) -> list[str]:
 
 
 @pytest.mark.parametrize("name", SCREENS)
-def test_lists_are_exported_in_french_from_english_screens(opened: MainWindow, home: Path, name: str) -> None:
-    from_french = export_lists(opened, name, home)
-    opened.choose_language("en")
-    settle(opened)
+def test_lists_are_exported_in_french_from_english_screens(demo_window: MainWindow, home: Path, name: str) -> None:
+    from_french = export_lists(demo_window, name, home)
+    demo_window.choose_language("en")
+    settle(demo_window)
 
-    assert export_lists(opened, name, home) == from_french
+    assert export_lists(demo_window, name, home) == from_french
 
 
 @pytest.mark.parametrize("tab", OPENERS)
-def test_english_forms_propose_french_texts(opened: MainWindow, demonstration: Path, home: Path, tab: str) -> None:
-    from_french = read_proposed_texts(opened, tab)
+def test_english_forms_propose_french_texts(demo_window: MainWindow, demonstration: Path, home: Path, tab: str) -> None:
+    from_french = read_proposed_texts(demo_window, tab)
     # Opening some forms adds records, so start again from the same data.
-    opened.open_target(str(another_association(demonstration, home / "english.secretariat")))
-    settle(opened)
-    opened.choose_language("en")
-    settle(opened)
+    demo_window.open_target(str(another_association(demonstration, home / "english.secretariat")))
+    settle(demo_window)
+    demo_window.choose_language("en")
+    settle(demo_window)
 
-    assert read_proposed_texts(opened, tab) == from_french
+    assert read_proposed_texts(demo_window, tab) == from_french
 
 
-def test_an_amount_can_be_typed_as_english_screens_show_it(opened: MainWindow) -> None:
-    opened.choose_language("en")
-    field = MoneyEdit(parent=opened)
+def test_an_amount_can_be_typed_as_english_screens_show_it(demo_window: MainWindow) -> None:
+    demo_window.choose_language("en")
+    field = MoneyEdit(parent=demo_window)
 
     QTest.keyClicks(field, "1,200.50")
 

@@ -33,16 +33,16 @@ pytestmark = pytest.mark.leaves_home
 
 
 @pytest.fixture
-def campaign(opened: MainWindow, hands: SimulatedUser) -> SeasonView:
+def campaign(demo_window: MainWindow, user: SimulatedUser) -> SeasonView:
     """Open the dues campaign and select the first late member who owes more than 100."""
-    opened.go_to(DuesRoute())
-    settle(opened)
-    page = opened.current_page()
+    demo_window.go_to(DuesRoute())
+    settle(demo_window)
+    page = demo_window.current_page()
     assert isinstance(page, DuesPage)
     page.season.list.select_filter("late")
     owing = [row for row in page.season.list.model.shown_rows() if row.balance > 100]
     page.season.list.table.select_id(owing[0].id)
-    hands.wait(300)
+    user.wait(300)
     return page.season
 
 
@@ -57,85 +57,85 @@ def chosen(campaign: SeasonView) -> DueRow:
     return row
 
 
-def begin_payment(campaign: SeasonView, hands: SimulatedUser) -> PaymentDialog:
+def begin_payment(campaign: SeasonView, user: SimulatedUser) -> PaymentDialog:
     campaign.new_record()
-    hands.wait(200)
-    hands.type("100")
+    user.wait(200)
+    user.type("100")
     return campaign.window().findChild(PaymentDialog)
 
 
-def test_a_double_click_records_one_payment(opened: MainWindow, campaign: SeasonView, hands: SimulatedUser) -> None:
-    before = recorded(opened)
+def test_a_double_click_records_one_payment(demo_window: MainWindow, campaign: SeasonView, user: SimulatedUser) -> None:
+    before = recorded(demo_window)
     row = chosen(campaign)
-    dialog = begin_payment(campaign, hands)
-    hands.double_click(dialog.record)
-    assert sorted(recorded(opened)) == sorted([*before, (row.party_id, Decimal(100))])
+    dialog = begin_payment(campaign, user)
+    user.double_click(dialog.record)
+    assert sorted(recorded(demo_window)) == sorted([*before, (row.party_id, Decimal(100))])
     assert QApplication.activeModalWidget() is None, "nothing stays that could be recorded again"
 
 
 def test_a_slow_second_click_records_nothing_that_nobody_has_read(
-    opened: MainWindow, campaign: SeasonView, hands: SimulatedUser
+    demo_window: MainWindow, campaign: SeasonView, user: SimulatedUser
 ) -> None:
     """Half a second apart is no double click for the system, and one gesture for a hand."""
-    before = recorded(opened)
-    record = begin_payment(campaign, hands).record
-    point = opened.mapFromGlobal(record.mapToGlobal(record.rect().center()))
-    hands.click(record)
-    hands.wait(100)
-    hands.click(opened, point)
-    assert len(recorded(opened)) == len(before) + 1
+    before = recorded(demo_window)
+    record = begin_payment(campaign, user).record
+    point = demo_window.mapFromGlobal(record.mapToGlobal(record.rect().center()))
+    user.click(record)
+    user.wait(100)
+    user.click(demo_window, point)
+    assert len(recorded(demo_window)) == len(before) + 1
 
 
 def test_the_second_click_on_a_dialog_that_closed_reaches_nothing_behind_it(
-    opened: MainWindow, hands: SimulatedUser
+    demo_window: MainWindow, user: SimulatedUser
 ) -> None:
     """The list behind took it, and another record was shown."""
-    behind = TextList(opened)
-    behind.setGeometry(opened.rect())
+    behind = TextList(demo_window)
+    behind.setGeometry(demo_window.rect())
     behind.set_texts(["x"] * 200)
     behind.show()
-    dialog = ModalDialog(opened, "x")
+    dialog = ModalDialog(demo_window, "x")
     button = dialog.add_button("x")
     button.clicked.connect(dialog.accept)
     closed: list[int] = []
     dialog.finished.connect(closed.append)
     dialog.open()
-    hands.wait()
+    user.wait()
     point = behind.mapFromGlobal(button.mapToGlobal(button.rect().center()))
-    hands.double_click(button)
+    user.double_click(button)
     assert len(closed) == 1
     assert behind.selectedIndexes() == []
-    hands.click(behind.viewport(), point)
+    user.click(behind.viewport(), point)
     assert len(behind.selectedIndexes()) == 1, "the next click counts"
 
 
 @pytest.mark.parametrize("slides", [False, True])
 def test_a_double_click_stays_on_its_row_when_the_first_click_moves_the_list(
-    opened: MainWindow, hands: SimulatedUser, slides: bool
+    demo_window: MainWindow, user: SimulatedUser, slides: bool
 ) -> None:
     """The panel that opened made the chips wrap, and the payment above was shown."""
-    rows = TextList(opened)
-    rows.setGeometry(opened.rect())
+    rows = TextList(demo_window)
+    rows.setGeometry(demo_window.rect())
     rows.set_texts(["x"] * 200)
     rows.show()
     clicked: list[int] = []
     rows.pressed.connect(lambda index: (clicked.append(index.row()), rows.move(0, 40 * slides)))
     rows.doubleClicked.connect(lambda index: clicked.append(index.row()))
-    hands.double_click(rows.viewport())
+    user.double_click(rows.viewport())
     assert clicked == [rows.currentRow()] * (1 if slides else 2)
 
 
 def test_clicking_again_and_again_while_the_computer_is_slow_records_once(
-    opened: MainWindow, campaign: SeasonView, hands: SimulatedUser
+    demo_window: MainWindow, campaign: SeasonView, user: SimulatedUser
 ) -> None:
-    before = recorded(opened)
+    before = recorded(demo_window)
     row = chosen(campaign)
-    dialog = begin_payment(campaign, hands)
-    with hands.slow_computer():
+    dialog = begin_payment(campaign, user)
+    with user.slow_computer():
         for _impatient in range(3):
-            hands.click(dialog.record)
-            hands.press("Ctrl+Return")
-    assert sorted(recorded(opened)) == sorted([*before, (row.party_id, Decimal(100))])
+            user.click(dialog.record)
+            user.press("Ctrl+Return")
+    assert sorted(recorded(demo_window)) == sorted([*before, (row.party_id, Decimal(100))])
 
 
 def choose_part(window: MainWindow, part: str) -> None:
@@ -153,17 +153,17 @@ def choose_part(window: MainWindow, part: str) -> None:
     ["members", "dues", "dues payments", "events list", "meetings decisions", "meetings mandates", "meetings hours"],
 )
 def test_a_menu_acts_on_the_row_under_the_pointer_or_says_on_how_many(
-    opened: MainWindow, hands: SimulatedUser, where: str
+    demo_window: MainWindow, user: SimulatedUser, where: str
 ) -> None:
     """Every list of every tab, all rows selected, the menu asked for on the third."""
     from secretariat.ui.widgets.table_view import RowTableView
 
     tab, _space, part = where.partition(" ")
-    opened.show_tab(tab)
-    settle(opened)
-    choose_part(opened, part)
-    settle(opened)
-    tables = [widget for widget in opened.current_page().findChildren(RowTableView) if widget.isVisible()]
+    demo_window.show_tab(tab)
+    settle(demo_window)
+    choose_part(demo_window, part)
+    settle(demo_window)
+    tables = [widget for widget in demo_window.current_page().findChildren(RowTableView) if widget.isVisible()]
     tables = [table for table in tables if len(table.shown_rows()) >= 4]
     assert tables
     for table in tables:
@@ -171,10 +171,10 @@ def test_a_menu_acts_on_the_row_under_the_pointer_or_says_on_how_many(
         row = table.shown_rows()[2]
         line = table.rows_model().line_of(row.id)
         point = QPoint(table.viewport().width() // 2, table.rowViewportPosition(line) + table.rowHeight(line) // 2)
-        hands.click(table.viewport(), point, button=Qt.MouseButton.RightButton)
+        user.click(table.viewport(), point, button=Qt.MouseButton.RightButton)
         event = QContextMenuEvent(QContextMenuEvent.Reason.Mouse, point, table.viewport().mapToGlobal(point))
         QApplication.sendEvent(table.viewport(), event)
-        settle(opened)
+        settle(demo_window)
         count = len(table.selected_rows())
         menus = [
             widget for widget in QApplication.topLevelWidgets() if isinstance(widget, QMenu) and widget.isVisible()
@@ -194,120 +194,126 @@ def _show_volunteer_hours(window: MainWindow) -> Any:
 
 @pytest.mark.parametrize("key", ["Delete", "Ctrl+Z"])
 def test_a_key_pressed_again_while_the_computer_is_slow_acts_once(
-    opened: MainWindow, hands: SimulatedUser, key: str
+    demo_window: MainWindow, user: SimulatedUser, key: str
 ) -> None:
     """Suppr on a list, and undo."""
-    app = opened.context.app
+    app = demo_window.context.app
     assert app is not None
-    view = _show_volunteer_hours(opened)
+    view = _show_volunteer_hours(demo_window)
     rows = view.shown_rows()
     for row in app.overview.rows()[:2]:
         app.members.archive_members([row.id])
-    settle(opened)
-    opened.activateWindow()
-    hands.wait()
+    settle(demo_window)
+    demo_window.activateWindow()
+    user.wait()
     view.setFocus()
     view.select_id(rows[4].id)
     last = app.history(limit=1)[0].id
-    with hands.slow_computer():
-        hands.press(key, key, key)
-    settle(opened)
+    with user.slow_computer():
+        user.press(key, key, key)
+    settle(demo_window)
     assert len([entry for entry in app.history(limit=9) if entry.id > last]) == 1
 
 
-def test_a_key_held_down_does_not_act_on_row_after_row(opened: MainWindow) -> None:
+def test_a_key_held_down_does_not_act_on_row_after_row(demo_window: MainWindow) -> None:
     """Suppr lies under the hand for a second."""
-    app = opened.context.app
+    app = demo_window.context.app
     assert app is not None
-    view = _show_volunteer_hours(opened)
+    view = _show_volunteer_hours(demo_window)
     view.select_id(view.shown_rows()[4].id)
     last = app.history(limit=1)[0].id
     for is_repeated in (False, True, True):
         event = QKeyEvent(QEvent.Type.KeyPress, Qt.Key.Key_Delete, Qt.KeyboardModifier.NoModifier, "", is_repeated)
         QApplication.sendEvent(view, event)
-        settle(opened)
+        settle(demo_window)
     assert len([entry for entry in app.history(limit=9) if entry.id > last]) == 1
-    assert not [name for name, action in opened.menus.actions.items() if name[:4] != "tab:" and action.autoRepeat()]
+    assert not [
+        name for name, action in demo_window.menus.actions.items() if name[:4] != "tab:" and action.autoRepeat()
+    ]
 
 
-def test_an_action_for_one_row_is_refused_on_several(opened: MainWindow) -> None:
+def test_an_action_for_one_row_is_refused_on_several(demo_window: MainWindow) -> None:
     """An action applies to the whole selection, or not at all."""
-    opened.go_to(DuesRoute())
-    settle(opened)
-    page = opened.current_page()
+    demo_window.go_to(DuesRoute())
+    settle(demo_window)
+    page = demo_window.current_page()
     assert isinstance(page, DuesPage)
     table = page.season.list.table
     table.selectAll()
     selected = table.selected_rows()
     page.edit_record()
-    settle(opened)
+    settle(demo_window)
     assert table.selected_rows() == selected
     assert not [form for form in page.findChildren(FormPanel) if form.isVisible()]
 
 
-def test_a_filter_stays_while_something_else_is_searched(opened: MainWindow) -> None:
+def test_a_filter_stays_while_something_else_is_searched(demo_window: MainWindow) -> None:
     """A payment cancelled during a search took filters away for good."""
-    opened.go_to(DuesRoute())
-    settle(opened)
-    page = opened.current_page()
+    demo_window.go_to(DuesRoute())
+    settle(demo_window)
+    page = demo_window.current_page()
     assert isinstance(page, DuesPage)
     page.show_subtab("payments")
-    settle(opened)
+    settle(demo_window)
     listed = page.payments.list
     chips = [key for key in listed._filters if not listed.chips.chip(key).isHidden()]
     assert len(chips) > 2
     listed.model.set_search("personne ne porte ce nom")
     page.payments.live.refresh()
-    settle(opened)
+    settle(demo_window)
     assert [key for key in listed._filters if not listed.chips.chip(key).isHidden()] == chips
 
 
-def test_a_line_of_a_list_that_drops_down_is_chosen_with_the_mouse(opened: MainWindow, hands: SimulatedUser) -> None:
+def test_a_line_of_a_list_that_drops_down_is_chosen_with_the_mouse(
+    demo_window: MainWindow, user: SimulatedUser
+) -> None:
     """Qt makes the window of such a list itself: Python forgets what lies in it as soon as it lets that window go."""
-    choice = QComboBox(opened)
+    choice = QComboBox(demo_window)
     choice.addItems(["Rappel", "Invitation"])
     choice.show()
     choice.showPopup()
     window = next(top_level for top_level in QApplication.topLevelWindows() if top_level.type() == Qt.WindowType.Popup)
-    watcher = DoubleClickGuard(opened)
+    watcher = DoubleClickGuard(demo_window)
     window.installEventFilter(watcher)  # a window manager gives it the keyboard
     QTest.mouseMove(window, point := QPoint(window.width() // 2, window.height() * 3 // 4))
-    hands.wait(1000)
+    user.wait(1000)
     QTest.mouseClick(window, Qt.MouseButton.LeftButton, pos=point)
-    hands.wait()
+    user.wait()
     assert choice.currentText() == "Invitation"
 
 
 def test_enter_presses_the_button_that_one_went_to_by_tab_and_no_other(
-    opened: MainWindow, hands: SimulatedUser
+    demo_window: MainWindow, user: SimulatedUser
 ) -> None:
     pressed: list[str] = []
     first, second = (button(name, on=partial(pressed.append, name)) for name in ("Relancer", "Convoquer"))
     both = wrap_layout(column(first, second))
-    both.setParent(opened)
+    both.setParent(demo_window)
     both.show()
     first.setFocus()
-    hands.press("Return", "Tab", "Return")
+    user.press("Return", "Tab", "Return")
     assert pressed == ["Convoquer"]
 
 
 def test_enter_presses_the_button_that_one_was_led_to_unless_it_is_a_key_struck_twice(
-    opened: MainWindow, hands: SimulatedUser
+    demo_window: MainWindow, user: SimulatedUser
 ) -> None:
     pressed: list[str] = []
     led_to = button("Renvoyer", on=partial(pressed.append, "Renvoyer"))
-    led_to.setParent(opened)
+    led_to.setParent(demo_window)
     led_to.show()
     led_to.setFocus()
-    hands.press("Return")
+    user.press("Return")
     assert not pressed
-    hands.wait(1000)
-    hands.press("Return")
+    user.wait(1000)
+    user.press("Return")
     assert pressed == ["Renvoyer"]
 
 
-def test_an_open_list_is_read_whole_and_stays_under_the_hand_when_its_page_is_filled_again(opened: MainWindow) -> None:
-    choice = ComboField([(1, "Rappel"), (2, longest := "La cotisation et ce qui reste dû")], parent=opened)
+def test_an_open_list_is_read_whole_and_stays_under_the_hand_when_its_page_is_filled_again(
+    demo_window: MainWindow,
+) -> None:
+    choice = ComboField([(1, "Rappel"), (2, longest := "La cotisation et ce qui reste dû")], parent=demo_window)
     choice.setFixedWidth(80)
     choice.show()
     choice.showPopup()
@@ -319,18 +325,18 @@ def test_an_open_list_is_read_whole_and_stays_under_the_hand_when_its_page_is_fi
 
 
 def test_the_dues_that_are_listed_are_invoiced_at_once_and_found_by_their_invoices(
-    opened: MainWindow, campaign: SeasonView, hands: SimulatedUser
+    demo_window: MainWindow, campaign: SeasonView, user: SimulatedUser
 ) -> None:
     late = campaign.list.model.shown_rows()
     next(
         action for action in list_entries(campaign.build_more_menu()) if f"les {len(late)} factures" in action.text()
     ).trigger()
-    hands.press("Ctrl+Return")
-    assert not opened.context.opened.service(InvoicesService).invoices().rows, "the tax is never guessed"
-    hands.press("Down", "Ctrl+Return")
-    assert len(opened.current_page().recipients.all) == len(late) > 1  # type: ignore[union-attr]
-    hands.press("Esc", "Esc")  # the notice, then the desk
-    invoice = opened.context.opened.service(InvoicesService).invoices().rows[-1]
-    hands.type(invoice.number, campaign.list.search)
-    hands.wait(300)
+    user.press("Ctrl+Return")
+    assert not demo_window.context.opened.service(InvoicesService).invoices().rows, "the tax is never guessed"
+    user.press("Down", "Ctrl+Return")
+    assert len(demo_window.current_page().recipients.all) == len(late) > 1  # type: ignore[union-attr]
+    user.press("Esc", "Esc")  # the notice, then the desk
+    invoice = demo_window.context.opened.service(InvoicesService).invoices().rows[-1]
+    user.type(invoice.number, campaign.list.search)
+    user.wait(300)
     assert [row.due.id for row in campaign.list.model.shown_rows()] == list(invoice.receivable_ids)

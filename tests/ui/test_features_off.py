@@ -34,11 +34,11 @@ QUERIES = "banque relevé facture subvention projet charte presse lettre commiss
 
 
 @pytest.fixture
-def all_off(opened: MainWindow) -> MainWindow:
+def all_off(demo_window: MainWindow) -> MainWindow:
     for feature in list_optional_features():
-        get_app(opened).association.set_feature_enabled(feature.name, False)
-    settle(opened)
-    return opened
+        get_app(demo_window).association.set_feature_enabled(feature.name, False)
+    settle(demo_window)
+    return demo_window
 
 
 def find_mentions(window: MainWindow, texts: Iterable[tuple[str, str]]) -> list[str]:
@@ -66,9 +66,9 @@ def test_no_screen_or_menu_mentions_a_feature_that_is_off(all_off: MainWindow) -
     assert not "\n".join(find_mentions(all_off, texts))
 
 
-def test_the_same_reading_finds_a_feature_that_is_on(opened: MainWindow) -> None:
-    show(opened, "subsidies")
-    assert find_mentions(opened, (("subsidies", text) for text in iter_screen_texts(opened)))
+def test_the_same_reading_finds_a_feature_that_is_on(demo_window: MainWindow) -> None:
+    show(demo_window, "subsidies")
+    assert find_mentions(demo_window, (("subsidies", text) for text in iter_screen_texts(demo_window)))
 
 
 def test_no_help_page_mentions_a_feature_that_is_off(all_off: MainWindow) -> None:
@@ -82,7 +82,7 @@ def test_no_help_page_mentions_a_feature_that_is_off(all_off: MainWindow) -> Non
 
 def test_no_search_result_mentions_a_feature_that_is_off(all_off: MainWindow) -> None:
     # Attached files are the users' own data, and the demonstration's activity report speaks of every feature.
-    with get_app(all_off).store.write("") as unit:
+    with get_app(all_off).store.write() as unit:
         for report in unit.session.scalars(select(MeetingDocument).where(MeetingDocument.title.contains("activité"))):
             report.digest = None
     settle(all_off)

@@ -28,19 +28,19 @@ def an_application(window: MainWindow) -> Application:
     return window.context.app
 
 
-def a_payment(window: MainWindow, hands: SimulatedUser) -> QWidget:
+def a_payment(window: MainWindow, user: SimulatedUser) -> QWidget:
     window.go_to(NewPaymentRoute())
     settle(window)
     page = window.current_page()
     assert isinstance(page, DuesPage)
-    hands.type(an_application(window).dues.debts()[0].name)
-    hands.press("Return")
-    hands.type("12")
-    hands.press("Ctrl+Return")
+    user.type(an_application(window).dues.debts()[0].name)
+    user.press("Return")
+    user.type("12")
+    user.press("Ctrl+Return")
     return page.batch.row.number
 
 
-def an_arrival(window: MainWindow, hands: SimulatedUser) -> QWidget:
+def an_arrival(window: MainWindow, user: SimulatedUser) -> QWidget:
     app = an_application(window)
     meeting = next(row for row in app.meetings.meetings() if row.kind == "bureau")
     window.go_to(LiveMeetingRoute(meeting.id))
@@ -49,12 +49,12 @@ def an_arrival(window: MainWindow, hands: SimulatedUser) -> QWidget:
     assert isinstance(page, LiveMeetingPage)
     assert page.live is not None
     field = page.presence.check_in.arrival.field
-    hands.type(page.live.detail.electors[0].name, into=field)
-    hands.press("Return")
+    user.type(page.live.detail.electors[0].name, into=field)
+    user.press("Return")
     return field
 
 
-def a_candidate(window: MainWindow, hands: SimulatedUser) -> QWidget:
+def a_candidate(window: MainWindow, user: SimulatedUser) -> QWidget:
     window.show_tab("meetings")
     settle(window)
     call_on_last_agenda_item(window, lambda page, item: page.record_actions.edit_election(item))
@@ -67,48 +67,48 @@ def a_candidate(window: MainWindow, hands: SimulatedUser) -> QWidget:
     settle(window)
     dialog = find_open_form(window).window()
     assert isinstance(dialog, ElectionSetupDialog)
-    hands.type("Zoé Quelconque", into=dialog.person)
-    hands.press("Down", "Return")
+    user.type("Zoé Quelconque", into=dialog.person)
+    user.press("Down", "Return")
     return dialog.person
 
 
-def a_category(window: MainWindow, hands: SimulatedUser) -> QWidget:
+def a_category(window: MainWindow, user: SimulatedUser) -> QWidget:
     dialog = window.show_settings("categories")
     settle(window)
     next(button for button in dialog.findChildren(QPushButton) if button.text() == "Ajouter un collège").click()
-    hands.type("Usagers")
-    hands.press("Ctrl+Return")
+    user.type("Usagers")
+    user.press("Ctrl+Return")
     return find_open_form(window).fields["name"].control
 
 
 @pytest.mark.parametrize("record", [a_payment, an_arrival, a_candidate, a_category])
 def test_what_was_recorded_is_taken_back_from_the_field_where_it_was_typed(
-    opened: MainWindow, hands: SimulatedUser, record: Record
+    demo_window: MainWindow, user: SimulatedUser, record: Record
 ) -> None:
-    app = an_application(opened)
-    opened.activateWindow()
-    field = record(opened, hands)
-    settle(opened)
+    app = an_application(demo_window)
+    demo_window.activateWindow()
+    field = record(demo_window, user)
+    settle(demo_window)
     last = app.history(limit=1)[0]
     assert not last.is_undone
     field.setFocus()
-    hands.press("Ctrl+Z")
-    settle(opened)
+    user.press("Ctrl+Z")
+    settle(demo_window)
     assert next(entry for entry in app.history(limit=5) if entry.id == last.id).is_undone, last.label
-    close_dialogs(opened)
+    close_dialogs(demo_window)
 
 
 def test_letters_are_taken_back_and_nothing_recorded_however_often_the_key_is_pressed(
-    opened: MainWindow, hands: SimulatedUser
+    demo_window: MainWindow, user: SimulatedUser
 ) -> None:
-    app = an_application(opened)
-    opened.activateWindow()
-    a_payment(opened, hands)
+    app = an_application(demo_window)
+    demo_window.activateWindow()
+    a_payment(demo_window, user)
     last = app.history(limit=1)[0].id
-    page = opened.current_page()
+    page = demo_window.current_page()
     assert isinstance(page, DuesPage)
-    hands.type("abc", into=page.batch.row.number)
-    hands.press("Ctrl+Z", "Ctrl+Z", "Ctrl+Z")
-    settle(opened)
+    user.type("abc", into=page.batch.row.number)
+    user.press("Ctrl+Z", "Ctrl+Z", "Ctrl+Z")
+    settle(demo_window)
     assert page.batch.row.number.text() == ""
     assert app.history(limit=1)[0].id == last

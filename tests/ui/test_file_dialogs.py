@@ -17,11 +17,11 @@ MODES = (QFileDialog.FileMode.ExistingFile, QFileDialog.FileMode.AnyFile, QFileD
 
 @pytest.mark.parametrize("mode", MODES, ids=lambda mode: mode.name)
 def test_a_dialog_on_the_folder_of_the_association_takes_no_lock(
-    opened: MainWindow, home: Path, qtbot: QtBot, mode: QFileDialog.FileMode
+    demo_window: MainWindow, home: Path, qtbot: QtBot, mode: QFileDialog.FileMode
 ) -> None:
-    assert opened.context.app is not None
+    assert demo_window.context.app is not None
     file = home / "demo.secretariat"
-    dialog = build_file_dialog(opened, "Ouvrir", str(home), [("Fichiers", "*")], mode)
+    dialog = build_file_dialog(demo_window, "Ouvrir", str(home), [("Fichiers", "*")], mode)
     dialog.show()
     listed = dialog.findChild(object, "listView") if mode is not QFileDialog.FileMode.Directory else None
     if listed is not None:

@@ -72,27 +72,27 @@ MEANING = {
 }
 
 
-def check_keys(picker: NamePicker[object], hands: SimulatedUser) -> None:
+def check_keys(picker: NamePicker[object], user: SimulatedUser) -> None:
     """Type somebody whom only this picker knows, then a stranger."""
     person = next(iter(picker.choices.values()))
     picker.set_choices([NameChoice(person.value, "Zoé Wyx")])
     picker.window().activateWindow()
     picker.setFocus()
-    hands.wait()
+    user.wait()
     picker.clear()
     picker.insert("wy zo")
-    hands.press("Return")
+    user.press("Return")
     assert (picker.text(), picker.value(), picker.isVisible()) == ("Zoé Wyx", person.value, True)
     if picker.outsiders is not Outsiders.AS_TYPED:
         picker.setFocus()
         picker.clear()
         picker.insert("Inès Experte")
-        hands.press("Return")
+        user.press("Return")
         assert not picker.value()
     picker.clear()
 
 
-def check_name_fields(form: FormWidget, form_source: FormBuilder, hands: SimulatedUser) -> None:
+def check_name_fields(form: FormWidget, form_source: FormBuilder, user: SimulatedUser) -> None:
     """Check that every name field is the picker, with its usual keys."""
     for key, field in form.fields.items():
         control = field.control
@@ -100,11 +100,11 @@ def check_name_fields(form: FormWidget, form_source: FormBuilder, hands: Simulat
             assert isinstance(control, NamePicker), f"{form_source}: {key}"
         if isinstance(control, NamePicker) and control.isVisible() and control.isEnabled() and control.choices:
             typed = control.get_raw_input()
-            check_keys(control, hands)
+            check_keys(control, user)
             control.set_raw_input(typed)
 
 
-def check_scanned_card(form: FormWidget, form_source: FormBuilder, hands: SimulatedUser, app: Application) -> None:
+def check_scanned_card(form: FormWidget, form_source: FormBuilder, user: SimulatedUser, app: Application) -> None:
     """Check that a scanned card leaves no text, and that the scanner's Entrée neither sends nor moves the cursor."""
     form.window().activateWindow()
     field = next((widget for widget in form.findChildren(QLineEdit) if widget.isVisible() and widget.isEnabled()), None)
@@ -112,8 +112,8 @@ def check_scanned_card(form: FormWidget, form_source: FormBuilder, hands: Simula
         field.setFocus()
         field.selectAll()
         before = field.text(), True, app.history(limit=1)
-        hands.type("ASSO1|M")
-        hands.press("Return")
+        user.type("ASSO1|M")
+        user.press("Return")
         assert (field.text(), field.hasFocus(), app.history(limit=1)) == before, form_source
 
 
@@ -136,15 +136,15 @@ def check_date_fields(form: FormWidget, form_source: FormBuilder, this_year: int
 
 
 @pytest.mark.parametrize("tab", ALL_OPENERS)
-def test_every_form_reads_scans_names_and_days_alike(opened: MainWindow, hands: SimulatedUser, tab: str) -> None:
-    app = opened.context.opened
+def test_every_form_reads_scans_names_and_days_alike(demo_window: MainWindow, user: SimulatedUser, tab: str) -> None:
+    app = demo_window.context.opened
     this_year = app.today.year
     app.store.clock = FixedClock(datetime(this_year, 12, 18, 10, tzinfo=ZoneInfo("Europe/Paris")))
     for form_source, opener in ALL_OPENERS[tab]:
-        form = open_form(opened, tab, opener)
-        hands.wait()
+        form = open_form(demo_window, tab, opener)
+        user.wait()
         if tab in OPENERS:
-            check_scanned_card(form, form_source, hands, app)
-        check_name_fields(form, form_source, hands)
+            check_scanned_card(form, form_source, user, app)
+        check_name_fields(form, form_source, user)
         check_date_fields(form, form_source, this_year)  # last, as it leaves invalid dates
-        close_dialogs(opened)
+        close_dialogs(demo_window)

@@ -44,26 +44,26 @@ def assert_in_sight(widget: QWidget, message: str) -> None:
             assert below <= 0, f"{message}: below the edge by {below}"
 
 
-def check_cursor_in_sight(form: FormWidget, hands: SimulatedUser, name: str) -> None:
+def check_cursor_in_sight(form: FormWidget, user: SimulatedUser, name: str) -> None:
     """Check that the form scrolls with the cursor, from its first field to its last."""
     seen: list[str] = []
     for key, field in form.fields.items():
         if not field.isVisible() or not field.control.isEnabled():
             continue
         form.focus(key)
-        hands.wait()
+        user.wait()
         assert_in_sight(field.control, f"{name} {key}")
         seen.append(key)
     assert seen, name
 
 
-def check_dialog_closes(dialog: QWidget, hands: SimulatedUser, name: str, *, by_key: bool) -> None:
+def check_dialog_closes(dialog: QWidget, user: SimulatedUser, name: str, *, by_key: bool) -> None:
     """Check that « Échap » closes a dialog, or else that « Fermer » does if it has that button."""
     buttons = [button for button in dialog.findChildren(QPushButton) if button.text() == "Fermer"]
     if by_key:
-        hands.press("Esc")
+        user.press("Esc")
     elif buttons:
-        hands.click(buttons[-1])
+        user.click(buttons[-1])
     else:
         return
     assert not isValid(dialog) or not dialog.isVisible(), name
@@ -74,7 +74,7 @@ def find_panel(form: FormWidget) -> FormPanel | None:
 
 
 def check_panel_keeps_draft(
-    window: MainWindow, hands: SimulatedUser, show_form: Callable[[], FormWidget], name: str
+    window: MainWindow, user: SimulatedUser, show_form: Callable[[], FormWidget], name: str
 ) -> None:
     """Check that « Fermer » and « Échap » both keep what was typed in a panel, and that one button drops it."""
     drafts = window.context.drafts
@@ -89,16 +89,16 @@ def check_panel_keeps_draft(
             if type(field.control) in kinds and field.isVisible()
         )
         form.focus(key)  # scrolls to the field, so that the click reaches it
-        hands.type("zz", into=form.fields[key].control)
+        user.type("zz", into=form.fields[key].control)
         if by_key:
-            hands.press("Esc")
+            user.press("Esc")
         else:
-            hands.click(panel.form_footer.close_button)
+            user.click(panel.form_footer.close_button)
         assert not isValid(panel) or not panel.isVisible(), f"{name} {by_key}"
         kept.append({draft: drafts.get(draft) for draft in drafts.names()})
         discard_button = find_panel(show_form()).form_footer.discard_button
         assert discard_button.isVisible(), name
-        hands.click(discard_button)
+        user.click(discard_button)
         assert not drafts.names(), name
     assert kept[0] == kept[1] != {}, name
     put_away(window)
@@ -106,26 +106,26 @@ def check_panel_keeps_draft(
 
 @pytest.mark.parametrize("tab", OPENERS)
 def test_a_form_keeps_the_cursor_in_sight_and_closes_alike_by_button_and_key(
-    opened: MainWindow, hands: SimulatedUser, tab: str
+    demo_window: MainWindow, user: SimulatedUser, tab: str
 ) -> None:
     """The checks share their forms, since opening one takes longer than checking it."""
-    opened.resize(1280, 640)
+    demo_window.resize(1280, 640)
     for form_source, opener in OPENERS[tab]:
         name = str(form_source)
-        show_form = partial(open_form, opened, tab, opener)
-        check_cursor_in_sight(show_form(), hands, name)
-        for dialog in uppermost(opened):
-            check_dialog_closes(dialog, hands, name, by_key=False)
-        put_away(opened)
+        show_form = partial(open_form, demo_window, tab, opener)
+        check_cursor_in_sight(show_form(), user, name)
+        for dialog in uppermost(demo_window):
+            check_dialog_closes(dialog, user, name, by_key=False)
+        put_away(demo_window)
 
         form = show_form()
         is_in_panel = find_panel(form) is not None
         focused = form.window().focusWidget()
         assert focused is not None, name
         assert_in_sight(focused, f"{name}, opened again")
-        for dialog in uppermost(opened):
-            check_dialog_closes(dialog, hands, name, by_key=True)
-        put_away(opened)
+        for dialog in uppermost(demo_window):
+            check_dialog_closes(dialog, user, name, by_key=True)
+        put_away(demo_window)
 
         if is_in_panel:
-            check_panel_keeps_draft(opened, hands, show_form, name)
+            check_panel_keeps_draft(demo_window, user, show_form, name)

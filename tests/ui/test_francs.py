@@ -108,16 +108,16 @@ def assert_francs(name: str, text: str) -> None:
     assert ("FCFP" in text, NO_FRANC.findall(text)) == (True, []), name
 
 
-def test_no_screen_shows_a_decimal_or_a_euro(opened: MainWindow) -> None:
-    assert sorted(line.amount for line in get_app(opened).service(BankService).lines()) == [-1237, 15001]
+def test_no_screen_shows_a_decimal_or_a_euro(demo_window: MainWindow) -> None:
+    assert sorted(line.amount for line in get_app(demo_window).service(BankService).lines()) == [-1237, 15001]
     for name in ("home", "debts", "dues", "payments", "pile", "bank", "scales", "headcounts", "accountant"):
-        page = show(opened, name)
+        page = show(demo_window, name)
         if isinstance(page, AccountingExportView):
             page.pieces.choose.click()  # in January it shows last year, whose only amounts are in this list
         texts = [*_shown(page)]
         for table in (widget for widget in page.findChildren(QTableView) if widget.isVisible()):
             table.selectRow(0)
-            settle(opened)
+            settle(demo_window)
             texts += _shown(page)
         assert_francs(name, "\n".join(texts))
 
@@ -144,8 +144,10 @@ def _iter_documents(app: Application) -> Iterator[tuple[str, bytes]]:
     yield "slip", file.getvalue()
 
 
-def test_no_paper_does_and_there_is_neither_a_code_for_transfers_nor_a_fec(opened: MainWindow, tmp_path: Path) -> None:
-    app = get_app(opened)
+def test_no_paper_does_and_there_is_neither_a_code_for_transfers_nor_a_fec(
+    demo_window: MainWindow, tmp_path: Path
+) -> None:
+    app = get_app(demo_window)
     app.closing.export_archive(tmp_path / "a.zip", app.closing.accounts().years[0])
     held = files_in(tmp_path / "a.zip")
     del held["Relevés originaux/01 bci.csv"]
@@ -163,9 +165,9 @@ def test_no_paper_does_and_there_is_neither_a_code_for_transfers_nor_a_fec(opene
 
 
 @pytest.fixture
-def place(opened: MainWindow) -> RegistrationRow:
+def place(demo_window: MainWindow) -> RegistrationRow:
     """Register a member's employee for 131 800 F."""
-    app = get_app(opened)
+    app = get_app(demo_window)
     firm = next(debt for debt in app.dues.debts() if debt.party_id)
     event = app.events.rows(app.today, app.today + timedelta(days=90))[-1]
     app.events.register(RegisterParticipant(event_id=event.id, name="Marc Second", organisation_id=firm.party_id))
@@ -183,27 +185,27 @@ def place(opened: MainWindow) -> RegistrationRow:
 
 
 def test_sending_page_fits_francs_and_a_long_attachment_name(
-    opened: MainWindow, hands: SimulatedUser, place: RegistrationRow
+    demo_window: MainWindow, user: SimulatedUser, place: RegistrationRow
 ) -> None:
     assert place.receivable_id is not None
-    opened.resize(1366, 688)
-    opened.go_to(SendReceivableRemindersRoute((place.receivable_id,)))
-    hands.wait(300)
+    demo_window.resize(1366, 688)
+    demo_window.go_to(SendReceivableRemindersRoute((place.receivable_id,)))
+    user.wait(300)
 
-    walk(opened)
-    (table,) = opened.findChildren(RecipientsTable)
+    walk(demo_window)
+    (table,) = demo_window.findChildren(RecipientsTable)
     assert table.columnWidth(2) >= table.fontMetrics().horizontalAdvance("131 800 FCFP") + 2 * PADDING
 
 
 def test_place_reminder_shows_the_whole_name_of_its_template(
-    opened: MainWindow, hands: SimulatedUser, place: RegistrationRow
+    demo_window: MainWindow, user: SimulatedUser, place: RegistrationRow
 ) -> None:
     assert place.receivable_id is not None
-    opened.resize(1366, 688)
-    opened.go_to(SendReceivableRemindersRoute((place.receivable_id,)))
-    hands.wait(300)
+    demo_window.resize(1366, 688)
+    demo_window.go_to(SendReceivableRemindersRoute((place.receivable_id,)))
+    user.wait(300)
 
-    (panel,) = opened.findChildren(ComposerOptionsPanel)
+    (panel,) = demo_window.findChildren(ComposerOptionsPanel)
     field = panel.kinds
     option = QStyleOptionComboBox()
     field.initStyleOption(option)
@@ -214,19 +216,19 @@ def test_place_reminder_shows_the_whole_name_of_its_template(
 
 
 def test_invoiced_place_offers_its_invoice_and_refunds_the_employer(
-    opened: MainWindow, hands: SimulatedUser, place: RegistrationRow
+    demo_window: MainWindow, user: SimulatedUser, place: RegistrationRow
 ) -> None:
-    app = get_app(opened)
+    app = get_app(demo_window)
     assert place.receivable_id is not None
     app.service(InvoicesService).issue_invoices(IssueInvoices(due_ids=(place.receivable_id,), taxation=Taxation.TGC))
     detail = app.events.detail(place.event_id)
     (invoiced,) = (row for row in detail.registrations if row.id == place.id)
-    page = show(opened, "events")
-    actions = ParticipantActions(opened.context, page)
+    page = show(demo_window, "events")
+    actions = ParticipantActions(demo_window.context, page)
 
     actions.refund(detail, invoiced)
-    hands.wait()
-    (dialog,) = opened.findChildren(FormDialog)
+    user.wait()
+    (dialog,) = demo_window.findChildren(FormDialog)
     title = dialog.windowTitle()
     dialog.reject()
 
@@ -235,7 +237,7 @@ def test_invoiced_place_offers_its_invoice_and_refunds_the_employer(
 
 
 @pytest.mark.parametrize("steps", [tabs, editors])
-def test_screens_are_whole_in_francs(opened: MainWindow, steps: Callable[[MainWindow], Iterator[None]]) -> None:
-    opened.resize(1366, 688)
-    for _shown in steps(opened):
-        walk(opened)
+def test_screens_are_whole_in_francs(demo_window: MainWindow, steps: Callable[[MainWindow], Iterator[None]]) -> None:
+    demo_window.resize(1366, 688)
+    for _shown in steps(demo_window):
+        walk(demo_window)

@@ -131,11 +131,11 @@ def visit_screens(window: MainWindow) -> Iterator[None]:
 @pytest.mark.leaves_home
 @pytest.mark.parametrize("part", [*WALKS, visit_screens])
 def test_markup_in_what_people_typed_is_shown_as_text(
-    opened: MainWindow, part: Callable[[MainWindow], Iterator[None]]
+    demo_window: MainWindow, part: Callable[[MainWindow], Iterator[None]]
 ) -> None:
     seen = 0
-    for _shown in part(opened):
-        settle(opened)
+    for _shown in part(demo_window):
+        settle(demo_window)
         for widget in [widget for window in QApplication.topLevelWidgets() for widget in shown_in(window)]:
             if isinstance(widget, QLabel):
                 assert is_plain(widget), widget.text()

@@ -54,11 +54,11 @@ def files(demonstration: Path, home: Path) -> tuple[Path, Path]:
 
 
 @pytest.fixture
-def reachable(opened: MainWindow) -> Iterator[SingleInstance]:
+def reachable(demo_window: MainWindow) -> Iterator[SingleInstance]:
     """Claim the single-instance lock and listen, as ``run_window`` does."""
     new_instance = SingleInstance()
     assert new_instance.claim()
-    new_instance.listen(opened)
+    new_instance.listen(demo_window)
     yield new_instance
     new_instance.deleteLater()
 
@@ -122,7 +122,7 @@ def test_a_seat_that_cannot_hold_a_lock_still_gets_its_window(home: Path, monkey
     assert SingleInstance().claim()
 
 
-def test_what_answers_is_quiet_about_nonsense(reachable: SingleInstance, opened: MainWindow, qtbot: QtBot) -> None:
+def test_what_answers_is_quiet_about_nonsense(reachable: SingleInstance, demo_window: MainWindow, qtbot: QtBot) -> None:
     from PySide6.QtNetwork import QLocalSocket
 
     for payload in (b"hello\n", b"[]\n", b"{}\n", b"x" * 70_000):
@@ -131,31 +131,31 @@ def test_what_answers_is_quiet_about_nonsense(reachable: SingleInstance, opened:
         assert socket.waitForConnected(5_000)
         socket.write(payload)
         qtbot.waitUntil(lambda socket=socket: socket.state() == QLocalSocket.LocalSocketState.UnconnectedState)  # type: ignore[misc]
-    assert opened.isVisible()
+    assert demo_window.isVisible()
 
 
 def test_the_file_that_is_open_already_only_comes_forward(
-    reachable: SingleInstance, opened: MainWindow, monkeypatch: pytest.MonkeyPatch
+    reachable: SingleInstance, demo_window: MainWindow, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     asked: list[str] = []
-    monkeypatch.setattr(opened, "open_target", asked.append)
-    opened.showMinimized()
-    assert opened.context.app is not None
-    reachable._show(opened.context.app.store.target)
-    assert not opened.isMinimized()
+    monkeypatch.setattr(demo_window, "open_target", asked.append)
+    demo_window.showMinimized()
+    assert demo_window.context.app is not None
+    reachable._show(demo_window.context.app.store.target)
+    assert not demo_window.isMinimized()
     assert asked == []
 
 
 def test_a_file_waits_for_the_dialog_that_is_open(
     reachable: SingleInstance,
-    opened: MainWindow,
+    demo_window: MainWindow,
     files: tuple[Path, Path],
     monkeypatch: pytest.MonkeyPatch,
     qtbot: QtBot,
 ) -> None:
     asked: list[str] = []
-    monkeypatch.setattr(opened, "open_target", asked.append)
-    dialog = QDialog(opened)
+    monkeypatch.setattr(demo_window, "open_target", asked.append)
+    dialog = QDialog(demo_window)
     dialog.setModal(True)
     dialog.show()
     reachable._show(str(files[0]))
@@ -165,29 +165,29 @@ def test_a_file_waits_for_the_dialog_that_is_open(
 
 
 def test_quitting_keeps_what_is_typed_as_a_draft_without_a_question(
-    reachable: SingleInstance, opened: MainWindow, monkeypatch: pytest.MonkeyPatch, qtbot: QtBot
+    reachable: SingleInstance, demo_window: MainWindow, monkeypatch: pytest.MonkeyPatch, qtbot: QtBot
 ) -> None:
     questions: list[object] = []
-    monkeypatch.setattr(opened.context, "ask", lambda *args, **_options: questions.append(args))
-    opened.show_tab("members")
-    settle(opened)
-    opened.new_record()
-    settle(opened)
-    page = opened.page("members")
+    monkeypatch.setattr(demo_window.context, "ask", lambda *args, **_options: questions.append(args))
+    demo_window.show_tab("members")
+    settle(demo_window)
+    demo_window.new_record()
+    settle(demo_window)
+    page = demo_window.page("members")
     assert isinstance(page, MembersPage)
     type_in(page, "name", "Brasserie du canal", qtbot)
     reachable._quit()
-    qtbot.waitUntil(lambda: not opened.isVisible())
+    qtbot.waitUntil(lambda: not demo_window.isVisible())
     assert questions == []
     assert any("Brasserie du canal" in file.read_text(encoding="utf-8") for file in drafts_folder().glob("*.json"))
 
 
-def test_quitting_closes_a_dialog_first(reachable: SingleInstance, opened: MainWindow, qtbot: QtBot) -> None:
-    opened.show_settings()
-    settle(opened)
+def test_quitting_closes_a_dialog_first(reachable: SingleInstance, demo_window: MainWindow, qtbot: QtBot) -> None:
+    demo_window.show_settings()
+    settle(demo_window)
     assert QApplication.activeModalWidget() is not None
     reachable._quit()
-    qtbot.waitUntil(lambda: not opened.isVisible())
+    qtbot.waitUntil(lambda: not demo_window.isVisible())
 
 
 def test_a_window_that_is_closing_lets_the_next_start_take_its_place(

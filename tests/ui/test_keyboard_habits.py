@@ -22,42 +22,42 @@ def test_question_is_left_like_a_form(window: MainWindow) -> None:
     assert ActionQuestionDialog(window, question).cancel.text() == "Fermer"
 
 
-def test_enter_takes_the_only_matching_domain(opened: MainWindow, hands: SimulatedUser) -> None:
-    editor = TenderForm(opened.context, TenderRow(id=0, title=""), ["Cybersécurité", "Réseaux"])
-    opened.show_banner(editor)
-    hands.wait()
+def test_enter_takes_the_only_matching_domain(demo_window: MainWindow, user: SimulatedUser) -> None:
+    editor = TenderForm(demo_window.context, TenderRow(id=0, title=""), ["Cybersécurité", "Réseaux"])
+    demo_window.show_banner(editor)
+    user.wait()
     editor.form.focus("domains")
 
-    hands.type("cyber")
-    hands.press("Return")
+    user.type("cyber")
+    user.press("Return")
 
     assert editor.form.value("domains") == ("Cybersécurité",)
     assert editor.save_button.text() == "Enregistrer"
 
 
-def test_editing_a_company_starts_on_its_name(opened: MainWindow, hands: SimulatedUser) -> None:
-    members = get_app(opened).members
+def test_editing_a_company_starts_on_its_name(demo_window: MainWindow, user: SimulatedUser) -> None:
+    members = get_app(demo_window).members
     party_id = members.add_member(AddMember(category_id=members.categories()[0].id, name="Lagon Web"))
-    page = show(opened, "members")
-    opened.go_to(MemberRoute(party_id))
-    hands.wait(300)
+    page = show(demo_window, "members")
+    demo_window.go_to(MemberRoute(party_id))
+    user.wait(300)
 
     page.edit_record()
-    hands.wait()
+    user.wait()
 
     field = QApplication.focusWidget()
     assert field is not None
     assert field.property("text") == "Lagon Web"
 
 
-def test_new_commission_is_ready_for_its_first_name(opened: MainWindow, hands: SimulatedUser) -> None:
-    page = show(opened, "hours")
+def test_new_commission_is_ready_for_its_first_name(demo_window: MainWindow, user: SimulatedUser) -> None:
+    page = show(demo_window, "hours")
     page.parts.choose(GROUP)
-    hands.wait()
+    user.wait()
 
-    hands.click(page.new_commission_button)
-    hands.type("Export")
-    hands.press("Ctrl+Return")
+    user.click(page.new_commission_button)
+    user.type("Export")
+    user.press("Ctrl+Return")
 
     assert page.group.person.hasFocus()
     assert page.group.choice.currentIndex().data() == "Export"

@@ -97,7 +97,7 @@ def _assert_shown_list_is_exportable(page: QWidget, name: str) -> None:
 
 @pytest.mark.parametrize("name", SCREENS)
 def test_every_list_is_offered_and_written_as_it_is_shown(
-    opened: MainWindow, home: Path, monkeypatch: pytest.MonkeyPatch, name: str
+    demo_window: MainWindow, home: Path, monkeypatch: pytest.MonkeyPatch, name: str
 ) -> None:
     printed: list[PrintedList] = []
     write = list_export.write_listing
@@ -106,18 +106,18 @@ def test_every_list_is_offered_and_written_as_it_is_shown(
         "write_listing",
         lambda target, listing, **more: (printed.append(listing), write(target, listing, **more))[1],
     )
-    screen = show(opened, name)
+    screen = show(demo_window, name)
     _assert_shown_list_is_exportable(screen, name)
     for view in _tables(screen):
         _turn_round(view)
-        settle(opened)
+        settle(demo_window)
         rows = view.shown_rows()
         columns = view.shown_columns()
         for extension in (".xlsx", ".ods", ".csv"):
             target = home / f"{name}{extension}"
-            opened.context.ask_save = lambda *_args, target=target, **_more: target
-            export_list_to_file(opened.context, opened, build_exportable_list(view))
-            settle(opened)
+            demo_window.context.ask_save = lambda *_args, target=target, **_more: target
+            export_list_to_file(demo_window.context, demo_window, build_exportable_list(view))
+            settle(demo_window)
             if not rows:
                 continue
             table = read_table(target)
@@ -132,8 +132,8 @@ def test_every_list_is_offered_and_written_as_it_is_shown(
                 [_read(_cell_text((list_column.value or list_column.text)(row))) for list_column in _written(columns)]
                 for row in rows
             ], extension
-        preview_list_print(opened.context, opened, build_exportable_list(view))
-        settle(opened)
+        preview_list_print(demo_window.context, demo_window, build_exportable_list(view))
+        settle(demo_window)
         preview_shown().reject()
         assert [list_column.title for list_column in printed[-1].columns] == [
             list_column.title() for list_column in columns
@@ -141,4 +141,4 @@ def test_every_list_is_offered_and_written_as_it_is_shown(
         assert [cells[-1] for cells in printed[-1].rows] == [
             list_export.format_printed_cell(columns[-1], row) for row in rows
         ]
-    close_dialogs(opened)
+    close_dialogs(demo_window)

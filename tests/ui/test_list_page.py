@@ -47,11 +47,11 @@ class CollegesPage(ListPage[CollegeRow]):
 
 
 @pytest.fixture
-def page(opened: MainWindow) -> CollegesPage:
-    page = CollegesPage(opened.context, opened)
-    page.resize(opened.size())
+def page(demo_window: MainWindow) -> CollegesPage:
+    page = CollegesPage(demo_window.context, demo_window)
+    page.resize(demo_window.size())
     page.show()
-    settle(opened)
+    settle(demo_window)
     return page
 
 
@@ -63,30 +63,30 @@ def submit_name(window: MainWindow, page: CollegesPage, name: str) -> None:
     settle(window)
 
 
-def test_a_record_is_added_selected_changed_deleted_and_restored(opened: MainWindow, page: CollegesPage) -> None:
+def test_a_record_is_added_selected_changed_deleted_and_restored(demo_window: MainWindow, page: CollegesPage) -> None:
     before = {row.name for row in page.rows}
     page.list.search.setText("zzz")
     page.new_record()
-    submit_name(opened, page, "Écoles du soir")
+    submit_name(demo_window, page, "Écoles du soir")
     assert (page.pane.form(), page.inspector.title.text(), page.list.search.text()) == (None, "Écoles du soir", "")
     page.edit_record()
-    submit_name(opened, page, "Lycées")
+    submit_name(demo_window, page, "Lycées")
     assert {row.name for row in page.rows} == before | {"Lycées"}
     assert ([button.text() for button in page.inspector.buttons], page.inspector.more.isVisible()) == (
         ["Modifier", "Supprimer"],
         False,
     )
     page.inspector.buttons[1].click()
-    settle(opened)
+    settle(demo_window)
     assert {row.name for row in page.rows} == before
-    opened.undo()
-    settle(opened)
+    demo_window.undo()
+    settle(demo_window)
     assert {row.name for row in page.rows} == before | {"Lycées"}
 
 
-def test_a_refusal_of_the_service_stays_in_the_form_until_escape(opened: MainWindow, page: CollegesPage) -> None:
+def test_a_refusal_of_the_service_stays_in_the_form_until_escape(demo_window: MainWindow, page: CollegesPage) -> None:
     page.new_record()
-    submit_name(opened, page, page.rows[0].name)
+    submit_name(demo_window, page, page.rows[0].name)
     panel = page.pane.form()
     assert panel is not None
     assert "existe déjà" in panel.problems.accessibleName()

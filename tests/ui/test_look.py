@@ -49,11 +49,11 @@ def strays(window: MainWindow) -> Iterator[Strays]:
     app.removeEventFilter(watcher)
 
 
-def test_no_page_flashes_windows_while_it_is_built(strays: Strays, opened: MainWindow) -> None:
+def test_no_page_flashes_windows_while_it_is_built(strays: Strays, demo_window: MainWindow) -> None:
     """Ten tiny ones stood at the top left when the meetings first opened."""
     for part in (screens_steps.tabs, screens_steps.meeting, screens_steps.editors, screens_steps.settings):
-        for _shown in part(opened):
-            settle(opened)
+        for _shown in part(demo_window):
+            settle(demo_window)
     assert strays.seen == []
 
 
@@ -85,30 +85,30 @@ def test_every_completion_looks_the_same() -> None:
     assert find_modules(making, UI) == {secretariat.ui.widgets.autocomplete}
 
 
-def test_the_header_says_the_whole_year_of_a_short_name(opened: MainWindow) -> None:
+def test_the_header_says_the_whole_year_of_a_short_name(demo_window: MainWindow) -> None:
     """« Exercice » without its year."""
-    opened.header.show_association("ACA", "Exercice 2026-2027", is_demonstration=False)
-    settle(opened)
-    assert_no_cut_text(opened.header, allow_elided=True)
+    demo_window.header.show_association("ACA", "Exercice 2026-2027", is_demonstration=False)
+    settle(demo_window)
+    assert_no_cut_text(demo_window.header, allow_elided=True)
 
 
-def test_the_actions_of_several_members_are_whole_beside_an_open_form(opened: MainWindow) -> None:
+def test_the_actions_of_several_members_are_whole_beside_an_open_form(demo_window: MainWindow) -> None:
     """« Étiquett | E-ma | res actions »."""
-    opened.show_tab("members")
-    settle(opened)
-    page = opened.page("members")
+    demo_window.show_tab("members")
+    settle(demo_window)
+    page = demo_window.page("members")
     for width in (1366, 1280, 911):
-        opened.resize(width, 640)
+        demo_window.resize(width, 640)
         page.new_record()  # type: ignore[attr-defined]
-        settle(opened)
+        settle(demo_window)
         page.view.selectAll()  # type: ignore[attr-defined]
-        settle(opened)
+        settle(demo_window)
         bulk = page.bulk  # type: ignore[attr-defined]
         assert bulk.isVisible()
         assert_no_cut_text(bulk)
         assert bulk.parentWidget().rect().contains(bulk.geometry())
         page.on_escape()  # type: ignore[attr-defined]
-        settle(opened)
+        settle(demo_window)
 
 
 def test_every_hour_is_that_of_the_association() -> None:

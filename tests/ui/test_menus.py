@@ -98,12 +98,12 @@ def read_main_menus(window: MainWindow) -> dict[str, list[str]]:
     }
 
 
-def test_the_main_menu_offers_only_what_the_page_can_do(opened: MainWindow) -> None:
-    show(opened, "members")
-    assert "Dupliquer…" not in read_main_menus(opened)["Édition"]
-    show(opened, "events")
-    assert opened.menus.actions["repeat_record"].isEnabled(), "its shortcut works without opening the menu"
-    assert "Dupliquer…" in read_main_menus(opened)["Édition"]
+def test_the_main_menu_offers_only_what_the_page_can_do(demo_window: MainWindow) -> None:
+    show(demo_window, "members")
+    assert "Dupliquer…" not in read_main_menus(demo_window)["Édition"]
+    show(demo_window, "events")
+    assert demo_window.menus.actions["repeat_record"].isEnabled(), "its shortcut works without opening the menu"
+    assert "Dupliquer…" in read_main_menus(demo_window)["Édition"]
 
 
 def test_without_an_association_the_main_menu_leaves_out_what_needs_one(window: MainWindow) -> None:

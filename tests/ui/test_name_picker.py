@@ -54,41 +54,41 @@ def form(qtbot: QtBot, app_theme: Theme) -> FormWidget:
     ],
 )
 def test_enter_takes_the_single_match_and_anybody_else_is_chosen_in_the_list(
-    form: FormWidget, hands: SimulatedUser, key: str, text: str, keys: str, expected: object
+    form: FormWidget, user: SimulatedUser, key: str, text: str, keys: str, expected: object
 ) -> None:
     form.focus(key)
-    hands.type(text)
-    hands.press(*keys.split())
+    user.type(text)
+    user.press(*keys.split())
     assert form.value(key) == expected
     assert form.validate(key) == bool(expected)
 
 
 def test_new_choices_open_no_list_under_a_field_emptied_for_the_next_name(
-    form: FormWidget, hands: SimulatedUser
+    form: FormWidget, user: SimulatedUser
 ) -> None:
     picker = form.fields["REFUSED"].control
     assert isinstance(picker, NamePicker)
     form.focus("REFUSED")
-    hands.type("alice urv")
-    hands.press("Return")
+    user.type("alice urv")
+    user.press("Return")
     form.focus("REFUSED")
     picker.clear()
     picker.set_choices(PEOPLE)
     assert not picker.is_list_open
 
 
-def test_enter_goes_to_the_next_field_once_somebody_is_chosen(form: FormWidget, hands: SimulatedUser) -> None:
+def test_enter_goes_to_the_next_field_once_somebody_is_chosen(form: FormWidget, user: SimulatedUser) -> None:
     form.focus("REFUSED")
     for text in ("alice urv", "alice lec"):
-        hands.type(text)
-        hands.press("Return")
+        user.type(text)
+        user.press("Return")
     assert (form.value("REFUSED"), form.value("ADDED")) == (1, 2)
 
 
-def test_a_draft_keeps_an_outsider_whose_name_begins_a_members(form: FormWidget, hands: SimulatedUser) -> None:
+def test_a_draft_keeps_an_outsider_whose_name_begins_a_members(form: FormWidget, user: SimulatedUser) -> None:
     form.focus("ADDED")
-    hands.type("Alice Lecler")
-    hands.press("Down", "Down", "Return")
+    user.type("Alice Lecler")
+    user.press("Down", "Down", "Return")
     draft = form.build_draft()
     form.set_values({"ADDED": None})
     form.restore_draft(draft)

@@ -43,8 +43,8 @@ def switch_all_off(window: MainWindow) -> None:
 
 
 @pytest.mark.quick
-def test_with_all_features_on_each_tab_has_its_sub_tabs_in_order(opened: MainWindow) -> None:
-    assert read_tabs(opened) == {
+def test_with_all_features_on_each_tab_has_its_sub_tabs_in_order(demo_window: MainWindow) -> None:
+    assert read_tabs(demo_window) == {
         "Accueil": [],
         "Adhérents": [],
         "Cotisations": ["À encaisser", "Cotisations", "Paiements", "Tarifs"],
@@ -57,101 +57,105 @@ def test_with_all_features_on_each_tab_has_its_sub_tabs_in_order(opened: MainWin
 
 
 @pytest.mark.quick
-def test_features_that_are_off_have_no_tab_and_their_routes_say_so(opened: MainWindow) -> None:
-    switch_all_off(opened)
-    tabs = read_tabs(opened)
+def test_features_that_are_off_have_no_tab_and_their_routes_say_so(demo_window: MainWindow) -> None:
+    switch_all_off(demo_window)
+    tabs = read_tabs(demo_window)
     assert "Réseau" not in tabs
-    assert "tab:network" not in opened.menus.actions
+    assert "tab:network" not in demo_window.menus.actions
     assert tabs["Cotisations"] == ["À encaisser", "Cotisations", "Paiements", "Tarifs"]
     assert "Comptes" not in tabs
     assert tabs["Courrier"] == ["Envois", "Modèles"]
     notices: list[Any] = []
-    opened.context.notices.posted.connect(notices.append)
+    demo_window.context.notices.posted.connect(notices.append)
     hidden = [spec for spec in PAGES.all() if spec not in PAGES.enabled(ALWAYS_ON)]
     for spec in hidden:
-        opened.go_to(spec.routes[0]())
-    assert opened.page_key == "mail"
+        demo_window.go_to(spec.routes[0]())
+    assert demo_window.page_key == "mail"
     assert [notice.text for notice in notices] == ["Cette fonctionnalité est désactivée."] * len(hidden)
-    switch(opened, "projects", True)
-    assert read_tabs(opened)["Réseau"] == []
-    assert opened.page_key == "projects"
+    switch(demo_window, "projects", True)
+    assert read_tabs(demo_window)["Réseau"] == []
+    assert demo_window.page_key == "projects"
 
 
 def test_a_switch_in_the_settings_removes_the_page_shown_and_undo_brings_it_back(
-    opened: MainWindow, hands: SimulatedUser
+    demo_window: MainWindow, user: SimulatedUser
 ) -> None:
-    opened.show_page("press")
-    opened.go_to(FeatureSettingsRoute())
-    settle(opened)
-    section: Any = find_settings(opened).section("features")
+    demo_window.show_page("press")
+    demo_window.go_to(FeatureSettingsRoute())
+    settle(demo_window)
+    section: Any = find_settings(demo_window).section("features")
     section.switches["press"].click()
-    settle(opened)
-    assert "press" not in opened.context.features
-    assert opened.page_key == "mail"
-    hands.press("Ctrl+Z")
-    settle(opened)
+    settle(demo_window)
+    assert "press" not in demo_window.context.features
+    assert demo_window.page_key == "mail"
+    user.press("Ctrl+Z")
+    settle(demo_window)
     assert section.isVisible()
     assert section.switches["press"].isChecked()
-    assert opened.subtabs is not None
-    assert opened.subtabs.buttons[-1].text() == "Presse"
-    find_settings(opened).accept()
+    assert demo_window.subtabs is not None
+    assert demo_window.subtabs.buttons[-1].text() == "Presse"
+    find_settings(demo_window).accept()
 
 
-def test_a_switch_at_another_workstation_keeps_what_is_being_typed(opened: MainWindow, hands: SimulatedUser) -> None:
-    opened.show_page("members")
-    settle(opened)
-    opened.new_record()
-    settle(opened)
-    hands.type("Atelier")
+def test_a_switch_at_another_workstation_keeps_what_is_being_typed(
+    demo_window: MainWindow, user: SimulatedUser
+) -> None:
+    demo_window.show_page("members")
+    settle(demo_window)
+    demo_window.new_record()
+    settle(demo_window)
+    user.type("Atelier")
     field = QApplication.focusWidget()
-    other = bootstrap.open_association(opened.context.opened.store.target, Settings(seat="other"))
+    other = bootstrap.open_association(demo_window.context.opened.store.target, Settings(seat="other"))
     other.association.set_feature_enabled("press", False)
     other.store.close()
-    opened._poll_changes()
-    settle(opened)
-    assert "press" not in opened.context.features
+    demo_window._poll_changes()
+    settle(demo_window)
+    assert "press" not in demo_window.context.features
     assert isinstance(field, QLineEdit)
     assert (field.text(), field.hasFocus()) == ("Atelier", True)
 
 
-def test_a_tab_returns_to_its_last_page_and_keys_go_through_the_row(opened: MainWindow, hands: SimulatedUser) -> None:
-    opened.go_to(PaymentsRoute())
-    hands.press("Ctrl+1", "Ctrl+3")
-    assert opened.page_key == "payments"
-    hands.press("Ctrl+Tab", "Ctrl+Tab")
-    assert opened.page_key == "debts"
-    hands.press("Ctrl+5", "Ctrl+F")
-    assert opened.subtabs is not None
-    assert opened.subtabs.current() == "event_list"
+def test_a_tab_returns_to_its_last_page_and_keys_go_through_the_row(
+    demo_window: MainWindow, user: SimulatedUser
+) -> None:
+    demo_window.go_to(PaymentsRoute())
+    user.press("Ctrl+1", "Ctrl+3")
+    assert demo_window.page_key == "payments"
+    user.press("Ctrl+Tab", "Ctrl+Tab")
+    assert demo_window.page_key == "debts"
+    user.press("Ctrl+5", "Ctrl+F")
+    assert demo_window.subtabs is not None
+    assert demo_window.subtabs.current() == "event_list"
 
 
-def test_data_requests_are_in_the_settings_which_close_for_a_page(opened: MainWindow) -> None:
-    opened.go_to(DataRequestsRoute())
-    settings = find_settings(opened)
+def test_data_requests_are_in_the_settings_which_close_for_a_page(demo_window: MainWindow) -> None:
+    demo_window.go_to(DataRequestsRoute())
+    settings = find_settings(demo_window)
     assert settings.section("requests").isVisible()
-    opened.go_to(MembersRoute())
+    demo_window.go_to(MembersRoute())
     assert not settings.isVisible()
 
 
 @pytest.mark.parametrize("is_enabled", [True, False])
-def test_the_statutes_mention_advance_votes_only_with_online_voting(opened: MainWindow, is_enabled: bool) -> None:
-    switch(opened, "evoting", is_enabled)
-    opened.show_settings("statutes")
-    settle(opened)
-    settings = find_settings(opened)
+def test_the_statutes_mention_advance_votes_only_with_online_voting(demo_window: MainWindow, is_enabled: bool) -> None:
+    switch(demo_window, "evoting", is_enabled)
+    demo_window.show_settings("statutes")
+    settle(demo_window)
+    settings = find_settings(demo_window)
     assert any("advance" in key for key in settings.section("statutes").form.fields) is is_enabled
     settings.reject()
 
 
-def test_a_switch_keeps_the_search_and_the_row_of_the_page_shown(opened: MainWindow) -> None:
-    opened.show_page("members")
-    settle(opened)
-    opened.current_page().search_field().setText("at")
-    view = opened.current_page().view
+def test_a_switch_keeps_the_search_and_the_row_of_the_page_shown(demo_window: MainWindow) -> None:
+    demo_window.show_page("members")
+    settle(demo_window)
+    demo_window.current_page().search_field().setText("at")
+    view = demo_window.current_page().view
     member = view.shown_rows()[-1]
     view.select_id(member.id)
-    opened.context.opened.association.set_feature_enabled("press", False)
-    settle(opened)
-    assert "press" not in opened.context.features
-    assert opened.current_page().search_field().text() == "at"
-    assert opened.current_page().view.current_row().id == member.id
+    demo_window.context.opened.association.set_feature_enabled("press", False)
+    settle(demo_window)
+    assert "press" not in demo_window.context.features
+    assert demo_window.current_page().search_field().text() == "at"
+    assert demo_window.current_page().view.current_row().id == member.id

@@ -60,28 +60,28 @@ def _start_club(dialog: NewAssociationDialog) -> None:
 
 @pytest.mark.quick
 def test_a_club_is_created_with_the_keyboard_and_its_list_is_imported_next(
-    window: MainWindow, create: Create, hands: SimulatedUser, home: Path, monkeypatch: pytest.MonkeyPatch
+    window: MainWindow, create: Create, user: SimulatedUser, home: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     imported: list[Path] = []
     monkeypatch.setattr(import_wizard, "open_member_import", lambda _w, _c, file, _p, **_options: imported.append(file))
     monkeypatch.setattr(window.context, "ask_open", lambda *_given: home / "liste.xlsx")
 
     def answer(dialog: NewAssociationDialog) -> None:
-        hands.wait()
-        hands.type("La Clé des Champs")
-        hands.press("Return", "Return", "Return")
+        user.wait()
+        user.type("La Clé des Champs")
+        user.press("Return", "Return", "Return")
         for name, amount in (("Normal", "40"), ("Réduit", "25"), ("Gratuit", "0"), ("Couple", "65")):
-            hands.type(name)
-            hands.press("Tab")
-            hands.type(amount)
+            user.type(name)
+            user.press("Tab")
+            user.type(amount)
             if name == "Couple":
-                hands.press("Tab", "Down")
-            hands.press("Return")
-        hands.press("Return")
+                user.press("Tab", "Down")
+            user.press("Return")
+        user.press("Return")
         assert dialog.actor.edit.hasFocus()
-        hands.press("Ctrl+A")
-        hands.type("Catherine Bertin")
-        hands.press("Return", "Return")
+        user.press("Ctrl+A")
+        user.type("Catherine Bertin")
+        user.press("Return", "Return")
 
     create(answer)
     app = window.context.opened
@@ -99,7 +99,7 @@ def test_a_club_is_created_with_the_keyboard_and_its_list_is_imported_next(
 
 
 def test_a_club_gets_the_figures_of_its_workbook_in_a_few_clicks_without_typing_a_rate(
-    window: MainWindow, create: Create, hands: SimulatedUser, monkeypatch: pytest.MonkeyPatch
+    window: MainWindow, create: Create, user: SimulatedUser, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(SystemClock, "now", lambda _clock: datetime(2026, 12, 30, 10, tzinfo=UTC))
     monkeypatch.setattr(window.context, "ask_open", lambda *_given: Path(__file__).parent / "data" / "basket.xlsx")
@@ -108,13 +108,13 @@ def test_a_club_gets_the_figures_of_its_workbook_in_a_few_clicks_without_typing_
     def click(widget: QWidget) -> None:
         assert widget.isVisible()
         clicks.append(widget)
-        hands.click(widget)
+        user.click(widget)
 
     def answer(dialog: NewAssociationDialog) -> None:
-        hands.wait()
-        hands.type("Basket")
+        user.wait()
+        user.type("Basket")
         click(dialog.actor.edit)
-        hands.type("Nathalie")
+        user.type("Nathalie")
         click(dialog.import_button)
 
     create(answer)
@@ -274,12 +274,12 @@ def test_changing_the_kind_of_members_is_explained_and_followed(window: MainWind
     section.window().close()
 
 
-def test_persons_are_refused_while_organisations_are_members(opened: MainWindow) -> None:
-    section = opened.show_settings("association").section("association")
-    settle(opened)
+def test_persons_are_refused_while_organisations_are_members(demo_window: MainWindow) -> None:
+    section = demo_window.show_settings("association").section("association")
+    settle(demo_window)
     section.member_kind.set_value(MemberKind.PERSONS)
     section.save()
-    settle(opened)
+    settle(demo_window)
     assert "sont des organisations" in section.form.fields["member_kind"].message
-    assert opened.context.opened.member_kind.has_organisations
+    assert demo_window.context.opened.member_kind.has_organisations
     section.window().close()

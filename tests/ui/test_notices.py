@@ -49,42 +49,42 @@ def covered(window: MainWindow) -> list[str]:
 @pytest.mark.parametrize("size", [(1366, 688), (1280, 640)], ids=str)
 @pytest.mark.leaves_home
 def test_a_notice_covers_no_button_of_any_page(
-    opened: MainWindow, hands: SimulatedUser, part: object, size: object
+    demo_window: MainWindow, user: SimulatedUser, part: object, size: object
 ) -> None:
     """It lay on the actions that one takes next."""
-    opened.resize(*size)  # type: ignore[misc]
+    demo_window.resize(*size)  # type: ignore[misc]
     overlaps: list[str] = []
-    for _shown in part(opened):  # type: ignore[operator]
-        settle(opened)
-        opened.context.notify("Fiche de « Caillou & Fils » enregistrée", undo=True)
-        hands.wait(300)
-        overlaps += covered(opened)
+    for _shown in part(demo_window):  # type: ignore[operator]
+        settle(demo_window)
+        demo_window.context.notify("Fiche de « Caillou & Fils » enregistrée", undo=True)
+        user.wait(300)
+        overlaps += covered(demo_window)
     assert not overlaps
 
 
 @pytest.mark.leaves_home
-def test_what_two_ticked_members_bring_is_free_at_once(opened: MainWindow, hands: SimulatedUser) -> None:
+def test_what_two_ticked_members_bring_is_free_at_once(demo_window: MainWindow, user: SimulatedUser) -> None:
     """Change a member, then select two."""
-    opened.show_tab("members")
-    settle(opened)
-    opened.context.notify("Fiche enregistrée", undo=True)
-    hands.wait(300)
-    page = opened.page("members")
+    demo_window.show_tab("members")
+    settle(demo_window)
+    demo_window.context.notify("Fiche enregistrée", undo=True)
+    user.wait(300)
+    page = demo_window.page("members")
     page.view.setFocus()  # type: ignore[attr-defined]
-    hands.press("Shift+Down", "Shift+Down")
+    user.press("Shift+Down", "Shift+Down")
     assert page.bulk.isVisible()  # type: ignore[attr-defined]
-    assert covered(opened) == []
+    assert covered(demo_window) == []
 
 
-def test_what_is_done_in_a_dialog_is_said_over_it(opened: MainWindow, hands: SimulatedUser) -> None:
+def test_what_is_done_in_a_dialog_is_said_over_it(demo_window: MainWindow, user: SimulatedUser) -> None:
     """The sentence stood behind the settings, with its « Défaire »."""
-    app = opened.context.app
-    notice = opened.overlay.notice
+    app = demo_window.context.app
+    notice = demo_window.overlay.notice
     assert app is not None
-    dialog = opened.show_settings("categories")
-    settle(opened)
+    dialog = demo_window.show_settings("categories")
+    settle(demo_window)
     app.members.save_college(SaveCollege(name="Usagers"))
-    hands.wait(300)
+    user.wait(300)
     assert notice.isVisible()
     assert notice.window() is dialog
     lies_on = [
@@ -96,34 +96,34 @@ def test_what_is_done_in_a_dialog_is_said_over_it(opened: MainWindow, hands: Sim
         and widget.rect().translated(widget.mapTo(dialog, QPoint())).intersects(notice.geometry())
     ]
     assert not lies_on
-    hands.press("Esc")
-    hands.wait(300)
+    user.press("Esc")
+    user.wait(300)
     assert notice.isVisible()
-    assert notice.window() is opened
-    hands.click(notice.action)
+    assert notice.window() is demo_window
+    user.click(notice.action)
     assert "Usagers" not in [college.name for college in app.members.colleges()]
 
 
-def test_a_notice_takes_back_what_it_names_whatever_was_done_since(opened: MainWindow) -> None:
-    app = opened.context.app
+def test_a_notice_takes_back_what_it_names_whatever_was_done_since(demo_window: MainWindow) -> None:
+    app = demo_window.context.app
     assert app is not None
     app.members.save_college(SaveCollege(name="Usagers"))
-    settle(opened)
+    settle(demo_window)
     app.members.save_college(SaveCollege(name="Voisins"))
-    opened.overlay.notice.action.click()
-    settle(opened)
+    demo_window.overlay.notice.action.click()
+    settle(demo_window)
     names = [college.name for college in app.members.colleges()]
     assert "Voisins" in names
     assert "Usagers" not in names
 
 
 def test_what_lasts_is_seen_and_stopped_in_the_dialog_that_asked_for_it(
-    opened: MainWindow, hands: SimulatedUser, qtbot: QtBot
+    demo_window: MainWindow, user: SimulatedUser, qtbot: QtBot
 ) -> None:
     """The progress of a backup, with its « Arrêter », stood behind the settings."""
-    dialog = opened.show_settings("backups")
-    jobs = opened.overlay.jobs
-    settle(opened)
+    dialog = demo_window.show_settings("backups")
+    jobs = demo_window.overlay.jobs
+    settle(demo_window)
     began = Event()
     ended = Event()
 
@@ -132,34 +132,34 @@ def test_what_lasts_is_seen_and_stopped_in_the_dialog_that_asked_for_it(
         while not ended.wait(0.02):
             progress.update(0, 0)
 
-    opened.context.runner.submit(work, title="Copie")
+    demo_window.context.runner.submit(work, title="Copie")
     assert began.wait(60)
     qtbot.waitUntil(jobs.isVisible)
     assert jobs.window() is dialog
     assert not any(key.isVisible() for key in jobs.findChildren(KeyCap))  # here it leaves the dialog
     stop = next(widget for widget in jobs.findChildren(QPushButton) if widget.isVisible())
     QTest.mouseClick(stop, Qt.MouseButton.LeftButton)
-    settle(opened)
+    settle(demo_window)
     assert not ended.is_set()
     assert jobs.isHidden()
-    hands.press("Esc")
-    assert jobs.window() is opened
+    user.press("Esc")
+    assert jobs.window() is demo_window
 
 
-def test_after_midnight_the_window_is_that_of_the_new_day(opened: MainWindow, hands: SimulatedUser) -> None:
+def test_after_midnight_the_window_is_that_of_the_new_day(demo_window: MainWindow, user: SimulatedUser) -> None:
     """Left open over New Year, it stayed on the 31st and in the year that had ended."""
-    app = opened.context.app
+    app = demo_window.context.app
     assert app is not None
     clock = app.store.clock = FixedClock(datetime(2026, 12, 31, 22, 59, tzinfo=UTC))
-    opened.refresh()
-    hands.wait(4_000)
+    demo_window.refresh()
+    user.wait(4_000)
 
     def shown() -> str:
-        return "\n".join(widget.text() for widget in opened.findChildren(QLabel) if widget.isVisible())
+        return "\n".join(widget.text() for widget in demo_window.findChildren(QLabel) if widget.isVisible())
 
     assert "jeudi 31 décembre 2026" in shown()
     clock.instant = datetime(2026, 12, 31, 23, 1, tzinfo=UTC)
-    hands.wait(4_000)
+    user.wait(4_000)
     assert "vendredi 1" in shown()
     assert "janvier 2027" in shown()
     assert "Exercice 2027" in shown()
@@ -177,43 +177,45 @@ def test_a_notice_takes_the_lowest_place_that_covers_least(taken: list[QRect]) -
 
 
 @pytest.mark.leaves_home
-def test_on_a_small_desk_a_notice_stands_just_above_the_foot(opened: MainWindow, hands: SimulatedUser) -> None:
+def test_on_a_small_desk_a_notice_stands_just_above_the_foot(demo_window: MainWindow, user: SimulatedUser) -> None:
     """It lay across the readers and the message, in the middle of the window."""
-    opened.resize(911, 500)
-    composer = show(opened, "desk")
-    hands.wait(300)
-    opened.context.notify(
+    demo_window.resize(911, 500)
+    composer = show(demo_window, "desk")
+    user.wait(300)
+    demo_window.context.notify(
         "Vos modifications ne sont pas encore validées. Cliquez sur « Modifier le texte », puis validez-les."
     )
-    hands.wait(300)
-    assert opened.overlay.notice.geometry().bottom() > composer.foot.y() - 16  # type: ignore[attr-defined]
-    assert covered(opened) == []
+    user.wait(300)
+    assert demo_window.overlay.notice.geometry().bottom() > composer.foot.y() - 16  # type: ignore[attr-defined]
+    assert covered(demo_window) == []
 
 
 @pytest.mark.leaves_home
-def test_what_a_form_over_a_dialog_did_is_said_over_that_dialog(opened: MainWindow, hands: SimulatedUser) -> None:
-    section = show(opened, "privacy requests")
+def test_what_a_form_over_a_dialog_did_is_said_over_that_dialog(demo_window: MainWindow, user: SimulatedUser) -> None:
+    section = show(demo_window, "privacy requests")
     section.new_request()  # type: ignore[attr-defined]
-    hands.wait(300)
-    hands.type("Xavier Ailleurs")
-    hands.press("Ctrl+Return")
-    hands.wait(300)
-    notice = opened.overlay.notice
+    user.wait(300)
+    user.type("Xavier Ailleurs")
+    user.press("Ctrl+Return")
+    user.wait(300)
+    notice = demo_window.overlay.notice
     dialog = section.window()
     assert (notice.isVisible(), notice.window()) == (True, dialog)
     dialog.close()
 
 
 @pytest.mark.leaves_home
-def test_what_the_desk_of_online_votes_prepares_by_itself_is_no_news(opened: MainWindow, hands: SimulatedUser) -> None:
-    app = opened.context.opened
-    today = opened.context.today()
+def test_what_the_desk_of_online_votes_prepares_by_itself_is_no_news(
+    demo_window: MainWindow, user: SimulatedUser
+) -> None:
+    app = demo_window.context.opened
+    today = demo_window.context.today()
     meeting = app.meetings.save_meeting(SaveMeeting(kind=MeetingKind.ORDINARY, held_on=today, starts=time(18)))
     app.meetings.save_agenda_item(SaveAgendaItem(meeting_id=meeting, title="Budget", ballot=Ballot.OPEN))
-    hands.wait()
-    opened.overlay.notice.dismiss()
-    evoting_dialog = open_evoting_dialog(opened, opened.context, meeting)
-    hands.wait()
+    user.wait()
+    demo_window.overlay.notice.dismiss()
+    evoting_dialog = open_evoting_dialog(demo_window, demo_window.context, meeting)
+    user.wait()
     evoting_dialog.accept()
     assert app.voting.resolutions(meeting)
-    assert not opened.overlay.notice.isVisible()
+    assert not demo_window.overlay.notice.isVisible()

@@ -77,12 +77,12 @@ def test_a_list_opened_on_the_welcome_page_founds_an_association_then_asks_to_im
 
 
 def test_a_list_opened_beside_an_association_is_imported_into_it(
-    opened: MainWindow, members_file: Path, monkeypatch: pytest.MonkeyPatch
+    demo_window: MainWindow, members_file: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     imported: list[Path | None] = []
     record_imports(monkeypatch, imported)
-    opened.opening.open_or_import(members_file)
-    settle(opened)
+    demo_window.opening.open_or_import(members_file)
+    settle(demo_window)
     assert imported == [members_file]
 
 
@@ -228,10 +228,10 @@ def test_an_association_that_was_being_opened_is_closed_with_the_window(
 
 
 def test_a_backup_that_cannot_be_made_is_said_before_closing(
-    opened: MainWindow, monkeypatch: pytest.MonkeyPatch
+    demo_window: MainWindow, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     asked: list[str] = []
-    app = opened.context.app
+    app = demo_window.context.app
     assert app is not None
     app.association.set_template(SetTemplate(name="convocation", body=app.association.template("convocation") + "\n"))
     monkeypatch.setattr(
@@ -242,14 +242,14 @@ def test_a_backup_that_cannot_be_made_is_said_before_closing(
         asked.append(f"{title}: {text}")
         return False
 
-    monkeypatch.setattr(opened.context, "ask", decline)
-    opened.close()
-    settle(opened)
+    monkeypatch.setattr(demo_window.context, "ask", decline)
+    demo_window.close()
+    settle(demo_window)
     assert len(asked) == 1
     assert "The disk is full." in asked[0]
-    assert opened.isVisible()
-    assert opened.context.app is not None
-    monkeypatch.setattr(opened.context, "ask", lambda *_args, **_options: True)
+    assert demo_window.isVisible()
+    assert demo_window.context.app is not None
+    monkeypatch.setattr(demo_window.context, "ask", lambda *_args, **_options: True)
 
 
 def test_a_server_that_wants_another_password_has_it_typed_here(
@@ -287,27 +287,27 @@ def another(demonstration: Path, home: Path) -> Path:
     return another_association(demonstration, home / "autre.secretariat")
 
 
-def test_a_copy_of_the_file_one_works_in_is_only_looked_at(opened: MainWindow, home: Path, qtbot: QtBot) -> None:
+def test_a_copy_of_the_file_one_works_in_is_only_looked_at(demo_window: MainWindow, home: Path, qtbot: QtBot) -> None:
     """The copy on a stick that was opened to see whether it opens was the last association the next morning."""
-    app = opened.context.app
+    app = demo_window.context.app
     original = home / "demo.secretariat"
     assert app is not None
     copy = home / "clé" / "copie.secretariat"
     copy.parent.mkdir()
     app.copy_to(copy)
-    opened.open_target(str(copy))
-    settle(opened)
-    (look,) = opened.looks
+    demo_window.open_target(str(copy))
+    settle(demo_window)
+    (look,) = demo_window.looks
     settle(look)
     assert look.context.app.store.is_read_only  # type: ignore[union-attr]
-    assert opened.context.app is app
-    assert load_settings().last_file == opened.settings.last_file == str(original)
+    assert demo_window.context.app is app
+    assert load_settings().last_file == demo_window.settings.last_file == str(original)
     button_text = "Travailler désormais dans cette copie"
     (take,) = (button for button in look.findChildren(QPushButton) if button.text() == button_text)
     take.click()
-    qtbot.waitUntil(lambda: not opened.looks)
-    settle(opened)
-    assert opened.settings.last_file == opened.context.app.store.target == str(copy)  # type: ignore[union-attr]
+    qtbot.waitUntil(lambda: not demo_window.looks)
+    settle(demo_window)
+    assert demo_window.settings.last_file == demo_window.context.app.store.target == str(copy)  # type: ignore[union-attr]
 
 
 def test_the_file_that_a_restoring_put_aside_is_only_looked_at(
@@ -323,60 +323,64 @@ def test_the_file_that_a_restoring_put_aside_is_only_looked_at(
     window.looks[0].close()
 
 
-def test_a_copy_opened_first_leaves_the_association_in_its_window(opened: MainWindow, home: Path) -> None:
+def test_a_copy_opened_first_leaves_the_association_in_its_window(demo_window: MainWindow, home: Path) -> None:
     copy = home / "copie.secretariat"
-    opened.context.app.copy_to(copy)  # type: ignore[union-attr]
-    opened.close_association()
-    settle(opened)
-    opened.opening.open_at_startup(str(copy))
-    settle(opened)
-    assert opened.context.app.store.target == str(home / "demo.secretariat")  # type: ignore[union-attr]
-    assert len(opened.looks) == 1
-    opened.looks[0].close()
+    demo_window.context.app.copy_to(copy)  # type: ignore[union-attr]
+    demo_window.close_association()
+    settle(demo_window)
+    demo_window.opening.open_at_startup(str(copy))
+    settle(demo_window)
+    assert demo_window.context.app.store.target == str(home / "demo.secretariat")  # type: ignore[union-attr]
+    assert len(demo_window.looks) == 1
+    demo_window.looks[0].close()
 
 
-def test_a_notice_goes_with_the_association_it_speaks_of(opened: MainWindow, another: Path) -> None:
+def test_a_notice_goes_with_the_association_it_speaks_of(demo_window: MainWindow, another: Path) -> None:
     """Its button took back the last action of the next one, or wrote into the one that was closed."""
-    notice = opened.overlay.notice
-    for leave in (lambda: opened.open_target(str(another)), opened.close_association):
-        opened.context.app.members.save_college(SaveCollege(name="Nouveau collège"))  # type: ignore[union-attr]
-        settle(opened)
+    notice = demo_window.overlay.notice
+    for leave in (lambda: demo_window.open_target(str(another)), demo_window.close_association):
+        demo_window.context.app.members.save_college(SaveCollege(name="Nouveau collège"))  # type: ignore[union-attr]
+        settle(demo_window)
         assert notice.isVisible()
         leave()
-        settle(opened)
+        settle(demo_window)
         assert not notice.isVisible()
 
 
-def test_what_fails_in_an_association_that_was_left_is_not_tried_again_in_it(opened: MainWindow, another: Path) -> None:
+def test_what_fails_in_an_association_that_was_left_is_not_tried_again_in_it(
+    demo_window: MainWindow, another: Path
+) -> None:
     def fail(_progress: object) -> None:
         raise InfrastructureError("Le disque est plein.")
 
-    opened.open_target(str(another))
-    act(opened.context, fail)
-    settle(opened)
-    assert opened.overlay.notice.text.text() == "Le disque est plein."
-    assert not opened.overlay.notice.action.isVisible()
+    demo_window.open_target(str(another))
+    act(demo_window.context, fail)
+    settle(demo_window)
+    assert demo_window.overlay.notice.text.text() == "Le disque est plein."
+    assert not demo_window.overlay.notice.action.isVisible()
 
 
 @pytest.mark.skipif(sys.platform == "win32", reason="Windows lets nobody move a file that is open")
-def test_a_file_that_was_replaced_is_said_once_and_opened_again(opened: MainWindow, another: Path, home: Path) -> None:
-    notice = opened.overlay.notice
-    with QSignalBlocker(opened._watch):  # it would look between two of these gestures
-        settle(opened)
+def test_a_file_that_was_replaced_is_said_once_and_opened_again(
+    demo_window: MainWindow, another: Path, home: Path
+) -> None:
+    notice = demo_window.overlay.notice
+    with QSignalBlocker(demo_window._watch):  # it would look between two of these gestures
+        settle(demo_window)
         for path in home.glob("demo.secretariat*"):
             path.rename(home / path.name.replace("demo", "ailleurs"))
         another.rename(home / "demo.secretariat")
-    opened._poll_changes()
-    settle(opened)
+    demo_window._poll_changes()
+    settle(demo_window)
     assert "a été remplacé" in notice.text.text()
-    assert not opened._watch.isActive()
+    assert not demo_window._watch.isActive()
     assert notice.action.text() == "Rouvrir le fichier"
-    before = opened.context.app
+    before = demo_window.context.app
     notice.action.click()
-    settle(opened)
-    assert opened.context.app is not before
+    settle(demo_window)
+    assert demo_window.context.app is not before
     assert not notice.isVisible()
-    assert opened._watch.isActive()
+    assert demo_window._watch.isActive()
 
 
 def test_an_association_is_left_in_one_way() -> None:
@@ -386,83 +390,85 @@ def test_an_association_is_left_in_one_way() -> None:
 
 
 def test_no_e_mail_leaves_from_an_association_that_was_left(
-    opened: MainWindow, monkeypatch: pytest.MonkeyPatch
+    demo_window: MainWindow, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     ended: list[bool] = []
     monkeypatch.setattr(
-        opened.context.shared(BackgroundMailSender), "stop", lambda: ended.append(opened.context.app is not None)
+        demo_window.context.shared(BackgroundMailSender),
+        "stop",
+        lambda: ended.append(demo_window.context.app is not None),
     )
-    app = opened.context.opened
-    opened.leave_association()
+    app = demo_window.context.opened
+    demo_window.leave_association()
     app.close_without_backup()
     assert ended == [True]
 
 
-def test_nothing_is_opened_under_the_banner_of_a_copy(opened: MainWindow, home: Path, qtbot: QtBot) -> None:
+def test_nothing_is_opened_under_the_banner_of_a_copy(demo_window: MainWindow, home: Path, qtbot: QtBot) -> None:
     """The real file took payments under « Rien ne peut être modifié ici »."""
     original = home / "demo.secretariat"
-    before = opened.context.app
-    opened.opening.open_read_only_copy(original, "Copie")
-    settle(opened)
-    (look,) = opened.looks
+    before = demo_window.context.app
+    demo_window.opening.open_read_only_copy(original, "Copie")
+    settle(demo_window)
+    (look,) = demo_window.looks
     settle(look)
     look.open_target(str(original))
-    qtbot.waitUntil(lambda: not opened.looks and opened.context.app is not before)
-    settle(opened)
+    qtbot.waitUntil(lambda: not demo_window.looks and demo_window.context.app is not before)
+    settle(demo_window)
 
 
 def test_a_file_that_is_gone_comes_back_from_its_last_backup_which_is_never_worked_in(
-    opened: MainWindow, home: Path, qtbot: QtBot, monkeypatch: pytest.MonkeyPatch
+    demo_window: MainWindow, home: Path, qtbot: QtBot, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     """She opened the backup itself, recorded a payment, and closing thinned out the file that she worked in."""
     monkeypatch.setattr(
         "secretariat.startup.ui.unsafe_database_location_banner.get_default_database_folder", lambda: home
     )
     file = home / "demo.secretariat"
-    backup = opened.context.opened.backup_manager.create_backup()
+    backup = demo_window.context.opened.backup_manager.create_backup()
     notices = []
     before = backup.path.read_bytes()
-    opened.close_association()
-    settle(opened)
+    demo_window.close_association()
+    settle(demo_window)
     file.unlink()
-    opened.context.notices.posted.connect(notices.append)
-    report_missing_file(opened, file)
-    settle(opened)
+    demo_window.context.notices.posted.connect(notices.append)
+    report_missing_file(demo_window, file)
+    settle(demo_window)
     notices[-1].on_action()
-    settle(opened)
-    (look,) = opened.looks
+    settle(demo_window)
+    (look,) = demo_window.looks
     settle(look)
     next(button for button in look.findChildren(QPushButton) if "Travailler" in button.text()).click()
-    qtbot.waitUntil(lambda: not opened.looks and opened.context.app is not None)
-    settle(opened)
-    assert (opened.context.opened.store.file, str(file) in notices[-1].text) == (file, True)
-    by_command = bootstrap.open_association(backup.path, opened.settings)
+    qtbot.waitUntil(lambda: not demo_window.looks and demo_window.context.app is not None)
+    settle(demo_window)
+    assert (demo_window.context.opened.store.file, str(file) in notices[-1].text) == (file, True)
+    by_command = bootstrap.open_association(backup.path, demo_window.settings)
     by_command.close()
     assert (by_command.store.is_read_only, backup.path.read_bytes()) == (True, before)
 
 
 @pytest.mark.skipif(sys.platform == "win32", reason="Windows lets nobody delete a file that is open")
-def test_who_goes_back_to_a_file_that_is_gone_is_led_to_its_backup(opened: MainWindow) -> None:
-    app = opened.context.opened
+def test_who_goes_back_to_a_file_that_is_gone_is_led_to_its_backup(demo_window: MainWindow) -> None:
+    app = demo_window.context.opened
     messages = list[str]()
     app.backup_now()
-    opened.context.notices.posted.connect(lambda notice: messages.append(notice.action))
-    opened.context.ask = lambda *_question, **_options: False
+    demo_window.context.notices.posted.connect(lambda notice: messages.append(notice.action))
+    demo_window.context.ask = lambda *_question, **_options: False
     Path(app.store.target).unlink()
-    opened.close()
-    settle(opened)
-    assert isinstance(opened.current_page(), WelcomePage)
+    demo_window.close()
+    settle(demo_window)
+    assert isinstance(demo_window.current_page(), WelcomePage)
     assert messages[-1] == "Voir la dernière sauvegarde"
 
 
 def test_the_window_of_a_copy_is_no_higher_than_a_small_screen(
-    opened: MainWindow, home: Path, monkeypatch: pytest.MonkeyPatch
+    demo_window: MainWindow, home: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     area = QRect(0, 0, 911, 472)
     monkeypatch.setattr("secretariat.startup.ui.window_geometry.work_areas", lambda: [area])
-    opened.opening.open_read_only_copy(home / "demo.secretariat", "Copie")
-    settle(opened)
-    (look,) = opened.looks
+    demo_window.opening.open_read_only_copy(home / "demo.secretariat", "Copie")
+    settle(demo_window)
+    (look,) = demo_window.looks
     settle(look)
     heights = look.minimumHeight(), look.normalGeometry().height()
     look.close()

@@ -32,20 +32,20 @@ def test_a_list_and_its_inspector_are_not_styled_until_shown(qtbot: QtBot, app_t
     assert content.isVisible()
 
 
-def test_the_lists_of_the_book_are_built_when_first_shown(opened: MainWindow) -> None:
-    page = show_book(opened)
+def test_the_lists_of_the_book_are_built_when_first_shown(demo_window: MainWindow) -> None:
+    page = show_book(demo_window)
     assert page.findChildren(BookList) == [page.transactions]
-    show_book(opened, AccountListRoute())
+    show_book(demo_window, AccountListRoute())
     assert len(page.findChildren(BookList)) == 2
     assert page.accounts.isVisible()
     assert page.accounts.rows == page.book.accounts != ()
 
 
 @pytest.mark.parametrize("key", ["committees", "volunteering"])
-def test_the_editors_beside_mandates_are_built_when_first_opened(opened: MainWindow, key: str) -> None:
-    opened.show_page(key)
-    settle(opened)
-    page = opened.current_page()
+def test_the_editors_beside_mandates_are_built_when_first_opened(demo_window: MainWindow, key: str) -> None:
+    demo_window.show_page(key)
+    settle(demo_window)
+    page = demo_window.current_page()
     assert isinstance(page, MandatesPage)
     assert page.findChildren(FormPanel) == []
     page.new_mandate()

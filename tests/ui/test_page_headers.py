@@ -56,20 +56,20 @@ def test_every_page_has_the_same_header(
             assert window.size().toTuple() == (911, 512), spec.key
 
 
-def test_exporting_an_empty_page_says_so(opened: MainWindow) -> None:
-    opened.show_page("invoices")
-    settle(opened)
-    (header,) = opened.current_page().findChildren(PageHeader)
+def test_exporting_an_empty_page_says_so(demo_window: MainWindow) -> None:
+    demo_window.show_page("invoices")
+    settle(demo_window)
+    (header,) = demo_window.current_page().findChildren(PageHeader)
     header.export_button.click()
-    assert opened.overlay.notice.text.text() == "Il n’y a pas de liste à exporter ici."
+    assert demo_window.overlay.notice.text.text() == "Il n’y a pas de liste à exporter ici."
 
 
 @pytest.mark.parametrize("width", [1366, 1280, 911])
-def test_tabs_keep_their_names_in_either_theme(opened: MainWindow, width: int) -> None:
-    opened.resize(width, 640)
-    opened.show_page("decisions")
+def test_tabs_keep_their_names_in_either_theme(demo_window: MainWindow, width: int) -> None:
+    demo_window.resize(width, 640)
+    demo_window.show_page("decisions")
     for scheme in ("light", "dark", "light"):
-        opened.choose_theme(scheme)
-        settle(opened)
-        assert all(opened.header.tab(tab).text() for tab in Tab), scheme
-        assert_no_cut_text(opened.header, allow_elided=True)
+        demo_window.choose_theme(scheme)
+        settle(demo_window)
+        assert all(demo_window.header.tab(tab).text() for tab in Tab), scheme
+        assert_no_cut_text(demo_window.header, allow_elided=True)

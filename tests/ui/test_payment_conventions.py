@@ -31,15 +31,15 @@ pytestmark = pytest.mark.usefixtures("no_stray_windows")
 
 
 @pytest.fixture
-def book(window: MainWindow, hands: SimulatedUser, home: Path) -> BookDriver:
-    return BookDriver(window, hands, home)
+def book(window: MainWindow, user: SimulatedUser, home: Path) -> BookDriver:
+    return BookDriver(window, user, home)
 
 
 def open_form(book: BookDriver, **preset: Any) -> PaymentForm:
     open_payment_form(book.window, book.window.context, **preset)
     form = fill_payment(book.window)
     form.window().activateWindow()
-    book.hands.wait(600)
+    book.user.wait(600)
     return form
 
 
@@ -53,7 +53,7 @@ def assert_kept(book: BookDriver, form: PaymentForm, **preset: Any) -> None:
     """Leave a form, and find it the same after its draft went through a file."""
     entry = form.read_entry()
     name = form.name.text()
-    book.hands.press("Esc")
+    book.user.press("Esc")
     drafts = book.window.context.drafts
     (key,) = drafts.names()
     drafts.save(key, json.loads(json.dumps(drafts.get(key))))
@@ -70,10 +70,10 @@ def test_an_income_outlives_a_refusal_and_escape(book: BookDriver, preset: dict[
     assert book.window.context.drafts.names() == ()
     fill_payment(book.window, "37", method="cash", category="Dons", name="Jeanne Moreau", paid_on="hier")
     form.income.receipt.set_value("ticket.jpg")
-    book.hands.type("Quête", into=form.income.description)
+    book.user.type("Quête", into=form.income.description)
     with pytest.MonkeyPatch.context() as patch:
         patch.setattr(Store, "write", Mock(side_effect=UserError("Refusé")))
-        book.hands.press("Ctrl+Return")
+        book.user.press("Ctrl+Return")
         settle(book.window)
     assert form.strip.text.text() == "Refusé"
     assert_kept(book, form, **preset)
@@ -87,20 +87,20 @@ def test_the_ticks_cheques_and_other_members_of_a_debt_outlive_escape(book: Book
     assert (form.amount.hasFocus(), form.name.cursorPosition()) == (True, 0)
     form.debts._lines[0].box.click()
     form.add_other_member()
-    book.hands.type("roux")
-    book.hands.press("Return")
+    book.user.type("roux")
+    book.user.press("Return")
     form.add_cheque()
-    book.hands.type("123")
+    book.user.type("123")
     form.focus(form.cheques.lines[1].amount)
-    book.hands.type("37")
+    book.user.type("37")
     assert_kept(book, form, receivable_id=sale_id)
 
 
 def test_what_is_sent_twice_then_left_is_recorded_once_and_is_no_draft(book: BookDriver) -> None:
     open_form(book, category=CategoryKey.GIFTS)
     fill_payment(book.window, "37", method="cash")
-    with book.hands.slow_computer():
-        book.hands.press("Ctrl+Return", "Ctrl+Return", "Esc")
+    with book.user.slow_computer():
+        book.user.press("Ctrl+Return", "Ctrl+Return", "Esc")
     settle(book.window)
     assert (book.app.ledger.report().income, book.window.context.drafts.names()) == (37, ())
 
@@ -112,15 +112,15 @@ def test_the_keys_do_what_they_do_in_every_form(book: BookDriver) -> None:
     sent: list[object] = []
     form.submitted.disconnect()
     form.submitted.connect(lambda _entry, command: sent.append(command))
-    book.hands.type("90")
+    book.user.type("90")
     form.focus(form.name)
     for following in (form.number, form.number):
-        book.hands.press("Return")
+        book.user.press("Return")
         assert following.hasFocus()
     assert len(sent) == 1
     for _cheque in range(3):
         form.add_cheque()
-    book.hands.wait()
+    book.user.wait()
     assert_accessible(dialog)
     assert_no_cut_text(dialog, allow_elided=True)
     assert "Prélèvement" in [part.text() for part in form.method.findChildren(QPushButton)]
@@ -131,10 +131,10 @@ def test_the_keys_do_what_they_do_in_every_form(book: BookDriver) -> None:
         assert dialog.focusWidget() is field, (field.accessibleName(), dialog.focusWidget().accessibleName())
         assert not field.visibleRegion().isEmpty()
         sent.clear()
-        book.hands.press("Ctrl+Return", "Ctrl+S", "Tab")
+        book.user.press("Ctrl+Return", "Ctrl+S", "Tab")
         assert len(sent) == 2
         while dialog.focusWidget() not in fields:
-            book.hands.press("Tab")
+            book.user.press("Tab")
     dialog.reject()
 
 
@@ -143,8 +143,8 @@ def test_fields_read_cards_amounts_and_dates_as_in_every_form(book: BookDriver) 
     for field in (form.number, form.amount, form.name):
         form.focus(field)
         before = (field.text(), True, book.app.history(limit=1))
-        book.hands.type("ASSO1|M")
-        book.hands.press("Return")
+        book.user.type("ASSO1|M")
+        book.user.press("Return")
         assert (field.text(), field.hasFocus(), book.app.history(limit=1)) == before
     form.add_cheque()
     for amount in form.findChildren(MoneyEdit):

@@ -233,9 +233,9 @@ def list_unexplained(screen: str, controls: list, reason: str) -> list[str]:
 
 @pytest.mark.parametrize("group", GROUPS)
 def test_nothing_leads_to_a_refusal_in_a_read_only_file(
-    opened: MainWindow, group: str, monkeypatch: pytest.MonkeyPatch
+    demo_window: MainWindow, group: str, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    walk = Walk(opened, restrict_window(opened, None), monkeypatch)
+    walk = Walk(demo_window, restrict_window(demo_window, None), monkeypatch)
     for name in GROUPS[group]:
         walk.visit(name)
     faults = [fault for fault in walk.faults if not any(part in fault for part in HARMLESS)]
@@ -243,12 +243,12 @@ def test_nothing_leads_to_a_refusal_in_a_read_only_file(
 
 
 @pytest.mark.parametrize("role", [Role.MONEY, Role.SECRETARIAT, Role.READ_ONLY])
-def test_a_role_keeps_its_own_buttons_and_is_told_about_the_others(opened: MainWindow, role: Role) -> None:
-    reason = restrict_window(opened, role)
+def test_a_role_keeps_its_own_buttons_and_is_told_about_the_others(demo_window: MainWindow, role: Role) -> None:
+    reason = restrict_window(demo_window, role)
     faults = []
     for group, names in GROUPS.items():
         for name in names:
-            buttons = list(list_buttons(show(opened, name)).values())
+            buttons = list(list_buttons(show(demo_window, name)).values())
             faults += list_unexplained(name, buttons, reason)
             for button in buttons:
                 needed = button.property("permission")
@@ -257,16 +257,16 @@ def test_a_role_keeps_its_own_buttons_and_is_told_about_the_others(opened: MainW
                     faults.append(f"{name}: {label} does not follow the role")
                 if group in OWN_GROUPS.get(role, ()) and button.property("refusal"):
                     faults.append(f"{name}: {label} is refused on the role's own screen")
-            for dialog in opened.findChildren(QDialog):
+            for dialog in demo_window.findChildren(QDialog):
                 dialog.reject()
     assert not faults, "\n".join(faults)
 
 
-def test_a_forbidden_button_stays_disabled_and_a_click_says_why(opened: MainWindow) -> None:
-    reason = restrict_window(opened, Role.SECRETARIAT)
-    page = show(opened, "home")
+def test_a_forbidden_button_stays_disabled_and_a_click_says_why(demo_window: MainWindow) -> None:
+    reason = restrict_window(demo_window, Role.SECRETARIAT)
+    page = show(demo_window, "home")
     notices: list[str] = []
-    opened.context.notices.posted.connect(lambda notice: notices.append(notice.text))
+    demo_window.context.notices.posted.connect(lambda notice: notices.append(notice.text))
     page.payment_button.setEnabled(True)
     page.payment_button.setToolTip("Ctrl+N")
     assert not page.payment_button.isEnabled()
@@ -274,27 +274,27 @@ def test_a_forbidden_button_stays_disabled_and_a_click_says_why(opened: MainWind
     assert page.event_button.isEnabled()
     assert page.member_button.isEnabled()
     QTest.mouseClick(
-        opened.windowHandle(),
+        demo_window.windowHandle(),
         Qt.MouseButton.LeftButton,
-        pos=page.payment_button.mapTo(opened, page.payment_button.rect().center()),
+        pos=page.payment_button.mapTo(demo_window, page.payment_button.rect().center()),
     )
-    opened.go_to(NewPaymentRoute())
+    demo_window.go_to(NewPaymentRoute())
     assert notices == [reason, reason]
-    assert opened.current_page() is page
+    assert demo_window.current_page() is page
 
 
-def test_a_forbidden_menu_entry_is_disabled_and_its_shortcut_says_why(opened: MainWindow) -> None:
-    reason = restrict_window(opened, None)
-    opened.go_to(MembersRoute())
-    settle(opened)
+def test_a_forbidden_menu_entry_is_disabled_and_its_shortcut_says_why(demo_window: MainWindow) -> None:
+    reason = restrict_window(demo_window, None)
+    demo_window.go_to(MembersRoute())
+    settle(demo_window)
     notices: list[str] = []
-    opened.context.notices.posted.connect(lambda notice: notices.append(notice.text))
-    actions = [opened.menus.actions[name] for name in ("undo", "new_record", "edit_record")]
-    menu = next(menu for menu in opened.menuBar().findChildren(QMenu) if actions[0] in menu.actions())
-    menu.popup(opened.pos())
+    demo_window.context.notices.posted.connect(lambda notice: notices.append(notice.text))
+    actions = [demo_window.menus.actions[name] for name in ("undo", "new_record", "edit_record")]
+    menu = next(menu for menu in demo_window.menuBar().findChildren(QMenu) if actions[0] in menu.actions())
+    menu.popup(demo_window.pos())
     assert [(action.isEnabled(), action.toolTip()) for action in actions] == [(False, reason)] * 3
-    assert opened.menus.actions["find_here"].isEnabled()
-    assert not opened.header.undo.isEnabled()
+    assert demo_window.menus.actions["find_here"].isEnabled()
+    assert not demo_window.header.undo.isEnabled()
     QTest.mouseClick(menu, Qt.MouseButton.LeftButton, pos=menu.actionGeometry(actions[0]).center())
     menu.close()
     for action in actions:

@@ -96,7 +96,7 @@ def pouvoir(app: Application, folder: Path, reference: str, party_id: int) -> st
 
 
 @pytest.fixture
-def shown(context: UiContext, hands: SimulatedUser) -> Iterator[Callable[[type[QWidget]], QWidget]]:
+def shown(context: UiContext, user: SimulatedUser) -> Iterator[Callable[[type[QWidget]], QWidget]]:
     pages = []
 
     def show(kind: type[QWidget]) -> QWidget:
@@ -109,14 +109,14 @@ def shown(context: UiContext, hands: SimulatedUser) -> Iterator[Callable[[type[Q
 
     yield show
     for page in pages:
-        hands.wait()
+        user.wait()
         page.close()
         page.deleteLater()
 
 
 def test_what_is_printed_checks_its_bearer_in_and_nothing_else_does(
     shown: Callable[[type], QWidget],
-    hands: SimulatedUser,
+    user: SimulatedUser,
     app: Application,
     clock: FixedClock,
     sample: MeetingSample,
@@ -139,29 +139,29 @@ def test_what_is_printed_checks_its_bearer_in_and_nothing_else_does(
 
     def scan(code: str, field: QWidget) -> None:
         if not field.hasFocus():
-            hands.click(field)
-        hands.type(code)  # over what was refused
-        hands.press("Return")
+            user.click(field)
+        user.type(code)  # over what was refused
+        user.press("Return")
 
     meetings = shown(MeetingsPage)
     assert isinstance(meetings, MeetingsPage)
     meetings.activate()
-    hands.wait()
+    user.wait()
     meetings.show_record(sample.meeting_id)
     meetings.go_to_step("proxies")
-    hands.wait()
+    user.wait()
     proxies_view = meetings.proxies
     for code, reason in ((expired, EXPIRED), (forged, FORGED), (old_form, ELSEWHERE)):
         scan(code, proxies_view.giver.field)
         assert reason in proxies_view.status_strip.text.text().replace("\u00a0", " ")
     scan(form, proxies_view.giver.field)
     scan(good, proxies_view.holder.field)
-    hands.press("Return")
+    user.press("Return")
     ((giver, holder),) = ((row.giver, row.holder) for row in app.proxies.detail(sample.meeting_id).rows)
     assert (giver, holder) == ("Tramontane", "Abeille Data")
 
     meetings.go_to_step("attend")
-    hands.wait()
+    user.wait()
     heard.clear()
     for code, reason in ((expired, EXPIRED), (forged, FORGED), (old_form, ELSEWHERE), (form, ABSENT)):
         scan(code, meetings.attendance.search)
@@ -179,7 +179,7 @@ def test_what_is_printed_checks_its_bearer_in_and_nothing_else_does(
     assert isinstance(events, EventsPage)
     events.activate()
     events.show_record(event_id)
-    hands.wait()
+    user.wait()
     door = events.panel.check_in
     for code, reason in ((expired, EXPIRED), (forged, FORGED), (old_form, ELSEWHERE)):
         scan(code, door.field)
@@ -193,7 +193,7 @@ def test_what_is_printed_checks_its_bearer_in_and_nothing_else_does(
     live_meeting = shown(LiveMeetingPage)
     assert isinstance(live_meeting, LiveMeetingPage)
     live_meeting.show_record(sample.meeting_id)
-    hands.wait()
+    user.wait()
     arrivals = live_meeting.presence.check_in
     for code, reason in ((expired, EXPIRED), (forged, FORGED), (old_form, ELSEWHERE), (form, ABSENT)):
         scan(code, arrivals.arrival.field)
@@ -208,7 +208,7 @@ def test_what_is_printed_checks_its_bearer_in_and_nothing_else_does(
 
 
 def test_the_number_on_the_card_of_a_contact_names_him_at_an_event_and_on_the_attendance_list(
-    shown: Callable[[type], QWidget], hands: SimulatedUser, app: Application, sample: MeetingSample
+    shown: Callable[[type], QWidget], user: SimulatedUser, app: Application, sample: MeetingSample
 ) -> None:
     abeille = sample.members["Abeille"]
     paul = NewContact(first_name="Paul", last_name="Martin")
@@ -222,33 +222,33 @@ def test_the_number_on_the_card_of_a_contact_names_him_at_an_event_and_on_the_at
         app.events.register(RegisterParticipant(event_id=event_id, organisation_id=abeille, name=name))
     events = shown(EventsPage)
     events.show_record(event_id)
-    hands.wait()
-    hands.type(number, into=events.panel.check_in.field)
-    hands.press("Return")
+    user.wait()
+    user.type(number, into=events.panel.check_in.field)
+    user.press("Return")
     present = [row.name for row in app.events.registrations(event_id) if row.state is RegistrationState.PRESENT]
     assert present == ["Paul Martin"]
 
 
 def test_a_name_that_is_typed_over_the_attendance_list_marks_nobody(
-    shown: Callable[[type], QWidget], hands: SimulatedUser, app: Application, sample: MeetingSample
+    shown: Callable[[type], QWidget], user: SimulatedUser, app: Application, sample: MeetingSample
 ) -> None:
     page = shown(MeetingsPage)
-    hands.wait()
+    user.wait()
     page.show_record(sample.meeting_id)
     page.go_to_step("attend")
     view = page.attendance
     for name in ("perdue", "doyenne", "abeille", "dupont", "perrier", "adam", "roux"):
         view.search.clear()
-        hands.wait(300)
+        user.wait(300)
         view.table.select_id(view.model.shown_rows()[0].id)
         view.table.setFocus()
-        hands.type(name)
+        user.type(name)
         assert view.search.text() == name
         assert not any(row.presence for row in app.meetings.attendance(sample.meeting_id)), name
 
 
 def test_a_card_checks_nobody_into_a_board_but_who_sits_in_it(
-    shown: Callable[[type], QWidget], hands: SimulatedUser, app: Application, sample: MeetingSample, clock: FixedClock
+    shown: Callable[[type], QWidget], user: SimulatedUser, app: Application, sample: MeetingSample, clock: FixedClock
 ) -> None:
     abeille = sample.members["Abeille"]
     paul = NewContact(first_name="Paul", last_name="Martin")
@@ -274,31 +274,31 @@ def test_a_card_checks_nobody_into_a_board_but_who_sits_in_it(
     clock.instant += timedelta(days=3)
     live_meeting = shown(LiveMeetingPage)
     live_meeting.show_record(meeting)
-    hands.wait()
+    user.wait()
     for number in (his, his[:-3], "0002"):
-        hands.type(build_card_code(app.association.detail().card_key, number, HELD_ON))
-        hands.press("Return")
+        user.type(build_card_code(app.association.detail().card_key, number, HELD_ON))
+        user.press("Return")
     assert set(live_meeting.live.attendee_ids()) == {person, named.person_id}
 
 
 def test_keys_that_marked_lines_stay_when_a_name_follows_them(
-    shown: Callable[[type], QWidget], hands: SimulatedUser, app: Application, sample: MeetingSample
+    shown: Callable[[type], QWidget], user: SimulatedUser, app: Application, sample: MeetingSample
 ) -> None:
     page = shown(MeetingsPage)
-    hands.wait()
+    user.wait()
     page.show_record(sample.meeting_id)
     page.go_to_step("attend")
-    hands.wait()
+    user.wait()
     page.attendance.table.select_id(page.attendance.model.shown_rows()[0].id)
     page.attendance.table.setFocus()
-    hands.type("ppppjarry")
+    user.type("ppppjarry")
     assert sum(row.presence is not None for row in app.meetings.attendance(sample.meeting_id)) == 4
 
 
 @pytest.mark.parametrize("where", ["guest", "holder"])
 def test_a_card_that_is_scanned_beside_the_attendance_list_is_no_name(
     shown: Callable[[type], QWidget],
-    hands: SimulatedUser,
+    user: SimulatedUser,
     app: Application,
     sample: MeetingSample,
     tmp_path: Path,
@@ -306,12 +306,12 @@ def test_a_card_that_is_scanned_beside_the_attendance_list_is_no_name(
 ) -> None:
     page = shown(MeetingsPage)
     abeille = sample.members["Abeille"]
-    hands.wait()
+    user.wait()
     page.show_record(sample.meeting_id)
     page.go_to_step("attend")
-    hands.wait()
-    hands.type(card(app, tmp_path, abeille), into=getattr(page.attendance, where))
-    hands.press("Return")
+    user.wait()
+    user.type(card(app, tmp_path, abeille), into=getattr(page.attendance, where))
+    user.press("Return")
     assert [row.party_id for row in app.meetings.attendance(sample.meeting_id) if row.presence] == [abeille]
     assert getattr(page.attendance, where).text() == ""
 
@@ -319,23 +319,23 @@ def test_a_card_that_is_scanned_beside_the_attendance_list_is_no_name(
 @pytest.mark.parametrize("stray", ["31/02/2027", "form at the date", "form at the holder"])
 def test_the_desk_records_no_proxy_over_what_it_did_not_understand(
     shown: Callable[[type], QWidget],
-    hands: SimulatedUser,
+    user: SimulatedUser,
     app: Application,
     sample: MeetingSample,
     tmp_path: Path,
     stray: str,
 ) -> None:
     page = shown(MeetingsPage)
-    hands.wait()
+    user.wait()
     page.show_record(sample.meeting_id)
     page.go_to_step("proxies")
-    hands.wait()
+    user.wait()
     proxies_view = page.proxies
-    hands.type("tram", into=proxies_view.giver.field)
-    hands.press("Return", *(() if "holder" in stray else ("Return",)))
+    user.type("tram", into=proxies_view.giver.field)
+    user.press("Return", *(() if "holder" in stray else ("Return",)))
     day = proxies_view.dated.text()
-    hands.type(pouvoir(app, tmp_path, "2027-AGO-01", sample.members["Abeille"]) if "form" in stray else stray)
-    hands.press("Return")
+    user.type(pouvoir(app, tmp_path, "2027-AGO-01", sample.members["Abeille"]) if "form" in stray else stray)
+    user.press("Return")
     assert not app.proxies.detail(sample.meeting_id).rows
     assert proxies_view.status_strip.isVisible()
     if "form" in stray:
@@ -344,7 +344,7 @@ def test_the_desk_records_no_proxy_over_what_it_did_not_understand(
 
 
 def test_a_card_that_is_scanned_over_the_month_arrives_at_the_event_beside_it(
-    shown: Callable[[type], QWidget], hands: SimulatedUser, app: Application, sample: MeetingSample, tmp_path: Path
+    shown: Callable[[type], QWidget], user: SimulatedUser, app: Application, sample: MeetingSample, tmp_path: Path
 ) -> None:
     abeille = sample.members["Abeille"]
     event_id = app.events.create_event(
@@ -353,15 +353,15 @@ def test_a_card_that_is_scanned_over_the_month_arrives_at_the_event_beside_it(
     app.events.register(RegisterParticipant(event_id=event_id, organisation_id=abeille, name="Claire Aubert"))
     events = shown(EventsPage)
     events.show_record(event_id)
-    hands.wait()
+    user.wait()
     events.month.setFocus()
-    hands.type(card(app, tmp_path, abeille))
-    hands.press("Return")
+    user.type(card(app, tmp_path, abeille))
+    user.press("Return")
     assert {row.state for row in app.events.registrations(event_id)} == {RegistrationState.PRESENT}
 
 
 def test_the_door_says_who_comes_in_from_the_waiting_list(
-    shown: Callable[[type], QWidget], hands: SimulatedUser, app: Application, sample: MeetingSample
+    shown: Callable[[type], QWidget], user: SimulatedUser, app: Application, sample: MeetingSample
 ) -> None:
     hours = {"starts_on": app.today, "starts": time(17), "ends_on": app.today, "ends": time(19)}
     event_id = app.events.create_event(CreateEvent(title="Accueil", capacity=1, **hours))
@@ -369,8 +369,8 @@ def test_the_door_says_who_comes_in_from_the_waiting_list(
         app.events.register(RegisterParticipant(event_id=event_id, name=name))
     events = shown(EventsPage)
     events.show_record(event_id)
-    hands.wait()
+    user.wait()
     for name in ("roy", "martin"):
-        hands.type(name, into=events.panel.check_in.field)
-        hands.press("Return")
+        user.type(name, into=events.panel.check_in.field)
+        user.press("Return")
         assert ("liste d’attente" in events.panel.check_in.result.detail.text()) == (name == "martin")

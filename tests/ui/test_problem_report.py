@@ -32,7 +32,7 @@ except ValueError:
 """
 
 
-def test_the_saved_report_has_the_errors_and_no_personal_data(opened: MainWindow, tmp_path: Path) -> None:
+def test_the_saved_report_has_the_errors_and_no_personal_data(demo_window: MainWindow, tmp_path: Path) -> None:
     script = tmp_path / "Camille Morel" / "program.py"
     script.parent.mkdir()
     script.write_text(FAILING_PROGRAM, encoding="utf-8")
@@ -42,17 +42,17 @@ def test_the_saved_report_has_the_errors_and_no_personal_data(opened: MainWindow
         '  File "C:\\Users\\Morel\\table.py", line 7 in paint\n'
     )
     target = tmp_path / "rapport.txt"
-    opened.context.ask_save = lambda *_question: target
-    opened.menus.actions["report_problem"].trigger()
-    dialog = opened.findChild(ProblemReportDialog)
+    demo_window.context.ask_save = lambda *_question: target
+    demo_window.menus.actions["report_problem"].trigger()
+    dialog = demo_window.findChild(ProblemReportDialog)
     assert_accessible(dialog)
     assert_no_cut_text(dialog)
     shown = dialog.text.toPlainText()
     dialog.save_button.click()
-    settle(opened)
+    settle(demo_window)
     report = target.read_text("utf-8")
     assert report == shown
-    assert "rapport.txt" in opened.overlay.notice.text.text()
+    assert "rapport.txt" in demo_window.overlay.notice.text.text()
     for useful in ("ValueError", "FileNotFoundError errno=2", "read_list", "access violation", "table.py:7 paint"):
         assert useful in report
     for private in ("aubert", "morel", "fr76", "0545000000", "arvenne", "/", "\\", "@"):

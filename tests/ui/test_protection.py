@@ -115,29 +115,29 @@ def type_new_member(window: MainWindow, qtbot: QtBot, name: str) -> None:
 
 @pytest.mark.usefixtures("unlocking")
 def test_no_file_holds_a_name_address_or_iban_after_encryption(
-    opened: MainWindow, home: Path, qtbot: QtBot, monkeypatch: pytest.MonkeyPatch
+    demo_window: MainWindow, home: Path, qtbot: QtBot, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     for folder in (home / "temp", home / "stick", home / "shared", logs_folder()):
         folder.mkdir(parents=True, exist_ok=True)
     monkeypatch.setattr(SharingDialog, "exec", lambda _dialog: 1)
     monkeypatch.setattr(tempfile, "tempdir", str(home / "temp"))
-    share_through(opened, home / "shared")
-    settle(opened)
-    app = opened.context.opened
+    share_through(demo_window, home / "shared")
+    settle(demo_window)
+    app = demo_window.context.opened
     file = Path(app.store.target)
     with app.store.read() as unit:
         parties = unit.session.execute(select(Party.name, Party.street, Party.email, Party.iban)).all()
         iban = unit.session.scalar(select(Association.iban))
     assert iban
     # The settings hold the name of this computer's own user.
-    secrets = {text for party in parties for text in party if len(text) > 8} - {opened.settings.actor}
+    secrets = {text for party in parties for text in party if len(text) > 8} - {demo_window.settings.actor}
     secrets |= {iban, "Brasserie du canal", "Fromagerie du port"}
     set_backup_mirror(file, home / "stick")
     make_backup(file, now=app.clock.now(), member_count=40, is_manual=True)
     sync_backup_mirror(file)
-    opened.settings.ui["signers"] = {"reminder": parties[0].name}
-    opened.settings.save()
-    type_new_member(opened, qtbot, "Brasserie du canal")
+    demo_window.settings.ui["signers"] = {"reminder": parties[0].name}
+    demo_window.settings.save()
+    type_new_member(demo_window, qtbot, "Brasserie du canal")
     readable = find_readable_files(home, secrets)
     for place in (
         "demo.secretariat",
@@ -149,23 +149,25 @@ def test_no_file_holds_a_name_address_or_iban_after_encryption(
     ):
         assert any(path.startswith(place) for path in readable), place
 
-    key = protect(opened, qtbot)
+    key = protect(demo_window, qtbot)
     secrets |= {key.text, key.secret.hex(), PASSWORD}
     assert find_readable_files(home, secrets) == set()
-    assert "Brasserie du canal" in str([opened.context.drafts.get(name) for name in opened.context.drafts.names()])
-    type_new_member(opened, qtbot, "Fromagerie du port")
+    assert "Brasserie du canal" in str(
+        [demo_window.context.drafts.get(name) for name in demo_window.context.drafts.names()]
+    )
+    type_new_member(demo_window, qtbot, "Fromagerie du port")
     assert list((home / "seat" / "drafts").iterdir())
     assert find_readable_files(home, secrets) == set()
-    close(opened, qtbot)
+    close(demo_window, qtbot)
     assert list((home / "stick").rglob("*.secretariat"))
     assert find_readable_files(home, secrets) == set()
 
 
 def test_nothing_is_stored_or_encrypted_until_the_sheet_is_typed_back(
-    opened: MainWindow, home: Path, qtbot: QtBot, monkeypatch: pytest.MonkeyPatch
+    demo_window: MainWindow, home: Path, qtbot: QtBot, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    opened.show_protection()
-    dialog = find_dialog(opened, NewKeyDialog)
+    demo_window.show_protection()
+    dialog = find_dialog(demo_window, NewKeyDialog)
     fill(dialog, qtbot, password="court", again="autre")
     assert dialog.form.invalid_keys() == ("password", "again")
     dialog.remember_box.setChecked(True)
@@ -176,26 +178,26 @@ def test_nothing_is_stored_or_encrypted_until_the_sheet_is_typed_back(
     text = dialog.key_label.text()
     monkeypatch.setattr(file_chooser, "choose_path", lambda *_arguments: (str(home / "fiche"), ""))
     dialog.save_button.click()
-    settle(opened)
+    settle(demo_window)
     with pypdfium2.PdfDocument(home / "fiche.pdf") as sheet:
         (printed,) = (page.get_textpage().get_text_range() for page in sheet)
     assert text in printed
-    assert opened.context.opened.association.detail().name in printed
+    assert demo_window.context.opened.association.detail().name in printed
     fill(dialog, qtbot)
     assert not [shown for shown in dialog.findChildren(QLabel) if shown.isVisible() and text in shown.text()]
     fill(dialog, qtbot, first=text[:4], last="UUUU")
     assert dialog.form.invalid_keys() == ("last",)
     dialog.reject()
-    settle(opened)
-    assert opened.context.opened.store.key is None
+    settle(demo_window)
+    assert demo_window.context.opened.store.key is None
     assert not keys_folder().exists()
 
 
 def test_a_wrong_password_or_key_changes_nothing_and_the_sheet_replaces_a_forgotten_password(
-    opened: MainWindow, unlocking: list[Script], qtbot: QtBot
+    demo_window: MainWindow, unlocking: list[Script], qtbot: QtBot
 ) -> None:
-    key = protect(opened, qtbot)
-    file = close(opened, qtbot)
+    key = protect(demo_window, qtbot)
+    file = close(demo_window, qtbot)
     before = {path: path.read_bytes() for path in (file, *keys_folder().iterdir())}
 
     def fail(dialog: UnlockDialog) -> None:
@@ -211,10 +213,10 @@ def test_a_wrong_password_or_key_changes_nothing_and_the_sheet_replaces_a_forgot
         dialog.reject()
 
     unlocking.append(fail)
-    opened.opening.open_at_startup(None)
-    settle(opened)
-    assert (unlocking, opened.context.app) == ([], None)
-    assert opened.stack.currentWidget() is opened._pages["welcome"]
+    demo_window.opening.open_at_startup(None)
+    settle(demo_window)
+    assert (unlocking, demo_window.context.app) == ([], None)
+    assert demo_window.stack.currentWidget() is demo_window._pages["welcome"]
     assert {path: path.read_bytes() for path in before} == before
 
     def recover(dialog: UnlockDialog) -> None:
@@ -224,22 +226,22 @@ def test_a_wrong_password_or_key_changes_nothing_and_the_sheet_replaces_a_forgot
 
     for script in (recover, lambda dialog: fill(dialog, qtbot, password=OTHER_PASSWORD)):
         unlocking.append(script)
-        opened.open_target(str(file))
-        settle(opened)
-        assert (unlocking, opened.context.opened.store.key) == ([], key)
-        close(opened, qtbot)
+        demo_window.open_target(str(file))
+        settle(demo_window)
+        assert (unlocking, demo_window.context.opened.store.key) == ([], key)
+        close(demo_window, qtbot)
 
 
 def test_another_computer_asks_for_the_sheet_and_protects_its_backups_unasked(
-    opened: MainWindow, unlocking: list[Script], qtbot: QtBot
+    demo_window: MainWindow, unlocking: list[Script], qtbot: QtBot
 ) -> None:
     questions: list[str] = []
-    opened.context.ask = lambda _parent, title, *_text, **_options: bool(questions.append(title))
-    app = opened.context.opened
+    demo_window.context.ask = lambda _parent, title, *_text, **_options: bool(questions.append(title))
+    app = demo_window.context.opened
     backup = make_backup(Path(app.store.target), now=app.clock.now(), member_count=40, is_manual=True).path
     plain = backup.read_bytes()
-    key = protect(opened, qtbot)
-    file = close(opened, qtbot)
+    key = protect(demo_window, qtbot)
+    file = close(demo_window, qtbot)
     shutil.rmtree(keys_folder())
     backup.write_bytes(plain)
 
@@ -249,9 +251,9 @@ def test_another_computer_asks_for_the_sheet_and_protects_its_backups_unasked(
 
     for script in (use_sheet, lambda dialog: fill(dialog, qtbot, password=OTHER_PASSWORD)):
         unlocking.append(script)
-        opened.open_target(str(file))
-        settle(opened)
-        close(opened, qtbot)
+        demo_window.open_target(str(file))
+        settle(demo_window)
+        close(demo_window, qtbot)
     assert (unlocking, questions, backup.read_bytes()[:16]) == ([], [], key.identifier)
 
 
@@ -268,37 +270,37 @@ def test_backups_are_protected_although_the_first_opening_was_cut_short(window: 
 
 
 def test_after_a_new_key_one_password_opens_the_file_and_restores_an_older_backup(
-    opened: MainWindow, unlocking: list[Script], home: Path, qtbot: QtBot
+    demo_window: MainWindow, unlocking: list[Script], home: Path, qtbot: QtBot
 ) -> None:
-    former = protect(opened, qtbot)
-    app = opened.context.opened
+    former = protect(demo_window, qtbot)
+    app = demo_window.context.opened
     backup = make_backup(Path(app.store.target), now=app.clock.now(), member_count=40).path
     kept = Path(shutil.copy(backup, home / "ancienne.secretariat"))
-    opened.show_protection()
-    find_dialog(opened, ProtectionDialog).new_key_button.click()
-    key = make_key(opened, qtbot, OTHER_PASSWORD)
-    file = close(opened, qtbot)
+    demo_window.show_protection()
+    find_dialog(demo_window, ProtectionDialog).new_key_button.click()
+    key = make_key(demo_window, qtbot, OTHER_PASSWORD)
+    file = close(demo_window, qtbot)
     assert key != former
     assert {backup.path.read_bytes()[:16] for backup in list_backups(file)} == {key.identifier}
     unlocking.append(lambda dialog: fill(dialog, qtbot, password=OTHER_PASSWORD))
-    opened.open_target(str(file))
-    settle(opened)
-    opened.opening.restore(kept)
-    settle(opened)
+    demo_window.open_target(str(file))
+    settle(demo_window)
+    demo_window.opening.restore(kept)
+    settle(demo_window)
     assert list(home.glob("demo-avant-restauration-*"))
-    assert opened.context.opened.store.key == key
+    assert demo_window.context.opened.store.key == key
 
 
 def test_a_colleague_types_each_new_sheet_once_and_then_one_password(
-    opened: MainWindow, unlocking: list[Script], home: Path, qtbot: QtBot, monkeypatch: pytest.MonkeyPatch
+    demo_window: MainWindow, unlocking: list[Script], home: Path, qtbot: QtBot, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     def open_at(computer: str, *scripts: Script) -> None:
         monkeypatch.setenv("SECRETARIAT_HOME", str(home / computer))
-        opened.settings.seat = computer
+        demo_window.settings.seat = computer
         unlocking.extend(scripts)
-        opened.open_target(str(shared_file))
-        settle(opened)
-        assert (unlocking, opened.context.opened.store.is_read_only) == ([], False)
+        demo_window.open_target(str(shared_file))
+        settle(demo_window)
+        assert (unlocking, demo_window.context.opened.store.is_read_only) == ([], False)
 
     def type_password(password: str) -> Script:
         return lambda dialog: fill(dialog, qtbot, password=password)
@@ -311,22 +313,22 @@ def test_a_colleague_types_each_new_sheet_once_and_then_one_password(
 
     monkeypatch.setattr(SharingDialog, "exec", lambda _dialog: 1)
     (home / "shared").mkdir()
-    share_through(opened, home / "shared")
-    settle(opened)
+    share_through(demo_window, home / "shared")
+    settle(demo_window)
     (shared_file,) = (home / "shared").glob("*.secretariat")
     conflicted = Path(shutil.copy(shared_file, shared_file.with_stem(f"{shared_file.stem} (conflit)")))
-    first = protect(opened, qtbot)
+    first = protect(demo_window, qtbot)
     assert not conflicted.exists()
-    close(opened, qtbot)
+    close(demo_window, qtbot)
     open_at("colleague", type_sheet(first, OTHER_PASSWORD))
-    close(opened, qtbot)
+    close(demo_window, qtbot)
     open_at("seat", type_password(PASSWORD))
-    opened.show_protection()
-    find_dialog(opened, ProtectionDialog).new_key_button.click()
-    second = make_key(opened, qtbot)
-    close(opened, qtbot)
+    demo_window.show_protection()
+    find_dialog(demo_window, ProtectionDialog).new_key_button.click()
+    second = make_key(demo_window, qtbot)
+    close(demo_window, qtbot)
     open_at("colleague", type_sheet(second, OTHER_PASSWORD))  # which also opens her local file, under the first key
-    close(opened, qtbot)
+    close(demo_window, qtbot)
     open_at("colleague", type_password(OTHER_PASSWORD))
     assert find_key(first.identifier) == first
 
@@ -370,53 +372,53 @@ def test_a_trivial_password_gets_a_warning_but_is_accepted(window: MainWindow, q
 
 
 def test_a_locked_backup_asks_for_the_password_before_it_is_shown(
-    opened: MainWindow, unlocking: list[Script], qtbot: QtBot
+    demo_window: MainWindow, unlocking: list[Script], qtbot: QtBot
 ) -> None:
-    protect(opened, qtbot)
-    app = opened.context.opened
+    protect(demo_window, qtbot)
+    app = demo_window.context.opened
     backup = make_backup(Path(app.store.target), now=app.clock.now(), member_count=40)
-    close(opened, qtbot)
+    close(demo_window, qtbot)
     unlocking.append(lambda dialog: fill(dialog, qtbot, password=PASSWORD))
-    opened.opening.open_read_only_copy(backup.path, "Copie")
-    settle(opened)
-    (viewer,) = opened.looks
+    demo_window.opening.open_read_only_copy(backup.path, "Copie")
+    settle(demo_window)
+    (viewer,) = demo_window.looks
     assert (unlocking, viewer.context.opened.store.is_read_only) == ([], True)
     viewer.close()
-    qtbot.waitUntil(lambda: not opened.looks)
+    qtbot.waitUntil(lambda: not demo_window.looks)
 
 
 @pytest.mark.usefixtures("unlocking")
 def test_a_read_only_user_changes_only_her_password_and_an_administrator_removes_the_protection(
-    opened: MainWindow, qtbot: QtBot
+    demo_window: MainWindow, qtbot: QtBot
 ) -> None:
-    opened.context.opened.store.read_only_error = ReadOnlyError(N_("Read only"))
-    opened.show_protection()
-    assert not opened.findChildren(NewKeyDialog)
-    opened.context.opened.store.read_only_error = None
-    key = protect(opened, qtbot)
-    opened.context.opened.store.read_only_error = ReadOnlyError(N_("Read only"))
-    opened.show_protection()
-    dialog = find_dialog(opened, ProtectionDialog)
+    demo_window.context.opened.store.read_only_error = ReadOnlyError(N_("Read only"))
+    demo_window.show_protection()
+    assert not demo_window.findChildren(NewKeyDialog)
+    demo_window.context.opened.store.read_only_error = None
+    key = protect(demo_window, qtbot)
+    demo_window.context.opened.store.read_only_error = ReadOnlyError(N_("Read only"))
+    demo_window.show_protection()
+    dialog = find_dialog(demo_window, ProtectionDialog)
     assert (dialog.new_key_button.isEnabled(), dialog.remove_button.isEnabled()) == (False, False)
     dialog.password_button.click()
     fill(dialog, qtbot, current=OTHER_PASSWORD, password=OTHER_PASSWORD, again=OTHER_PASSWORD)
     assert dialog.problem.isVisible()
     fill(dialog, qtbot, current=PASSWORD)
     key_storage.unlock_with_password(key.identifier, OTHER_PASSWORD)
-    opened.context.opened.store.read_only_error = None
-    opened.show_protection()
-    find_dialog(opened, ProtectionDialog).remove_button.click()
-    settle(opened)
-    assert opened.context.opened.store.key is None
-    assert close(opened, qtbot).read_bytes().startswith(b"SQLite format 3")
+    demo_window.context.opened.store.read_only_error = None
+    demo_window.show_protection()
+    find_dialog(demo_window, ProtectionDialog).remove_button.click()
+    settle(demo_window)
+    assert demo_window.context.opened.store.key is None
+    assert close(demo_window, qtbot).read_bytes().startswith(b"SQLite format 3")
 
 
 @pytest.mark.usefixtures("unlocking")
 def test_a_command_asks_for_the_password_on_a_terminal_only(
-    opened: MainWindow, run: Run, qtbot: QtBot, monkeypatch: pytest.MonkeyPatch
+    demo_window: MainWindow, run: Run, qtbot: QtBot, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    protect(opened, qtbot)
-    file = close(opened, qtbot)
+    protect(demo_window, qtbot)
+    file = close(demo_window, qtbot)
     for is_terminal, password, code in ((False, PASSWORD, 1), (True, OTHER_PASSWORD, 1), (True, PASSWORD, 0)):
         forget_keys()
         monkeypatch.setattr(sys.stdin, "isatty", lambda is_terminal=is_terminal: is_terminal)
@@ -426,7 +428,7 @@ def test_a_command_asks_for_the_password_on_a_terminal_only(
 
 @pytest.mark.usefixtures("unlocking")
 def test_sheet_stays_out_of_the_shared_folder_and_the_others_are_mentioned(
-    opened: MainWindow, home: Path, qtbot: QtBot, monkeypatch: pytest.MonkeyPatch
+    demo_window: MainWindow, home: Path, qtbot: QtBot, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     shared = home / "shared"
     starts = []
@@ -441,15 +443,15 @@ def test_sheet_stays_out_of_the_shared_folder_and_the_others_are_mentioned(
     monkeypatch.setattr(SharingDialog, "exec", lambda _dialog: 1)
     monkeypatch.setattr(file_chooser, "choose_path", choose)
     monkeypatch.setattr("secretariat.startup.ui.protection.documents_folder", lambda: shared / "papers")
-    share_through(opened, shared)
-    settle(opened)
-    opened.context.notices.posted.connect(lambda notice: notices.append(notice.text))
-    opened.show_protection()
-    dialog = find_dialog(opened, NewKeyDialog)
+    share_through(demo_window, shared)
+    settle(demo_window)
+    demo_window.context.notices.posted.connect(lambda notice: notices.append(notice.text))
+    demo_window.show_protection()
+    dialog = find_dialog(demo_window, NewKeyDialog)
     fill(dialog, qtbot, password=PASSWORD, again=PASSWORD)
     text = dialog.key_label.text()
     dialog.save_button.click()
-    settle(opened)
+    settle(demo_window)
     assert "ailleurs" in dialog.problem.text()
     dialog.save_button.click()  # cancelled
     assert not list(shared.rglob("*.pdf"))
@@ -457,9 +459,9 @@ def test_sheet_stays_out_of_the_shared_folder_and_the_others_are_mentioned(
     fill(dialog, qtbot)
     assert list(dialog.form.fields) == ["key"]
     fill(dialog, qtbot, key=text)
-    settle(opened)
+    settle(demo_window)
     assert any("Donnez la fiche de secours à vos collègues" in notice for notice in notices)
-    close(opened, qtbot)
+    close(demo_window, qtbot)
 
 
 @pytest.mark.usefixtures("unlocking")

@@ -60,8 +60,8 @@ ROUTES = [
 BY_HOOK = {OnlineVotingRoute, RelatedVotersRoute}  # the meetings page passes these on to their features
 
 
-def _build_route(kind: type[Route], opened: MainWindow) -> Route:
-    app = opened.context.app
+def _build_route(kind: type[Route], demo_window: MainWindow) -> Route:
+    app = demo_window.context.app
     assert app is not None
     finders = {
         "party_id": lambda: app.overview.rows()[0].id,
@@ -91,27 +91,27 @@ def _build_route(kind: type[Route], opened: MainWindow) -> Route:
 
 @pytest.mark.parametrize("kind", ROUTES, ids=lambda kind: kind.__name__)
 @pytest.mark.leaves_home
-def test_a_place_shows_something_of_its_own(opened: MainWindow, hands: SimulatedUser, kind: type[Route]) -> None:
+def test_a_place_shows_something_of_its_own(demo_window: MainWindow, user: SimulatedUser, kind: type[Route]) -> None:
     """The late decisions, not the next meeting; and each other way from a page to another."""
-    route = _build_route(kind, opened)
-    opened.go_to(route)
-    hands.wait()
+    route = _build_route(kind, demo_window)
+    demo_window.go_to(route)
+    user.wait()
     dialogs = [
         widget for widget in QApplication.topLevelWidgets() if isinstance(widget, QDialog) and widget.isVisible()
     ]
     if isinstance(route, HelpRoute):
-        assert opened.help_window.isVisible()
-        opened.help_window.close()
+        assert demo_window.help_window.isVisible()
+        demo_window.help_window.close()
     elif isinstance(route, WindowRoute):
         assert dialogs
     else:
         # A message to the listed members and a convocation both continue to the composer.
         opens_composer = isinstance(route, (MessageListedMembersRoute, ConveneMeetingRoute))
         shown = "writing" if opens_composer else get_page_key(route)
-        assert opened.current_page() is opened.page(shown)
+        assert demo_window.current_page() is demo_window.page(shown)
     for dialog in dialogs:
         dialog.close()
-    hands.wait()
+    user.wait()
 
 
 def test_every_route_of_a_page_with_several_is_named_by_that_page() -> None:
@@ -130,17 +130,17 @@ def test_every_route_of_a_page_with_several_is_named_by_that_page() -> None:
 @pytest.mark.parametrize("step", [step for step in MeetingStep if step is not MeetingStep.PREPARE])
 @pytest.mark.leaves_home
 def test_a_link_to_a_meeting_that_is_gone_acts_on_no_other(
-    opened: MainWindow, hands: SimulatedUser, step: MeetingStep
+    demo_window: MainWindow, user: SimulatedUser, step: MeetingStep
 ) -> None:
     """« Convoquer » on a line of this morning must not convene the meeting that happens to be shown."""
-    opened.go_to(MeetingRoute())
-    hands.wait()
-    page: Any = opened.page("meetings")
+    demo_window.go_to(MeetingRoute())
+    user.wait()
+    page: Any = demo_window.page("meetings")
     assert page.view.detail is not None
     went: list[str] = []
     page.go_to_step = went.append
-    opened.go_to(MeetingRoute(999_999, step))
-    hands.wait()
+    demo_window.go_to(MeetingRoute(999_999, step))
+    user.wait()
     assert not went
 
 
@@ -154,16 +154,18 @@ def test_a_link_to_a_meeting_that_is_gone_acts_on_no_other(
     ],
 )
 @pytest.mark.leaves_home
-def test_a_link_to_a_record_that_is_gone_ends_somewhere(opened: MainWindow, hands: SimulatedUser, route: Route) -> None:
+def test_a_link_to_a_record_that_is_gone_ends_somewhere(
+    demo_window: MainWindow, user: SimulatedUser, route: Route
+) -> None:
     """A list that is read again and again in search of it would never come to rest."""
-    opened.go_to(route)
-    hands.wait()
-    assert not opened.context.runner.pending()
-    assert opened.current_page() is opened.page(get_page_key(route))
+    demo_window.go_to(route)
+    user.wait()
+    assert not demo_window.context.runner.pending()
+    assert demo_window.current_page() is demo_window.page(get_page_key(route))
 
 
-def test_a_payment_can_be_typed_on_the_first_visit_of_the_dues(opened: MainWindow, hands: SimulatedUser) -> None:
-    hands.click(opened.page("home").payment_button)  # type: ignore[attr-defined]
-    page: Any = opened.page("dues")
+def test_a_payment_can_be_typed_on_the_first_visit_of_the_dues(demo_window: MainWindow, user: SimulatedUser) -> None:
+    user.click(demo_window.page("home").payment_button)  # type: ignore[attr-defined]
+    page: Any = demo_window.page("dues")
     assert page.isVisible()
     assert page.batch.row.isAncestorOf(QApplication.focusWidget())

@@ -190,34 +190,34 @@ def _rest(window: MainWindow, qtbot: QtBot) -> None:
 
 
 @pytest.fixture
-def beside(opened: MainWindow) -> Iterator[Application]:
+def beside(demo_window: MainWindow) -> Iterator[Application]:
     """Open the same association from another workstation."""
-    with other_workstation(get_app(opened)) as other:
+    with other_workstation(get_app(demo_window)) as other:
         yield other
 
 
 @pytest.mark.parametrize("name", SCREENS)
 def test_a_screen_shows_what_it_would_show_if_it_were_read_now(
-    opened: MainWindow, beside: Application, name: str, qtbot: QtBot
+    demo_window: MainWindow, beside: Application, name: str, qtbot: QtBot
 ) -> None:
-    screen = show(opened, name)
-    app = get_app(opened)
+    screen = show(demo_window, name)
+    app = get_app(demo_window)
     seen = {tuple(shown(screen))}
-    for at, change in enumerate((*ACTIONS, opened.undo)):
-        if change == opened.undo:
-            opened.undo()
+    for at, change in enumerate((*ACTIONS, demo_window.undo)):
+        if change == demo_window.undo:
+            demo_window.undo()
         elif at % 2:
             change(app)
         else:
             change(beside)
-            opened._poll_changes()
-        _rest(opened, qtbot)
+            demo_window._poll_changes()
+        _rest(demo_window, qtbot)
         displayed = shown(screen)
         _read_again(screen)
-        _rest(opened, qtbot)
+        _rest(demo_window, qtbot)
         assert displayed == shown(screen), change.__name__
         seen.add(tuple(displayed))
-    close_dialogs(opened)
+    close_dialogs(demo_window)
     assert len(seen) > 1 or name in UNTOUCHED, "nothing was followed"
 
 

@@ -61,74 +61,74 @@ def test_the_first_screens_are_whole(looked: MainWindow) -> None:
 
 @pytest.mark.parametrize("part", WALKS)
 def test_every_screen_is_whole(
-    looked: MainWindow, opened: MainWindow, part: Callable[[MainWindow], Iterator[None]]
+    looked: MainWindow, demo_window: MainWindow, part: Callable[[MainWindow], Iterator[None]]
 ) -> None:
-    for _shown in part(opened):
-        walk(opened)
+    for _shown in part(demo_window):
+        walk(demo_window)
 
 
 @pytest.mark.quick
 @pytest.mark.parametrize("name", SCREENS)
-def test_screen_opens_and_paints(opened: MainWindow, name: str) -> None:
+def test_screen_opens_and_paints(demo_window: MainWindow, name: str) -> None:
     """The ``guards`` fixture also fails this test on any logged warning or any SQL in the GUI thread."""
-    blank_page = opened.current_page()
-    screen = show(opened, name)
+    blank_page = demo_window.current_page()
+    screen = show(demo_window, name)
     assert screen is not blank_page
     assert screen.isVisible()
     screen.repaint()
     put_away()
-    settle(opened)
+    settle(demo_window)
 
 
 @pytest.mark.quick
-def test_every_page_of_a_tab_opens_and_paints(opened: MainWindow) -> None:
+def test_every_page_of_a_tab_opens_and_paints(demo_window: MainWindow) -> None:
     """Take the pages from the program, so that one that ``SCREENS`` lacks is opened too."""
     for spec in PAGES.all():
         if spec.tab is None:
             continue
-        opened.show_page(spec.key)
-        settle(opened)
+        demo_window.show_page(spec.key)
+        settle(demo_window)
 
-        page = opened.current_page()
+        page = demo_window.current_page()
         assert isinstance(page, spec.load()), spec.key
         assert page.isVisible(), spec.key
         page.repaint()
 
 
 @pytest.mark.quick
-def test_every_section_of_the_settings_opens_and_paints(opened: MainWindow) -> None:
-    opened.show_settings("seat")
-    settle(opened)
-    settings = find_settings(opened)
+def test_every_section_of_the_settings_opens_and_paints(demo_window: MainWindow) -> None:
+    demo_window.show_settings("seat")
+    settle(demo_window)
+    settings = find_settings(demo_window)
 
-    for spec in list_sections(opened, opened.context):
+    for spec in list_sections(demo_window, demo_window.context):
         settings.choose(spec.key)
-        settle(opened)
+        settle(demo_window)
         assert settings.section(spec.key).isVisible(), spec.key
         settings.repaint()
     put_away()
 
 
-def test_the_import_is_whole_at_each_step(looked: MainWindow, opened: MainWindow, home: Path) -> None:
+def test_the_import_is_whole_at_each_step(looked: MainWindow, demo_window: MainWindow, home: Path) -> None:
     file = home / "liste.csv"
     file.write_bytes(_FILE.encode("cp1252"))
-    wizard = open_member_import(opened, opened.context)
-    walk(opened)
+    wizard = open_member_import(demo_window, demo_window.context)
+    walk(demo_window)
     wizard.read(file)
-    walk(opened, may_scroll=True)  # a file has as many columns as it has
+    walk(demo_window, may_scroll=True)  # a file has as many columns as it has
     wizard.check_lines()
-    walk(opened)
+    walk(demo_window)
     wizard.reject()
 
 
-def test_a_narrow_header_has_a_button_for_the_search(opened: MainWindow) -> None:
-    opened.resize(911, 512)
-    settle(opened)
-    header = opened.header
+def test_a_narrow_header_has_a_button_for_the_search(demo_window: MainWindow) -> None:
+    demo_window.resize(911, 512)
+    settle(demo_window)
+    header = demo_window.header
     assert not header.search.isVisible()
     assert_no_cut_text(header, allow_elided=True)
     header.search_icon.click()
-    settle(opened)
-    assert opened.search_palette is not None
-    assert opened.search_palette.field.hasFocus()
+    settle(demo_window)
+    assert demo_window.search_palette is not None
+    assert demo_window.search_palette.field.hasFocus()
     assert header.association.isVisible()

@@ -67,17 +67,17 @@ def test_a_wrong_password_is_said_in_the_dialog_and_not_kept(window: MainWindow,
     dialog.reject()
 
 
-def test_a_failed_move_reopens_the_file(opened: MainWindow, office: OfficeServer) -> None:
-    file = opened.context.app.store.target
-    dialog = connect(opened, office, "simple")
-    assert "identifiant" in press(opened, dialog, dialog.move_button)
-    assert (opened.context.app.store.target, opened.context.app.store.is_read_only) == (file, False)
+def test_a_failed_move_reopens_the_file(demo_window: MainWindow, office: OfficeServer) -> None:
+    file = demo_window.context.app.store.target
+    dialog = connect(demo_window, office, "simple")
+    assert "identifiant" in press(demo_window, dialog, dialog.move_button)
+    assert (demo_window.context.app.store.target, demo_window.context.app.store.is_read_only) == (file, False)
     dialog.reject()
 
 
-def test_a_file_moves_to_the_server_and_back(opened: MainWindow, office: OfficeServer, home: Path) -> None:
-    window = opened
-    file = opened.context.app.store.target
+def test_a_file_moves_to_the_server_and_back(demo_window: MainWindow, office: OfficeServer, home: Path) -> None:
+    window = demo_window
+    file = demo_window.context.app.store.target
     dialog = connect(window, office, "gestion")
     assert "maintenant sur le serveur" in press(window, dialog, dialog.move_button)
     assert window.context.app.store.is_server

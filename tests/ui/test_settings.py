@@ -46,11 +46,11 @@ pytestmark = pytest.mark.leaves_home
 
 
 @pytest.fixture
-def settings(opened: MainWindow) -> Iterator[SettingsDialog]:
-    dialog = opened.show_settings("seat")
-    settle(opened)
+def settings(demo_window: MainWindow) -> Iterator[SettingsDialog]:
+    dialog = demo_window.show_settings("seat")
+    settle(demo_window)
     yield dialog
-    for left in opened.findChildren(SettingsDialog):
+    for left in demo_window.findChildren(SettingsDialog):
         left.close()
     QCoreApplication.processEvents()
 
@@ -106,63 +106,63 @@ def test_without_an_association_only_the_seat_is_set(window: MainWindow) -> None
     dialog.close()
 
 
-def test_the_open_settings_change_their_section(opened: MainWindow, settings: SettingsDialog) -> None:
-    assert opened.show_settings("history") is settings
-    settle(opened)
+def test_the_open_settings_change_their_section(demo_window: MainWindow, settings: SettingsDialog) -> None:
+    assert demo_window.show_settings("history") is settings
+    settle(demo_window)
     assert isinstance(settings.stack.currentWidget(), HistorySection)
 
 
-def test_a_new_name_signs_the_next_action(opened: MainWindow, settings: SettingsDialog) -> None:
-    section: WorkstationSection = _section(settings, opened, "seat")
+def test_a_new_name_signs_the_next_action(demo_window: MainWindow, settings: SettingsDialog) -> None:
+    section: WorkstationSection = _section(settings, demo_window, "seat")
     section.actor.setText("Léa Ursin")
     section.actor.editingFinished.emit()
-    app = opened.context.app
+    app = demo_window.context.app
     assert app is not None
     app.members.save_college(SaveCollege(name="Nouveau"))
     assert app.history(limit=1)[0].actor == "Léa Ursin"
-    settle(opened)
+    settle(demo_window)
 
 
-def test_the_identity_is_recorded(opened: MainWindow, settings: SettingsDialog) -> None:
-    section: IdentitySection = _section(settings, opened, "association")
+def test_the_identity_is_recorded(demo_window: MainWindow, settings: SettingsDialog) -> None:
+    section: IdentitySection = _section(settings, demo_window, "association")
     section.form.restore_draft({"short_name": "ARN", "email": "bonjour@arvenne.fr", "iban": ""})
     section.save()
-    settle(opened)
-    app = opened.context.app
+    settle(demo_window)
+    app = demo_window.context.app
     assert app is not None
     detail = app.association.detail()
     assert (detail.short_name, detail.email) == ("ARN", "bonjour@arvenne.fr")
 
 
-def test_a_wrong_identifier_is_said_beside_its_field(opened: MainWindow, settings: SettingsDialog) -> None:
-    section: IdentitySection = _section(settings, opened, "association")
+def test_a_wrong_identifier_is_said_beside_its_field(demo_window: MainWindow, settings: SettingsDialog) -> None:
+    section: IdentitySection = _section(settings, demo_window, "association")
     section.form.restore_draft({"siret": "812 345 678 00011"})
     section.save()
-    settle(opened)
+    settle(demo_window)
     assert section.form.invalid_keys() == ("siret",)
     assert section.form.fields["siret"].message
 
 
-def test_the_currency_cannot_change_once_amounts_exist(opened: MainWindow, settings: SettingsDialog) -> None:
-    section: IdentitySection = _section(settings, opened, "association")
+def test_the_currency_cannot_change_once_amounts_exist(demo_window: MainWindow, settings: SettingsDialog) -> None:
+    section: IdentitySection = _section(settings, demo_window, "association")
     section.form.restore_draft({"currency": "XPF"})
     section.save()
-    settle(opened)
+    settle(demo_window)
     assert section.strip.isVisible()
-    app = opened.context.app
+    app = demo_window.context.app
     assert app is not None
     assert app.association.detail().currency == "EUR"
 
 
-def test_only_the_changed_rules_are_saved_as_one_action(opened: MainWindow, settings: SettingsDialog) -> None:
-    section: StatutesSection = _section(settings, opened, "statutes")
-    app = opened.context.opened
+def test_only_the_changed_rules_are_saved_as_one_action(demo_window: MainWindow, settings: SettingsDialog) -> None:
+    section: StatutesSection = _section(settings, demo_window, "statutes")
+    app = demo_window.context.opened
     before = app.association.statute_rows()
     section.kind.set_value(MeetingKind.MIXED)
     assert section.form is not None
     section.form.restore_draft({"quorum": "2/3", "quorum:article": "99", "max_proxies": "none", "casting_vote": False})
     section.save()
-    settle(opened)
+    settle(demo_window)
     changed = {rule.name: (rule.value, rule.article) for rule in app.association.statute_rows() if rule not in before}
     assert {name: value for name, (value, _article) in changed.items()} == {
         "quorum": "2/3",
@@ -173,15 +173,15 @@ def test_only_the_changed_rules_are_saved_as_one_action(opened: MainWindow, sett
     assert app.association.statutes(MeetingKind.MIXED, app.today).max_proxies is None
     app.undo()
     assert app.association.statutes(MeetingKind.MIXED, app.today).max_proxies is not None
-    settle(opened)
+    settle(demo_window)
 
 
 @pytest.mark.parametrize("way", ["kind", "section", "close"])
-def test_a_new_value_of_a_rule_comes_back_as_a_draft(opened: MainWindow, way: str) -> None:
-    dialog = opened.show_settings("statutes")
-    settle(opened)
-    section: StatutesSection = _section(dialog, opened, "statutes")
-    assert opened.context.drafts.names() == ()
+def test_a_new_value_of_a_rule_comes_back_as_a_draft(demo_window: MainWindow, way: str) -> None:
+    dialog = demo_window.show_settings("statutes")
+    settle(demo_window)
+    section: StatutesSection = _section(dialog, demo_window, "statutes")
+    assert demo_window.context.drafts.names() == ()
     _type(section, "documents_days:article", "9 bis")
     _type(section, "documents_days", "0")
     if way == "kind":
@@ -189,26 +189,26 @@ def test_a_new_value_of_a_rule_comes_back_as_a_draft(opened: MainWindow, way: st
         assert not _article(section).endswith(" bis")
         section.kind.set_value(MeetingKind.ORDINARY)
     elif way == "section":
-        _section(dialog, opened, "history")
+        _section(dialog, demo_window, "history")
     else:
         dialog.close()
-        dialog = opened.show_settings("statutes")
-    section = _section(dialog, opened, "statutes")
+        dialog = demo_window.show_settings("statutes")
+    section = _section(dialog, demo_window, "statutes")
     form = section.form
     assert form is not None
     assert _article(section).endswith(" bis")
     assert form.value("effective_on") is None
-    form.restore_draft({"effective_on": f"{opened.context.today():%d/%m/%Y}"})
+    form.restore_draft({"effective_on": f"{demo_window.context.today():%d/%m/%Y}"})
     days = form.value("documents_days")
     since = form.value("effective_on")
     assert days == 150
     section.save()
-    settle(opened)
-    app = opened.context.app
+    settle(demo_window)
+    app = demo_window.context.app
     assert app is not None
     assert app.association.statutes(MeetingKind.ORDINARY, since).documents_days == days
     assert app.association.statutes(MeetingKind.ORDINARY, since - timedelta(days=1)).documents_days == 15
-    assert opened.context.drafts.names() == ()
+    assert demo_window.context.drafts.names() == ()
     dialog.close()
 
 
@@ -217,8 +217,8 @@ def _article(section: StatutesSection) -> str:
     return str(section.form.value("documents_days:article"))
 
 
-def test_a_number_out_of_bounds_is_refused_in_its_field(opened: MainWindow, settings: SettingsDialog) -> None:
-    section: StatutesSection = _section(settings, opened, "statutes")
+def test_a_number_out_of_bounds_is_refused_in_its_field(demo_window: MainWindow, settings: SettingsDialog) -> None:
+    section: StatutesSection = _section(settings, demo_window, "statutes")
     form = section.form
     assert form is not None
     form.restore_draft({"documents_days": "999"})
@@ -226,27 +226,27 @@ def test_a_number_out_of_bounds_is_refused_in_its_field(opened: MainWindow, sett
     assert form.invalid_keys() == ("documents_days",)
 
 
-def test_a_category_is_added_and_a_used_one_cannot_go(opened: MainWindow, settings: SettingsDialog) -> None:
-    section: CategoriesSection = _section(settings, opened, "categories")
+def test_a_category_is_added_and_a_used_one_cannot_go(demo_window: MainWindow, settings: SettingsDialog) -> None:
+    section: CategoriesSection = _section(settings, demo_window, "categories")
     section.add_category.click()
     section.categories.cards[-1].form.set_values({"name": "Bienfaiteurs"})
     section.categories.cards[-1].save()
-    settle(opened)
-    app = opened.context.app
+    settle(demo_window)
+    app = demo_window.context.app
     assert app is not None
     rows = {category.name: category for category in app.members.categories()}
     assert "Bienfaiteurs" in rows
     assert any(category.used_count for category in rows.values())
 
 
-def test_a_signatory_and_a_logo_are_kept(opened: MainWindow, settings: SettingsDialog, home: Path) -> None:
+def test_a_signatory_and_a_logo_are_kept(demo_window: MainWindow, settings: SettingsDialog, home: Path) -> None:
     image = QImage(40, 20, QImage.Format.Format_RGB32)
     image.fill(QColor("white"))
     image.save(str(home / "logo.png"))
-    section: SignatoriesSection = _section(settings, opened, "signatories")
+    section: SignatoriesSection = _section(settings, demo_window, "signatories")
     section.logo.chosen.emit((home / "logo.png").read_bytes())
-    settle(opened)
-    app = opened.context.app
+    settle(demo_window)
+    app = demo_window.context.app
     assert app is not None
     assert app.association.logo() is not None
     assert section.too_small.isVisibleTo(section)
@@ -255,7 +255,7 @@ def test_a_signatory_and_a_logo_are_kept(opened: MainWindow, settings: SettingsD
     section.add_button.click()
     section.list.cards[-1].form.set_values({"name": "Paul Roux", "title": "Le trésorier"})
     section.list.cards[-1].save()
-    settle(opened)
+    settle(demo_window)
     assert len(app.association.signatories()) == before + 1
     assert sum(signatory.is_default for signatory in app.association.signatories()) == 1, (
         "who signed goes on signing alone"
@@ -263,30 +263,30 @@ def test_a_signatory_and_a_logo_are_kept(opened: MainWindow, settings: SettingsD
 
 
 def test_recording_a_signatory_leaves_alone_what_is_typed_in_another(
-    opened: MainWindow, settings: SettingsDialog
+    demo_window: MainWindow, settings: SettingsDialog
 ) -> None:
-    section: SignatoriesSection = _section(settings, opened, "signatories")
+    section: SignatoriesSection = _section(settings, demo_window, "signatories")
     for name in ("Paul Roux", "Lise Bay"):
         section.add_button.click()
         section.list.cards[-1].form.set_values({"name": name, "title": "Le trésorier"})
     *_others, first, second = section.list.cards
     _type(second, "name", " typed")
     first.save()
-    settle(opened)
+    settle(demo_window)
     assert second in section.list.cards
     assert second.form.value("name") == "Lise Bay typed"
     second.save()
-    settle(opened)
-    assert opened.context.drafts.names() == ()
+    settle(demo_window)
+    assert demo_window.context.drafts.names() == ()
     *_others, first, second = section.list.cards
     assert [card.form.value("name") for card in (first, second)] == ["Paul Roux", "Lise Bay typed"]
     _type(second, "title", " adjoint")
     _type(first, "title", "s")
     second.save()
-    settle(opened)
+    settle(demo_window)
     assert first in section.list.cards
     assert first.form.value("title") == "Le trésoriers"
-    app = opened.context.app
+    app = demo_window.context.app
     assert app is not None
     titles = [signatory.title for signatory in app.association.signatories()]
     assert titles[-2:] == ["Le trésorier", "Le trésorier adjoint"]
@@ -301,13 +301,13 @@ def _type(card: RecordEditCard | StatutesSection, key: str, text: str) -> None:
 
 
 def test_the_tab_key_keeps_its_way_through_cards_that_were_recorded(
-    opened: MainWindow, settings: SettingsDialog
+    demo_window: MainWindow, settings: SettingsDialog
 ) -> None:
-    section: CategoriesSection = _section(settings, opened, "categories")
+    section: CategoriesSection = _section(settings, demo_window, "categories")
     first, second, *_others = section.categories.cards
     _type(first, "name", " A")
     first.save()
-    settle(opened)
+    settle(demo_window)
     assert section.categories.cards[0] is not first
     assert section.categories.cards[1] is second
     at: QWidget | None = section.categories.cards[0].form.fields["name"].control
@@ -321,10 +321,10 @@ def test_the_tab_key_keeps_its_way_through_cards_that_were_recorded(
 
 
 @pytest.mark.parametrize("way", ["section", "close"])
-def test_what_is_typed_in_a_card_comes_back_as_a_draft(opened: MainWindow, way: str) -> None:
-    dialog = opened.show_settings("categories")
-    settle(opened)
-    section: CategoriesSection = _section(dialog, opened, "categories")
+def test_what_is_typed_in_a_card_comes_back_as_a_draft(demo_window: MainWindow, way: str) -> None:
+    dialog = demo_window.show_settings("categories")
+    settle(demo_window)
+    section: CategoriesSection = _section(dialog, demo_window, "categories")
     _type(section.categories.cards[0], "name", " bis")
     section.colleges.cards[0].form.fields["weight"].control.setFocus()
     _type(section.colleges.cards[0], "weight", "1/2")
@@ -333,18 +333,18 @@ def test_what_is_typed_in_a_card_comes_back_as_a_draft(opened: MainWindow, way: 
     added = section.categories.cards[-1]
     assert isinstance(added, MemberCategoryCard)
     added.is_honorary.click()
-    section = _section(dialog, opened, "signatories")
+    section = _section(dialog, demo_window, "signatories")
     section.add_button.click()
     _type(section.list.cards[-1], "name", "Paul Roux")
     section.list.cards[-1].default.click()
     if way == "close":
         dialog.close()
-        dialog = opened.show_settings("signatories")
-    section = _section(dialog, opened, "signatories")
+        dialog = demo_window.show_settings("signatories")
+    section = _section(dialog, demo_window, "signatories")
     card = section.list.cards[-1]
     assert (card.form.value("name"), card.default.isChecked()) == ("Paul Roux", True)
     assert not card.draft.isHidden()
-    section = _section(dialog, opened, "categories")
+    section = _section(dialog, demo_window, "categories")
     assert section.categories.cards[0].form.value("name").endswith(" bis")
     assert section.colleges.cards[0].form.value("weight").endswith("1/2")
     added = section.categories.cards[-1]
@@ -352,61 +352,61 @@ def test_what_is_typed_in_a_card_comes_back_as_a_draft(opened: MainWindow, way: 
     assert (added.form.value("name"), added.is_honorary.isChecked()) == ("Bienfaiteurs", True)
     for edited_card in (added, section.categories.cards[0]):
         edited_card.save()
-        settle(opened)
-    app = opened.context.app
+        settle(demo_window)
+    app = demo_window.context.app
     assert app is not None
     names = [category.name for category in app.members.categories()]
     assert names[0].endswith(" bis")
     assert names[-1] == "Bienfaiteurs"
-    assert len([name for name in opened.context.drafts.names() if name.startswith("category")]) == 0
+    assert len([name for name in demo_window.context.drafts.names() if name.startswith("category")]) == 0
     dialog.close()
 
 
-def test_a_new_card_that_is_given_up_leaves_no_draft(opened: MainWindow, settings: SettingsDialog) -> None:
-    section: SignatoriesSection = _section(settings, opened, "signatories")
+def test_a_new_card_that_is_given_up_leaves_no_draft(demo_window: MainWindow, settings: SettingsDialog) -> None:
+    section: SignatoriesSection = _section(settings, demo_window, "signatories")
     count = len(section.list.cards)
     section.add_button.click()
     _type(section.list.cards[-1], "name", "Paul Roux")
     section.list.cards[-1].remove()
-    settle(opened)
+    settle(demo_window)
     assert len(section.list.cards) == count
-    assert opened.context.drafts.names() == ()
+    assert demo_window.context.drafts.names() == ()
 
 
-def test_a_card_typed_back_as_it_was_leaves_no_draft(opened: MainWindow, settings: SettingsDialog) -> None:
-    section: CategoriesSection = _section(settings, opened, "categories")
+def test_a_card_typed_back_as_it_was_leaves_no_draft(demo_window: MainWindow, settings: SettingsDialog) -> None:
+    section: CategoriesSection = _section(settings, demo_window, "categories")
     card = section.categories.cards[0]
     _type(card, "name", "x")
-    assert len(opened.context.drafts.names()) == 1
+    assert len(demo_window.context.drafts.names()) == 1
     assert not card.draft.isHidden()
     QTest.keyClick(card.form.fields["name"].control, Qt.Key.Key_Backspace)
-    assert opened.context.drafts.names() == ()
+    assert demo_window.context.drafts.names() == ()
     assert card.draft.isHidden()
 
 
-def test_a_text_is_no_image(opened: MainWindow, settings: SettingsDialog) -> None:
-    section: SignatoriesSection = _section(settings, opened, "signatories")
+def test_a_text_is_no_image(demo_window: MainWindow, settings: SettingsDialog) -> None:
+    section: SignatoriesSection = _section(settings, demo_window, "signatories")
     section.logo.chosen.emit(b"hello")
-    settle(opened)
+    settle(demo_window)
     assert section.strip.isVisible()
 
 
 def test_an_image_cut_short_is_refused_in_the_settings(
-    opened: MainWindow, settings: SettingsDialog, home: Path
+    demo_window: MainWindow, settings: SettingsDialog, home: Path
 ) -> None:
     image = QImage(700, 300, QImage.Format.Format_RGB32)
     image.fill(QColor("white"))
     image.save(str(home / "logo.png"))
     whole = (home / "logo.png").read_bytes()
-    section: SignatoriesSection = _section(settings, opened, "signatories")
+    section: SignatoriesSection = _section(settings, demo_window, "signatories")
     section.logo.chosen.emit(whole[: len(whole) // 2])
-    settle(opened)
+    settle(demo_window)
     assert section.strip.isVisible()
-    assert opened.context.app is not None
-    assert opened.context.app.association.logo() is None
+    assert demo_window.context.app is not None
+    assert demo_window.context.app.association.logo() is None
     section.logo.chosen.emit(whole)
-    settle(opened)
-    assert QImage.fromData(opened.context.app.association.logo() or b"") == image
+    settle(demo_window)
+    assert QImage.fromData(demo_window.context.app.association.logo() or b"") == image
     assert not section.too_small.isVisibleTo(section)
 
 
@@ -414,29 +414,29 @@ def test_the_example_of_a_letter_has_every_field_that_is_offered() -> None:
     assert set(build_sample_convocation_values()) == set(MERGE_FIELDS)
 
 
-def test_an_action_is_undone_from_the_history(opened: MainWindow, settings: SettingsDialog) -> None:
-    app = opened.context.app
+def test_an_action_is_undone_from_the_history(demo_window: MainWindow, settings: SettingsDialog) -> None:
+    app = demo_window.context.app
     assert app is not None
     app.members.save_college(SaveCollege(name="Nouveau"))
-    section: HistorySection = _section(settings, opened, "history")
+    section: HistorySection = _section(settings, demo_window, "history")
     entry = app.history(limit=1)[0]
     assert section.view.select_id(entry.id)
     assert section.undo.isEnabled()
     section.undo.click()
-    settle(opened)
+    settle(demo_window)
     assert "Nouveau" not in [college.name for college in app.members.colleges()]
 
 
 def test_the_history_says_what_a_change_changed_and_what_stands_in_the_way(
-    opened: MainWindow, settings: SettingsDialog
+    demo_window: MainWindow, settings: SettingsDialog
 ) -> None:
-    app = opened.context.app
+    app = demo_window.context.app
     assert app is not None
     member = app.overview.rows()[0]
     for town in ("Clairvent", "Belmarais"):
         version = app.members.member(member.id).version
         app.members.edit_member(EditMember(party_id=member.id, version=version, city=town))
-    section: HistorySection = _section(settings, opened, "history")
+    section: HistorySection = _section(settings, demo_window, "history")
     latest, earlier = section.view.shown_rows()[:2]
     assert "Clairvent → Belmarais" in latest.changes
     with pytest.raises(UndoConflictError, match=latest.label):
@@ -444,64 +444,64 @@ def test_the_history_says_what_a_change_changed_and_what_stands_in_the_way(
 
 
 def test_a_backup_is_listed_with_its_members_and_copied_elsewhere(
-    opened: MainWindow, settings: SettingsDialog, home: Path, monkeypatch: pytest.MonkeyPatch
+    demo_window: MainWindow, settings: SettingsDialog, home: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    section: BackupsSection = _section(settings, opened, "backups")
+    section: BackupsSection = _section(settings, demo_window, "backups")
     section.backup_now()
-    settle(opened)
+    settle(demo_window)
     backup = section.selected_backup()
     assert backup is not None
     assert backup.member_count == 40
-    opened.context.ask_save = lambda *_arguments, **_more: home / "copie.secretariat"
+    demo_window.context.ask_save = lambda *_arguments, **_more: home / "copie.secretariat"
     section.copy_elsewhere()
-    settle(opened)
+    settle(demo_window)
     assert (home / "copie.secretariat").is_file()
-    assert not opened.settings.ui.get("copies"), "the same disk is not elsewhere"
+    assert not demo_window.settings.ui.get("copies"), "the same disk is not elsewhere"
     monkeypatch.setattr("secretariat.core.unsafe_locations.is_on_same_disk", lambda *_files: False)
     section.copy_elsewhere()
-    settle(opened)
-    assert opened.settings.ui["copies"][opened.settings.last_file]
+    settle(demo_window)
+    assert demo_window.settings.ui["copies"][demo_window.settings.last_file]
 
 
-def test_the_backup_just_made_is_selected(opened: MainWindow, settings: SettingsDialog, qtbot: QtBot) -> None:
-    section: BackupsSection = _section(settings, opened, "backups")
+def test_the_backup_just_made_is_selected(demo_window: MainWindow, settings: SettingsDialog, qtbot: QtBot) -> None:
+    section: BackupsSection = _section(settings, demo_window, "backups")
     section.backup_now()
-    settle(opened)
+    settle(demo_window)
     older = {line.backup.path for line in section.view.shown_rows()}
     qtbot.wait(1100)  # a backup is named after its second
     section.backup_now()
-    settle(opened)
+    settle(demo_window)
     (new,) = (line.backup for line in section.view.shown_rows() if line.backup.path not in older)
     assert section.selected_backup() == new
 
 
 def test_a_backup_is_looked_at_in_a_window_that_changes_nothing(
-    opened: MainWindow, settings: SettingsDialog, qtbot: QtBot
+    demo_window: MainWindow, settings: SettingsDialog, qtbot: QtBot
 ) -> None:
-    section: BackupsSection = _section(settings, opened, "backups")
+    section: BackupsSection = _section(settings, demo_window, "backups")
     section.backup_now()
-    settle(opened)
+    settle(demo_window)
     section.view_backup()
-    settle(opened)
-    (look,) = opened.looks
+    settle(demo_window)
+    (look,) = demo_window.looks
     settle(look)
     assert look.context.app is not None
     assert look.context.app.store.is_read_only
     assert look.context.app.overview.counts().members == 40
     look.close()
-    qtbot.waitUntil(lambda: not opened.looks)
+    qtbot.waitUntil(lambda: not demo_window.looks)
 
 
 def test_restoring_asks_with_numbers_and_keeps_the_replaced_file(
-    opened: MainWindow, settings: SettingsDialog, home: Path, qtbot: QtBot
+    demo_window: MainWindow, settings: SettingsDialog, home: Path, qtbot: QtBot
 ) -> None:
-    section: BackupsSection = _section(settings, opened, "backups")
+    section: BackupsSection = _section(settings, demo_window, "backups")
     section.backup_now()
-    settle(opened)
-    app = opened.context.app
+    settle(demo_window)
+    app = demo_window.context.app
     assert app is not None
     app.members.save_college(SaveCollege(name="Après la sauvegarde"))
-    settle(opened)
+    settle(demo_window)
     asked: list[tuple[str, str]] = []
 
     def ask(_parent: object, title: str, text: str = "", **more: Any) -> bool:
@@ -509,70 +509,70 @@ def test_restoring_asks_with_numbers_and_keeps_the_replaced_file(
         assert more["is_final"]
         return True
 
-    opened.context.ask = ask
+    demo_window.context.ask = ask
     section.restore()
-    until(opened, lambda: opened.context.app is not None and opened.context.app is not app, qtbot)
+    until(demo_window, lambda: demo_window.context.app is not None and demo_window.context.app is not app, qtbot)
     assert "40 adhérents" in asked[0][1]
     assert "Après la sauvegarde" in asked[0][1]
     assert "sauvegarde du" in asked[0][0]
-    restored = opened.context.app
+    restored = demo_window.context.app
     assert restored is not None
     assert "Après la sauvegarde" not in [college.name for college in restored.members.colleges()]
     assert list(home.glob("demo-avant-restauration-*.secretariat"))
 
 
-def test_refusing_to_restore_changes_nothing(opened: MainWindow, settings: SettingsDialog) -> None:
-    section: BackupsSection = _section(settings, opened, "backups")
+def test_refusing_to_restore_changes_nothing(demo_window: MainWindow, settings: SettingsDialog) -> None:
+    section: BackupsSection = _section(settings, demo_window, "backups")
     section.backup_now()
-    settle(opened)
-    opened.context.ask = lambda *_arguments, **_more: False
-    app = opened.context.app
+    settle(demo_window)
+    demo_window.context.ask = lambda *_arguments, **_more: False
+    app = demo_window.context.app
     section.restore()
-    settle(opened)
-    assert opened.context.app is app
+    settle(demo_window)
+    assert demo_window.context.app is app
 
 
-def test_what_was_typed_and_not_recorded_is_offered_again(opened: MainWindow) -> None:
-    dialog = opened.show_settings("association")
-    settle(opened)
+def test_what_was_typed_and_not_recorded_is_offered_again(demo_window: MainWindow) -> None:
+    dialog = demo_window.show_settings("association")
+    settle(demo_window)
     section = dialog.section("association")
     assert isinstance(section, IdentitySection)
     section.form.fields["tagline"].control.setText("Une ligne")  # type: ignore[attr-defined]
     section.form.changed.emit("tagline")
     dialog.close()
-    again = opened.show_settings("association")
-    settle(opened)
+    again = demo_window.show_settings("association")
+    settle(demo_window)
     section = again.section("association")
     assert isinstance(section, IdentitySection)
     assert section.form.value("tagline") == "Une ligne"
     assert section.strip.isVisible()
     section.save()
-    settle(opened)
-    app = opened.context.app
+    settle(demo_window)
+    app = demo_window.context.app
     assert app is not None
     assert app.association.detail().tagline == "Une ligne"
-    assert opened.context.drafts.names() == ()
+    assert demo_window.context.drafts.names() == ()
     for text in ("Une autre", "Une ligne"):  # typed back as it was
         section.form.fields["tagline"].control.setText(text)  # type: ignore[attr-defined]
         section.form.changed.emit("tagline")
     section.load()
-    settle(opened)
+    settle(demo_window)
     assert not section.strip.isVisible()
     again.close()
 
 
 def test_the_example_is_deleted_with_its_backups_after_one_question(
-    opened: MainWindow, settings: SettingsDialog, home: Path, qtbot: QtBot
+    demo_window: MainWindow, settings: SettingsDialog, home: Path, qtbot: QtBot
 ) -> None:
     file = home / "demo.secretariat"
-    app = opened.context.app
+    app = demo_window.context.app
     assert app is not None
     app.backup_now()
-    section: IdentitySection = _section(settings, opened, "association")
+    section: IdentitySection = _section(settings, demo_window, "association")
     assert section.delete_example.isVisible()
-    opened.context.ask = lambda *_arguments, **_more: False
+    demo_window.context.ask = lambda *_arguments, **_more: False
     section.delete_example.click()
-    settle(opened)
+    settle(demo_window)
     assert file.exists()
     asked: list[tuple[str, str]] = []
 
@@ -580,23 +580,23 @@ def test_the_example_is_deleted_with_its_backups_after_one_question(
         asked.append((title, str(more["verb"])))
         return True
 
-    opened.context.ask = ask
+    demo_window.context.ask = ask
     section.delete_example.click()
-    until(opened, lambda: not file.exists(), qtbot)
+    until(demo_window, lambda: not file.exists(), qtbot)
     assert asked == [("Supprimer les données d’exemple\u202f?", "Supprimer les données d’exemple")]
-    assert isinstance(opened.current_page(), WelcomePage)
+    assert isinstance(demo_window.current_page(), WelcomePage)
     assert not list(home.rglob("*.secretariat*"))
-    assert opened.settings.last_file == ""
-    assert str(file) not in opened.settings.recent_files
+    assert demo_window.settings.last_file == ""
+    assert str(file) not in demo_window.settings.recent_files
 
 
-def test_a_real_association_is_never_deleted_as_an_example(opened: MainWindow, home: Path, qtbot: QtBot) -> None:
-    opened.context.ask = lambda *_arguments, **_more: True
+def test_a_real_association_is_never_deleted_as_an_example(demo_window: MainWindow, home: Path, qtbot: QtBot) -> None:
+    demo_window.context.ask = lambda *_arguments, **_more: True
     with sqlite3.connect(home / "demo.secretariat") as connection:
         connection.execute("UPDATE association SET is_demonstration = 0")
-    delete_demonstration(opened, opened.context)
-    until(opened, opened.overlay.notice.isVisible, qtbot)
-    assert opened.context.app is not None
+    delete_demonstration(demo_window, demo_window.context)
+    until(demo_window, demo_window.overlay.notice.isVisible, qtbot)
+    assert demo_window.context.app is not None
     assert (home / "demo.secretariat").exists()
 
 
@@ -626,19 +626,19 @@ def _zeros(kind: type) -> dict[str, object]:
 
 
 def test_the_colleges_say_whether_their_weights_make_the_whole(
-    opened: MainWindow, settings: SettingsDialog, qtbot: QtBot
+    demo_window: MainWindow, settings: SettingsDialog, qtbot: QtBot
 ) -> None:
-    app = opened.context.app
+    app = demo_window.context.app
     assert app is not None
     first, *others = app.members.colleges()
     for college in (first, *others):
         weight = "1/2" if college is first else f"1/{4 * len(others)}"
         app.members.save_college(SaveCollege(id=college.id, name=college.name, weight=weight))
-    section: CategoriesSection = _section(settings, opened, "categories")
-    until(opened, lambda: "1/4" in section.weights.text(), qtbot)
+    section: CategoriesSection = _section(settings, demo_window, "categories")
+    until(demo_window, lambda: "1/4" in section.weights.text(), qtbot)
     assert section.weights.text() == "Les parts des collèges dans le vote ne totalisent pas 100 %. Il manque 1/4."
     card = section.colleges.cards[0]
     card.form.set_values({"weight": "75 %"})
     card.save()
-    settle(opened)
+    settle(demo_window)
     assert section.weights.text() == "Les parts des collèges dans le vote totalisent bien 100 %."

@@ -165,10 +165,10 @@ def test_closing_without_the_folder_says_that_the_work_is_not_shared(
     assert titles == ["Vos modifications ne sont pas encore dans le dossier partagé"]
 
 
-def test_a_name_is_required_unless_this_computer_has_one(opened: MainWindow) -> None:
+def test_a_name_is_required_unless_this_computer_has_one(demo_window: MainWindow) -> None:
     for person, typed, is_accepted in (("", " ", False), ("", "Inès", True), ("Paul", "", True)):
-        opened.context.opened.store.person = person
-        dialog = SharingDialog(opened, "Partager", "Un dossier commun.", verb="Continuer")
+        demo_window.context.opened.store.person = person
+        dialog = SharingDialog(demo_window, "Partager", "Un dossier commun.", verb="Continuer")
         dialog.show()
         dialog.name.setText(typed)
         dialog.main_button.click()

@@ -78,19 +78,19 @@ def test_a_file_that_is_not_ours_is_refused_with_a_sentence(window: MainWindow, 
     assert file.read_text() == "hello"
 
 
-def test_opening_shows_the_name_the_year_and_the_mark_of_the_demonstration(opened: MainWindow) -> None:
-    assert "Secrétariat" in opened.windowTitle()
-    assert "Démonstration" in opened.windowTitle()
-    assert opened.settings.last_file.endswith("demo.secretariat")
-    assert opened.menus.actions["undo"].isEnabled()
+def test_opening_shows_the_name_the_year_and_the_mark_of_the_demonstration(demo_window: MainWindow) -> None:
+    assert "Secrétariat" in demo_window.windowTitle()
+    assert "Démonstration" in demo_window.windowTitle()
+    assert demo_window.settings.last_file.endswith("demo.secretariat")
+    assert demo_window.menus.actions["undo"].isEnabled()
 
 
 @pytest.mark.parametrize("index", range(len(Tab)))
-def test_ctrl_and_a_digit_show_a_tab(opened: MainWindow, index: int) -> None:
-    action = opened.menus.actions[f"tab:{list(Tab)[index]}"]
+def test_ctrl_and_a_digit_show_a_tab(demo_window: MainWindow, index: int) -> None:
+    action = demo_window.menus.actions[f"tab:{list(Tab)[index]}"]
     assert action.shortcut() == QKeySequence(f"Ctrl+{index + 1}")
-    _press(opened, f"tab:{list(Tab)[index]}")
-    assert opened.header.tab(list(Tab)[index]).isChecked()
+    _press(demo_window, f"tab:{list(Tab)[index]}")
+    assert demo_window.header.tab(list(Tab)[index]).isChecked()
 
 
 def test_alt_shows_and_hides_the_menus(window: MainWindow, qtbot: QtBot) -> None:
@@ -101,79 +101,79 @@ def test_alt_shows_and_hides_the_menus(window: MainWindow, qtbot: QtBot) -> None
     assert not window.menuBar().isVisible()
 
 
-def test_the_mark_shows_the_menus_the_help_among_them(opened: MainWindow, hands: SimulatedUser) -> None:
+def test_the_mark_shows_the_menus_the_help_among_them(demo_window: MainWindow, user: SimulatedUser) -> None:
     """They came with Alt only: nobody found how to bring in a list, nor the help that tells it."""
-    bar = opened.menuBar()
-    hands.click(opened.header.menus)
+    bar = demo_window.menuBar()
+    user.click(demo_window.header.menus)
     assert bar.isVisible()
     titles = {action.text().replace("&", ""): action for action in bar.actions()}
-    hands.click(bar, bar.actionGeometry(titles["Aide"]).center())
+    user.click(bar, bar.actionGeometry(titles["Aide"]).center())
     menu = titles["Aide"].menu()
     assert isinstance(menu, QMenu)
-    assert opened.menus.actions["show_help"] in menu.actions()
+    assert demo_window.menus.actions["show_help"] in menu.actions()
     menu.close()
-    hands.click(opened.header.menus)
+    user.click(demo_window.header.menus)
     assert not bar.isVisible()
 
 
-def test_an_action_is_noticed_undone_and_done_again(opened: MainWindow, qtbot: QtBot) -> None:
-    app = opened.context.app
+def test_an_action_is_noticed_undone_and_done_again(demo_window: MainWindow, qtbot: QtBot) -> None:
+    app = demo_window.context.app
     assert app is not None
     before = [college.name for college in app.members.colleges()]
     app.members.save_college(SaveCollege(name="Nouveau collège"))
-    until(opened, opened.overlay.notice.isVisible, qtbot)
-    assert "Nouveau collège" in opened.overlay.notice.text.text()
-    assert opened.overlay.notice.action.isVisible()
-    _press(opened, "undo")
+    until(demo_window, demo_window.overlay.notice.isVisible, qtbot)
+    assert "Nouveau collège" in demo_window.overlay.notice.text.text()
+    assert demo_window.overlay.notice.action.isVisible()
+    _press(demo_window, "undo")
     assert [college.name for college in app.members.colleges()] == before
-    until(opened, lambda: "Nouveau collège" in opened.overlay.notice.text.text(), qtbot)
-    _press(opened, "redo")
+    until(demo_window, lambda: "Nouveau collège" in demo_window.overlay.notice.text.text(), qtbot)
+    _press(demo_window, "redo")
     assert "Nouveau collège" in [college.name for college in app.members.colleges()]
 
 
-def test_what_follows_for_others_stays_in_sight_and_is_read_whole(opened: MainWindow, qtbot: QtBot) -> None:
+def test_what_follows_for_others_stays_in_sight_and_is_read_whole(demo_window: MainWindow, qtbot: QtBot) -> None:
     """A long sentence makes the bar higher, a short one makes it low again."""
-    app = opened.context.app
-    notice = opened.overlay.notice
+    app = demo_window.context.app
+    notice = demo_window.overlay.notice
     assert app is not None
     day = date(app.clock.today(str(app.zone)).year + 1, 7, 14)
     event_id = app.events.create_event(
         CreateEvent(title="Rencontre " * 12, starts_on=day, starts=time(9), ends_on=day, ends=time(12))
     )
-    until(opened, lambda: "Fête nationale" in notice.text.text(), qtbot)
-    until(opened, lambda: notice.height() > 44, qtbot)
+    until(demo_window, lambda: "Fête nationale" in notice.text.text(), qtbot)
+    until(demo_window, lambda: notice.height() > 44, qtbot)
     assert notice.text.height() >= notice.text.heightForWidth(notice.text.width())
     assert notice.action.isVisible()
     assert not notice._hide_timer.isActive()
     app.events.close_registrations(event_id)
     app.members.save_college(SaveCollege(name="Nouveau collège"))
-    until(opened, lambda: notice.height() == 44, qtbot)
+    until(demo_window, lambda: notice.height() == 44, qtbot)
     assert notice._hide_timer.isActive()
 
 
-def test_alt_with_another_key_shows_no_menu(opened: MainWindow, hands: SimulatedUser) -> None:
+def test_alt_with_another_key_shows_no_menu(demo_window: MainWindow, user: SimulatedUser) -> None:
     """Alt+↓ opens the list of a field; the menus came instead, and moved the page."""
-    opened.show_tab("members")
-    settle(opened)
-    opened.new_record()
-    settle(opened)
-    choice = next(combo for combo in opened.findChildren(ComboField) if combo.isVisible() and combo.isEnabled())
-    opened.activateWindow()
-    hands.wait()
+    demo_window.show_tab("members")
+    settle(demo_window)
+    demo_window.new_record()
+    settle(demo_window)
+    choice = next(combo for combo in demo_window.findChildren(ComboField) if combo.isVisible() and combo.isEnabled())
+    demo_window.activateWindow()
+    user.wait()
     choice.setFocus()
-    handle = opened.windowHandle()
+    handle = demo_window.windowHandle()
     QTest.keyPress(handle, Qt.Key.Key_Alt, Qt.KeyboardModifier.AltModifier)
-    hands.press("Alt+Down")
+    user.press("Alt+Down")
     assert choice.view().isVisible()
     choice.hidePopup()
     QTest.keyRelease(handle, Qt.Key.Key_Alt)
-    assert not opened.menuBar().isVisible()
+    assert not demo_window.menuBar().isVisible()
 
 
-def test_undoing_nothing_says_so(opened: MainWindow, qtbot: QtBot) -> None:
-    _press(opened, "undo")
-    until(opened, opened.overlay.notice.isVisible, qtbot)
-    assert opened.overlay.notice.text.text()
+def test_undoing_nothing_says_so(demo_window: MainWindow, qtbot: QtBot) -> None:
+    _press(demo_window, "undo")
+    until(demo_window, demo_window.overlay.notice.isVisible, qtbot)
+    assert demo_window.overlay.notice.text.text()
 
 
 def test_no_two_actions_share_a_key(window: MainWindow) -> None:
@@ -207,13 +207,13 @@ def test_the_usual_keys_do_the_usual_things(window: MainWindow, name: str, key: 
     assert QKeySequence(key) in window.menus.actions[name].shortcuts()
 
 
-def test_shift_f6_goes_to_the_last_area_when_none_has_the_focus(opened: MainWindow) -> None:
-    opened.activateWindow()
-    opened.header.last_control.setFocus()
-    settle(opened)
-    _press(opened, "previous_area")
-    _press(opened, "next_area")
-    assert opened.focusWidget() is opened.header.tab("home")
+def test_shift_f6_goes_to_the_last_area_when_none_has_the_focus(demo_window: MainWindow) -> None:
+    demo_window.activateWindow()
+    demo_window.header.last_control.setFocus()
+    settle(demo_window)
+    _press(demo_window, "previous_area")
+    _press(demo_window, "next_area")
+    assert demo_window.focusWidget() is demo_window.header.tab("home")
 
 
 def test_keys_are_shown_by_their_french_names(window: MainWindow) -> None:
@@ -247,16 +247,16 @@ def _mnemonic(text: str) -> str:
     return text[at + 1].casefold() if at >= 0 else ""
 
 
-def test_the_language_changes_at_once(opened: MainWindow) -> None:
+def test_the_language_changes_at_once(demo_window: MainWindow) -> None:
     try:
-        opened.choose_language("en")
-        settle(opened)
-        assert opened.header.tab("home").accessibleName() == "Home"
-        assert opened.context.app is not None
+        demo_window.choose_language("en")
+        settle(demo_window)
+        assert demo_window.header.tab("home").accessibleName() == "Home"
+        assert demo_window.context.app is not None
     finally:
-        opened.choose_language("fr")
-        settle(opened)
-    assert opened.header.tab("home").accessibleName() == "Accueil"
+        demo_window.choose_language("fr")
+        settle(demo_window)
+    assert demo_window.header.tab("home").accessibleName() == "Accueil"
 
 
 def test_the_theme_changes_at_once_and_is_kept(window: MainWindow) -> None:
@@ -274,19 +274,19 @@ def test_the_welcome_page_is_whole_and_named(window: MainWindow, size: tuple[int
 
 
 @pytest.mark.parametrize("size", [(1366, 768), (1366, 688), (900, 500)])
-def test_the_first_page_is_whole_and_named(opened: MainWindow, size: tuple[int, int]) -> None:
-    opened.resize(*size)
+def test_the_first_page_is_whole_and_named(demo_window: MainWindow, size: tuple[int, int]) -> None:
+    demo_window.resize(*size)
     QCoreApplication.processEvents()
-    assert_accessible(opened.centralWidget())
-    assert_no_cut_text(opened.current_page(), allow_elided=size[0] < 1000)
+    assert_accessible(demo_window.centralWidget())
+    assert_no_cut_text(demo_window.current_page(), allow_elided=size[0] < 1000)
 
 
-def test_closing_makes_a_backup_after_a_change(opened: MainWindow, qtbot: QtBot) -> None:
-    app = opened.context.app
+def test_closing_makes_a_backup_after_a_change(demo_window: MainWindow, qtbot: QtBot) -> None:
+    app = demo_window.context.app
     assert app is not None
     app.members.save_college(SaveCollege(name="Nouveau collège"))
-    settle(opened)
-    opened.close_association()
-    settle(opened)
-    assert isinstance(opened.current_page(), WelcomePage)
+    settle(demo_window)
+    demo_window.close_association()
+    settle(demo_window)
+    assert isinstance(demo_window.current_page(), WelcomePage)
     assert len(app.backups()) == 1

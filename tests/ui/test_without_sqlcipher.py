@@ -26,20 +26,20 @@ ACTIONS: dict[str, Callable[[MainWindow, Path], object]] = {
 
 @pytest.mark.parametrize("action", ACTIONS)
 def test_an_action_names_the_python_and_keeps_the_file(
-    opened: MainWindow, empty_file: Path, tmp_path: Path, monkeypatch: pytest.MonkeyPatch, action: str
+    demo_window: MainWindow, empty_file: Path, tmp_path: Path, monkeypatch: pytest.MonkeyPatch, action: str
 ) -> None:
     file = Path(shutil.copy(empty_file, tmp_path / "protected.secretariat"))
     protect_then_hide_sqlcipher(file, monkeypatch)
     before = file.read_bytes()
     notices: list[str] = []
-    monkeypatch.setattr(opened.context, "notify", lambda text, **_options: notices.append(text))
-    monkeypatch.setattr(opened.context, "ask", lambda *_question, **_options: True)
+    monkeypatch.setattr(demo_window.context, "notify", lambda text, **_options: notices.append(text))
+    monkeypatch.setattr(demo_window.context, "ask", lambda *_question, **_options: True)
     monkeypatch.setattr(QDialog, "exec", lambda dialog: pytest.fail(dialog.windowTitle()))
 
-    ACTIONS[action](opened, file)
-    settle(opened)
+    ACTIONS[action](demo_window, file)
+    settle(demo_window)
 
     assert notices
     assert all("Python 3.11 à 3.14" in notice for notice in notices)
-    assert not opened.findChildren(KeyStepsDialog)
+    assert not demo_window.findChildren(KeyStepsDialog)
     assert file.read_bytes() == before

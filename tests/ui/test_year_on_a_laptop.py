@@ -31,8 +31,8 @@ def page_at(window: MainWindow, route: Route, size: tuple[int, int]) -> Any:
     return window.current_page()
 
 
-def test_the_papers_of_a_dossier_take_the_lines_that_they_need(opened: MainWindow, qtbot: QtBot) -> None:
-    card = page_at(opened, GrantsRoute(5), LAPTOP).findChild(GrantDossierCard)
+def test_the_papers_of_a_dossier_take_the_lines_that_they_need(demo_window: MainWindow, qtbot: QtBot) -> None:
+    card = page_at(demo_window, GrantsRoute(5), LAPTOP).findChild(GrantDossierCard)
 
     def is_whole() -> bool:
         lines = [line for line in card.entries.lines() if line.isVisible()]
@@ -40,27 +40,27 @@ def test_the_papers_of_a_dossier_take_the_lines_that_they_need(opened: MainWindo
             line.height() >= line.heightForWidth(line.width()) for line in lines
         )
 
-    until(opened, is_whole, qtbot)
+    until(demo_window, is_whole, qtbot)
 
 
 def test_a_low_window_keeps_the_legend_of_the_charters_and_the_button_of_a_signature(
-    opened: MainWindow, qtbot: QtBot
+    demo_window: MainWindow, qtbot: QtBot
 ) -> None:
-    page = page_at(opened, ChartersRoute(), ENLARGED)
-    until(opened, lambda: page.detail is not None and page.card.legend.isVisible(), qtbot)
+    page = page_at(demo_window, ChartersRoute(), ENLARGED)
+    until(demo_window, lambda: page.detail is not None and page.card.legend.isVisible(), qtbot)
     assert "Ancienne version" in page.card.legend.accessibleName()
     page.edit_record()
     go = page.split.form().record
-    until(opened, lambda: go.visibleRegion().boundingRect() == go.rect(), qtbot)
+    until(demo_window, lambda: go.visibleRegion().boundingRect() == go.rect(), qtbot)
 
 
-def test_the_hours_show_six_rows_in_a_narrow_window(opened: MainWindow, qtbot: QtBot) -> None:
-    page = page_at(opened, VolunteerHoursRoute(), ENLARGED)
+def test_the_hours_show_six_rows_in_a_narrow_window(demo_window: MainWindow, qtbot: QtBot) -> None:
+    page = page_at(demo_window, VolunteerHoursRoute(), ENLARGED)
     table = page.hours.table
-    until(opened, lambda: table.isVisible() and not table.isColumnHidden(3), qtbot)
+    until(demo_window, lambda: table.isVisible() and not table.isColumnHidden(3), qtbot)
     page.hours.figures.clear()  # in some years a remark on the rate takes a row
-    until(opened, lambda: table.viewport().height() >= 6 * table.rowHeight(0) > 0, qtbot)
-    assert opened.focusWidget() is table
+    until(demo_window, lambda: table.viewport().height() >= 6 * table.rowHeight(0) > 0, qtbot)
+    assert demo_window.focusWidget() is table
 
 
 @pytest.mark.usefixtures("window")
@@ -88,13 +88,13 @@ def test_a_button_that_loses_its_words_has_its_pictogram_in_the_middle() -> None
     assert push_button.iconSize() == size_with_text
 
 
-def test_a_narrow_report_says_its_period_whole(opened: MainWindow, qtbot: QtBot) -> None:
-    header = page_at(opened, YearReportRoute(), ENLARGED).head
-    until(opened, header.subtitle.isVisible, qtbot)
+def test_a_narrow_report_says_its_period_whole(demo_window: MainWindow, qtbot: QtBot) -> None:
+    header = page_at(demo_window, YearReportRoute(), ENLARGED).head
+    until(demo_window, header.subtitle.isVisible, qtbot)
     assert_no_cut_text(header)
 
 
-def test_a_new_record_among_the_hours_is_one_of_hours(opened: MainWindow, qtbot: QtBot) -> None:
-    page = page_at(opened, VolunteerHoursRoute(), ENLARGED)
-    opened.new_record()
-    until(opened, page.hours_editor.isVisible, qtbot)
+def test_a_new_record_among_the_hours_is_one_of_hours(demo_window: MainWindow, qtbot: QtBot) -> None:
+    page = page_at(demo_window, VolunteerHoursRoute(), ENLARGED)
+    demo_window.new_record()
+    until(demo_window, page.hours_editor.isVisible, qtbot)

@@ -113,7 +113,7 @@ def test_upkeep_at_opening_is_never_refused_and_a_reader_writes_nothing(marie: A
 
 def test_statement_that_bypasses_the_journal_is_checked(marie: Application) -> None:
     marie.store.role = Role.SECRETARIAT
-    with pytest.raises(RoleError), marie.store.write("") as unit:
+    with pytest.raises(RoleError), marie.store.write() as unit:
         unit.session.execute(update(Account).values(name="Autre"))
     assert "Autre" not in [account.name for account in marie.ledger.accounts()]
 

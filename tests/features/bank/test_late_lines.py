@@ -145,7 +145,7 @@ def match_april_rent(app: Application, last_day: str) -> int:
 
 def test_matched_money_cannot_be_moved_after_its_line(app: Application) -> None:
     rent_id = match_april_rent(app, "30/08/2027")
-    with pytest.raises(BankMatchConflictError, match="13/04/2027"), app.store.write("") as unit:
+    with pytest.raises(BankMatchConflictError, match="13/04/2027"), app.store.write() as unit:
         unit.get(Transaction, rent_id).booked_on = NOVEMBER
 
 

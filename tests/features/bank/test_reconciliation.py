@@ -141,7 +141,7 @@ def test_quiet_days_around_the_statements_are_not_missing(app: Application) -> N
     take(app, f"{HEADERS}28/04/2027;FRAIS;10,00;;990,00\n")
 
     def list_missing_days(opening: int) -> list[tuple[int, int]]:
-        with app.store.write("") as unit:
+        with app.store.write() as unit:
             account = unit.get(Account, 1)
             account.opened_on = april.first_on
             account.opening_balance = Decimal(opening)

@@ -251,7 +251,7 @@ def test_instalment_is_known_by_its_reference(club: Club) -> None:
 
 def test_instalment_stored_without_its_reference_is_recognised(club: Club) -> None:
     club.import_payments(SPREAD)
-    with club.app.store.write("") as unit:
+    with club.app.store.write() as unit:
         for line in unit.session.scalars(select(BankLine)):
             line.payment_reference = ""
     assert club.bank.import_file(build_payments_list(SPREAD)).added_count == 0

@@ -14,9 +14,9 @@ from secretariat.features.events.commands.events import DuplicateEvents
 from secretariat.features.events.rows.events import EventRow
 from secretariat.features.events.rules.events import EventState
 from secretariat.features.events.rules.repetition import Frequency
+from tests.helpers.raw_rows import insert_raw_row
 from tests.helpers.revisions import create_at_revision
 from tests.helpers.services.events import draft, edited
-from tests.helpers.whole.migrations import _insert
 
 
 def list_events(app: Application) -> tuple[EventRow, ...]:
@@ -76,8 +76,8 @@ def test_migration_groups_the_dates_that_one_action_wrote(tmp_path: Path, monkey
         create_at_revision("0046", file, tmp_path, patch)
     with closing(sqlite3.connect(file)) as connection, connection:
         for uid, values in differences.items():
-            _insert(connection, "event", uid=uid, **values)
-        _insert(connection, "registration", event_id=2)
+            insert_raw_row(connection, "event", uid=uid, **values)
+        insert_raw_row(connection, "registration", event_id=2)
     Store.open(file).close()
     with closing(sqlite3.connect(file)) as connection:
         series_by_uid = dict(connection.execute("SELECT uid, series_uid FROM event"))

@@ -95,7 +95,7 @@ def test_a_decision_says_something() -> None:
 
 
 def test_erasing_the_person_in_charge_erases_their_name_from_the_task(app: Application) -> None:
-    with app.store.write("") as unit:
+    with app.store.write() as unit:
         person = Party(
             kind=PartyKind.PERSON,
             name="Léa Vasseneix",

@@ -142,7 +142,7 @@ def test_a_correction_is_a_new_version_and_the_register_verifies_throughout(club
 
 def test_a_change_made_outside_the_program_breaks_the_register(club: Application) -> None:
     finish(club, write(club))
-    with club.store.write("") as unit:
+    with club.store.write() as unit:
         unit.session.execute(update(MeetingMinutes).values(body="Faux"))
         unit.mark_table_changed(MeetingMinutes)
     assert club.minute_book.verify() is not None

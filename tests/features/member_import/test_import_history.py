@@ -44,7 +44,7 @@ def test_the_end_of_what_is_paid_makes_nobody_leave(app: Application, tmp_path: 
 
 def test_a_mapping_remembered_from_before_makes_nobody_leave_either(app: Application, tmp_path: Path) -> None:
     create_association(app).imports.import_file(csv_file(tmp_path / "a.csv", DOLIBARR))
-    with app.store.write("") as unit:
+    with app.store.write() as unit:
         unit.session.execute(update(ImportMapping).values(fields={"keys": ["last_name", "first_name", "left_on"]}))
     later = csv_file(tmp_path / "b.csv", (DOLIBARR[0], ("Durand", "Léa", "31/08/2020")))
     assert app.imports.read_source(later).mapping.keys == ("last_name", "first_name", "extra")

@@ -18,7 +18,7 @@ from tests.helpers.families import add_person
 @pytest.fixture
 def piano(app: Application) -> int:
     create_club(app)
-    with app.store.write("") as unit:
+    with app.store.write() as unit:
         return unit.add(Activity(name="Piano")).id
 
 

@@ -86,7 +86,7 @@ def test_member_who_joins_next_season_gets_only_that_seasons_card(app: Applicati
 def test_member_first_enrolled_for_next_season_gets_no_card_for_this_one(app: Application) -> None:
     member = AddMember(kind=PartyKind.PERSON, last_name="Roy", category_id=create_club(app)["Normal"])
     today = app.today
-    with app.store.write("") as unit:
+    with app.store.write() as unit:
         insert_members(unit, [member], today)
         follow_record_changes(unit, year=2027)
     assert app.cards.draft().cards == ()

@@ -66,7 +66,7 @@ def sample(app: Application) -> PrivacySample:
 
 def without_the_banks_file(app: Application) -> None:
     """As when it was too large to be kept: the law keeps it, so that it would hold her name."""
-    with app.store.write("") as unit:
+    with app.store.write() as unit:
         statement = unit.session.scalars(select(BankStatement)).one()
         unit.session.execute(attachment.delete().where(attachment.c.digest == statement.digest))
         statement.digest = None
@@ -224,7 +224,7 @@ def test_all_that_is_to_be_done_first_is_told_at_once(app: Application, sample: 
 
 @on_a_file
 def test_who_sat_on_the_board_keeps_the_name_alone(app: Application, sample: PrivacySample) -> None:
-    with app.store.write("") as unit:
+    with app.store.write() as unit:
         board = unit.add(Committee(kind=CommitteeKind.BOARD, name="Conseil"))
         unit.add(
             Mandate(body_id=board.id, person_id=sample.member, starts_on=date(2016, 1, 1), ended_on=date(2019, 1, 1))

@@ -83,7 +83,7 @@ def test_a_frozen_report_keeps_the_figures_of_features_switched_off_since(app: A
 def test_a_frozen_report_opens_without_the_figure_of_a_feature_that_is_not_installed(app: Application) -> None:
     app.reports.freeze(year := open_draft(app))
     keys = list_keys(app.reports.report(year))
-    with app.store.write("") as unit:
+    with app.store.write() as unit:
         for figure in unit.session.query(ReportFigure).filter_by(key="signatories"):
             figure.key = "of_a_deleted_feature"
     report = app.reports.detail(year).report

@@ -152,7 +152,7 @@ def test_a_frozen_report_keeps_its_text_lists_and_photos(app: Application, tmp_p
 
 def test_a_report_frozen_before_chapters_existed_prints_its_figures(app: Application) -> None:
     app.reports.freeze(YEAR)
-    with app.store.write("") as unit:
+    with app.store.write() as unit:
         unit.session.execute(delete(ReportChapter))
     assert ("Événements tenus 33" in read(app), "Noël" in read(app)) == (True, False)
 

@@ -108,7 +108,7 @@ def test_a_reading_that_was_stopped_goes_on_the_next_time(app: Application, cail
 
 def test_what_it_forgets_is_not_found_nor_guessed_whatever_the_journal_says(app: Application, caillou: int) -> None:
     assert lines(app, "khelifi") == ["Karim Khelifi"]
-    with app.store.write("") as unit:
+    with app.store.write() as unit:
         unit.session.execute(update(Party).where(Party.name == "Karim Khelifi").values(name="Anonyme"))
     app.search.clear_index()
     assert (lines(app, "khelifi"), lines(app, "kelifi"), lines(app, "anonyme")) == ([], [], ["Anonyme"])
@@ -214,7 +214,7 @@ def test_a_document_is_read_once_and_its_text_goes_with_it(app: Application, cai
     assert app.history() == before
     with other_workstation(app) as colleague:
         assert colleague.search.update_index() == 0
-    with app.store.write("") as unit:
+    with app.store.write() as unit:
         unit.session.execute(delete(attachment))
         assert unit.session.scalar(select(func.count()).select_from(attachment_text)) == 0
 

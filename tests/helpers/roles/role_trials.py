@@ -28,7 +28,7 @@ from secretariat.core.errors import UserError
 from secretariat.core.roles import Role
 from secretariat.db.errors import RoleError
 from secretariat.db.store import Store
-from tests.helpers.whole.role_expectations import find_expected_roles
+from tests.helpers.roles.role_expectations import find_expected_roles
 
 _ROOT = Path(secretariat.__file__).parent
 _WRITES = ("write", "write_upkeep")
@@ -197,7 +197,7 @@ def _try_actions_under_every_role(_workstations_folder: Path) -> Iterator[None]:
         get_service = Application.service
 
         def observe(write: Callable[..., Any]) -> Callable[..., Any]:
-            def observed(store: Store, message: str, **values: object) -> Any:
+            def observed(store: Store, message: str = "", **values: object) -> Any:
                 caller = sys._getframe(1).f_code
                 if not Path(caller.co_filename).is_relative_to(_ROOT):
                     return write(store, message, **values)

@@ -51,7 +51,7 @@ class Club:
         """Leave what version 1.0.0 did: a payment per member in the bank account, and the reference in a field."""
         former = build_members_list(order, with_gifts=False).replace("Référence commande".encode(), b"Lot")
         import_members_list(self.app, former)
-        with self.app.store.write("") as unit:
+        with self.app.store.write() as unit:
             for party in unit.session.scalars(select(Party)):
                 party.extra = {"Référence commande": str(order.reference)}
 

@@ -74,10 +74,10 @@ def find_missing_facts(text: str, *facts: str) -> list[str]:
 class AssemblyDriver:
     """Drive the main window. Members are designated by number, from 1; confirmations are answered yes."""
 
-    def __init__(self, window: MainWindow, clock: FixedClock, hands: SimulatedUser) -> None:
+    def __init__(self, window: MainWindow, clock: FixedClock, user: SimulatedUser) -> None:
         self.window = window
         self.clock = clock
-        self.hands = hands
+        self.user = user
         self.app: Application = window.context.opened
         self.meeting = 0
         window.context.ask = lambda *_args, **_more: True
@@ -100,7 +100,7 @@ class AssemblyDriver:
         on = day or self.clock.now().astimezone(PARIS).date()
         self.clock.instant = datetime(on.year, on.month, on.day, hour, minute, tzinfo=PARIS)
         if day is not None:
-            self.hands.wait(POLL_INTERVAL_MS)  # let the window notice the new date
+            self.user.wait(POLL_INTERVAL_MS)  # let the window notice the new date
 
     # Input
 
@@ -112,7 +112,7 @@ class AssemblyDriver:
                 ancestor.ensureWidgetVisible(widget)
             ancestor = ancestor.parentWidget()
         assert widget.isEnabled()
-        self.hands.click(widget)
+        self.user.click(widget)
 
     def enter_value(self, control: QWidget, value: Any) -> None:
         """Enter ``value`` by keyboard in a text field, combo box or check box."""
@@ -121,15 +121,15 @@ class AssemblyDriver:
         if isinstance(control, QComboBox):
             lines = [" ".join(control.itemText(index).split()) for index in range(control.count())]
             if (index := lines.index(" ".join(value.split()))) != control.currentIndex():
-                self.hands.press("Space")
+                self.user.press("Space")
                 control.view().setCurrentIndex(control.model().index(index, 0))
-                self.hands.press("Return")
+                self.user.press("Return")
                 assert control.currentIndex() == index
         elif isinstance(control, QCheckBox):
-            self.hands.press(*["Space"] * (control.isChecked() != value))
+            self.user.press(*["Space"] * (control.isChecked() != value))
         else:
-            self.hands.press("Ctrl+A")
-            self.hands.type(value)
+            self.user.press("Ctrl+A")
+            self.user.type(value)
 
     def fill(self, form: FormWidget, **values: Any) -> None:
         for key, value in values.items():
@@ -145,7 +145,7 @@ class AssemblyDriver:
         menu = QApplication.activePopupWidget()
         assert isinstance(menu, QMenu)
         lines = {" ".join(action.text().split()): action for action in menu.actions()}
-        self.hands.click(menu, menu.actionGeometry(lines[text]).center())
+        self.user.click(menu, menu.actionGeometry(lines[text]).center())
 
     # Before the meeting
 
@@ -174,17 +174,17 @@ class AssemblyDriver:
         self.app.members.add_members_in_bulk(new_members)
         first = members[0].partition(", ")[0].removeprefix("Madame ")
         self.app.association.save_signatory(SaveSignatory(name=first, title="La présidente"))
-        self.hands.wait()
+        self.user.wait()
 
     def enter_statutes(self, text: str) -> None:
         """Answer the interview from a ``real_statutes`` text, pressing Alt+N where it is silent."""
         interview = open_statutes(self.window)
         by_question = {command.question: command for command in parse_answers(text)}
-        self.hands.wait()
+        self.user.wait()
         assert not interview.since.isVisible(), "first statutes hold since always"
         while (card := interview.card) is not None:
             answer = by_question.pop(card.question.key)
-            self.hands.wait(1000)  # time to read the question
+            self.user.wait(1000)  # time to read the question
             for key, filled in answer.lines.items():
                 line = card.question.line(key)
                 if key not in card.sentences:
@@ -196,15 +196,15 @@ class AssemblyDriver:
                             field, line.blanks[name].format_value(value) if isinstance(field, BlankField) else value[0]
                         )
                 self.enter_value(card.articles[key], answer.articles[key])
-            self.hands.press("Return" if card.question.main.key in answer.lines else "Alt+N")
+            self.user.press("Return" if card.question.main.key in answer.lines else "Alt+N")
         self.click(interview.close_button)
         assert QApplication.activeModalWidget() is None
 
     def make_meeting(self, *, is_usual: bool, **values: str) -> None:
         """Create a meeting with Ctrl+N in the meetings tab."""
         show_first_page(self.window, "meetings")
-        self.hands.wait()
-        self.hands.press("Ctrl+N")
+        self.user.wait()
+        self.user.press("Ctrl+N")
         form: Any = self.page.editor.form
         self.enter_value(form.typical_agenda_checkbox, is_usual)
         self.record(self.page.editor, **values)
@@ -225,7 +225,7 @@ class AssemblyDriver:
         """Choose ``text`` in the menu of an agenda item."""
         items = self.page.view.agenda.items
         line = items.visualRect(items.model().index(position - 1, 0))
-        self.hands.click(items.viewport(), QPoint(line.right() - 20, line.center().y()))
+        self.user.click(items.viewport(), QPoint(line.right() - 20, line.center().y()))
         self.pick(text)
 
     def enter_candidates(self, *names: str, **values: Any) -> None:
@@ -236,8 +236,8 @@ class AssemblyDriver:
         self.fill(candidates_dialog.form, **values)
         self.click(candidates_dialog.person)
         for name in names:
-            self.hands.type(name)
-            self.hands.press("Return")
+            self.user.type(name)
+            self.user.press("Return")
         self.click(candidates_dialog.record)
 
     def convene(self) -> str:
@@ -264,7 +264,7 @@ class AssemblyDriver:
 
     def go(self, step: MeetingStep) -> None:
         self.window.go_to(MeetingRoute(self.meeting, step))
-        self.hands.wait()
+        self.user.wait()
 
     def enter_proxies(self, holders: dict[int, int]) -> None:
         """Enter proxies given as ``{giver number: holder number}``."""
@@ -273,49 +273,49 @@ class AssemblyDriver:
             self.click(self.page.proxies.giver.field)
             for member in pair:
                 self._enter_member_number(member)
-            self.hands.press("Return")
+            self.user.press("Return")
         assert len(self.app.proxies.detail(self.meeting).rows) == len(holders)
 
     # During the meeting
 
     def _enter_member_number(self, member: int) -> None:
-        self.hands.type(f"{member:04}")
-        self.hands.press("Return")
+        self.user.type(f"{member:04}")
+        self.user.press("Return")
 
     def go_to_sitting(self) -> None:
         self.window.go_to(LiveMeetingRoute(self.meeting))
-        self.hands.wait()
+        self.user.wait()
 
     def arrive(self, members: Sequence[int]) -> None:
         """Check members in with F2 and their numbers."""
-        self.hands.press("F2")
+        self.user.press("F2")
         for member in members:
             self._enter_member_number(member)
         if self.live_meeting.live is not None and self.live_meeting.live.is_open:
-            self.hands.press("Esc")
+            self.user.press("Esc")
 
     def leave(self, member: int) -> None:
         """Check a member out with F3, without a proxy."""
-        self.hands.press("F3")
+        self.user.press("F3")
         self._enter_member_number(member)
-        self.hands.press("Return", "Esc")
+        self.user.press("Return", "Esc")
 
     def open_sitting(self, chair: str, secretary: str, tellers: str = "") -> None:
         """Enter the officers, then open the meeting or record the lack of a quorum."""
         self.enter_value(self.live_meeting.opening.chair.field, chair)
         for name in (secretary, tellers):
-            self.hands.press("Return")
-            self.hands.type(name)
-        self.hands.press("Return")
-        self.hands.wait(1000)
-        self.hands.press("Return")
-        self.hands.wait(1000)
+            self.user.press("Return")
+            self.user.type(name)
+        self.user.press("Return")
+        self.user.wait(1000)
+        self.user.press("Return")
+        self.user.wait(1000)
 
     def vote(self, keys: str) -> None:
         """Enter the counts in ``count_keys`` notation and proclaim the result."""
-        count_keys(self.hands, keys)
-        self.hands.press("Return")
-        self.hands.wait(1000)
+        count_keys(self.user, keys)
+        self.user.press("Return")
+        self.user.wait(1000)
 
     # The minutes
 
@@ -344,7 +344,7 @@ class AssemblyDriver:
 
 
 def open_assembly_driver(
-    association: CreateAssociation, home: Path, qtbot: QtBot, hands: SimulatedUser
+    association: CreateAssociation, home: Path, qtbot: QtBot, user: SimulatedUser
 ) -> Iterator[AssemblyDriver]:
     """Yield a driver on a new, empty association, on 1 March 2027."""
     clock = FixedClock(datetime(2027, 3, 1, 10, 0, tzinfo=PARIS))
@@ -362,10 +362,10 @@ def open_assembly_driver(
     window.resize(1366, 768)
     window.show()
     window.open_target(str(file))
-    hands.wait()
+    user.wait()
     with pytest.MonkeyPatch.context() as patch:
         patch.setattr(composer_sending, "ask_folder", lambda *_args: home)
-        yield AssemblyDriver(window, clock, hands)
+        yield AssemblyDriver(window, clock, user)
     window.close()
     qtbot.waitUntil(lambda: not window.isVisible())
     window.deleteLater()

@@ -63,9 +63,9 @@ def open_waiver_form(window: MainWindow, *, is_cancellation: bool = False) -> No
 class BookDriver:
     """Open an empty club with a September season on ``TODAY``; ``rates`` holds its category ids by name."""
 
-    def __init__(self, window: MainWindow, hands: SimulatedUser, folder: Path) -> None:
+    def __init__(self, window: MainWindow, user: SimulatedUser, folder: Path) -> None:
         self.window = window
-        self.hands = hands
+        self.user = user
         file = folder / "club.secretariat"
         app = bootstrap.new_association(file, Settings(actor="Camille Morel"))
         app.store.clock = FixedClock(morning(TODAY))
@@ -81,7 +81,7 @@ class BookDriver:
         return find_open_form(self.window)
 
     def click(self, widget: Any) -> None:
-        self.hands.click(widget)
+        self.user.click(widget)
         settle(self.window)
 
     def fill(self, **texts: str) -> None:
@@ -95,13 +95,13 @@ class BookDriver:
                 index = next(index for index, option in enumerate(options) if option.startswith(text))
                 control.setCurrentIndex(index)
                 control.activated.emit(index)
-                self.hands.wait()
+                self.user.wait()
             else:
-                self.hands.type(text)
+                self.user.type(text)
 
     def save(self, **texts: str) -> None:
         self.fill(**texts)
-        self.hands.press("Ctrl+Return")
+        self.user.press("Ctrl+Return")
         settle(self.window)
 
     def record(self, button: Any, **texts: str) -> None:
@@ -110,7 +110,7 @@ class BookDriver:
         self.save(**texts)
         if button is self.page.expense_button:  # its form starts again, empty
             assert self.form.value("amount") is None, labels(self.form)
-            self.hands.press("Esc")
+            self.user.press("Esc")
         panel = self.page.current_list.pane.form()
         assert panel is None, labels(panel)
 

@@ -24,7 +24,7 @@ from secretariat.ui.barcode_scanner import install_scan_filter
 from secretariat.ui.theme import Theme
 from tests.helpers.ui.guards import gui_thread_statements
 from tests.helpers.ui.simulated_user import SimulatedUser, track_timers
-from tests.helpers.ui.windows import demonstration, home, opened, window  # noqa: F401  (fixtures)
+from tests.helpers.ui.windows import demo_window, demonstration, home, window  # noqa: F401  (fixtures)
 
 _SCREENS = re.compile(rf"{re.escape(secretariat.__path__[0])}.*[/\\]ui[/\\]")
 _WINDOWS = (QDialog, QMainWindow, QMenu)
@@ -65,7 +65,7 @@ def runner(qapp: QApplication) -> Iterator[JobRunner]:
 
 
 @pytest.fixture
-def hands() -> SimulatedUser:
+def user() -> SimulatedUser:
     """Return a simulated user who types and clicks at human speed."""
     return SimulatedUser(_runners)
 

@@ -9,18 +9,18 @@ from tests.helpers.ui.live_meeting import Held, open_sitting
 from tests.helpers.ui.simulated_user import SimulatedUser
 
 
-def sit(held: Held, hands: SimulatedUser, size: tuple[int, int] = (1366, 720)) -> int:
+def sit(held: Held, user: SimulatedUser, size: tuple[int, int] = (1366, 720)) -> int:
     """Seventeen sit before the first resolution; its id."""
     first = held.app.voting.resolutions(held.meeting)[0].id
     held.page.resize(*size)
     open_sitting(held)
     held.page.activateWindow()
-    hands.wait()
+    user.wait()
     held.page.take_focus()
     return first
 
 
-def elect(held: Held, hands: SimulatedUser, seats: int, *names: str, rounds: int = 2) -> int:
+def elect(held: Held, user: SimulatedUser, seats: int, *names: str, rounds: int = 2) -> int:
     """Create an election, open the meeting and select the election; return its id."""
     voting = held.app.voting
     election = voting.save_election(
@@ -28,9 +28,9 @@ def elect(held: Held, hands: SimulatedUser, seats: int, *names: str, rounds: int
     )
     for name in names:
         voting.save_candidate(SaveCandidate(election_id=election, person_id=held.people[name]))
-    sit(held, hands)
+    sit(held, user)
     held.page.choose_point(f"election:{election}")
-    hands.wait()
+    user.wait()
     held.page.take_focus()
     return election
 

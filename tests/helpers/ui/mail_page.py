@@ -48,14 +48,14 @@ PAPER = Channel.PAPER
 class MailPageDriver:
     """Drive the mail page in the main window."""
 
-    def __init__(self, window: MainWindow, hands: SimulatedUser) -> None:
+    def __init__(self, window: MainWindow, user: SimulatedUser) -> None:
         self.window = window
-        self.hands = hands
+        self.user = user
         self.app = get_app(window)
 
     def open(self, route: MailRoute = MailRoute()) -> MailPage:
         self.window.go_to(route)
-        self.hands.wait()
+        self.user.wait()
         page = self.window.current_page()
         assert isinstance(page, MailPage)
         return page
@@ -71,4 +71,4 @@ class MailPageDriver:
         )
         next(action for action in menu.actions() if action.text() == text).trigger()
         menu.close()
-        self.hands.wait()
+        self.user.wait()

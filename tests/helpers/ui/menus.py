@@ -19,11 +19,11 @@ def list_entries(menu: QMenu) -> list[QAction]:
     return entries
 
 
-def click_entry(hands: SimulatedUser, menu: QMenu, entry: QAction) -> None:
+def click_entry(user: SimulatedUser, menu: QMenu, entry: QAction) -> None:
     """Click an entry of an open menu, after opening the submenu that holds it."""
     for action in menu.actions():
         if (submenu := QMenu.menuInAction(action)) and entry in list_entries(submenu):
             menu.setActiveAction(action)
-            click_entry(hands, submenu, entry)
+            click_entry(user, submenu, entry)
             return
-    hands.click(menu, menu.actionGeometry(entry).center())
+    user.click(menu, menu.actionGeometry(entry).center())

@@ -35,17 +35,17 @@ def scroll_to_text(view: MinutesView, anchor: str) -> QTextCursor:
     return cursor
 
 
-def click_below(view: MinutesView, hands: SimulatedUser, anchor: str) -> None:
+def click_below(view: MinutesView, user: SimulatedUser, anchor: str) -> None:
     """Click just below the fact that contains ``anchor``."""
     last = find_fact_bounds(scroll_to_text(view, anchor).block())[1]
-    hands.click(view.text.viewport(), QPoint(200, round(get_block_rect(view.text, last).bottom()) + 3))
+    user.click(view.text.viewport(), QPoint(200, round(get_block_rect(view.text, last).bottom()) + 3))
 
 
-def write_below(view: MinutesView, hands: SimulatedUser, anchor: str, text: str) -> None:
+def write_below(view: MinutesView, user: SimulatedUser, anchor: str, text: str) -> None:
     """Type below a fact and wait for the autosave."""
-    click_below(view, hands, anchor)
-    hands.type(text)
-    hands.wait(600)
+    click_below(view, user, anchor)
+    user.type(text)
+    user.wait(600)
 
 
 def submit_fact_dialog(settle: Callable[[], object], **values: object) -> FactDialog:

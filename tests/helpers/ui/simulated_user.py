@@ -1,6 +1,6 @@
 """Simulate typing and clicking at human speed (120 to 300 ms between keys) while jobs keep running.
 
-Use the ``hands`` fixture. No test sleeps: the program's timers are advanced instead.
+Use the ``user`` fixture. No test sleeps: the program's timers are advanced instead.
 """
 
 from __future__ import annotations

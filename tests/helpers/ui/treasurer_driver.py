@@ -84,9 +84,9 @@ def figures(card: QWidget) -> str:
 class Treasurer:
     """Drive the window by keyboard and mouse; only the clock and the system dialogs are faked."""
 
-    def __init__(self, window: MainWindow, hands: SimulatedUser, clock: FixedClock, folder: Path) -> None:
+    def __init__(self, window: MainWindow, user: SimulatedUser, clock: FixedClock, folder: Path) -> None:
         self.window = window
-        self.hands = hands
+        self.user = user
         self._clock = clock
         self.folder = folder
 
@@ -95,17 +95,17 @@ class Treasurer:
     def advance_to(self, year: int, month: int, day: int) -> None:
         """Set the date and wait for the open window to notice the change."""
         self._clock.instant = morning(date(year, month, day))
-        self.hands.wait(_CLOCK_POLL_MS)
+        self.user.wait(_CLOCK_POLL_MS)
 
     def press(self, *keys: str) -> None:
         for key in keys:
-            self.hands.press(key)
-            self.hands.wait(READ_MS)
+            self.user.press(key)
+            self.user.wait(READ_MS)
 
     def enter(self, *typed: str, then: str = "Return") -> None:
         for text in typed:
-            self.hands.type(text)
-            self.hands.press(then)
+            self.user.type(text)
+            self.user.press(then)
 
     def click(self, target: str | QWidget, within: QWidget | None = None) -> None:
         """Click a widget, or the button whose text or accessible name starts with ``target``."""
@@ -118,16 +118,16 @@ class Treasurer:
             matches = [widget for name, widget in named.items() if name.startswith(target)]
             assert len(matches) == 1, f"{target} among {list(named)}"
             target = matches[0]
-        self.hands.click(target)
-        self.hands.wait(READ_MS)
+        self.user.click(target)
+        self.user.wait(READ_MS)
 
     def pick(self, prefix: str) -> None:
         """Click the item of the open menu that starts with ``prefix``."""
         menu = QApplication.activePopupWidget()
         assert isinstance(menu, QMenu)
         (action,) = (item for item in list_entries(menu) if simplify_amounts(item.text()).startswith(prefix))
-        click_entry(self.hands, menu, action)
-        self.hands.wait(READ_MS)
+        click_entry(self.user, menu, action)
+        self.user.wait(READ_MS)
 
     def click_and_agree(self, prefix: str, verb: str) -> str:
         """Click a button, confirm with ``verb`` and return the text of the confirmation."""
@@ -146,13 +146,13 @@ class Treasurer:
         return "".join(asked)
 
     def home(self) -> HomePage:
-        self.hands.press("Ctrl+1")
+        self.user.press("Ctrl+1")
         page = self.window.current_page()
         assert isinstance(page, HomePage)
         return page
 
     def members(self) -> MembersPage:
-        self.hands.press("Ctrl+2")
+        self.user.press("Ctrl+2")
         page = self.window.current_page()
         assert isinstance(page, MembersPage)
         return page
@@ -160,14 +160,14 @@ class Treasurer:
     def dues(self, part: str) -> Any:
         """Click a sub-tab of « Cotisations » and return its page."""
         if not self.window.header.tab("dues").isChecked():
-            self.hands.press("Ctrl+3")
+            self.user.press("Ctrl+3")
         self.click(part, self.window.subtabs)
         return self.window.current_page()
 
     def accounts(self, part: str) -> Any:
         """Click a sub-tab of « Comptes » and return its page."""
         if not self.window.header.tab("accounts").isChecked():
-            self.hands.press("Ctrl+4")
+            self.user.press("Ctrl+4")
         self.click(part, self.window.subtabs)
         return self.window.current_page()
 
@@ -176,9 +176,9 @@ class Treasurer:
         page = self.members()
         line = cells(page.model, "name").index(name)
         point = page.view.visualRect(page.model.index(line, 2)).center()
-        self.hands.click(page.view.viewport(), point)
-        self.hands.wait(READ_MS)
-        self.hands.click(page.view.viewport(), point, button=Qt.MouseButton.RightButton)
+        self.user.click(page.view.viewport(), point)
+        self.user.wait(READ_MS)
+        self.user.click(page.view.viewport(), point, button=Qt.MouseButton.RightButton)
         self.pick(prefix)
 
     def import_statement(self, opening: int, *lines: tuple[str, str, int]) -> None:
@@ -210,7 +210,7 @@ class Treasurer:
     def reads_members(self) -> list[str]:
         """Return the dues column with its title, and the footer."""
         page = self.members()
-        self.hands.wait(READ_MS)
+        self.user.wait(READ_MS)
         title = next(column.title() for column in page.model.columns if column.key == "dues")
         return [f"{title}: {' | '.join(cells(page.model, 'dues'))}", texts(page.footer.left)]
 

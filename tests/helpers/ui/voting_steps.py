@@ -6,26 +6,26 @@ from secretariat.features.meetings.ui.live_meeting.page import LiveMeetingPage
 from tests.helpers.ui.simulated_user import SimulatedUser
 
 
-def choose_voting_method(hands: SimulatedUser, number: int) -> None:
+def choose_voting_method(user: SimulatedUser, number: int) -> None:
     """Choose voting method 1 to 3 with the M key."""
-    hands.type(f"m{number}")
-    hands.wait()
+    user.type(f"m{number}")
+    user.wait()
 
 
-def count_keys(hands: SimulatedUser, keys: str) -> None:
+def count_keys(user: SimulatedUser, keys: str) -> None:
     """Type counts such as « p53 c1 ar »; the first key opens the vote."""
     for count in keys.split():
-        hands.type(count)
-    hands.wait(1000)
+        user.type(count)
+    user.wait(1000)
 
 
-def count_boxes(hands: SimulatedUser, *numbers: int | str) -> None:
+def count_boxes(user: SimulatedUser, *numbers: int | str) -> None:
     """Type numbers or « r », separated by Tab: mentions row by row, or ballots, blank, null, yes and no."""
     for index, number in enumerate(numbers):
         if index:
-            hands.press("Tab")
-        hands.type(str(number))
-    hands.wait(1000)
+            user.press("Tab")
+        user.type(str(number))
+    user.wait(1000)
 
 
 def read_result_strip(page: LiveMeetingPage) -> tuple[str, str, str]:

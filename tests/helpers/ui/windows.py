@@ -54,7 +54,7 @@ def home(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
 def window(home: Path, qtbot: QtBot, request: pytest.FixtureRequest) -> Iterator[MainWindow]:
     """Yield a 1366×768 window on its welcome page; as in the program, that page is skipped if a file will open."""
     with pytest.MonkeyPatch.context() as patch:
-        if "opened" in request.fixturenames:
+        if "demo_window" in request.fixturenames:
             patch.setattr(MainWindow, "show_welcome", _show_no_page)
         main_window = make_test_window(Settings(actor="Camille Morel", theme="light"))
     yield main_window
@@ -69,7 +69,7 @@ def window(home: Path, qtbot: QtBot, request: pytest.FixtureRequest) -> Iterator
 
 
 @pytest.fixture
-def opened(window: MainWindow, demonstration: Path, home: Path, request: pytest.FixtureRequest) -> MainWindow:
+def demo_window(window: MainWindow, demonstration: Path, home: Path, request: pytest.FixtureRequest) -> MainWindow:
     """Return the window on the demo file, with the dashboard loaded unless the test is marked ``leaves_home``."""
     file = home / "demo.secretariat"
     shutil.copy(demonstration, file)

@@ -51,8 +51,8 @@ pytestmark = pytest.mark.usefixtures("no_stray_windows")
 
 
 @pytest.fixture
-def book(window: MainWindow, hands: SimulatedUser, home: Path) -> BookDriver:
-    return BookDriver(window, hands, home)
+def book(window: MainWindow, user: SimulatedUser, home: Path) -> BookDriver:
+    return BookDriver(window, user, home)
 
 
 def get_category_id(book: BookDriver, key: CategoryKey) -> int:
@@ -73,21 +73,21 @@ def add_alice(book: BookDriver) -> None:
 
 @pytest.mark.quick
 def test_an_expense_takes_five_fields_and_enter_then_is_corrected_deleted_and_undone(book: BookDriver) -> None:
-    book.hands.press("Ctrl+N")
+    book.user.press("Ctrl+N")
     for text in ("12/03", "600", "Location", "Loy", "B"):
-        book.hands.type(text)
-        book.hands.press("Return")
+        book.user.type(text)
+        book.user.press("Return")
     assert book.lines("date", "label", "category", "account", "expense") == [
         "12/03/2027 Location Loyers et salles Banque 600"
     ]
     assert book.balances() == "−600 · 0"
     assert (book.form.value("paid_on"), book.form.value("amount")) == (date(2027, 3, 12), None)
-    book.hands.press("Esc", "F2")
+    book.user.press("Esc", "F2")
     book.save(amount="650")
     assert book.lines("expense") == ["650"]
-    book.hands.press("Del")
+    book.user.press("Del")
     assert book.lines("expense") == []
-    book.hands.press("Ctrl+Z")
+    book.user.press("Ctrl+Z")
     assert book.lines("expense") == ["650"]
 
 
@@ -98,11 +98,11 @@ def test_opening_balances_are_asked_for_until_given_and_are_one_undo_step(book: 
     assert book.form.fields["balance_1"].control.hasFocus()
     book.form.focus("opened_on")
     for text in ("01/09/2026", "1200", "45", "3000"):
-        book.hands.type(text)
-        book.hands.press("Return")
+        book.user.type(text)
+        book.user.press("Return")
     assert (book.balances(), book.page.opening_strip.isVisible()) == ("1200 · 3000 · 45", False)
     assert {row.opened_on for row in book.app.ledger.accounts()} == {date(2026, 9, 1), None}
-    book.hands.press("Ctrl+Z")
+    book.user.press("Ctrl+Z")
     assert (book.balances(), book.page.opening_strip.isVisible()) == ("0 · 0", True)
 
 
@@ -113,13 +113,13 @@ def test_ticks_give_the_balance_of_the_statement_and_each_side_of_a_transfer_has
     show_book(book.window, TransactionsRoute(TransactionFilter(account_id=1)))
     assert book.footer().startswith("Solde vérifié : 0 · Entrées : 300 · Sorties : 600")
     book.select("Dépôt")
-    book.hands.press("Space")
+    book.user.press("Space")
     assert book.footer().startswith("Solde vérifié : 300 ")
     table = book.page.transactions.list.table
     model = book.page.transactions.list.model
-    book.hands.click(table.viewport(), table.visualRect(model.index(1, model.columnCount() - 1)).center())
+    book.user.click(table.viewport(), table.visualRect(model.index(1, model.columnCount() - 1)).center())
     assert book.footer().startswith("Solde vérifié : −300 ")
-    book.hands.press("Ctrl+Z")
+    book.user.press("Ctrl+Z")
     assert [book.page.transactions.is_ticked(row) for row in model.shown_rows()] == [True, False]
     cash_id = next(row.id for row in book.page.book.accounts if row.name == "Caisse")
     show_book(book.window, TransactionsRoute(TransactionFilter(account_id=cash_id)))
@@ -170,7 +170,7 @@ def test_a_claim_is_paid_from_its_list_and_an_expense_of_its_amount_offers_it(bo
     book.page.transactions.pane.form().discard_and_close()
     show_book(book.window, ReceivablesRoute())
     book.select("Essence")
-    book.hands.press("Return", "Ctrl+Return")
+    book.user.press("Return", "Ctrl+Return")
     assert book.lines("label") == []
     show_book(book.window)
     assert book.lines("label", "category", "expense") == ["Essence · Paul Déplacements 36"]
@@ -219,10 +219,10 @@ def test_an_expense_of_an_event_takes_the_usual_five_fields_and_names_its_event(
     assert "Concert" in labels(book.form)
     assert not book.page.transactions.pane.form().record.visibleRegion().isEmpty()
     for text in ("12/03", "58", "Buffet", "Loy", "B"):
-        book.hands.type(text)
-        book.hands.press("Return")
+        book.user.type(text)
+        book.user.press("Return")
     assert len(book.app.ledger.transactions(chosen)) == 1
-    book.hands.press("Esc")
+    book.user.press("Esc")
     book.select("Buffet")
     assert "Concert" in labels(book.page.transactions.inspector)
 
@@ -273,7 +273,7 @@ def test_the_vat_held_is_paid_from_the_list_of_what_is_owed(book: BookDriver) ->
 def test_an_account_is_closed_only_when_empty_and_a_hidden_category_is_not_offered(book: BookDriver) -> None:
     show_book(book.window, AccountListRoute())
     for name, balance in (("Livret A", "50"), ("Livret B", "0")):
-        book.hands.press("Ctrl+N")
+        book.user.press("Ctrl+N")
         book.save(name=name, opening_balance=balance, opened_on="01/01")
         book.run_action(name, "Clôturer")
     assert [row.name for row in book.page.book.accounts if row.is_closed] == ["Livret B"]
@@ -309,19 +309,19 @@ def test_the_search_finds_the_forms_the_balances_and_a_transaction_by_its_label(
     }
     for query, title in expected.items():
         book.window.find_everywhere(query)
-        book.hands.wait(600)
+        book.user.wait(600)
         assert book.window.search_palette.results_view.sections[0].hits[0].title.text == title
     add_rent(book, 5)
-    book.hands.press("Return")
+    book.user.press("Return")
     assert book.lines("label") == ["Location du gymnase"]
 
 
 def test_with_the_tab_hidden_a_route_says_so_and_the_keys_follow_the_tabs_shown(book: BookDriver) -> None:
-    book.hands.press("Ctrl+1", "Ctrl+4")
+    book.user.press("Ctrl+1", "Ctrl+4")
     assert book.window.page_key == "transactions"
     book.app.association.set_feature_enabled("accounts_tab", False)
     settle(book.window)
-    book.hands.press("Ctrl+4")
+    book.user.press("Ctrl+4")
     assert book.window.header.tab("events").isChecked()
     book.window.go_to(TransactionsRoute())
     assert "désactivée" in labels(book.window.overlay.notice)
@@ -384,7 +384,7 @@ def test_a_claim_holds_its_receipt_and_is_waived(book: BookDriver, home: Path) -
     book.form.fields["receipt"].control.click()
     book.fill(amount="36", party_id="Paul", description="Essence")
     book.form.focus("category_id")
-    book.hands.type("dep")
+    book.user.type("dep")
     picker = book.form.fields["category_id"].control
     assert (picker.currentText(), picker.findText("Impayés abandonnés")) == ("Déplacements", -1)
     book.save()
@@ -515,10 +515,10 @@ def test_a_repeated_expense_that_is_declined_stays_in_the_form(
     book: BookDriver, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(book.window.context, "choose", lambda _parent, question: question.highlights_alternative)
-    book.hands.press("Ctrl+N")
+    book.user.press("Ctrl+N")
     for text in ("12/03", "600", "Location", "Loy", "B"):
-        book.hands.type(text)
-        book.hands.press("Return")
+        book.user.type(text)
+        book.user.press("Return")
     book.save(amount="600", description="Location")
     assert "une seconde fois" in labels(book.page)
     assert (book.lines("expense"), book.form.value("amount")) == (["600"], 600)

@@ -36,9 +36,9 @@ MEMBERS = {
 
 
 def test_a_year_typed_in_a_new_club_gives_the_figures_counted_by_hand(
-    window: MainWindow, hands: SimulatedUser, home: Path
+    window: MainWindow, user: SimulatedUser, home: Path
 ) -> None:
-    book = BookDriver(window, hands, home)
+    book = BookDriver(window, user, home)
     app = book.app
     app.association.set_feature_enabled("gifts", True)
     for name, (rate, _amount, _method) in MEMBERS.items():
@@ -49,7 +49,7 @@ def test_a_year_typed_in_a_new_club_gives_the_figures_counted_by_hand(
         title="Concert", starts_on=TODAY, starts=time(20), ends_on=TODAY, ends=time(22), guest_price=Decimal(12)
     )
     app.events.register(RegisterParticipant(event_id=app.events.create_event(concert), name="Luc Petit"))
-    hands.wait()
+    user.wait()
     page = book.page = show_book(window)
     book.record(page.opening_button, balance_1="1200", balance_2="45", savings="3000")
 
@@ -60,7 +60,7 @@ def test_a_year_typed_in_a_new_club_gives_the_figures_counted_by_hand(
             save_payment(window, amount, method=method, category="Dons" if name == "Guy" else "")
     assert book.balances() == "1200 · 3000 · 110 · 257"
     book.click(next(link for link in page.balances.findChildren(QPushButton) if link.text() == "Déposer les chèques"))
-    hands.press("Ctrl+P")
+    user.press("Ctrl+P")
     close_dialogs(window)
     window.activateWindow()
     assert [slip.total for slip in app.dues.deposit_slips()] == [257]
@@ -96,7 +96,7 @@ def test_a_year_typed_in_a_new_club_gives_the_figures_counted_by_hand(
     assert f"Bea Roy Remise {slip.number}" in book.lines("label", "account")
     for text in ("Remise de 257", "Dépôt d’espèces"):
         book.select(text)
-        hands.press("Space")
+        user.press("Space")
     assert simplify_amounts(page.cleared_balance.text()) == "Solde vérifié (Banque) : 1757"
     assert book.select("Bea").transaction.is_cleared
     page.transactions.list.select_filter("unticked")

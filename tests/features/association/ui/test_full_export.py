@@ -18,7 +18,7 @@ def demonstration(club_demonstration: Path) -> Path:
     return club_demonstration
 
 
-def test_global_search_finds_the_export(opened: MainWindow) -> None:
+def test_global_search_finds_the_export(demo_window: MainWindow) -> None:
     for query in (
         "tout exporter",
         "export complet",
@@ -26,13 +26,13 @@ def test_global_search_finds_the_export(opened: MainWindow) -> None:
         "changer de logiciel",
         "dissolution",
     ):
-        palette = ask(opened, query)
+        palette = ask(demo_window, query)
         assert titles(palette, SearchGroup.ACTIONS)[0].startswith("Tout exporter"), query
         palette.hide()
 
 
 @pytest.mark.parametrize("agrees", [True, False])
-def test_reader_is_warned_before_anything_is_exported(opened: MainWindow, tmp_path: Path, agrees: bool) -> None:
+def test_reader_is_warned_before_anything_is_exported(demo_window: MainWindow, tmp_path: Path, agrees: bool) -> None:
     target = tmp_path / "export.zip"
     questions = []
 
@@ -40,12 +40,12 @@ def test_reader_is_warned_before_anything_is_exported(opened: MainWindow, tmp_pa
         questions.append(text)
         return agrees
 
-    opened.context.opened.store.role = Role.READ_ONLY
-    opened.context.ask = answer
-    opened.context.ask_save = lambda *_arguments: target
+    demo_window.context.opened.store.role = Role.READ_ONLY
+    demo_window.context.ask = answer
+    demo_window.context.ask_save = lambda *_arguments: target
 
-    opened.menus.actions["export_everything"].trigger()
-    settle(opened)
+    demo_window.menus.actions["export_everything"].trigger()
+    settle(demo_window)
 
     assert "n’est pas chiffré" in questions[0]
     assert target.exists() is agrees

@@ -40,64 +40,66 @@ def alone(page: ChartersPage) -> list[str]:
 
 
 def test_signatures_are_typed_in_a_row_and_keep_their_day_but_not_the_leave(
-    opened: MainWindow, hands: SimulatedUser
+    demo_window: MainWindow, user: SimulatedUser
 ) -> None:
-    page = open_charters_page(opened)
+    page = open_charters_page(demo_window)
     first, second, *others = alone(page)
-    hands.press("Ctrl+N")
-    hands.type(first)
-    hands.press("Return", "Return")
-    hands.type("hier")
-    hands.press("Return", "Space", "Ctrl+Return")
-    hands.type(second)
-    hands.press("Return", "Return", "Ctrl+Return")
+    user.press("Ctrl+N")
+    user.type(first)
+    user.press("Return", "Return")
+    user.type("hier")
+    user.press("Return", "Space", "Ctrl+Return")
+    user.type(second)
+    user.press("Return", "Return", "Ctrl+Return")
     assert page.detail is not None
     one, other = (next(line for line in page.detail.lines if line.number == number) for number in (first, second))
     assert (alone(page), one.is_published, other.is_published) == (others, True, False)
-    assert one.signatures[0].signed_on == other.signatures[0].signed_on < opened.context.today()
+    assert one.signatures[0].signed_on == other.signatures[0].signed_on < demo_window.context.today()
     assert other.signatures[0].signer == other.representative != ""
 
 
-def test_ticks_outlast_searches_and_are_recorded_and_undone_as_one(opened: MainWindow, hands: SimulatedUser) -> None:
-    page = open_charters_page(opened)
+def test_ticks_outlast_searches_and_are_recorded_and_undone_as_one(
+    demo_window: MainWindow, user: SimulatedUser
+) -> None:
+    page = open_charters_page(demo_window)
     before = alone(page)
-    hands.press("Ctrl+F")
+    user.press("Ctrl+F")
     for number in before[:3]:
-        hands.type(number)
-        hands.press("Return", "Space")
-    hands.press("Ctrl+N", "Ctrl+Return")
+        user.type(number)
+        user.press("Return", "Space")
+    user.press("Ctrl+N", "Ctrl+Return")
     assert (alone(page), page.ticked_ids, page.bulk.isVisible()) == (before[3:], set(), False)
-    opened.undo()
-    settle(opened)
+    demo_window.undo()
+    settle(demo_window)
     assert alone(page) == before
 
 
 def test_after_a_new_version_all_are_asked_by_the_desk_which_leads_back(
-    opened: MainWindow, hands: SimulatedUser
+    demo_window: MainWindow, user: SimulatedUser
 ) -> None:
-    page = open_charters_page(opened)
+    page = open_charters_page(demo_window)
     page.edit_charter(is_correction=False)
-    find_open_form(opened).window().activateWindow()
-    hands.type("Nous recyclons. ")
-    hands.press("Ctrl+Return")
+    find_open_form(demo_window).window().activateWindow()
+    user.type("Nous recyclons. ")
+    user.press("Ctrl+Return")
     assert (page.charter.edition.number, len(to_ask(page))) == (3, 40)
-    opened.activateWindow()
-    hands.click(page.card.ask)
-    settle(opened)
-    composer = opened.current_page()
+    demo_window.activateWindow()
+    user.click(page.card.ask)
+    settle(demo_window)
+    composer = demo_window.current_page()
     assert [recipient.name for recipient in composer.correspondence.addressees] == to_ask(page)  # type: ignore[attr-defined]
-    opened.go_to(PreviousPageRoute())
-    assert (opened.current_page(), opened.header.tab("network").isChecked()) == (page, True)
+    demo_window.go_to(PreviousPageRoute())
+    assert (demo_window.current_page(), demo_window.header.tab("network").isChecked()) == (page, True)
 
 
 def test_the_menus_give_the_papers_keep_a_proof_and_note_a_withdrawal(
-    opened: MainWindow, hands: SimulatedUser, home: Path
+    demo_window: MainWindow, user: SimulatedUser, home: Path
 ) -> None:
     def choose(menu: QMenu, prefix: str) -> None:
         next(action for action in list_entries(menu) if action.text().startswith(prefix)).trigger()
-        settle(opened)
+        settle(demo_window)
 
-    page = open_charters_page(opened)
+    page = open_charters_page(demo_window)
     assert page.detail is not None
     who = page.detail.published[0]
     site = home / "site.html"
@@ -108,13 +110,13 @@ def test_the_menus_give_the_papers_keep_a_proof_and_note_a_withdrawal(
     ):
         choose(menu, prefix)
         preview_shown().reject()
-    opened.context.ask_save = opened.context.ask_open = lambda *_args: site
+    demo_window.context.ask_save = demo_window.context.ask_open = lambda *_args: site
     choose(page.build_publish_menu(), "Exporter pour le site")
     assert site.read_text(encoding="utf-8").count("<li>") == len(page.detail.published)
     choose(page.build_signatory_menu(who), "Joindre l’exemplaire signé")
-    opened.activateWindow()
+    demo_window.activateWindow()
     choose(page.build_signatory_menu(page.detail.published[0]), "Retirer la signature")
-    hands.press("Ctrl+Return")
+    user.press("Ctrl+Return")
     (line,) = (line for line in page.detail.lines if line.id == who.id)
     assert (line.commitment, bool(line.signatures[0].digest)) == ("withdrawn", True)
 
@@ -126,26 +128,26 @@ def find_charter_sections(window: MainWindow) -> list[Any]:
     ]
 
 
-def test_a_members_record_leads_to_its_charters(opened: MainWindow, qtbot: QtBot) -> None:
-    app = opened.context.opened
+def test_a_members_record_leads_to_its_charters(demo_window: MainWindow, qtbot: QtBot) -> None:
+    app = demo_window.context.opened
     line = next(
         line
         for line in app.service(ChartersService).detail(app.service(ChartersService).charters()[1].id).signatories
         if line.is_member
     )
-    opened.go_to(MemberRoute(line.id))
-    settle(opened)
-    (part,) = find_charter_sections(opened)
-    until(opened, lambda: part.party_id == line.id and bool(part.entries.lines()), qtbot)  # read after a pause
+    demo_window.go_to(MemberRoute(line.id))
+    settle(demo_window)
+    (part,) = find_charter_sections(demo_window)
+    until(demo_window, lambda: part.party_id == line.id and bool(part.entries.lines()), qtbot)  # read after a pause
     part.entries.lines()[1].click()
-    settle(opened)
-    page = opened.current_page()
+    settle(demo_window)
+    page = demo_window.current_page()
     assert isinstance(page, ChartersPage)
     assert (page.charter.kind, page.side.name.whole_text(), page.side.state.text) == ("manifesto", line.name, "Signée")
 
 
-def test_the_first_page_and_the_card_warn_near_the_threshold_of_the_hatvp(opened: MainWindow) -> None:
-    app = opened.context.opened
+def test_the_first_page_and_the_card_warn_near_the_threshold_of_the_hatvp(demo_window: MainWindow) -> None:
+    app = demo_window.context.opened
     manifesto = app.service(ChartersService).charters()[1].id
 
     def on_first_page() -> tuple[TodoItem, ...]:
@@ -160,12 +162,12 @@ def test_the_first_page_and_the_card_warn_near_the_threshold_of_the_hatvp(opened
         )
     (line,) = (line for line in on_first_page() if line.key == "lobbying")
     assert line.route == ChartersRoute(manifesto)
-    assert open_charters_page(opened, manifesto).card.strip.isVisible()
+    assert open_charters_page(demo_window, manifesto).card.strip.isVisible()
 
 
-def test_the_main_button_leads_to_requests_that_are_written_then_asks_again(opened: MainWindow) -> None:
-    page = open_charters_page(opened)
-    app = opened.context.opened
+def test_the_main_button_leads_to_requests_that_are_written_then_asks_again(demo_window: MainWindow) -> None:
+    page = open_charters_page(demo_window)
+    app = demo_window.context.opened
     letters = app.service(CharterDocumentsService).build_requests(page.charter.id)
     chosen = {
         recipient.party_id: (recipient.channel,)
@@ -174,21 +176,21 @@ def test_the_main_button_leads_to_requests_that_are_written_then_asks_again(open
     }
     assert page.card.ask.text() == f"Faire signer ({len(chosen)})"
     mailing = queue_mailing(app, letters, chosen, enclosures=(), held_s=600)
-    settle(opened)
+    settle(demo_window)
     assert page.card.ask.text() == "Voir l’envoi"
     app.outbox.mark_sent(mailing)
-    settle(opened)
+    settle(demo_window)
     assert page.card.ask.text() == f"Relancer ({len(to_ask(page))})"
 
 
-def test_switched_off_charters_leave_the_records_and_filters_of_members(opened: MainWindow) -> None:
+def test_switched_off_charters_leave_the_records_and_filters_of_members(demo_window: MainWindow) -> None:
     def read_members_page() -> tuple[int, bool]:
-        opened.go_to(MembersRoute())
-        settle(opened)
-        page = get_members_page(opened)
-        return len(find_charter_sections(opened)), bool(page.setting.date_fields)
+        demo_window.go_to(MembersRoute())
+        settle(demo_window)
+        page = get_members_page(demo_window)
+        return len(find_charter_sections(demo_window)), bool(page.setting.date_fields)
 
     assert read_members_page() == (1, True)
-    opened.context.opened.association.set_feature_enabled("charters", False)
-    settle(opened)
+    demo_window.context.opened.association.set_feature_enabled("charters", False)
+    settle(demo_window)
     assert read_members_page() == (0, False)

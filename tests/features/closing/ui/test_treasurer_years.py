@@ -39,7 +39,7 @@ WHOLE = "Vos comptes correspondent au relevé."
 
 
 @pytest.fixture
-def she(window: MainWindow, hands: SimulatedUser, home: Path) -> Treasurer:
+def she(window: MainWindow, user: SimulatedUser, home: Path) -> Treasurer:
     file = home / "years.secretariat"
     clock = FixedClock(morning(date(2026, 1, 5)))
     app = Application(Store.create(file, clock=clock))
@@ -67,8 +67,8 @@ def she(window: MainWindow, hands: SimulatedUser, home: Path) -> Treasurer:
         Store.open(target, clock=clock, workstation="s")
     )
     window.open_target(str(file))
-    hands.wait(4_000)
-    return Treasurer(window, hands, clock, home)
+    user.wait(4_000)
+    return Treasurer(window, user, clock, home)
 
 
 def silent(count: int, year: int) -> str:
@@ -110,10 +110,10 @@ def create_scale_and_call_2026(she: Treasurer) -> None:
     scale = she.dues("Tarifs").scale
     she.click(scale.cards[0].rows[0].amount)
     for amount in ("300", "600"):
-        she.hands.type(amount)
+        she.user.type(amount)
         she.click("Ajouter une tranche", scale.cards[0])
-    she.hands.type("900")
-    she.hands.type("150", into=scale.cards[-1].rows[0].amount)
+    she.user.type("900")
+    she.user.type("150", into=scale.cards[-1].rows[0].amount)
     she.press("Ctrl+Return")
     assert " 4050 " in texts(scale.frame.total)  # 3 × 300 + 2 × 600 + 2 × 900 + 150
     she.home()
@@ -261,7 +261,7 @@ def estive_leaves_and_still_owes(she: Treasurer) -> None:
     """Its 600 are no longer reminded, but stay in every total; Caillou's 300 are late by now."""
     she.advance_to(2026, 6, 30)
     she.member_menu("Estive", "Changer l’état")
-    she.hands.type("D")
+    she.user.type("D")
     she.press("Ctrl+Return")
     she.assert_screens(
         home=[
@@ -295,7 +295,7 @@ def next_year_is_called_in_december(she: Treasurer) -> None:
     scale = she.dues("Tarifs").scale
     she.press("Ctrl+N")
     she.enter("320", "640", "960", then="Tab")
-    she.hands.type("160")
+    she.user.type("160")
     she.press("Ctrl+Return")
     assert " 3680 " in texts(scale.frame.total)
     she.home()

@@ -39,8 +39,8 @@ def _home(window: MainWindow) -> HomePage:
     return page
 
 
-def test_the_page_greets_and_counts(opened: MainWindow) -> None:
-    page = _home(opened)
+def test_the_page_greets_and_counts(demo_window: MainWindow) -> None:
+    page = _home(demo_window)
     assert page.header.title.text() == "Bonjour Camille"
     assert page.figures["members"].figure.text() == "40"
     assert page.today.visible_items()
@@ -81,8 +81,10 @@ def test_the_cards_are_whole_from_the_first_paint(window: MainWindow, demonstrat
     assert max(lacking) <= 0
 
 
-def test_the_pouvoirs_of_the_next_assembly_are_those_that_its_desk_counts(opened: MainWindow, qtbot: QtBot) -> None:
-    app = opened.context.app
+def test_the_pouvoirs_of_the_next_assembly_are_those_that_its_desk_counts(
+    demo_window: MainWindow, qtbot: QtBot
+) -> None:
+    app = demo_window.context.app
     assert app is not None
     meeting_id = app.meetings.find(app.meetings.next_assembly_reference())
     before = app.proxies.detail(meeting_id)
@@ -92,33 +94,35 @@ def test_the_pouvoirs_of_the_next_assembly_are_those_that_its_desk_counts(opened
     app.proxies.record(RecordProxy(meeting_id=meeting_id, giver_id=free[0], holder_id=free[1]))
     count = app.proxies.detail(meeting_id).counting
     assert count == before.counting + 1
-    card = _home(opened).figures["assembly"]
-    until(opened, lambda: f"{count} pouvoirs" in card.legend.accessibleName(), qtbot)
+    card = _home(demo_window).figures["assembly"]
+    until(demo_window, lambda: f"{count} pouvoirs" in card.legend.accessibleName(), qtbot)
     assert card.sentence.text().startswith(f"Quorum : {count} voix annoncées")
     app.live_meeting.check_in(MeetingCheckIn(meeting_id=meeting_id, party_id=free[1]))
     quorum = app.live_meeting.snapshot(meeting_id).quorum
     assert (quorum.room, quorum.represented) == (1, 1)
-    until(opened, lambda: "1 présent" in card.legend.accessibleName(), qtbot)
+    until(demo_window, lambda: "1 présent" in card.legend.accessibleName(), qtbot)
     assert card.sentence.text() == f"Quorum : {quorum.counted} comptés, {quorum.threshold} requis"
 
 
-def test_only_the_most_urgent_line_has_a_primary_button(opened: MainWindow) -> None:
+def test_only_the_most_urgent_line_has_a_primary_button(demo_window: MainWindow) -> None:
     kinds = [
-        row.action_button.property("kind") for row in _home(opened).today.findChildren(TodoRow) if not row.isHidden()
+        row.action_button.property("kind")
+        for row in _home(demo_window).today.findChildren(TodoRow)
+        if not row.isHidden()
     ]
     assert kinds[0] == "primary"
     assert set(kinds[1:]) <= {"secondary"}
 
 
-def test_a_change_is_listed_and_undone_from_the_page(opened: MainWindow, qtbot: QtBot) -> None:
-    app = opened.context.app
+def test_a_change_is_listed_and_undone_from_the_page(demo_window: MainWindow, qtbot: QtBot) -> None:
+    app = demo_window.context.app
     assert app is not None
     app.members.save_college(SaveCollege(name="Nouveau collège"))
-    page = _home(opened)
-    until(opened, lambda: "Nouveau collège" in _page_text(page), qtbot)
+    page = _home(demo_window)
+    until(demo_window, lambda: "Nouveau collège" in _page_text(page), qtbot)
     entry = app.history(limit=1)[0]
     page.changes.undo_requested.emit(entry.id)
-    settle(opened)
+    settle(demo_window)
     assert "Nouveau collège" not in [college.name for college in app.members.colleges()]
 
 
@@ -128,15 +132,15 @@ def _page_text(page: HomePage) -> str:
     return " ".join(child.accessibleName() for child in page.changes.findChildren(QWidget))
 
 
-def test_tasks_and_reminders_make_one_list(opened: MainWindow) -> None:
-    page = _home(opened)
+def test_tasks_and_reminders_make_one_list(demo_window: MainWindow) -> None:
+    page = _home(demo_window)
     card = page.tasks
     reminders = [row for row in card.findChildren(TodoRow) if row.isVisible()]
     assert reminders
     assert card.list.lines()
     assert card.count.text == str(len(card.list.lines()) + len(reminders))
     card.scope.set_value("done")
-    settle(opened)
+    settle(demo_window)
     assert not page.today.isVisible()
 
 
@@ -171,13 +175,13 @@ def test_about_names_what_is_shipped(window: MainWindow) -> None:
 
 
 @pytest.mark.parametrize("route", [LateDuesRoute(), ApplicantsRoute(), UnreachableMembersRoute()])
-def test_a_line_leads_to_the_filtered_list(opened: MainWindow, route: Route) -> None:
+def test_a_line_leads_to_the_filtered_list(demo_window: MainWindow, route: Route) -> None:
     line = TodoItem(key="x", urgency=Urgency.URGENT, icon="alert", tone="bad", title="x", verb="Voir", route=route)
-    page = _home(opened)
+    page = _home(demo_window)
     page.today.chosen.emit(line)
-    settle(opened)
-    arrived: Any = opened.page(get_page_key(route))
-    assert opened.current_page() is arrived
+    settle(demo_window)
+    arrived: Any = demo_window.page(get_page_key(route))
+    assert demo_window.current_page() is arrived
     if route == LateDuesRoute():
         assert arrived.debts.list.table.isVisible()
     elif route == ApplicantsRoute():
@@ -186,8 +190,8 @@ def test_a_line_leads_to_the_filtered_list(opened: MainWindow, route: Route) -> 
         assert arrived.toolbar.values == {"missing": "address_and_email"}
 
 
-def test_minutes_to_write_lead_to_their_editor(opened: MainWindow) -> None:
-    app = opened.context.app
+def test_minutes_to_write_lead_to_their_editor(demo_window: MainWindow) -> None:
+    app = demo_window.context.app
     assert app is not None
     meeting = next(row for row in app.meetings.meetings() if row.is_past)
     line = TodoItem(
@@ -199,9 +203,9 @@ def test_minutes_to_write_lead_to_their_editor(opened: MainWindow) -> None:
         verb="Rédiger",
         route=MeetingRoute(meeting.id, MeetingStep.MINUTES),
     )
-    _home(opened).today.chosen.emit(line)
-    settle(opened)
-    arrived: Any = opened.page("meetings")
+    _home(demo_window).today.chosen.emit(line)
+    settle(demo_window)
+    arrived: Any = demo_window.page("meetings")
     assert arrived.right.currentWidget() is arrived.minutes
 
 
@@ -223,7 +227,7 @@ def test_a_file_and_a_server_both_get_a_reminder_to_keep_a_copy_elsewhere(window
     assert "copy" in {item.key for item in _home(window).today.visible_items()}
 
 
-def test_the_backup_line_opens_the_backups(opened: MainWindow) -> None:
+def test_the_backup_line_opens_the_backups(demo_window: MainWindow) -> None:
     line = TodoItem(
         key="copy",
         urgency=Urgency.WEEK,
@@ -233,8 +237,8 @@ def test_the_backup_line_opens_the_backups(opened: MainWindow) -> None:
         verb="Copier",
         route=BackupsRoute(),
     )
-    _home(opened).today.chosen.emit(line)
-    settle(opened)
-    (dialog,) = opened.findChildren(SettingsDialog)
+    _home(demo_window).today.chosen.emit(line)
+    settle(demo_window)
+    (dialog,) = demo_window.findChildren(SettingsDialog)
     assert isinstance(dialog.stack.currentWidget(), BackupsSection)
     dialog.close()

@@ -51,16 +51,16 @@ def calls(monkeypatch: pytest.MonkeyPatch) -> Counter[str]:
     return counter
 
 
-def test_a_start_reads_each_source_once(calls: Counter[str], opened: MainWindow) -> None:
+def test_a_start_reads_each_source_once(calls: Counter[str], demo_window: MainWindow) -> None:
     """The mail sender's first round, with nothing to send, caused a second reading."""
     assert calls == dict.fromkeys(WATCHED, 1)
 
 
-def test_a_change_reloads_only_the_sources_that_read_its_tables(calls: Counter[str], opened: MainWindow) -> None:
+def test_a_change_reloads_only_the_sources_that_read_its_tables(calls: Counter[str], demo_window: MainWindow) -> None:
     """Any change made the page read everything again."""
     calls.clear()
-    opened.context.opened.notes.save_task(SaveTask(text="Réserver la salle"))
-    settle(opened)
+    demo_window.context.opened.notes.save_task(SaveTask(text="Réserver la salle"))
+    settle(demo_window)
     assert [calls[name] for name in ("tasks", "year_rows", "plans", "debts_detail")] == [1, 0, 0, 0]
 
 
@@ -82,24 +82,24 @@ def test_leaving_the_page_drops_the_readings_that_have_not_begun(
     assert (calls["plans"], calls["reminders"]) == (0, 0)
 
 
-def test_an_action_does_not_wait_for_the_cards(calls: Counter[str], opened: MainWindow) -> None:
+def test_an_action_does_not_wait_for_the_cards(calls: Counter[str], demo_window: MainWindow) -> None:
     calls.clear()
-    for query in opened.page("home").findChildren(LiveQuery):
+    for query in demo_window.page("home").findChildren(LiveQuery):
         query.refresh()
     read_before: list[str] = []
-    opened.context.runner.submit(lambda _progress: read_before.extend(calls))
-    settle(opened)
+    demo_window.context.runner.submit(lambda _progress: read_before.extend(calls))
+    settle(demo_window)
     assert set(read_before) <= {"tasks"}
     assert calls == dict.fromkeys(WATCHED, 1)
 
 
-def test_a_feature_that_is_off_gives_no_todo(opened: MainWindow) -> None:
+def test_a_feature_that_is_off_gives_no_todo(demo_window: MainWindow) -> None:
     def list_keys() -> list[str]:
-        settle(opened)
-        (card,) = (card for card in opened.findChildren(TodoList) if card.isVisible())
+        settle(demo_window)
+        (card,) = (card for card in demo_window.findChildren(TodoList) if card.isVisible())
         return [item.key for item in card.visible_items()]
 
-    app = opened.context.opened
+    app = demo_window.context.opened
     import_sample_statement(app)
     assert "bank" in list_keys()
     app.association.set_feature_enabled("bank", False)

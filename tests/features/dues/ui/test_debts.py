@@ -45,20 +45,22 @@ pytestmark = pytest.mark.leaves_home
 
 
 @pytest.fixture
-def view(opened: MainWindow, hands: SimulatedUser) -> DebtsView:
-    opened.go_to(LateDuesRoute())
-    hands.wait(200)
-    page = opened.current_page()
+def view(demo_window: MainWindow, user: SimulatedUser) -> DebtsView:
+    demo_window.go_to(LateDuesRoute())
+    user.wait(200)
+    page = demo_window.current_page()
     assert isinstance(page, DuesPage)
     return page.debts
 
 
-def test_the_tab_opens_on_what_is_owed_of_every_year_the_oldest_first(opened: MainWindow, hands: SimulatedUser) -> None:
-    dues = get_app(opened).dues
-    dues.call_dues(copy_fields(CallDues, dues.campaign_draft(), called_on=get_app(opened).today))
-    opened.show_tab("dues")
-    hands.wait(200)
-    page = opened.current_page()
+def test_the_tab_opens_on_what_is_owed_of_every_year_the_oldest_first(
+    demo_window: MainWindow, user: SimulatedUser
+) -> None:
+    dues = get_app(demo_window).dues
+    dues.call_dues(copy_fields(CallDues, dues.campaign_draft(), called_on=get_app(demo_window).today))
+    demo_window.show_tab("dues")
+    user.wait(200)
+    page = demo_window.current_page()
     owed = (*dues.debts(), *dues.other_debts())
     assert isinstance(page, DuesPage)
     view = page.debts
@@ -74,36 +76,36 @@ def test_the_tab_opens_on_what_is_owed_of_every_year_the_oldest_first(opened: Ma
 
 
 def test_the_button_counts_those_whom_the_desk_then_writes_to(
-    opened: MainWindow, hands: SimulatedUser, view: DebtsView
+    demo_window: MainWindow, user: SimulatedUser, view: DebtsView
 ) -> None:
-    app = get_app(opened)
+    app = get_app(demo_window)
     first, second = (row.dues[0] for row in view.list.model.shown_rows()[:2])
     app.dues.set_due_follow_up(SetDueFollowUp(id=first.id, version=first.version, is_disputed=True))
     app.dues.set_due_follow_up(
         SetDueFollowUp(id=second.id, version=second.version, promised_on=app.today + timedelta(days=9))
     )
-    hands.wait(200)
-    hands.click(view.card.left_out_link)
+    user.wait(200)
+    user.click(view.card.left_out_link)
     cell_texts = [view.list.model.columns[7].text(row) for row in view.list.model.shown_rows()]
     assert (cell_texts[0], cell_texts[1][:11]) == ("Désaccord", "Promis pour")
     wanted = {row.id for row in view.list.model.rows if row.collection_status is CollectionStatus.TO_REMIND}
     assert view.card.remind.text() == f"Relancer ({len(wanted)})"
-    hands.click(view.card.remind)
-    hands.wait(200)
-    composer = opened.current_page()
+    user.click(view.card.remind)
+    user.wait(200)
+    composer = demo_window.current_page()
     assert isinstance(composer, MailComposerPage)
     assert {recipient.id for recipient in composer.recipients.selected()} == wanted
 
 
 def test_two_keys_collect_a_debt_and_a_doubled_one_collects_no_other(
-    opened: MainWindow, hands: SimulatedUser, view: DebtsView
+    demo_window: MainWindow, user: SimulatedUser, view: DebtsView
 ) -> None:
-    app = get_app(opened)
+    app = get_app(demo_window)
     row = view.list.table.current_row()
     before = len(app.dues.payments())
-    hands.press("Return")
-    hands.press_twice("Ctrl+Return")
-    hands.wait(200)
+    user.press("Return")
+    user.press_twice("Ctrl+Return")
+    user.wait(200)
     assert [payment.amount for payment in app.dues.payments_for(row.id)[:1]] == [row.owed]
     assert len(app.dues.payments()) == before + 1
     assert row.id not in {debt.id for debt in view.list.model.rows}
@@ -111,7 +113,7 @@ def test_two_keys_collect_a_debt_and_a_doubled_one_collects_no_other(
 
 
 def test_instalments_leave_late_only_what_has_its_day_behind_it_until_they_are_ended(
-    hands: SimulatedUser, view: DebtsView
+    user: SimulatedUser, view: DebtsView
 ) -> None:
     row = next(debt for debt in view.list.model.rows if len(debt.dues) == 1)
 
@@ -119,11 +121,11 @@ def test_instalments_leave_late_only_what_has_its_day_behind_it_until_they_are_e
         view.list.table.select_id(row.id)
         menu = view.build_row_menu(view.list.table.current_row())
         next(action for action in list_entries(menu) if action.text() == text).trigger()
-        hands.wait(200)
+        user.wait(200)
 
     choose("Payer en plusieurs fois…")
-    hands.type("4")
-    hands.press("Ctrl+Return")
+    user.type("4")
+    user.press("Ctrl+Return")
     now = next(debt for debt in view.list.model.rows if debt.id == row.id)
     assert (now.owed, now.late, len(now.dues[0].instalments), now.collection_status) == (
         row.owed,
@@ -137,54 +139,54 @@ def test_instalments_leave_late_only_what_has_its_day_behind_it_until_they_are_e
 
 
 def test_an_exchange_stays_in_the_history_and_its_promise_holds_the_reminder_back(
-    opened: MainWindow, hands: SimulatedUser, view: DebtsView
+    demo_window: MainWindow, user: SimulatedUser, view: DebtsView
 ) -> None:
     row = view.list.table.current_row()
-    day = get_app(opened).today + timedelta(days=9)
-    hands.click(
+    day = get_app(demo_window).today + timedelta(days=9)
+    user.click(
         next(button for button in view.inspector.findChildren(QPushButton) if button.text() == "Noter une conversation")
     )
-    hands.type("Le comptable revient lundi")
-    hands.press("Tab")
-    hands.type(f"{day:%d/%m/%Y}")
-    hands.press_twice("Ctrl+Return")
-    hands.wait(200)
-    assert [note.text for note in get_app(opened).notes.notes_of(row.id)] == ["Le comptable revient lundi"]
+    user.type("Le comptable revient lundi")
+    user.press("Tab")
+    user.type(f"{day:%d/%m/%Y}")
+    user.press_twice("Ctrl+Return")
+    user.wait(200)
+    assert [note.text for note in get_app(demo_window).notes.notes_of(row.id)] == ["Le comptable revient lundi"]
     assert view.list.table.current_row().held == ReminderHold(ReminderHoldReason.PROMISED, day)
     assert "Le comptable revient lundi, Promis pour le" in view.inspector.history._paint.accessibleName()
     assert view.list.table.hasFocus()
 
 
-def test_when_nobody_owes_it_says_so(opened: MainWindow, hands: SimulatedUser, view: DebtsView) -> None:
-    app = get_app(opened)
+def test_when_nobody_owes_it_says_so(demo_window: MainWindow, user: SimulatedUser, view: DebtsView) -> None:
+    app = get_app(demo_window)
     for due in app.dues.debts():
         if due.paid:
             paid = {"amount": due.balance, "paid_on": app.today, "method": PaymentMethod.CASH}
             app.dues.record_payment(RecordPayment(party_id=due.party_id, allocation={due.id: due.balance}, **paid))
         else:
             app.dues.cancel_due(CancelDue(id=due.id, version=due.version, reason="Remise"))
-    hands.wait(200)
+    user.wait(200)
     assert [row.is_for_dues for row in view.list.model.shown_rows()] == [False] * len(app.dues.debts_detail().others)
     for debt in app.dues.other_debts():
         paid = {"amount": debt.balance, "paid_on": app.today, "is_another": True}
         app.dues.record_payment(RecordPayment(payer=debt.name, allocation={debt.id: debt.balance}, **paid))
-    hands.wait(200)
+    user.wait(200)
     assert (view.card.isVisible(), view._empty.title.text()) == (False, "Tout est payé")
 
 
 def test_a_payment_can_begin_with_who_pays_and_the_panel_never_shows_who_has_paid(
-    opened: MainWindow, hands: SimulatedUser, view: DebtsView
+    demo_window: MainWindow, user: SimulatedUser, view: DebtsView
 ) -> None:
     row = view.list.table.current_row()
-    hands.type(row.dues[0].reference, into=view.list.search)
-    hands.wait(200)
+    user.type(row.dues[0].reference, into=view.list.search)
+    user.wait(200)
     view.list.table.select_id(row.id)
-    hands.click(view.card.pay)
-    hands.type(row.name)
-    hands.press("Return", "Ctrl+Return")
-    assert get_app(opened).dues.payments()[0].party_id == row.id
-    opened.current_page().show_subtab("debts")  # type: ignore[attr-defined]
-    hands.wait(200)
+    user.click(view.card.pay)
+    user.type(row.name)
+    user.press("Return", "Ctrl+Return")
+    assert get_app(demo_window).dues.payments()[0].party_id == row.id
+    demo_window.current_page().show_subtab("debts")  # type: ignore[attr-defined]
+    user.wait(200)
     assert not view.list.model.shown_rows()
     assert not view.inspector.pay.isVisible()
 
@@ -201,8 +203,8 @@ def _answer(app: Application, state: MessageState, reply: str) -> None:
     app.outbox.record_outcome(due.number, state, reply)
 
 
-def test_a_reminder_by_e_mail_and_on_paper_is_one_reminder(opened: MainWindow) -> None:
-    app = get_app(opened)
+def test_a_reminder_by_e_mail_and_on_paper_is_one_reminder(demo_window: MainWindow) -> None:
+    app = get_app(demo_window)
     row = next(debt for debt in app.dues.debts_detail().rows if debt.email and debt.late)
     mailing = _remind(app, row.id, Channel.EMAIL, Channel.PAPER)
     _answer(app, MessageState.ACCEPTED, "250 ok")
@@ -211,8 +213,8 @@ def test_a_reminder_by_e_mail_and_on_paper_is_one_reminder(opened: MainWindow) -
 
 
 @pytest.mark.parametrize("since", ["paid", "reminded"])
-def test_a_refused_reminder_that_is_no_longer_true_does_not_go_by_post(opened: MainWindow, since: str) -> None:
-    app = get_app(opened)
+def test_a_refused_reminder_that_is_no_longer_true_does_not_go_by_post(demo_window: MainWindow, since: str) -> None:
+    app = get_app(demo_window)
     row = next(debt for debt in app.dues.debts_detail().rows if debt.email and debt.late)
     (refused,) = app.outbox.messages(_remind(app, row.id, Channel.EMAIL))
     _answer(app, MessageState.REFUSED, "550 5.1.1 unknown")
@@ -226,32 +228,32 @@ def test_a_refused_reminder_that_is_no_longer_true_does_not_go_by_post(opened: M
 
 
 def test_the_tab_counts_who_owes_whichever_part_is_shown(
-    opened: MainWindow, hands: SimulatedUser, view: DebtsView
+    demo_window: MainWindow, user: SimulatedUser, view: DebtsView
 ) -> None:
-    page = opened.current_page()
+    page = demo_window.current_page()
     rows = view.list.model.shown_rows()
     assert isinstance(page, DuesPage)
     page.show_subtab("scale")
-    hands.wait(200)
-    assert opened.subtabs._tabs["debts"].text() == f"À encaisser {len(rows)}"
+    user.wait(200)
+    assert demo_window.subtabs._tabs["debts"].text() == f"À encaisser {len(rows)}"
     for due in rows[0].dues:
-        get_app(opened).dues.cancel_due(CancelDue(id=due.id, version=due.version, reason="Liquidée"))
-    hands.wait(200)
-    assert opened.subtabs._tabs["debts"].text() == f"À encaisser {len(rows) - 1}"
+        get_app(demo_window).dues.cancel_due(CancelDue(id=due.id, version=due.version, reason="Liquidée"))
+    user.wait(200)
+    assert demo_window.subtabs._tabs["debts"].text() == f"À encaisser {len(rows) - 1}"
 
 
 def test_a_late_member_is_reminded_from_its_menu_in_the_list_of_members(
-    opened: MainWindow, hands: SimulatedUser
+    demo_window: MainWindow, user: SimulatedUser
 ) -> None:
-    opened.show_tab("members")
-    hands.wait(200)
-    page = opened.current_page()
-    late = get_app(opened).dues.debts_detail().rows[0]
-    member = next(row for row in get_app(opened).overview.rows() if row.id == late.id)
+    demo_window.show_tab("members")
+    user.wait(200)
+    page = demo_window.current_page()
+    late = get_app(demo_window).dues.debts_detail().rows[0]
+    member = next(row for row in get_app(demo_window).overview.rows() if row.id == late.id)
     menu = page.actions_.build_menu([member])  # type: ignore[attr-defined]
     next(action for action in list_entries(menu) if action.text() == "Relancer").trigger()
-    hands.wait(300)
-    composer = opened.current_page()
+    user.wait(300)
+    composer = demo_window.current_page()
     assert isinstance(composer, MailComposerPage)
     assert list(composer.recipients.all) == [late.id]
 
@@ -261,85 +263,87 @@ def test_who_waits_for_an_invoice_to_pay_is_offered_one(view: DebtsView) -> None
     assert "Émettre la facture…" in [action.text() for action in list_entries(menu)]
 
 
-def test_on_a_narrow_window_a_key_shows_the_debtor(opened: MainWindow, hands: SimulatedUser, view: DebtsView) -> None:
-    opened.resize(911, 485)
-    hands.wait(200)
+def test_on_a_narrow_window_a_key_shows_the_debtor(
+    demo_window: MainWindow, user: SimulatedUser, view: DebtsView
+) -> None:
+    demo_window.resize(911, 485)
+    user.wait(200)
     view.on_escape()
     assert not view.inspector.isVisible()
-    hands.press("Alt+Return")
+    user.press("Alt+Return")
     assert view.inspector.isVisible()
 
 
 def test_a_low_window_shows_the_button_and_all_three_years_that_a_payment_settles(
-    opened: MainWindow, hands: SimulatedUser, view: DebtsView
+    demo_window: MainWindow, user: SimulatedUser, view: DebtsView
 ) -> None:
-    app = get_app(opened)
+    app = get_app(demo_window)
     row = view.list.table.current_row()
     for payment in app.dues.payments_for(row.id):
         app.dues.cancel_payment(CancelPayment(id=payment.id, version=payment.version, reason="Essai"))
-    opened.resize(911, 485)
-    hands.wait(200)
+    demo_window.resize(911, 485)
+    user.wait(200)
     assert view.list.table.select_id(row.id)
     assert len(view.list.table.current_row().dues) == 3
-    hands.press("Return")
-    hands.wait(200)
-    dialog = opened.findChild(PaymentDialog)
+    user.press("Return")
+    user.wait(200)
+    dialog = demo_window.findChild(PaymentDialog)
     for part in (dialog.record, dialog.form.amount, dialog.form.debts):
         assert part.visibleRegion().boundingRect() == part.rect()
     dialog.reject()
 
 
 def test_ctrl_n_types_payments_in_a_row_whoever_is_chosen(
-    opened: MainWindow, hands: SimulatedUser, view: DebtsView
+    demo_window: MainWindow, user: SimulatedUser, view: DebtsView
 ) -> None:
     assert view.list.table.current_row() is not None
-    hands.press("Ctrl+N")
-    assert opened.current_page().batch.isVisible()  # type: ignore[attr-defined]
+    user.press("Ctrl+N")
+    assert demo_window.current_page().batch.isVisible()  # type: ignore[attr-defined]
 
 
-def test_payments_are_totalled_by_year(opened: MainWindow, hands: SimulatedUser) -> None:
-    opened.go_to(PaymentsRoute())
-    hands.wait(200)
-    page = opened.current_page()
+def test_payments_are_totalled_by_year(demo_window: MainWindow, user: SimulatedUser) -> None:
+    demo_window.go_to(PaymentsRoute())
+    user.wait(200)
+    page = demo_window.current_page()
     assert isinstance(page, DuesPage)
     view = page.payments
-    everything = get_app(opened).dues.payments()
+    everything = get_app(demo_window).dues.payments()
     view.year.setFocus()
-    hands.press("Down")
+    user.press("Down")
     latest = [
         payment for payment in everything if payment.paid_on.year == max(other.paid_on.year for other in everything)
     ]
     assert 0 < len(latest) < len(everything)
     assert {payment.id for payment in view.list.model.shown_rows()} == {debt.id for debt in latest}
     assert format_money(sum(payment.received for payment in latest), "EUR") in " ".join(view.list.table.notes(latest))
-    opened.go_to(PaymentsRoute())
+    demo_window.go_to(PaymentsRoute())
     assert view.list.model.shown_count() == len(everything)
 
 
-def test_an_invoice_is_printed_from_its_menu(view: DebtsView, opened: MainWindow, hands: SimulatedUser) -> None:
+def test_an_invoice_is_printed_from_its_menu(view: DebtsView, demo_window: MainWindow, user: SimulatedUser) -> None:
     row = next(debt for debt in view.list.model.rows if len(debt.dues) == 1)
-    get_app(opened).service(InvoicesService).issue_invoices(
+    get_app(demo_window).service(InvoicesService).issue_invoices(
         IssueInvoices(due_ids=(row.dues[0].id,), taxation=next(iter(Taxation)))
     )
-    hands.wait()
+    user.wait()
     next(
         action for action in list_entries(view.build_row_menu(row)) if action.text().startswith("Imprimer FAC")
     ).trigger()
-    hands.wait(500)
+    user.wait(500)
     preview_shown().close()
 
 
 def test_a_debtor_who_holds_credit_is_paid_with_it_from_its_panel(
-    opened: MainWindow, hands: SimulatedUser, view: DebtsView
+    demo_window: MainWindow, user: SimulatedUser, view: DebtsView
 ) -> None:
-    app = get_app(opened)
+    app = get_app(demo_window)
     row = view.list.table.current_row()
     kept = RecordPayment(party_id=row.id, paid_on=app.today, amount=row.owed / 2, allocation={}, keep_credit=True)
     (payment,) = app.dues.payments(ids=[app.dues.record_payment(kept)])
     # Unless it is reserved, an advance pays the due by itself.
     app.dues.reserve_credit(ReserveCredit(id=payment.id, version=payment.version, is_to_refund=True))
-    hands.wait(200)
+    user.wait(200)
     offered = (button for button in view.inspector.findChildren(QPushButton) if button.isVisible())
-    hands.click(next(button for button in offered if button.text().startswith("Utiliser son avance")))
-    hands.wait(200)
+    user.click(next(button for button in offered if button.text().startswith("Utiliser son avance")))
+    user.wait(200)
     assert (view.list.table.current_row().owed, view.list.table.current_row().credit) == (row.owed / 2, 0)

@@ -26,24 +26,24 @@ from tests.helpers.ui.simulated_user import SimulatedUser
 pytestmark = pytest.mark.leaves_home
 
 
-def page_of(opened: MainWindow, hands: SimulatedUser, route: Route) -> Any:
-    opened.go_to(route)
-    hands.wait(200)
-    return opened.current_page()
+def page_of(demo_window: MainWindow, user: SimulatedUser, route: Route) -> Any:
+    demo_window.go_to(route)
+    user.wait(200)
+    return demo_window.current_page()
 
 
-def pay(opened: MainWindow, euros: int, **more: Any) -> int:
-    app = get_app(opened)
+def pay(demo_window: MainWindow, euros: int, **more: Any) -> int:
+    app = get_app(demo_window)
     payer = app.dues.debts()[0].party_id
     return app.dues.record_payment(RecordPayment(party_id=payer, amount=Decimal(euros), paid_on=app.today, **more))
 
 
 def test_the_list_of_members_stays_with_its_year_when_the_next_is_called(
-    opened: MainWindow, hands: SimulatedUser
+    demo_window: MainWindow, user: SimulatedUser
 ) -> None:
     """« Cotisation 2026 » showed the amounts of 2027, and the foot those of no year."""
-    app = get_app(opened)
-    page = page_of(opened, hands, MembersRoute())
+    app = get_app(demo_window)
+    page = page_of(demo_window, user, MembersRoute())
     (column,) = (column for column in page.model.columns if column.key == "dues")
 
     def read_footer() -> str:
@@ -55,123 +55,123 @@ def test_the_list_of_members_stays_with_its_year_when_the_next_is_called(
     before = read_list()
     called = app.dues.campaign_detail().figures.called.amount
     app.dues.call_dues(copy_fields(CallDues, app.dues.campaign_draft(), called_on=app.today))
-    hands.wait(200)
+    user.wait(200)
     assert app.dues.campaign_detail().rows[0].year == app.today.year + 1
     assert (column.title(), read_list()) == (f"Cotisation {app.today.year}", before)
     assert f"{format_money(called, 'EUR')} demandés" in read_footer()
 
 
-def test_the_reference_of_a_payment_is_found_listed_and_shown(opened: MainWindow, hands: SimulatedUser) -> None:
+def test_the_reference_of_a_payment_is_found_listed_and_shown(demo_window: MainWindow, user: SimulatedUser) -> None:
     """It was kept and never seen again. What is exported are the columns of the list."""
-    paid = pay(opened, 10, reference="VIR ALIZE 2026")
-    view = page_of(opened, hands, PaymentsRoute()).payments
-    hands.type("vir alize", into=view.list.search)
-    hands.wait(300)
+    paid = pay(demo_window, 10, reference="VIR ALIZE 2026")
+    view = page_of(demo_window, user, PaymentsRoute()).payments
+    user.type("vir alize", into=view.list.search)
+    user.wait(300)
     (row,) = view.list.model.shown_rows()
     view.list.table.select_id(paid)
-    hands.wait(200)
+    user.wait(200)
     assert "VIR ALIZE 2026" in view.inspector.lines.text()
     (column,) = (column for column in view.list.table.shown_columns() if column.title() == "Moyen et référence")
     assert column.text(row) == "Virement · VIR ALIZE 2026"
     assert [exported.text(row) for exported in column.written] == ["Virement", "", "VIR ALIZE 2026"]
-    opened.resize(1366, 728)
-    hands.wait(200)
+    demo_window.resize(1366, 728)
+    user.wait(200)
     assert not view.list.table.horizontalScrollBar().maximum()
 
 
-def test_the_panel_of_a_payment_follows_what_is_in_the_file(opened: MainWindow, hands: SimulatedUser) -> None:
+def test_the_panel_of_a_payment_follows_what_is_in_the_file(demo_window: MainWindow, user: SimulatedUser) -> None:
     """It said « Encaissé » of a cancelled payment, and offered to cancel it."""
-    view = page_of(opened, hands, PaymentsRoute()).payments
+    view = page_of(demo_window, user, PaymentsRoute()).payments
     row = view.list.model.shown_rows()[1]
     view.list.table.select_id(row.id)
-    hands.wait(200)
+    user.wait(200)
     assert (view.inspector.pill.text, view.inspector.cancel.isVisible()) == ("Encaissé", True)
-    get_app(opened).dues.cancel_payment(CancelPayment(id=row.id, version=row.version, reason="Impayé"))
-    hands.wait(200)
+    get_app(demo_window).dues.cancel_payment(CancelPayment(id=row.id, version=row.version, reason="Impayé"))
+    user.wait(200)
     assert (view.inspector.pill.text, view.inspector.cancel.isVisible()) == ("Annulé", False)
 
 
 @pytest.mark.parametrize(("route", "part"), [(PaymentsRoute(), "payments"), (LateDuesRoute(), "debts")])
 def test_a_panel_is_never_about_a_line_that_the_search_left_out(
-    opened: MainWindow, hands: SimulatedUser, route: Route, part: str
+    demo_window: MainWindow, user: SimulatedUser, route: Route, part: str
 ) -> None:
     """It kept another payment in sight, with the button that cancels it."""
-    view = getattr(page_of(opened, hands, route), part)
+    view = getattr(page_of(demo_window, user, route), part)
     first = view.list.model.shown_rows()[0]
     other = next(row for row in view.list.model.shown_rows() if row.name != first.name)
     view.list.table.select_id(first.id)
-    hands.type(other.name, into=view.list.search)
-    hands.wait(300)
+    user.type(other.name, into=view.list.search)
+    user.wait(300)
     assert (view.inspector.isVisible(), other.name in view.inspector.name.text()) == (True, True)
-    hands.type("zzz")
-    hands.wait(300)
+    user.type("zzz")
+    user.wait(300)
     assert not view.inspector.isVisible()
 
 
 def test_a_part_of_a_credit_is_refunded_once_from_the_panel_of_its_payment(
-    opened: MainWindow, hands: SimulatedUser
+    demo_window: MainWindow, user: SimulatedUser
 ) -> None:
-    app = get_app(opened)
-    paid = pay(opened, 9_000, keep_credit=True)
-    view = page_of(opened, hands, PaymentsRoute()).payments
+    app = get_app(demo_window)
+    paid = pay(demo_window, 9_000, keep_credit=True)
+    view = page_of(demo_window, user, PaymentsRoute()).payments
     credit = app.dues.payments(ids=[paid])[0].credit
     view.list.table.select_id(paid)
-    hands.click(view.inspector.refund)
-    hands.type("280")
-    hands.double_click(view._split.form().record)
-    hands.wait(200)
+    user.click(view.inspector.refund)
+    user.type("280")
+    user.double_click(view._split.form().record)
+    user.wait(200)
     assert (app.dues.payments(ids=[paid])[0].credit, "280,00" in view.inspector.lines.text()) == (credit - 280, True)
-    hands.click(view.inspector.withdraw)
+    user.click(view.inspector.withdraw)
     assert app.dues.payments(ids=[paid])[0].credit == credit
 
 
-def test_a_payment_is_put_under_another_member_by_keys(opened: MainWindow, hands: SimulatedUser) -> None:
-    paid = pay(opened, 10)
-    view = page_of(opened, hands, PaymentsRoute()).payments
+def test_a_payment_is_put_under_another_member_by_keys(demo_window: MainWindow, user: SimulatedUser) -> None:
+    paid = pay(demo_window, 10)
+    view = page_of(demo_window, user, PaymentsRoute()).payments
     view.list.table.select_id(paid)
     view.list.table.setFocus()
-    hands.press("F2")
-    hands.wait(200)
-    other = get_app(opened).dues.payers()[40]
-    hands.press("Shift+Tab")  # from the amount
-    hands.type(other.number)
-    hands.press("Return", "Ctrl+Return")
-    hands.wait(200)
+    user.press("F2")
+    user.wait(200)
+    other = get_app(demo_window).dues.payers()[40]
+    user.press("Shift+Tab")  # from the amount
+    user.type(other.number)
+    user.press("Return", "Ctrl+Return")
+    user.wait(200)
     assert view._split.form() is None
     assert view.inspector.name.text().startswith(other.name)
     assert view.list.table.hasFocus()
 
 
 def test_a_cheque_says_that_it_waits_then_how_it_came_back_and_so_does_its_debtor(
-    opened: MainWindow, hands: SimulatedUser
+    demo_window: MainWindow, user: SimulatedUser
 ) -> None:
-    paid = pay(opened, 10, method=PaymentMethod.CHEQUE)
-    view = page_of(opened, hands, PaymentsRoute()).payments
+    paid = pay(demo_window, 10, method=PaymentMethod.CHEQUE)
+    view = page_of(demo_window, user, PaymentsRoute()).payments
     view.list.table.select_id(paid)
     assert view.inspector.pill.text == "À remettre"
-    get_app(opened).dues.create_deposit_slip([paid])
-    hands.wait(200)
+    get_app(demo_window).dues.create_deposit_slip([paid])
+    user.wait(200)
     assert view.inspector.pill.text == "Encaissé"
-    hands.click(view.inspector.cancel)
-    hands.type("Sans provision")
-    hands.press("Tab", "Right", "Ctrl+Return")
-    hands.wait(200)
+    user.click(view.inspector.cancel)
+    user.type("Sans provision")
+    user.press("Tab", "Right", "Ctrl+Return")
+    user.wait(200)
     assert view.inspector.pill.text == "Impayé"
-    debts = page_of(opened, hands, LateDuesRoute()).debts.list.model
+    debts = page_of(demo_window, user, LateDuesRoute()).debts.list.model
     (years,) = (column for column in debts.columns if column.key == "years")
     assert [row.id for row in debts.rows if "Impayé" in years.text(row)] == [view.list.table.current_row().party_id]
 
 
-def test_what_is_done_every_day_has_a_button_in_sight(opened: MainWindow, hands: SimulatedUser) -> None:
+def test_what_is_done_every_day_has_a_button_in_sight(demo_window: MainWindow, user: SimulatedUser) -> None:
     """A payment needed the panel, a promise the right button, the export Ctrl+E."""
 
     def buttons() -> set[str]:
-        buttons = opened.current_page().findChildren(QAbstractButton)
+        buttons = demo_window.current_page().findChildren(QAbstractButton)
         return {
             button.text() or button.accessibleName() for button in buttons if button.isVisible() and button.isEnabled()
         }
 
-    view = page_of(opened, hands, LateDuesRoute()).debts
+    view = page_of(demo_window, user, LateDuesRoute()).debts
     assert {"Saisir un paiement", "Autres actions"} <= buttons()
     menu = view.build_row_menu(next(row for row in view.list.model.rows if len(row.dues) == 1))
     offered = {action.text() for action in list_entries(menu)}
@@ -182,41 +182,41 @@ def test_what_is_done_every_day_has_a_button_in_sight(opened: MainWindow, hands:
     } <= offered
     view.on_escape()
     assert "Saisir des paiements" in buttons()
-    page_of(opened, hands, PaymentsRoute())
+    page_of(demo_window, user, PaymentsRoute())
     assert {"Saisir des paiements", "Exporter"} <= buttons()
 
 
-def test_the_filters_of_payments_are_whole_words_with_every_means(opened: MainWindow, hands: SimulatedUser) -> None:
+def test_the_filters_of_payments_are_whole_words_with_every_means(demo_window: MainWindow, user: SimulatedUser) -> None:
     """« rement 29 », « hèque 11 »."""
-    opened.resize(1366, 728)
-    voucher_id = get_app(opened).ledger.save_account(SaveAccount(name="Pass’Sport", kind=AccountKind.VOUCHERS))
+    demo_window.resize(1366, 728)
+    voucher_id = get_app(demo_window).ledger.save_account(SaveAccount(name="Pass’Sport", kind=AccountKind.VOUCHERS))
     for euros, method in enumerate(PaymentMethod, start=1):
         account_id = voucher_id if method is PaymentMethod.VOUCHER else None
-        paid = pay(opened, euros, method=method, account_id=account_id)
-    view = page_of(opened, hands, PaymentsRoute()).payments
+        paid = pay(demo_window, euros, method=method, account_id=account_id)
+    view = page_of(demo_window, user, PaymentsRoute()).payments
     view.list.table.select_id(paid)
-    hands.wait(200)
+    user.wait(200)
     assert_no_cut_text(view, allow_elided=True)
 
 
-def test_a_refusal_in_the_history_goes_with_the_next_search(opened: MainWindow, hands: SimulatedUser) -> None:
-    dialog: Any = opened.show_settings("history")
-    hands.wait(200)
+def test_a_refusal_in_the_history_goes_with_the_next_search(demo_window: MainWindow, user: SimulatedUser) -> None:
+    dialog: Any = demo_window.show_settings("history")
+    user.wait(200)
     section = dialog.stack.currentWidget()
     section.show_error(UserError("No."))
-    hands.type("paiement", into=section.search)
-    hands.wait(300)
+    user.type("paiement", into=section.search)
+    user.wait(300)
     assert not section.strip.isVisible()
     dialog.close()
 
 
-def test_nobody_of_the_demonstration_paid_before_joining(opened: MainWindow) -> None:
-    app = get_app(opened)
+def test_nobody_of_the_demonstration_paid_before_joining(demo_window: MainWindow) -> None:
+    app = get_app(demo_window)
     joined = {row.id: row.joined_on or date.max for row in app.overview.rows()}
     assert [payment.number for payment in app.dues.payments() if payment.paid_on < joined[payment.party_id or 0]] == []
 
 
-def test_chips_that_are_hidden_keep_no_line(opened: MainWindow, hands: SimulatedUser) -> None:
-    opened.resize(911, 485)
-    chips = page_of(opened, hands, PaymentsRoute()).payments.list.chips
+def test_chips_that_are_hidden_keep_no_line(demo_window: MainWindow, user: SimulatedUser) -> None:
+    demo_window.resize(911, 485)
+    chips = page_of(demo_window, user, PaymentsRoute()).payments.list.chips
     assert chips.height() == chips.chip("all").height()

@@ -39,20 +39,20 @@ T = TypeVar("T")
 
 
 @pytest.fixture
-def view(screen: Screen, hands: SimulatedUser) -> HeadcountsView:
+def view(screen: Screen, user: SimulatedUser) -> HeadcountsView:
     """Atelier Brume had 12 employees, Caillou 9, Nacelle 51."""
     assert flat(screen.page.season.card.headcounts.text()) == "Effectifs · 3 sans réponse"
     screen.page.activateWindow()
-    hands.click(screen.page.season.card.headcounts)
+    user.click(screen.page.season.card.headcounts)
     screen.page.go_to(screen.went.pop())
-    hands.wait()
+    user.wait()
     return screen.page.headcounts
 
 
-def answer(hands: SimulatedUser, name: str, count: str) -> None:
-    hands.type(name)
-    hands.press("Return")
-    hands.type(count)
+def answer(user: SimulatedUser, name: str, count: str) -> None:
+    user.type(name)
+    user.press("Return")
+    user.type(count)
 
 
 def away(read: Callable[[], T]) -> T:
@@ -65,48 +65,48 @@ def declared(view: HeadcountsView) -> dict[str, int | None]:
     return {row.name: row.declared for row in view.list.model.rows}
 
 
-def test_answers_are_typed_in_a_row_and_what_is_understood_is_said(view: HeadcountsView, hands: SimulatedUser) -> None:
+def test_answers_are_typed_in_a_row_and_what_is_understood_is_said(view: HeadcountsView, user: SimulatedUser) -> None:
     assert flat(view.detail.whole_text()) == "Saisissez le nombre de salariés de chaque adhérent qui répond"
     assert (view.panel.correct.text(), view.panel.correct.isEnabled()) == ("Aucune cotisation à corriger", False)
-    answer(hands, "caill", "19")
+    answer(user, "caill", "19")
     messages = [field.message for field in view.entry.form.fields.values()]
     assert messages == ["Effectif précédent : 9 salariés", "Tranche 10–25"]
     assert flat(view.entry.effect_label.text()) == "300,00 € de plus, soit une cotisation de 600,00 €"
-    with hands.slow_computer():
-        hands.press("Return", "Return")
-        answer(hands, "brume", "14")
+    with user.slow_computer():
+        user.press("Return", "Return")
+        answer(user, "brume", "14")
         assert view.entry.effect_label.text() == "Même cotisation"
-        hands.press("Return")
-    hands.wait()
+        user.press("Return")
+    user.wait()
     assert declared(view) == {"Caillou & Fils": 19, "Atelier Brume": 14, "Nacelle": None}
     assert flat(view.detail.whole_text()) == "Appel de cotisation du 4 janvier : 2 effectifs connus sur 3"
     assert_accessible(view)
     assert_no_cut_text(view)
 
 
-def test_a_surprising_headcount_is_taken_at_the_second_entree(view: HeadcountsView, hands: SimulatedUser) -> None:
-    answer(hands, "brume", "118")
-    hands.press("Return")
+def test_a_surprising_headcount_is_taken_at_the_second_entree(view: HeadcountsView, user: SimulatedUser) -> None:
+    answer(user, "brume", "118")
+    user.press("Return")
     assert (
         flat(view.entry.form.fields["count"].message)
         == "Le nombre de salariés passerait de 12 à 118. Vérifiez ce nombre."
     )
     assert declared(view)["Atelier Brume"] is None
-    hands.press("Return")
+    user.press("Return")
     assert declared(view)["Atelier Brume"] == 118
 
 
-def test_what_is_no_number_stays_in_its_field(view: HeadcountsView, hands: SimulatedUser) -> None:
-    answer(hands, "brume", "12,5")
-    hands.press("Return")
+def test_what_is_no_number_stays_in_its_field(view: HeadcountsView, user: SimulatedUser) -> None:
+    answer(user, "brume", "12,5")
+    user.press("Return")
     assert (view.entry.form.invalid_keys(), view.entry.count.text()) == (("count",), "12,5")
 
 
 def test_a_double_click_corrects_the_calls_once_and_opens_their_letter(
-    view: HeadcountsView, screen: Screen, hands: SimulatedUser, app: Application, members: dict[str, int]
+    view: HeadcountsView, screen: Screen, user: SimulatedUser, app: Application, members: dict[str, int]
 ) -> None:
     app.dues.record_headcounts(RecordHeadcounts(counts={members["Brume"]: 30, members["Caillou"]: 10}))
-    hands.wait()
+    user.wait()
     panel = view.panel
     assert [flat(widget.text()) for widget in (panel.figure, panel.before, panel.after, panel.correct)] == [
         "+600,00 €",
@@ -114,28 +114,28 @@ def test_a_double_click_corrects_the_calls_once_and_opens_their_letter(
         "2 700,00 €",
         "Corriger les 2 cotisations",
     ]
-    hands.double_click(panel.correct)
+    user.double_click(panel.correct)
     assert flat(app.history(limit=1)[0].label) == "2 cotisations corrigées (différence : +600,00 €)"
-    hands.click(view.request_button)
+    user.click(view.request_button)
     screen.page.on_escape()
     assert (screen.went, screen.notices) == ([SendDuesCorrectionsRoute(), RequestHeadcountsRoute(), DuesRoute()], [])
 
 
 def test_imported_names_that_are_of_nobody_come_first_until_they_are_recognised(
-    view: HeadcountsView, screen: Screen, hands: SimulatedUser, tmp_path: Path
+    view: HeadcountsView, screen: Screen, user: SimulatedUser, tmp_path: Path
 ) -> None:
     (file := tmp_path / "a.csv").write_text("Nom;Effectif\nNacelle;60\nÉts Pierre;11\nAutre;2\n", encoding="utf-8")
     screen.context.ask_open = lambda *_given: file
-    hands.click(view.import_button)
+    user.click(view.import_button)
     assert QApplication.activeModalWidget().review.keys() == ("name", "headcount")
-    hands.press("Return")
+    user.press("Return")
     view.window().activateWindow()  # as a window manager does when a dialog closes
-    hands.wait()
+    user.wait()
     first, second = view.list.model.shown_rows()
     assert flat(view.detail.whole_text()).startswith("2 noms n’ont pas été reconnus")
     view.list.table.activated_row.emit(first)
-    hands.type("caill")
-    hands.press("Return", "Return")
+    user.type("caill")
+    user.press("Return", "Return")
     view.list.table.remove_requested.emit((second,))
     assert declared(view) == {"Caillou & Fils": 11, "Atelier Brume": None, "Nacelle": 60}
     assert [row.outcome for row in view.list.model.shown_rows()] == [
@@ -169,64 +169,64 @@ def test_the_form_of_a_member_shows_the_price_of_the_year_that_was_called(
 
 
 def test_a_file_that_is_only_read_offers_nothing_that_records(
-    screen: Screen, hands: SimulatedUser, app: Application, members: dict[str, int], monkeypatch: pytest.MonkeyPatch
+    screen: Screen, user: SimulatedUser, app: Application, members: dict[str, int], monkeypatch: pytest.MonkeyPatch
 ) -> None:
     app.dues.record_headcounts(RecordHeadcounts(counts={members["Brume"]: 30}))
     monkeypatch.setattr(app.store, "role", Role.READ_ONLY)
     screen.page.go_to(HeadcountsRoute())
-    hands.wait()
+    user.wait()
     view = screen.page.headcounts
     assert not [widget for widget in (view.entry.note, view.import_button, view.panel.correct) if widget.isEnabled()]
     screen.page.go_to(DuesScalesRoute())
-    hands.wait()
+    user.wait()
     screen.page.scale.new_record()
     assert not screen.page.scale.save_button.isEnabled()
 
 
 def test_the_campaign_stays_whole_on_a_small_screen_with_members_to_call(
-    screen: Screen, hands: SimulatedUser, app: Application
+    screen: Screen, user: SimulatedUser, app: Application
 ) -> None:
     for name in ("Neuve", "Novice"):
         add_member(app, name)
     screen.page.setMinimumSize(900, 440)  # as the window has
     screen.page.resize(900, 440)
-    hands.wait(200)
+    user.wait(200)
     card = screen.page.season.card
     assert (screen.page.width(), card.missing.isVisible()) == (900, True)
     assert_no_cut_text(card)
     assert card.headcounts.isVisible()
 
 
-def test_entree_takes_the_marked_name_of_several(view: HeadcountsView, hands: SimulatedUser) -> None:
-    answer(hands, "c", "19")  # Caillou begins so, Nacelle only holds it
-    hands.press("Return")
-    hands.wait()
+def test_entree_takes_the_marked_name_of_several(view: HeadcountsView, user: SimulatedUser) -> None:
+    answer(user, "c", "19")  # Caillou begins so, Nacelle only holds it
+    user.press("Return")
+    user.wait()
     assert declared(view) == {"Caillou & Fils": 19, "Atelier Brume": None, "Nacelle": None}
 
 
 def test_a_narrow_window_corrects_by_keys_and_blames_no_empty_field(
-    view: HeadcountsView, screen: Screen, hands: SimulatedUser, app: Application, members: dict[str, int]
+    view: HeadcountsView, screen: Screen, user: SimulatedUser, app: Application, members: dict[str, int]
 ) -> None:
     app.dues.record_headcounts(RecordHeadcounts(counts={members["Brume"]: 30}))
     screen.page.window().resize(911, 485)
-    hands.wait()
-    hands.click(view.review)
+    user.wait()
+    user.click(view.review)
     assert view.entry.form.invalid_keys() == ()
-    hands.press("Ctrl+Return")
-    hands.wait()
+    user.press("Ctrl+Return")
+    user.wait()
     assert app.dues.headcount_detail().to_correct == ()
 
 
-def test_a_low_window_leaves_the_list_five_rows(opened: MainWindow, hands: SimulatedUser) -> None:
-    opened.resize(911, 485)
-    opened.go_to(HeadcountsRoute())
-    hands.wait(200)
-    table = opened.current_page().findChild(HeadcountsView).list.table
+def test_a_low_window_leaves_the_list_five_rows(demo_window: MainWindow, user: SimulatedUser) -> None:
+    demo_window.resize(911, 485)
+    demo_window.go_to(HeadcountsRoute())
+    user.wait(200)
+    table = demo_window.current_page().findChild(HeadcountsView).list.table
     assert table.viewport().height() >= 5 * table.rowHeight(0)
 
 
 def test_headcounts_are_imported_before_any_call_and_one_message_tells_the_result(
-    screen: Screen, hands: SimulatedUser, app: Application, tmp_path: Path
+    screen: Screen, user: SimulatedUser, app: Application, tmp_path: Path
 ) -> None:
     while away(app.dues.headcount_detail).campaign is not None:
         away(app.undo)
@@ -234,11 +234,11 @@ def test_headcounts_are_imported_before_any_call_and_one_message_tells_the_resul
     (file := tmp_path / "a.csv").write_text("Nom;Effectif\nAcier Loire;45\nInconnue SA;4\n", encoding="utf-8")
     screen.context.ask_open = lambda *_given: file
     screen.page.go_to(HeadcountsRoute())
-    hands.wait()
+    user.wait()
     buttons = {button.text(): button for button in screen.page.findChildren(QPushButton) if button.isVisible()}
-    hands.click(buttons["Importer les effectifs"])
-    hands.press("Return")
-    hands.wait()
+    user.click(buttons["Importer les effectifs"])
+    user.press("Return")
+    user.wait()
     assert flat(screen.notices[-1]) == (
         "1 effectif enregistré. 1 ligne n’est pas importée. Introuvable parmi les adhérents : Inconnue SA."
     )

@@ -76,11 +76,11 @@ def batch(window: MainWindow, home: Path, no_stray_windows: None) -> Iterator[Pa
     close_dialogs(window)
 
 
-def enter(hands: SimulatedUser, *texts: str) -> None:
+def enter(user: SimulatedUser, *texts: str) -> None:
     """Each text, and Entrée after it."""
     for text in texts:
-        hands.type(text)
-        hands.press("Return")
+        user.type(text)
+        user.press("Return")
 
 
 def paid(window: MainWindow) -> list[tuple[str, Decimal, str]]:
@@ -93,22 +93,22 @@ def field_message(batch: PaymentBatchView, control: object) -> str:
 
 
 def test_forty_cheques_are_typed_totalled_and_slipped_in_twelve_keys_each(
-    window: MainWindow, home: Path, hands: SimulatedUser
+    window: MainWindow, home: Path, user: SimulatedUser
 ) -> None:
     """A name of three letters, a number of seven figures, and Entrée after each."""
     batch = opened_on(window, home, *FORTY)
     names = FORTY[1::2] + FORTY[::2]
-    hands.type("12000", into=batch.total.control_total_edit)
-    hands.press("Return")
+    user.type("12000", into=batch.total.control_total_edit)
+    user.press("Return")
     typed = [(name[:3].lower(), str(4_410_000 + rank)) for rank, name in enumerate(names)]
     for keys in typed:
         assert len("".join(keys)) + len(keys) == 12
-        enter(hands, *keys)
+        enter(user, *keys)
     assert (batch.total.field.message, batch.total.print_buttons[0].property("kind")) == (
         "Le total est exact",
         "primary",
     )
-    hands.press_twice("Ctrl+P")
+    user.press_twice("Ctrl+P")
     assert preview_shown().preview.page_count == 4
     close_dialogs(window)
     dues = get_app(window).dues
@@ -117,147 +117,147 @@ def test_forty_cheques_are_typed_totalled_and_slipped_in_twelve_keys_each(
     assert [(line.name, line.cheque_number) for line in read_deposit_slip_lines(get_app(window), deposit_slip.id)] == [
         (name, number) for name, (_keys, number) in zip(names, typed, strict=True)
     ]
-    hands.press("Ctrl+Z")
+    user.press("Ctrl+Z")
     assert len(batch.lines()) == 40
 
 
 def test_double_clicks_and_doubled_keys_record_once(
-    window: MainWindow, batch: PaymentBatchView, hands: SimulatedUser
+    window: MainWindow, batch: PaymentBatchView, user: SimulatedUser
 ) -> None:
-    hands.type("nac")
-    hands.press_twice("Return")
+    user.type("nac")
+    user.press_twice("Return")
     assert (paid(window), batch.row.number.hasFocus()) == ([], True)
-    hands.type("11")
-    hands.press_twice("Return")
-    enter(hands, "bru")
-    hands.type("12")
-    hands.double_click(batch.row.record)
+    user.type("11")
+    user.press_twice("Return")
+    enter(user, "bru")
+    user.type("12")
+    user.double_click(batch.row.record)
     assert paid(window) == [("Nacelle", 1200, "11"), ("Atelier Brume", 600, "12")]
     assert (batch.row.record.isEnabled(), batch.row.name.hasFocus(), batch.row.number.text()) == (False, True, "")
 
 
 def test_a_slow_file_loses_no_key_and_the_deposit_slip_waits_for_the_last_cheque(
-    window: MainWindow, batch: PaymentBatchView, hands: SimulatedUser
+    window: MainWindow, batch: PaymentBatchView, user: SimulatedUser
 ) -> None:
-    with hands.slow_computer():
-        enter(hands, "nac", "11", "", "cai", "12")
-        hands.press("Ctrl+P")
-    hands.wait()
+    with user.slow_computer():
+        enter(user, "nac", "11", "", "cai", "12")
+        user.press("Ctrl+P")
+    user.wait()
     assert paid(window) == [("Nacelle", 1200, "11"), ("Caillou & Fils", 300, "12")]
     assert [deposit_slip.total for deposit_slip in get_app(window).dues.deposit_slips()] == [1500]
 
 
 def test_the_cheque_that_another_seat_has_just_typed_comes_back_refused(
-    window: MainWindow, batch: PaymentBatchView, hands: SimulatedUser
+    window: MainWindow, batch: PaymentBatchView, user: SimulatedUser
 ) -> None:
-    enter(hands, "nac")
-    hands.type("77")
-    hands.press("Tab")
-    hands.type("Banque du Val")
+    enter(user, "nac")
+    user.type("77")
+    user.press("Tab")
+    user.type("Banque du Val")
     with other_workstation(get_app(window)) as other:
         other.dues.record_payment(cheque(NACELLE, "100", "77"))
-    hands.press("Return")
+    user.press("Return")
     assert paid(window) == [("Nacelle", 100, "77")]
     assert ("déjà saisi" in batch.row.strip.text.text(), batch.row.number.text()) == (True, "77")
-    enter(hands, "cai")
+    enter(user, "cai")
     assert (batch.row.number.text(), batch.row.bank.text(), batch.row.amount.value()) == ("", "", 300)
 
 
-def test_tab_from_the_name_visits_the_amount(window: MainWindow, batch: PaymentBatchView, hands: SimulatedUser) -> None:
+def test_tab_from_the_name_visits_the_amount(window: MainWindow, batch: PaymentBatchView, user: SimulatedUser) -> None:
     for text in ("nac", "200"):
-        hands.type(text)
-        hands.press("Tab")
-    enter(hands, "77")
+        user.type(text)
+        user.press("Tab")
+    enter(user, "77")
     assert paid(window) == [("Nacelle", 200, "77")]
 
 
-def test_the_beginning_of_a_bank_that_was_met_is_enough(batch: PaymentBatchView, hands: SimulatedUser) -> None:
+def test_the_beginning_of_a_bank_that_was_met_is_enough(batch: PaymentBatchView, user: SimulatedUser) -> None:
     for name, number, bank in (("nac", "11", "Banque du Val"), ("cai", "12", "Ban")):
-        enter(hands, name)
-        hands.type(number)
-        hands.press("Tab")
-        enter(hands, bank)
+        enter(user, name)
+        user.type(number)
+        user.press("Tab")
+        enter(user, bank)
     assert [line.bank for line in batch.lines()] == ["Banque du Val"] * 2
 
 
 def test_the_same_amount_again_is_recorded_by_one_more_key_but_not_by_a_doubled_one(
-    window: MainWindow, batch: PaymentBatchView, hands: SimulatedUser
+    window: MainWindow, batch: PaymentBatchView, user: SimulatedUser
 ) -> None:
     batch.row.method.set_value(PaymentMethod.CASH)
     for _twice in range(2):
-        enter(hands, "nac")
-        hands.press("Shift+Tab")
-        enter(hands, "100")
-        hands.press_twice("Return")
+        enter(user, "nac")
+        user.press("Shift+Tab")
+        enter(user, "100")
+        user.press_twice("Return")
     assert (len(paid(window)), batch.row.see_duplicate_link.isVisible()) == (1, True)
-    hands.press("Return")
+    user.press("Return")
     assert (len(paid(window)), batch.row.method.value()) == (2, PaymentMethod.CASH)
 
 
 def test_what_a_fault_of_the_computer_left_unrecorded_is_in_the_row_again(
-    window: MainWindow, batch: PaymentBatchView, hands: SimulatedUser
+    window: MainWindow, batch: PaymentBatchView, user: SimulatedUser
 ) -> None:
     with pytest.MonkeyPatch.context() as patch:
         patch.setattr(Store, "write", Mock(side_effect=InfrastructureError("Disque plein")))
-        enter(hands, "nac", "11")
+        enter(user, "nac", "11")
     assert (paid(window), batch.row.number.text()) == ([], "11")
-    hands.press("Ctrl+Return")
+    user.press("Ctrl+Return")
     assert paid(window) == [("Nacelle", 1200, "11")]
 
 
 def test_too_much_goes_to_another_member_who_owes_that_much_or_else_is_kept_as_credit(
-    window: MainWindow, batch: PaymentBatchView, hands: SimulatedUser
+    window: MainWindow, batch: PaymentBatchView, user: SimulatedUser
 ) -> None:
-    enter(hands, "nac")
-    hands.press("Shift+Tab")
-    enter(hands, "1500", "11", "")
+    enter(user, "nac")
+    user.press("Shift+Tab")
+    enter(user, "1500", "11", "")
     assert (paid(window), field_message(batch, batch.row.amount)) == ([], "300,00 € de trop")
     assert_no_cut_text(batch, allow_elided=True)
     assert_accessible(batch)
-    enter(hands, "cai", "")
+    enter(user, "cai", "")
     assert [(share.name, share.left) for share in batch.lines()[0].shares] == [("Nacelle", 0), ("Caillou & Fils", 0)]
-    enter(hands, "bru")
-    hands.press("Shift+Tab")
-    enter(hands, "650", "12")
+    enter(user, "bru")
+    user.press("Shift+Tab")
+    enter(user, "650", "12")
     assert batch.lines()[1].credit == 50
 
 
-def test_a_likely_typo_is_kept_as_credit_only_on_request(batch: PaymentBatchView, hands: SimulatedUser) -> None:
-    enter(hands, "bru")
-    hands.press("Shift+Tab")
-    enter(hands, "6000", "12")
+def test_a_likely_typo_is_kept_as_credit_only_on_request(batch: PaymentBatchView, user: SimulatedUser) -> None:
+    enter(user, "bru")
+    user.press("Shift+Tab")
+    enter(user, "6000", "12")
     assert batch.lines() == []
-    hands.click(batch.row.others[0].credit)
-    hands.press("Return")
+    user.click(batch.row.others[0].credit)
+    user.press("Return")
     assert batch.lines()[0].credit == 5400
 
 
 def test_another_member_that_is_asked_for_raises_the_amount_that_was_proposed(
-    batch: PaymentBatchView, hands: SimulatedUser
+    batch: PaymentBatchView, user: SimulatedUser
 ) -> None:
-    enter(hands, "nac")
-    hands.press("Alt+A")
-    enter(hands, "cai", "400")
+    enter(user, "nac")
+    user.press("Alt+A")
+    enter(user, "cai", "400")
     assert (batch.lines(), batch.row.others[0].part_field.state) == ([], "error")
-    enter(hands, "300")
+    enter(user, "300")
     assert [line.amount for line in batch.lines()] == [1500]
 
 
 def test_a_kept_cheque_counts_in_the_total_stays_out_of_the_deposit_slip_and_is_not_proposed_again(
-    window: MainWindow, batch: PaymentBatchView, hands: SimulatedUser
+    window: MainWindow, batch: PaymentBatchView, user: SimulatedUser
 ) -> None:
-    enter(hands, "nac", "11", "cai")
-    hands.type("12")
-    hands.press("Alt+P")
-    enter(hands, "30/6", "cai")
+    enter(user, "nac", "11", "cai")
+    user.type("12")
+    user.press("Alt+P")
+    enter(user, "30/6", "cai")
     assert (batch.row.amount.value(), "déjà enregistré" in field_message(batch, batch.row.name)) == (None, True)
     assert [" ".join(widget.text().split()) for widget in (batch.total.entered_label, batch.total.to_bank)] == [
         "1 500,00 €",
         "1 200,00 €",
     ]
-    hands.press("Ctrl+P")
+    user.press("Ctrl+P")
     assert (get_app(window).dues.deposit_slips(), batch.row.strip.isVisible()) == ((), True), "a cheque is being typed"
-    hands.press("Ctrl+N", "Backspace", "Ctrl+P")
+    user.press("Ctrl+N", "Backspace", "Ctrl+P")
     assert [deposit_slip.total for deposit_slip in get_app(window).dues.deposit_slips()] == [1200]
     assert get_app(window).dues.payments()[0].kept_until == date(2027, 6, 30)
     assert batch.total.held_section.isVisible()
@@ -267,113 +267,113 @@ def test_a_kept_cheque_counts_in_the_total_stays_out_of_the_deposit_slip_and_is_
 
 
 def test_a_kept_cheque_is_told_to_the_accountant_and_on_the_first_page_as_its_day_comes(
-    window: MainWindow, batch: PaymentBatchView, hands: SimulatedUser
+    window: MainWindow, batch: PaymentBatchView, user: SimulatedUser
 ) -> None:
     for party_id, day in ((BRUME, 8), (CAILLOU, 9)):
         get_app(window).dues.record_payment(cheque(party_id, "100", str(party_id), deposit_from=date(2027, 6, day)))
     window.go_to(HomeRoute())
-    hands.wait(200)
+    user.wait(200)
     titles = [widget.line.title for widget in window.current_page().findChildren(TodoRow)]
     assert [title for title in titles if "différé" in title] == ["Chèque différé d’Atelier Brume"]
     assert [gap.amount for gap in get_app(window).closing.accounts().gaps if gap.lack is ClosingIssueKind.KEPT] == [200]
 
 
 def test_a_gap_and_a_cheque_without_a_number_are_told_and_block_no_deposit_slip(
-    window: MainWindow, batch: PaymentBatchView, hands: SimulatedUser
+    window: MainWindow, batch: PaymentBatchView, user: SimulatedUser
 ) -> None:
-    hands.type("1400", into=batch.total.control_total_edit)
-    enter(hands, "", "nac")
-    hands.press("Ctrl+Return")
+    user.type("1400", into=batch.total.control_total_edit)
+    enter(user, "", "nac")
+    user.press("Ctrl+Return")
     assert "sans numéro" in batch.total.checks_label.text()
     for answer in (False, True):
         window.context.ask = ask = Mock(return_value=answer)
-        hands.press("Ctrl+P")
+        user.press("Ctrl+P")
         assert ("200,00" in ask.call_args.args[2], len(get_app(window).dues.deposit_slips())) == (True, answer)
 
 
 def test_a_line_is_corrected_in_its_place_or_taken_away(
-    window: MainWindow, batch: PaymentBatchView, hands: SimulatedUser
+    window: MainWindow, batch: PaymentBatchView, user: SimulatedUser
 ) -> None:
-    enter(hands, "cai", "11", "bru", "12")
-    hands.press("Down", "Down", "F2", "Return")
+    enter(user, "cai", "11", "bru", "12")
+    user.press("Down", "Down", "F2", "Return")
     assert (field_message(batch, batch.row.amount), batch.row.number.text()) == ("Somme due", "11")
-    enter(hands, "21")
+    enter(user, "21")
     assert paid(window) == [("Caillou & Fils", 300, "21"), ("Atelier Brume", 600, "12")]
-    hands.press("F2", "Esc")
+    user.press("F2", "Esc")
     assert (batch.isVisible(), batch.row.is_blank) == (True, True)
-    hands.press("Down", "Del")
+    user.press("Down", "Del")
     assert [line.name for line in batch.lines()] == ["Caillou & Fils"]
 
 
 def test_a_stranger_is_noted_by_name_and_a_name_that_is_only_near_is_never_taken_unseen(
-    window: MainWindow, batch: PaymentBatchView, hands: SimulatedUser
+    window: MainWindow, batch: PaymentBatchView, user: SimulatedUser
 ) -> None:
-    enter(hands, "SARL Untel", "25", "11", "nacelel")
+    enter(user, "SARL Untel", "25", "11", "nacelel")
     assert (paid(window), batch.row.name.choice) == ([("SARL Untel", 25, "11")], None)
-    hands.press("Down", "Return")
+    user.press("Down", "Return")
     assert batch.row.read_entry().party_id == NACELLE
 
 
 @pytest.mark.parametrize(("typed", "party_id"), [("2", CAILLOU), ("COT-2027-0003", NACELLE), ("n", NACELLE)])
 def test_who_is_named_or_owes_comes_first(
-    batch: PaymentBatchView, hands: SimulatedUser, typed: str, party_id: int
+    batch: PaymentBatchView, user: SimulatedUser, typed: str, party_id: int
 ) -> None:
-    enter(hands, typed)
+    enter(user, typed)
     assert batch.row.read_entry().party_id == party_id
 
 
-def test_deferred_cheques_do_not_widen_the_totals_panel(batch: PaymentBatchView, hands: SimulatedUser) -> None:
+def test_deferred_cheques_do_not_widen_the_totals_panel(batch: PaymentBatchView, user: SimulatedUser) -> None:
     for name, number in (("nac", "11"), ("cai", "12")):
-        enter(hands, name)
-        hands.type(number)
-        hands.press("Alt+P")
-        enter(hands, "30/9")
+        enter(user, name)
+        user.type(number)
+        user.press("Alt+P")
+        enter(user, "30/9")
     assert batch.total.held_label.text().startswith("2 chèques")
     total = batch.total.entered_label
     assert total.visibleRegion().boundingRect() == total.rect()
 
 
 def test_a_locked_day_is_refused_and_what_was_typed_stays(
-    window: MainWindow, batch: PaymentBatchView, hands: SimulatedUser
+    window: MainWindow, batch: PaymentBatchView, user: SimulatedUser
 ) -> None:
     get_app(window).closing.lock(date(2027, 3, 31))
-    hands.click(batch.row.paid_on)
-    hands.press("Ctrl+A")
-    enter(hands, "15/3", "nac", "11")
+    user.click(batch.row.paid_on)
+    user.press("Ctrl+A")
+    enter(user, "15/3", "nac", "11")
     assert ("verrouillés" in batch.row.strip.text.text(), batch.row.paid_on.hasFocus()) == (True, True)
-    enter(hands, "1/4", "", "")
+    enter(user, "1/4", "", "")
     assert paid(window) == [("Nacelle", 1200, "11")]
 
 
 def test_cheques_that_were_left_wait_on_the_first_page_and_are_joined(
-    window: MainWindow, batch: PaymentBatchView, hands: SimulatedUser
+    window: MainWindow, batch: PaymentBatchView, user: SimulatedUser
 ) -> None:
     for party_id in (BRUME, CAILLOU):
         get_app(window).dues.record_payment(cheque(party_id, "100", str(party_id), paid_on=date(2027, 5, 10)))
     window.go_to(HomeRoute())
-    hands.wait(200)
+    user.wait(200)
     line = next(widget for widget in window.current_page().findChildren(TodoRow) if widget.line.key == "cheques")
     assert line.line.title == "2 chèques à remettre en banque"
     line.action_button.click()
-    hands.wait()
+    user.wait()
     assert len(batch.lines()) == 2
-    hands.press("Down", "Del")
+    user.press("Down", "Del")
     assert (len(batch.lines()), len(paid(window)), batch.total.add_waiting_button.isVisible()) == (1, 2, True), (
         "it only waits again"
     )
 
 
 def test_francs_are_typed_on_a_narrow_window_where_the_keys_stay(
-    window: MainWindow, home: Path, hands: SimulatedUser
+    window: MainWindow, home: Path, user: SimulatedUser
 ) -> None:
     window.resize(911, 500)
     batch = opened_on(window, home, currency="XPF")
-    enter(hands, "nac", "11", "cai")
-    hands.press("Shift+Tab")
-    enter(hands, "10,5", "12")
+    enter(user, "nac", "11", "cai")
+    user.press("Shift+Tab")
+    enter(user, "10,5", "12")
     assert (len(paid(window)), batch.row.fields[batch.row.amount].state) == (1, "error")
-    enter(hands, "10")
-    hands.press("Alt+P")
+    enter(user, "10")
+    user.press("Alt+P")
     assert (batch.total.bar.isVisible(), batch.row.defer_link.isVisible(), batch.row.later.isVisible()) == (
         True,
         False,
@@ -384,23 +384,23 @@ def test_francs_are_typed_on_a_narrow_window_where_the_keys_stay(
 
 
 def test_on_a_low_window_a_first_cheque_for_two_has_its_room(
-    window: MainWindow, home: Path, hands: SimulatedUser
+    window: MainWindow, home: Path, user: SimulatedUser
 ) -> None:
     window.resize(911, 485)
     batch = opened_on(window, home)
-    enter(hands, "nac")
-    hands.press("Alt+A")
-    enter(hands, "cai")
+    enter(user, "nac")
+    user.press("Alt+A")
+    enter(user, "cai")
     assert batch.row.others
     assert batch.row.height() >= batch.row.sizeHint().height()
 
 
 def test_who_is_named_comes_before_who_owes_and_only_holds_the_letters(
-    window: MainWindow, home: Path, hands: SimulatedUser
+    window: MainWindow, home: Path, user: SimulatedUser
 ) -> None:
     batch = opened_on(window, home, "Argile Energie", "Argile Ingenierie")
-    enter(hands, "argile ener", "11")
-    hands.type("argile en")
+    enter(user, "argile ener", "11")
+    user.type("argile en")
     assert batch.row.name.proposals.currentIndex().data().startswith("Argile Energie")
 
 
@@ -425,12 +425,12 @@ def test_a_copy_that_can_only_be_read_has_no_button_that_records(window: MainWin
 
 
 def test_who_comes_back_to_the_batch_begins_with_today(
-    window: MainWindow, hands: SimulatedUser, batch: PaymentBatchView
+    window: MainWindow, user: SimulatedUser, batch: PaymentBatchView
 ) -> None:
     today = batch.row.paid_on.value()
     assert today is not None
     batch.row.paid_on.set_value(today.replace(year=today.year - 1))
-    hands.press("Esc")
+    user.press("Esc")
     window.go_to(NewPaymentRoute())
     assert batch.row.paid_on.value() == today
 
@@ -440,51 +440,51 @@ def list_parts(batch: PaymentBatchView) -> list[list[tuple[str, Decimal]]]:
 
 
 def test_a_sale_is_offered_beside_the_dues_and_a_stranger_pays_his_own(
-    window: MainWindow, batch: PaymentBatchView, hands: SimulatedUser
+    window: MainWindow, batch: PaymentBatchView, user: SimulatedUser
 ) -> None:
     add_sale(get_app(window), "Formation", 25, party_id=CAILLOU)
     add_sale(get_app(window), "Concert", 12, counterparty="Luc Roy")
     settle(window)
-    enter(hands, "cai")
+    enter(user, "cai")
     assert " ".join(batch.row.also_owed.text.text().split()) == "Cet adhérent doit aussi 25,00 € : Formation"
-    hands.click(batch.row.add_owed_link)
-    enter(hands, "11", "luc", "12")
+    user.click(batch.row.add_owed_link)
+    enter(user, "11", "luc", "12")
     assert list_parts(batch) == [[("2027", 300), ("Formation", 25)], [("Concert", 12)]]
     assert get_app(window).dues.other_debts() == ()
-    hands.press("F2", "Return")
-    enter(hands, "21")
+    user.press("F2", "Return")
+    enter(user, "21")
     assert (list_parts(batch)[1], batch.lines()[1].cheque_number) == ([("Concert", 12)], "21")
 
 
-def test_the_rest_or_the_whole_of_a_cheque_is_a_gift(batch: PaymentBatchView, hands: SimulatedUser) -> None:
-    enter(hands, "cai")
-    hands.press("Shift+Tab")
-    enter(hands, "1000", "11")
-    hands.click(batch.row.others[0].gift)
+def test_the_rest_or_the_whole_of_a_cheque_is_a_gift(batch: PaymentBatchView, user: SimulatedUser) -> None:
+    enter(user, "cai")
+    user.press("Shift+Tab")
+    enter(user, "1000", "11")
+    user.click(batch.row.others[0].gift)
     assert_no_cut_text(batch, allow_elided=True)
     assert_accessible(batch)
-    enter(hands, "", "Zoé Untel", "200")
-    hands.press("Alt+D")
-    enter(hands, "12", "bru")
-    hands.press("Alt+D")
-    enter(hands, "13")
+    enter(user, "", "Zoé Untel", "200")
+    user.press("Alt+D")
+    enter(user, "12", "bru")
+    user.press("Alt+D")
+    enter(user, "13")
     assert batch.row.income.field.state == "error"
     batch.row.income.is_whole.click()
-    hands.press("Ctrl+Return")
+    user.press("Ctrl+Return")
     assert list_parts(batch) == [[("2027", 300), ("Don", 700)], [("Don", 200)], [("Don", 600)]]
 
 
 def test_a_sale_of_the_same_amount_as_the_dues_is_paid_when_it_is_the_one_asked_for(
-    window: MainWindow, batch: PaymentBatchView, hands: SimulatedUser
+    window: MainWindow, batch: PaymentBatchView, user: SimulatedUser
 ) -> None:
     window.go_to(CollectReceivableRoute(add_sale(get_app(window), "Formation", 300, party_id=CAILLOU)))
     settle(window)
-    enter(hands, "", "11")
+    enter(user, "", "11")
     assert [(part.label, part.amount) for part in get_app(window).dues.payments()[0].parts] == [("Formation", 300)]
 
 
 def test_an_earlier_slip_takes_the_cheques_of_its_day_to_the_chosen_bank_and_one_bounces_with_a_fee(
-    window: MainWindow, batch: PaymentBatchView, hands: SimulatedUser
+    window: MainWindow, batch: PaymentBatchView, user: SimulatedUser
 ) -> None:
     app = get_app(window)
     app.ledger.save_account(SaveAccount(name="Banque Nord", kind=AccountKind.BANK))
@@ -496,11 +496,11 @@ def test_an_earlier_slip_takes_the_cheques_of_its_day_to_the_chosen_bank_and_one
     settle(window)
     window.go_to(NewDepositSlipRoute())
     settle(window)
-    hands.press("Ctrl+P")
+    user.press("Ctrl+P")
     dialog = window.findChild(DepositSlipDialog)
     dialog.bank.set_value(account_id)
-    enter(hands, "12/5")
-    hands.press("Ctrl+Return")
+    enter(user, "12/5")
+    user.press("Ctrl+Return")
     close_dialogs(window)
     (slip,) = app.dues.deposit_slips()
     assert (slip.deposited_on, slip.total, app.dues.undeposited_cheques().ids) == (date(2027, 5, 12), 100, (later,))
@@ -514,14 +514,14 @@ def test_an_earlier_slip_takes_the_cheques_of_its_day_to_the_chosen_bank_and_one
 
 
 def test_delete_cancels_every_selected_due_in_one_step(
-    window: MainWindow, batch: PaymentBatchView, hands: SimulatedUser
+    window: MainWindow, batch: PaymentBatchView, user: SimulatedUser
 ) -> None:
     window.go_to(DuesRoute())
     settle(window)
     window.current_page().season.list.table.setFocus()
-    hands.press("Ctrl+A", "Del")
-    hands.type("Erreur")
-    hands.press("Ctrl+Return")
+    user.press("Ctrl+A", "Del")
+    user.type("Erreur")
+    user.press("Ctrl+Return")
     assert get_app(window).dues.debts() == ()
     get_app(window).undo()
     assert len(get_app(window).dues.debts()) == 3

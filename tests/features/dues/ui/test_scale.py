@@ -33,22 +33,22 @@ from tests.helpers.ui.simulated_user import SimulatedUser
 pytestmark = pytest.mark.leaves_home
 
 
-def scales(window: MainWindow, hands: SimulatedUser) -> ScaleView:
+def scales(window: MainWindow, user: SimulatedUser) -> ScaleView:
     window.go_to(DuesScalesRoute())
-    hands.wait()
+    user.wait()
     page = window.current_page()
     assert isinstance(page, DuesPage)
     return page.scale
 
 
 @pytest.fixture
-def view(screen: Screen, hands: SimulatedUser) -> ScaleView:  # noqa: F811
+def view(screen: Screen, user: SimulatedUser) -> ScaleView:  # noqa: F811
     """Start a new scale from the existing one (300, 600, 900 and 1 200 €; no member in the third bracket)."""
     screen.page.go_to(DuesScalesRoute())
     screen.page.activateWindow()
-    hands.wait()
+    user.wait()
     screen.page.scale.new_record()
-    hands.wait()
+    user.wait()
     return screen.page.scale
 
 
@@ -61,22 +61,22 @@ def total(view: ScaleView) -> str:
 
 
 def test_a_new_scale_stands_first_in_the_list_by_its_name_until_it_is_saved(
-    view: ScaleView, hands: SimulatedUser
+    view: ScaleView, user: SimulatedUser
 ) -> None:
     draft = view.frame.draft
     assert (draft.text(), draft.isChecked(), draft.isHidden()) == ("Tarifs 2028", True, False)
     assert view.frame.choice.placeholderText() == "Tarifs 2028"
     view.save()
-    hands.wait(300)
+    user.wait(300)
     assert (draft.isHidden(), view.frame.choice.currentText()) == (True, "Tarifs 2028")
 
 
-def test_amounts_are_typed_down_the_column_and_the_figures_follow(view: ScaleView, hands: SimulatedUser) -> None:
+def test_amounts_are_typed_down_the_column_and_the_figures_follow(view: ScaleView, user: SimulatedUser) -> None:
     for amount in ("300", "620", "940"):
-        hands.type(amount)
-        hands.press("Tab")
-    hands.type("1150")
-    hands.wait(300)
+        user.type(amount)
+        user.press("Tab")
+    user.type("1150")
+    user.wait(300)
     assert beside(view) == ["1 adhérent", "1 adhérent", "0 adhérent", "1 adhérent"]
     assert total(view) == "Total attendu : 2 070,00 € pour 3 adhérents"
     assert len(view._app.dues.scale_detail().scales) == 1, "nothing is saved while typing"
@@ -84,51 +84,51 @@ def test_amounts_are_typed_down_the_column_and_the_figures_follow(view: ScaleVie
     assert_no_cut_text(view)
 
 
-def test_a_missing_amount_is_left_out_and_a_hole_leaves_no_total(view: ScaleView, hands: SimulatedUser) -> None:
-    hands.press("Del")
-    hands.wait(300)
+def test_a_missing_amount_is_left_out_and_a_hole_leaves_no_total(view: ScaleView, user: SimulatedUser) -> None:
+    user.press("Del")
+    user.wait(300)
     assert total(view) == "Total attendu : 1 800,00 € pour 2 adhérents"
     assert flat(view.frame.left_out.text()) == "L’adhérent de « Entreprises 0–9 » n’est pas compté : son tarif manque."
-    hands.click(view.cards[0].rows[1].from_edit)
-    hands.type("5")
-    hands.wait(300)
+    user.click(view.cards[0].rows[1].from_edit)
+    user.type("5")
+    user.wait(300)
     assert (total(view), set(beside(view))) == ("Corrigez d’abord les tranches de tarif.", {""})
 
 
-def test_the_end_of_a_bracket_moves_the_beginning_of_the_next(view: ScaleView, hands: SimulatedUser) -> None:
+def test_the_end_of_a_bracket_moves_the_beginning_of_the_next(view: ScaleView, user: SimulatedUser) -> None:
     first, second, *_others = view.cards[0].rows
-    hands.click(first.to_edit)
-    hands.press("Ctrl+A")
-    hands.type("14")
-    hands.wait(300)
+    user.click(first.to_edit)
+    user.press("Ctrl+A")
+    user.type("14")
+    user.wait(300)
     assert second.from_edit.text() == "15"
     assert beside(view)[:2] == ["2 adhérents", "0 adhérent"]
 
 
-def test_an_amount_that_is_not_understood_is_marked_once_it_is_left(view: ScaleView, hands: SimulatedUser) -> None:
+def test_an_amount_that_is_not_understood_is_marked_once_it_is_left(view: ScaleView, user: SimulatedUser) -> None:
     first = view.cards[0].rows[0]
-    hands.type("1.600")
+    user.type("1.600")
     assert not first.message.isVisible()
-    hands.press("Tab")
+    user.press("Tab")
     assert "est ambigu" in first.message.text()
     assert first.amount.property("state") == "error"
 
 
-def test_a_reduction_is_added_judged_and_saved(view: ScaleView, hands: SimulatedUser) -> None:
+def test_a_reduction_is_added_judged_and_saved(view: ScaleView, user: SimulatedUser) -> None:
     card = view.amounts.reductions
     assert card is not None
-    hands.click(card.add_rule)
-    hands.wait(300)
+    user.click(card.add_rule)
+    user.wait(300)
     (rule,) = card.rows
     assert not rule.effect_label.text()
     assert flat(rule.complete.text()) == "Saisir la date de création de 3 entreprises"
-    hands.press("Tab")
-    hands.type("150")
-    hands.press("Ctrl+Return")
+    user.press("Tab")
+    user.type("150")
+    user.press("Ctrl+Return")
     assert (rule.percent.hasFocus(), "de 1 à 100" in rule.message.text()) == (True, True)
     rule.percent.selectAll()
-    hands.type("-25 %")
-    hands.press("Ctrl+Return")
+    user.type("-25 %")
+    user.press("Ctrl+Return")
     assert [reduction.percent for reduction in view._app.dues.scale_detail().scales[0].reductions] == [25]
 
 
@@ -155,84 +155,84 @@ def test_a_new_scale_begins_with_the_year_of_the_association(qtbot, app_theme, a
 
 
 def test_the_next_year_is_offered_from_the_latest_one_only_once_it_has_begun(
-    opened: MainWindow, hands: SimulatedUser
+    demo_window: MainWindow, user: SimulatedUser
 ) -> None:
     """From the campaign before, it was one click to the year after the next."""
-    opened.go_to(DuesRoute())
-    hands.wait(200)
-    page = opened.current_page()
+    demo_window.go_to(DuesRoute())
+    user.wait(200)
+    page = demo_window.current_page()
     assert isinstance(page, DuesPage)
 
     def is_offered() -> bool:
-        hands.wait(200)
+        user.wait(200)
         return "Demander les cotisations de l’année suivante" in [
             action.text() for action in list_entries(page.season.build_more_menu())
         ]
 
-    latest, before, *_others = get_app(opened).dues.campaign_detail().campaigns
+    latest, before, *_others = get_app(demo_window).dues.campaign_detail().campaigns
     assert is_offered()
     next(
         action for action in list_entries(page.season.build_more_menu()) if "année suivante" in action.text()
     ).trigger()
-    hands.wait(200)
-    (dialog,) = opened.findChildren(RequestAnnualDuesDialog)
+    user.wait(200)
+    (dialog,) = demo_window.findChildren(RequestAnnualDuesDialog)
     assert dialog.early_call_note.isVisible()
     dialog.reject()
     page.season.show_year(before.year)
     assert not is_offered()
-    with get_app(opened).store.write("Sample") as unit:
+    with get_app(demo_window).store.write("Sample") as unit:
         unit.get(Campaign, latest.id).starts_on = date(latest.year + 1, 1, 1)
     page.season.show_year(latest.year)
     assert not is_offered()
 
 
 def test_on_a_narrow_window_the_figures_are_one_line_and_missing_days_are_one_click_away(
-    opened: MainWindow, hands: SimulatedUser
+    demo_window: MainWindow, user: SimulatedUser
 ) -> None:
-    opened.resize(911, 500)
-    view = scales(opened, hands)
-    hands.press("Ctrl+N")
+    demo_window.resize(911, 500)
+    view = scales(demo_window, user)
+    user.press("Ctrl+N")
     assert view.frame.total.isVisible()
     assert view.save_button.isVisible()
-    assert_within_reach(opened)
+    assert_within_reach(demo_window)
     assert view.amounts.mapTo(view, QPoint()).y() < view.name.mapTo(view, QPoint()).y(), "the amounts come first"
     view.amounts.complete_requested.emit()
-    hands.wait()
-    page = opened.current_page()
+    user.wait()
+    page = demo_window.current_page()
     assert isinstance(page, MembersPage)
     assert {row.is_undated for row in page.view.shown_rows()} == {True}
 
 
-def test_francs_have_no_decimals_anywhere(qtbot, app_theme, app, hands: SimulatedUser) -> None:  # type: ignore[no-untyped-def]  # noqa: F811
+def test_francs_have_no_decimals_anywhere(qtbot, app_theme, app, user: SimulatedUser) -> None:  # type: ignore[no-untyped-def]  # noqa: F811
     party_id = prepare_with_dues(app, currency="XPF")["Brume"]
     app.dues.record_headcounts(RecordHeadcounts(counts={party_id: 30}))
     shown = Screen(qtbot, app_theme, app)
     for route in (HeadcountsRoute(), DuesScalesRoute()):
         shown.page.go_to(route)
-        hands.wait()
+        user.wait()
         shown.page.new_record()
-        hands.wait(300)
+        user.wait(300)
         page_text = " ".join(label.text() for label in shown.page.findChildren(QLabel) if label.isVisible())
         assert ("FCFP" in page_text, "€" in page_text, re.search(r"\d,\d+\sF", page_text)) == (True, False, None)
     shown.close()
 
 
-def test_shift_tab_goes_back_up_the_amounts_and_an_arrow_leaves_one(view: ScaleView, hands: SimulatedUser) -> None:
+def test_shift_tab_goes_back_up_the_amounts_and_an_arrow_leaves_one(view: ScaleView, user: SimulatedUser) -> None:
     rows = view.cards[0].rows
     for keys, reached in ((("Tab", "Tab", "Shift+Backtab"), rows[1].amount), (("Home", "Left"), rows[1].to_edit)):
         for key in keys:
-            hands.press(key)
+            user.press(key)
         assert QApplication.focusWidget() is reached
 
 
 @pytest.mark.parametrize("is_new_scale", [False, True])
 def test_add_a_rate_gives_a_category_and_its_amount_to_a_used_or_unsaved_scale(
     screen: Screen,  # noqa: F811
-    hands: SimulatedUser,
+    user: SimulatedUser,
     is_new_scale: bool,
 ) -> None:
     screen.page.go_to(DuesScalesRoute())
-    hands.wait()
+    user.wait()
     view = screen.page.scale
     if is_new_scale:
         view.new_record()
@@ -247,15 +247,15 @@ def test_add_a_rate_gives_a_category_and_its_amount_to_a_used_or_unsaved_scale(
     assert [rate.is_per_household for rate in saved if rate.name == "Famille"] == ([] if is_new_scale else [True])
 
 
-def test_rows_stay_in_place_while_a_bound_is_wrong(view: ScaleView, hands: SimulatedUser) -> None:
+def test_rows_stay_in_place_while_a_bound_is_wrong(view: ScaleView, user: SimulatedUser) -> None:
     rows = view.amounts.rows()
-    hands.click(rows[1].from_edit)
-    hands.wait(300)
+    user.click(rows[1].from_edit)
+    user.wait(300)
     positions = [row.mapToGlobal(QPoint()) for row in rows]
 
-    hands.press("Ctrl+A")
-    hands.type("1")
-    hands.wait(300)
+    user.press("Ctrl+A")
+    user.type("1")
+    user.wait(300)
 
     assert [row.mapToGlobal(QPoint()) for row in rows] == positions
     assert "tranche" in view.frame.left_out.text()

@@ -67,21 +67,21 @@ def show_event(qtbot: QtBot, app_theme: Theme, app: Application, event_id: int) 
 
 @pytest.mark.quick
 def test_ticking_all_but_one_and_a_guest_is_one_undo_step(
-    qtbot: QtBot, app_theme: Theme, app: Application, hands: SimulatedUser
+    qtbot: QtBot, app_theme: Theme, app: Application, user: SimulatedUser
 ) -> None:
     concert = add_concert(app)
     screen = show_event(qtbot, app_theme, app, concert)
-    hands.click(screen.page.panel.tick)
+    user.click(screen.page.panel.tick)
     screen.settle()
     dialog = screen.page.findChild(EventAttendanceDialog)
-    hands.click(dialog.tick_all)
-    hands.click(dialog.table.viewport(), QPoint(150, 10))
+    user.click(dialog.tick_all)
+    user.click(dialog.table.viewport(), QPoint(150, 10))
     assert dialog.count.text() == "3 présents sur 4"
-    hands.type("bert", into=dialog.search)
+    user.type("bert", into=dialog.search)
     assert [person.name for person in dialog.model.shown_rows()] == ["Catherine Bertin", "Camille Robert"]
     dialog.search.setText("paul visiteur")
-    hands.click(dialog.add_guest)
-    hands.click(dialog.save)
+    user.click(dialog.add_guest)
+    user.click(dialog.save)
     screen.settle()
     assert list_present(app, concert) == ["Catherine Bertin", "Yves Briand", "Camille Robert", "Paul Visiteur"]
     app.undo()
@@ -89,7 +89,7 @@ def test_ticking_all_but_one_and_a_guest_is_one_undo_step(
 
 
 def test_the_start_of_a_name_is_suggested_before_a_registered_persons_middle(
-    qtbot: QtBot, app_theme: Theme, app: Application, hands: SimulatedUser
+    qtbot: QtBot, app_theme: Theme, app: Application, user: SimulatedUser
 ) -> None:
     concert = add_concert(app)
     bertin, robert = app.events.search_people("bert")
@@ -97,10 +97,10 @@ def test_the_start_of_a_name_is_suggested_before_a_registered_persons_middle(
     app.events.register(RegisterParticipant(event_id=concert, person_id=robert.person_id))
     screen = show_event(qtbot, app_theme, app, concert)
     check_in = screen.page.panel.check_in
-    hands.type("bert", into=check_in.field)
+    user.type("bert", into=check_in.field)
     screen.settle()
     assert [link.text() for link in check_in.typing_suggestions.links if link.isVisible()] == ["Catherine Bertin"]
-    hands.press("Return")
+    user.press("Return")
     screen.settle()
     assert list_present(app, concert) == ["Catherine Bertin"]
 
@@ -172,7 +172,7 @@ def test_a_clubs_report_has_only_known_years_and_no_company_word(app: Applicatio
 
 
 def test_an_event_for_one_activity_lists_its_members_and_finds_the_others(
-    qtbot: QtBot, app_theme: Theme, app: Application, hands: SimulatedUser
+    qtbot: QtBot, app_theme: Theme, app: Application, user: SimulatedUser
 ) -> None:
     player = add_person(app, "Maël Roux")
     add_person(app, "Zoé Blanc", extra={"Équipe": "Poussines"})
@@ -183,18 +183,18 @@ def test_an_event_for_one_activity_lists_its_members_and_finds_the_others(
     concert = add_concert(app, activity_id=team)
     screen = show_event(qtbot, app_theme, app, concert)
     screen.page.edit_record()
-    hands.type("Entraînement", into=screen.page.editor.form.fields["title"].control)
-    hands.press("Ctrl+Return")
+    user.type("Entraînement", into=screen.page.editor.form.fields["title"].control)
+    user.press("Ctrl+Return")
     screen.settle()
     assert "Entraînement" in app.events.detail(concert).row.title
-    hands.click(screen.page.panel.tick)
+    user.click(screen.page.panel.tick)
     screen.settle()
     dialog = screen.page.findChild(EventAttendanceDialog)
     for text, name in (("u11", "Maël Roux"), ("poussines", "Zoé Blanc"), ("yves", "Yves Briand"), ("", "Maël Roux")):
         dialog.search.setText(text)
         assert [person.name for person in dialog.model.shown_rows()] == [name]
-    hands.type("clermont", into=dialog.search)
-    hands.press("Return")
+    user.type("clermont", into=dialog.search)
+    user.press("Return")
     assert dialog.count.text() == "0 présent sur 1"
     dialog.search.clear()
     dialog.shows_all.click()
@@ -215,7 +215,7 @@ def test_an_events_menu_is_short_and_a_practice_has_no_badges_or_caterer(
 
 @pytest.mark.parametrize(("size", "row_count"), [((1366, 680), 14), ((911, 430), 5)])
 def test_an_enlarged_event_takes_the_page_until_escape(
-    qtbot: QtBot, app_theme: Theme, app: Application, hands: SimulatedUser, size: tuple[int, int], row_count: int
+    qtbot: QtBot, app_theme: Theme, app: Application, user: SimulatedUser, size: tuple[int, int], row_count: int
 ) -> None:
     concert = add_concert(app)
     tick_everybody(app, concert)
@@ -224,11 +224,11 @@ def test_an_enlarged_event_takes_the_page_until_escape(
     page.resize(*size)
     screen.settle()
     side_width = page.panel.width()
-    hands.click(page.panel.enlarge)
+    user.click(page.panel.enlarge)
     screen.settle()
     people = page.panel.check_in.people
     assert page.panel.size().toTuple() == size
     assert people.viewport().height() // people.rowHeight(0) >= row_count
-    hands.press("Esc")
+    user.press("Esc")
     screen.settle()
     assert (page.month.isVisible(), page.panel.isVisible(), page.panel.width()) == (True, True, side_width)

@@ -57,9 +57,9 @@ def window(app: Application, qtbot: Any) -> Iterator[MainWindow]:
     main_window.deleteLater()
 
 
-def at_event(window: MainWindow, hands: SimulatedUser, event_id: int) -> Any:
+def at_event(window: MainWindow, user: SimulatedUser, event_id: int) -> Any:
     window.go_to(EventRoute(event_id))
-    hands.wait()
+    user.wait()
     return window.current_page()
 
 
@@ -69,98 +69,98 @@ def coming(app: Application, since: date = date(2027, 9, 1)) -> tuple[EventRow, 
 
 @pytest.mark.quick
 def test_a_weekly_rehearsal_is_created_from_the_form_of_an_empty_file(
-    window: MainWindow, app: Application, hands: SimulatedUser
+    window: MainWindow, app: Application, user: SimulatedUser
 ) -> None:
     window.go_to(NewEventRoute())
-    hands.wait()
+    user.wait()
     page: Any = window.current_page()
     form = page.editor.form
     assert not form.fields["repeat_until"].isVisible()
-    hands.type("Chorale")
+    user.type("Chorale")
     form.focus("starts_on")
-    hands.type("14/10/2027")
+    user.type("14/10/2027")
     form.focus("frequency")
     assert form.frequency.itemText(4) == "Le 2e jeudi du mois"
-    hands.press("Down", "Tab")
-    hands.type("18/11/2027")
+    user.press("Down", "Tab")
+    user.type("18/11/2027")
     assert form.series.count.text() == "6 événements, du 14/10/2027 au 18/11/2027."
     assert "11/11/2027" in form.series.holidays.text()
-    hands.press("Ctrl+Return")
+    user.press("Ctrl+Return")
     assert [row.starts_on.day for row in coming(app)] == [14, 21, 28, 4, 11, 18]
     app.undo()
     assert coming(app) == ()
 
 
 def test_one_event_is_duplicated_to_the_next_same_weekday(
-    window: MainWindow, app: Application, hands: SimulatedUser
+    window: MainWindow, app: Application, user: SimulatedUser
 ) -> None:
-    page = at_event(window, hands, *add_events(app, build_event(date(2027, 5, 13), "Paie")))
-    hands.press("Ctrl+D")
-    hands.press("Ctrl+Return")
+    page = at_event(window, user, *add_events(app, build_event(date(2027, 5, 13), "Paie")))
+    user.press("Ctrl+D")
+    user.press("Ctrl+Return")
     assert (page.panel.detail.row.title, page.panel.detail.row.starts_on) == ("Paie", date(2027, 6, 3))
 
 
 def test_duplicating_does_not_announce_a_copy_that_exists(
-    window: MainWindow, app: Application, hands: SimulatedUser
+    window: MainWindow, app: Application, user: SimulatedUser
 ) -> None:
     first, _copy = add_events(app, build_event(date(2027, 5, 13), "Paie"), build_event(date(2027, 6, 3), "Paie"))
-    at_event(window, hands, first)
-    hands.press("Ctrl+D")
+    at_event(window, user, first)
+    user.press("Ctrl+D")
     summary = QApplication.activeModalWidget().findChild(DatesSummary).count.text()
-    hands.press("Escape")
+    user.press("Escape")
     assert summary == "Aucun événement à créer. 1 événement existe déjà."
 
 
 def test_several_lines_are_duplicated_given_to_a_club_or_cancelled_at_once(
-    window: MainWindow, app: Application, hands: SimulatedUser
+    window: MainWindow, app: Application, user: SimulatedUser
 ) -> None:
     club = app.committees.save_committee(SaveCommittee(kind=CommitteeKind.CLUB, name="Club RH"))
     add_events(
         app, *(build_event(date(2027, 6, day), title) for day, title in ((8, "Paie"), (15, "Congés"), (22, "Autre")))
     )
     window.go_to(EventsRoute())
-    hands.wait()
+    user.wait()
     page: Any = window.current_page()
     window.show_page("event_list")
     page.list.setFocus()
-    hands.press("Home", "Shift+Down", "Ctrl+D", "Ctrl+Return")
+    user.press("Home", "Shift+Down", "Ctrl+D", "Ctrl+Return")
     assert [(row.title, row.starts_on) for row in coming(app)] == [
         ("Paie", date(2028, 6, 13)),
         ("Congés", date(2028, 6, 20)),
     ]
     page.list.setFocus()
-    hands.press("Ctrl+A")
+    user.press("Ctrl+A")
     menu = page.list.create_context_menu(page.list.selected_rows())
     page.record_actions.add_bulk_actions(menu, page.list.selected_rows(), page._loaded.groups)
     next(action for action in menu.findChild(QMenu).actions() if action.text() == "Club RH").trigger()
-    hands.wait()
-    hands.press("Del")
+    user.wait()
+    user.press("Del")
     assert {(row.body_id, row.state) for row in coming(app)} == {(club, EventState.CANCELLED)}
 
 
 def test_a_kind_named_in_the_settings_and_a_known_room_serve_the_next_event(
-    window: MainWindow, app: Application, hands: SimulatedUser
+    window: MainWindow, app: Application, user: SimulatedUser
 ) -> None:
     page = at_event(
-        window, hands, *add_events(app, build_event(date(2027, 6, 8), "Jury", address="2 rue Haute", at=time(9)))
+        window, user, *add_events(app, build_event(date(2027, 6, 8), "Jury", address="2 rue Haute", at=time(9)))
     )
     page.new_record()
     window.go_to(EventSettingsRoute())
-    hands.wait()
+    user.wait()
     settings: Any = QApplication.activeModalWidget()
     settings.section("events").kinds.add()
-    hands.type("Matinale")
-    hands.press("Ctrl+Return")
-    hands.click(settings.close_button)
+    user.type("Matinale")
+    user.press("Ctrl+Return")
+    user.click(settings.close_button)
     form = page.editor.form
     form.kind.setCurrentIndex(form.kind.findText("Matinale"))
     form.fields["title"].control.setText("IA")
     form.focus("place")
-    hands.type("lav")
-    hands.press("Down", "Return")
+    user.type("lav")
+    user.press("Down", "Return")
     assert form.fields["place"].message.startswith("Ce lieu est déjà réservé pour «\u00a0Jury\u00a0»")
     page.editor.submit()
-    hands.wait()
+    user.wait()
     detail = page.panel.detail
     assert (detail.row.kind_name, detail.row.place, detail.address, detail.row.city, detail.row.capacity) == (
         "Matinale",
@@ -172,7 +172,7 @@ def test_a_kind_named_in_the_settings_and_a_known_room_serve_the_next_event(
 
 
 def test_the_page_of_a_club_shows_who_comes_and_begins_its_next_event(
-    window: MainWindow, app: Application, hands: SimulatedUser
+    window: MainWindow, app: Application, user: SimulatedUser
 ) -> None:
     app.committees.save_committee(SaveCommittee(kind=CommitteeKind.COMMISSION, name="Commission Label"))
     club = app.committees.save_committee(SaveCommittee(kind=CommitteeKind.CLUB, name="Club RH", position=1))
@@ -181,69 +181,69 @@ def test_the_page_of_a_club_shows_who_comes_and_begins_its_next_event(
     )
     app.events.add_walk_in(RegisterParticipant(event_id=past, name="Hugo Delmas"))
     window.go_to(CommitteeRoute(body_id=club))
-    hands.wait()
+    user.wait()
     meetings: Any = window.current_page()
     group = meetings.group
     assert [(row.name, row.count) for row in group.tables["people"].shown_rows()] == [("Hugo Delmas", 1)]
     assert [row.title for row in group.tables["dates"].shown_rows()] == ["Paie"]
     group.parts.choose("dates")
-    hands.click(group.add)
-    hands.press("Ctrl+Return")
+    user.click(group.add)
+    user.press("Ctrl+Return")
     assert [(row.title, row.kind) for row in app.events.load_committee_events(club)][1:] == [
         ("Club RH", EventKind.CLUB)
     ]
 
 
 def test_clubs_and_phones_switched_off_show_nothing_and_an_event_keeps_its_club(
-    window: MainWindow, app: Application, hands: SimulatedUser
+    window: MainWindow, app: Application, user: SimulatedUser
 ) -> None:
     club = app.committees.save_committee(SaveCommittee(kind=CommitteeKind.CLUB, name="Club RH"))
     (event_id,) = add_events(app, build_event(NOW.date(), "Paie", at=time(18), body_id=club))
     for name in ("volunteering", "mobile_checkin"):
         app.association.set_feature_enabled(name, False)
-    hands.wait()
-    page = at_event(window, hands, event_id)
+    user.wait()
+    page = at_event(window, user, event_id)
     entries = " ".join(collect_menu_actions(page.build_current_record_menu()[1]))
     assert ("Club RH" in entries, "téléphones" in entries, page.panel.check_in.tools) == (False, False, [])
     assert [entry.second for entry in page.model.filtered_rows()] == [""]
     page.edit_record()
     assert "body_id" not in page.editor.form.fields
-    hands.type("Congés")
-    hands.press("Ctrl+Return")
+    user.type("Congés")
+    user.press("Ctrl+Return")
     assert (app.events.detail(event_id).row.title, app.events.detail(event_id).row.body_id) == ("Congés", club)
 
 
-def test_the_list_shows_a_whole_year_to_duplicate(window: MainWindow, app: Application, hands: SimulatedUser) -> None:
+def test_the_list_shows_a_whole_year_to_duplicate(window: MainWindow, app: Application, user: SimulatedUser) -> None:
     days = (date(2026, 3, 10), date(2027, 2, 9), date(2027, 6, 8))
-    page = at_event(window, hands, add_events(app, *(build_event(day, "Paie") for day in days))[-1])
+    page = at_event(window, user, add_events(app, *(build_event(day, "Paie") for day in days))[-1])
     assert not page.bar.span.isVisible()
     window.show_page("event_list")
     assert page.bar.span.isVisible()
     page.bar.span.choose("season")
     page.list.setFocus()
-    hands.press("Ctrl+A", "Ctrl+D", "Ctrl+Return")
+    user.press("Ctrl+A", "Ctrl+D", "Ctrl+Return")
     assert [row.starts_on for row in coming(app)] == [date(2028, 2, 8), date(2028, 6, 13)]
     assert (page.bar.month.text(), page.model.shown_count()) == ("2028", 2)
-    hands.click(page.bar.previous)
+    user.click(page.bar.previous)
     assert (page.bar.month.text(), page.model.shown_count()) == ("2027", 2)
     window.show_page("events")
     assert page.bar.month.text() == "février 2027"
 
 
 def test_repeating_an_event_again_counts_only_the_new_dates(
-    window: MainWindow, app: Application, hands: SimulatedUser
+    window: MainWindow, app: Application, user: SimulatedUser
 ) -> None:
     first, _second = add_events(app, *(build_event(date(2027, 10, day), "Chorale") for day in (7, 14)))
-    page = at_event(window, hands, first)
+    page = at_event(window, user, first)
     page.edit_record()
     form = page.editor.form
     assert form.frequency.currentText() == "Ne pas ajouter de dates"
     form.focus("frequency")
-    hands.press("Down", "Tab")
-    hands.type("14/10/2027")
+    user.press("Down", "Tab")
+    user.type("14/10/2027")
     assert form.series.count.text() == "Aucun événement à créer. 2 événements existent déjà."
-    hands.press("Ctrl+A")
-    hands.type("21/10/2027")
+    user.press("Ctrl+A")
+    user.type("21/10/2027")
     assert form.series.count.text() == "À créer\u00a0: 1 événement, le 21/10/2027. 2 événements existent déjà."
-    hands.press("Ctrl+Return")
+    user.press("Ctrl+Return")
     assert [row.starts_on.day for row in coming(app)] == [7, 14, 21]

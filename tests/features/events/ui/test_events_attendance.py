@@ -53,8 +53,8 @@ def screen(qtbot: QtBot, app_theme: Theme, app: Application) -> Iterator[Screen]
     shown.page.panel.check_in.tools[0].close_keeping()
 
 
-def open_door(screen: Screen, hands: SimulatedUser) -> MobileCheckInWindow:
-    hands.click(screen.page.panel.check_in.tools[0].button)
+def open_door(screen: Screen, user: SimulatedUser) -> MobileCheckInWindow:
+    user.click(screen.page.panel.check_in.tools[0].button)
     screen.settle()
     (window,) = screen.page.panel.check_in.tools[0].windows.values()
     return window
@@ -66,9 +66,9 @@ def assert_nothing_listens(door: MobileCheckInServer) -> None:
 
 
 def test_the_door_listens_as_long_as_its_window_is_open(
-    screen: Screen, hands: SimulatedUser, app: Application, clock: FixedClock
+    screen: Screen, user: SimulatedUser, app: Application, clock: FixedClock
 ) -> None:
-    window = open_door(screen, hands)
+    window = open_door(screen, user)
     panel = screen.page.panel
     door = window.server
     picture = window.code.grab().toImage().convertToFormat(QImage.Format.Format_RGBA8888)
@@ -83,11 +83,11 @@ def test_the_door_listens_as_long_as_its_window_is_open(
     assert window.silent.text().startswith("Téléphone 1 ne répond plus")
     for looked_at in (assert_accessible, assert_no_cut_text, assert_within_reach):
         looked_at(window)
-    hands.press("Esc")
+    user.press("Esc")
     assert (door.is_open, panel.check_in.tools[0].button.text()) == (True, "Pointage sur téléphone actif")
     assert panel.check_in.field.hasFocus()
-    assert open_door(screen, hands) is window
-    hands.click(window.close_button)
+    assert open_door(screen, user) is window
+    user.click(window.close_button)
     assert_nothing_listens(door)
     assert panel.check_in.tools[0].button.text() == "Pointer sur téléphone"
 
@@ -111,10 +111,10 @@ def test_a_place_that_a_telephone_frees_is_said_there_and_once_on_the_computer(
 
 
 def test_without_a_network_the_window_says_so_and_opens_once_there_is_one(
-    screen: Screen, hands: SimulatedUser, networks: list[tuple[str, str]]
+    screen: Screen, user: SimulatedUser, networks: list[tuple[str, str]]
 ) -> None:
     wifi = networks.pop()
-    window = open_door(screen, hands)
+    window = open_door(screen, user)
     assert (window.server, window.code.isVisible(), "connecté à aucun réseau" in window.trouble.text()) == (
         None,
         False,
@@ -131,9 +131,9 @@ def test_without_a_network_the_window_says_so_and_opens_once_there_is_one(
 
 
 def test_a_finished_event_fits_its_panel_during_phone_check_in(
-    screen: Screen, hands: SimulatedUser, app: Application, clock: FixedClock
+    screen: Screen, user: SimulatedUser, app: Application, clock: FixedClock
 ) -> None:
-    open_door(screen, hands)
+    open_door(screen, user)
     panel = screen.page.panel
     clock.instant += timedelta(days=1)
     app.events.register(RegisterParticipant(event_id=panel.detail.row.id, name="Léa Roy"))
@@ -142,47 +142,45 @@ def test_a_finished_event_fits_its_panel_during_phone_check_in(
     assert panel.check_in.minimumSizeHint().width() <= panel.scroller.viewport().width()
 
 
-def test_no_door_outlives_its_association(opened: MainWindow) -> None:
-    page, detail = find_training(opened)
+def test_no_door_outlives_its_association(demo_window: MainWindow) -> None:
+    page, detail = find_training(demo_window)
     button = page.panel.check_in.tools[0]
     button.set_event(detail.row)
     button.open_mobile_checkin()
-    settle(opened)
+    settle(demo_window)
     door = button.windows[detail.row.id].server
-    opened.close_pages()
+    demo_window.close_pages()
     assert_nothing_listens(door)
     QCoreApplication.sendPostedEvents(None, QEvent.Type.DeferredDelete)
 
 
-def test_a_badge_is_scanned_at_the_laptop(screen: Screen, hands: SimulatedUser, app: Application) -> None:
+def test_a_badge_is_scanned_at_the_laptop(screen: Screen, user: SimulatedUser, app: Application) -> None:
     panel = screen.page.panel
-    hands.type(app.attendance.build_badges(panel.detail.row.id).badges[0].token, into=panel.check_in.field)
-    hands.press("Return")
+    user.type(app.attendance.build_badges(panel.detail.row.id).badges[0].token, into=panel.check_in.field)
+    user.press("Return")
     screen.settle()
     assert panel.check_in.result.text.text().startswith("Zoé Aubert\u00a0: présence notée")
 
 
-def test_the_signed_sheet_is_typed_with_arrows_and_space(
-    screen: Screen, hands: SimulatedUser, app: Application
-) -> None:
-    hands.click(screen.page.panel.half_days)
+def test_the_signed_sheet_is_typed_with_arrows_and_space(screen: Screen, user: SimulatedUser, app: Application) -> None:
+    user.click(screen.page.panel.half_days)
     screen.settle()
     dialog = screen.page.window().findChild(HalfDaysDialog)
-    hands.press("Space", "Down", "Space")  # everybody this morning, but the first
+    user.press("Space", "Down", "Space")  # everybody this morning, but the first
     screen.settle()
     detail = dialog.grid.presences.detail
     assert {row.name: len(detail.attended[row.id]) for row in detail.people} == {"Zoé Aubert": 0, "Paul Martin": 1}
-    hands.press("Right", "Space")
+    user.press("Right", "Space")
     screen.settle()
     assert dialog.problems.isVisible(), "the afternoon has not begun"
     assert dialog.grid.presences.detail == detail
-    hands.press("Esc")
+    user.press("Esc")
 
 
 def test_the_firewall_is_explained_when_no_phone_has_connected_after_a_minute(
-    screen: Screen, hands: SimulatedUser, clock: FixedClock
+    screen: Screen, user: SimulatedUser, clock: FixedClock
 ) -> None:
-    window = open_door(screen, hands)
+    window = open_door(screen, user)
     for seconds, is_explained in ((59, False), (1, True)):
         clock.instant += timedelta(seconds=seconds)
         window.refresh()

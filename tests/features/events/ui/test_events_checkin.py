@@ -75,134 +75,134 @@ def result_text(door: EventCheckInPanel) -> str:
     return f"{door.result.text.text()} / {door.result.detail.text()}".replace("\u00a0", " ")
 
 
-def scan(hands: SimulatedUser, text: str) -> None:
+def scan(user: SimulatedUser, text: str) -> None:
     """Type the text and press Return, as a barcode scanner does."""
-    hands.type(text)
-    hands.press("Return")
+    user.type(text)
+    user.press("Return")
 
 
 @pytest.mark.quick
 def test_the_card_that_the_program_prints_checks_its_bearer_in(
-    screen: Screen, hands: SimulatedUser, app: Application
+    screen: Screen, user: SimulatedUser, app: Application
 ) -> None:
     door = screen.page.panel.check_in
-    hands.click(door.field)
+    user.click(door.field)
     (card,) = (card for card in app.cards.draft().cards if card.name == "Quai Libre")
-    scan(hands, build_card_code(app.association.detail().card_key, card.number, card.valid_until))
+    scan(user, build_card_code(app.association.detail().card_key, card.number, card.valid_until))
     assert result_text(door).startswith("Yasmine Toumi : présence notée / Quai Libre · arrivée à 8 h 40")
     assert door.field.text() == ""
 
 
 def test_an_old_card_and_a_forged_one_are_refused_with_the_reason(
-    screen: Screen, hands: SimulatedUser, app: Application
+    screen: Screen, user: SimulatedUser, app: Application
 ) -> None:
     door = screen.page.panel.check_in
     key = app.association.detail().card_key
-    hands.click(door.field)
-    scan(hands, build_card_code(key, "0042", date(2025, 12, 31)))
+    user.click(door.field)
+    scan(user, build_card_code(key, "0042", date(2025, 12, 31)))
     assert result_text(door).startswith("Cette carte a expiré le 31 décembre 2025. Cherchez la personne par son nom.")
-    scan(hands, "ASSO1|M0042|20271231|AAAAAAAAAAAAAAAA")
+    scan(user, "ASSO1|M0042|20271231|AAAAAAAAAAAAAAAA")
     assert result_text(door).startswith("Ce QR code n’est pas reconnu")
     assert screen.page.panel.detail is not None
     assert screen.page.panel.detail.row.counts.present == 0
 
 
 def test_a_card_that_is_not_on_the_list_never_opens_a_menu_that_the_next_one_would_choose_from(
-    screen: Screen, hands: SimulatedUser, app: Application
+    screen: Screen, user: SimulatedUser, app: Application
 ) -> None:
     door = screen.page.panel.check_in
     key = app.association.detail().card_key
-    hands.click(door.field)
-    scan(hands, build_card_code(key, "0043-01", date(2027, 12, 31)))
+    user.click(door.field)
+    scan(user, build_card_code(key, "0043-01", date(2027, 12, 31)))
     assert result_text(door) == "Hugo Delmas n’est pas sur la liste / Abeille IA"
-    scan(hands, build_card_code(key, "0043", date(2027, 12, 31)))
+    scan(user, build_card_code(key, "0043", date(2027, 12, 31)))
     assert (
         result_text(door) == "Personne n’est inscrit au nom d’Abeille IA / Appuyez sur Entrée pour choisir la personne."
     )
-    scan(hands, build_card_code(key, "0042", date(2027, 12, 31)))
+    scan(user, build_card_code(key, "0042", date(2027, 12, 31)))
     assert result_text(door).startswith("Yasmine Toumi : présence notée")
-    scan(hands, build_card_code(key, "0043-01", date(2027, 12, 31)))
-    hands.click(door.result.next)
+    scan(user, build_card_code(key, "0043-01", date(2027, 12, 31)))
+    user.click(door.result.next)
     assert result_text(door).startswith("Hugo Delmas : présence notée")
     assert not [menu for menu in door.findChildren(QMenu) if menu.isVisible()]
 
 
 def test_two_cards_in_a_row_are_two_people_on_a_slow_computer_too(
-    screen: Screen, hands: SimulatedUser, app: Application
+    screen: Screen, user: SimulatedUser, app: Application
 ) -> None:
     door = screen.page.panel.check_in
     key = app.association.detail().card_key
     person = app.events.search_people("Delmas")[0].person_id
     company = app.events.search_people("Delmas")[0].organisation_id
     app.events.register(RegisterParticipant(event_id=1, person_id=person, organisation_id=company))
-    hands.click(door.field)
-    with hands.slow_computer():
+    user.click(door.field)
+    with user.slow_computer():
         for number in ("0042", "0043-01"):
-            scan(hands, build_card_code(key, number, date(2027, 12, 31)))
-        hands.type("ma")
-    hands.wait()
+            scan(user, build_card_code(key, number, date(2027, 12, 31)))
+        user.type("ma")
+    user.wait()
     assert [row.state for row in app.events.registrations(1)] == [RegistrationState.PRESENT] * 2
     assert door.field.text() == "ma"
 
 
-def test_a_member_number_is_no_guest(screen: Screen, hands: SimulatedUser) -> None:
+def test_a_member_number_is_no_guest(screen: Screen, user: SimulatedUser) -> None:
     door = screen.page.panel.check_in
-    hands.click(door.field)
-    scan(hands, "42")
+    user.click(door.field)
+    scan(user, "42")
     assert result_text(door).startswith("Yasmine Toumi : présence notée")
-    scan(hands, "33")
+    scan(user, "33")
     assert result_text(door).startswith("Aucun adhérent n’a le numéro « 33 »")
 
 
-def test_the_cursor_is_where_names_are_typed(screen: Screen, hands: SimulatedUser) -> None:
+def test_the_cursor_is_where_names_are_typed(screen: Screen, user: SimulatedUser) -> None:
     screen.page.show_record(2)
-    hands.wait()
-    hands.type("Inès")
+    user.wait()
+    user.type("Inès")
     assert screen.page.panel.check_in.field.text() == "Inès"
 
 
 def test_the_place_that_passes_on_is_told_with_the_way_to_say_so(
-    screen: Screen, hands: SimulatedUser, monkeypatch: pytest.MonkeyPatch
+    screen: Screen, user: SimulatedUser, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     opened: list[object] = []
     monkeypatch.setattr(screen.context, "go_to", opened.append)
     screen.page.show_record(2)
-    hands.wait()
+    user.wait()
     door = screen.page.panel.check_in
-    hands.click(door.field)
-    hands.press("Down", "Delete")  # from the field into the list, then « Suppr »
+    user.click(door.field)
+    user.press("Down", "Delete")  # from the field into the list, then « Suppr »
     assert result_text(door) == "La place libérée est attribuée à Hugo Delmas / 05 45 00 00 00 · hugo@abeille.example"
     assert_no_cut_text(screen.page)
-    hands.click(door.result.next)
+    user.click(door.result.next)
     (hugo,) = (row.id for row in door.model.rows if row.name == "Hugo Delmas")
     assert opened == [WriteToParticipantsRoute(2, "registration", (hugo,))]
 
 
 def test_who_received_a_place_is_no_longer_named_once_that_was_undone(
-    screen: Screen, hands: SimulatedUser, app: Application
+    screen: Screen, user: SimulatedUser, app: Application
 ) -> None:
     screen.page.show_record(2)
-    hands.wait()
+    user.wait()
     door = screen.page.panel.check_in
-    hands.click(door.field)
-    hands.press("Down", "Delete")
+    user.click(door.field)
+    user.press("Down", "Delete")
     assert result_text(door).startswith("La place libérée est attribuée à Hugo Delmas")
     assert door.result.isVisible()
     app.undo()
-    hands.wait()
+    user.wait()
     assert not door.result.isVisible()
 
 
-def test_three_pasted_lines_are_three_people(screen: Screen, hands: SimulatedUser, app: Application) -> None:
+def test_three_pasted_lines_are_three_people(screen: Screen, user: SimulatedUser, app: Application) -> None:
     event_id = app.events.create_event(
         CreateEvent(title="Visite", starts_on=date(2027, 6, 9), starts=time(9), ends_on=date(2027, 6, 9), ends=time(11))
     )
     screen.page.show_record(event_id)
-    hands.wait()
+    user.wait()
     QGuiApplication.clipboard().setText(
         "Paul Martin, Atelier du Marais\nJulie Petit, Quai Libre\nMarc Fontanel, Dioptrix"
     )
-    hands.press("Ctrl+V", "Ctrl+Return")
+    user.press("Ctrl+V", "Ctrl+Return")
     assert app.history(limit=1)[0].label.startswith("3 personnes inscrites")
     assert screen.page.panel.detail is not None
     assert [
@@ -216,12 +216,12 @@ def test_three_pasted_lines_are_three_people(screen: Screen, hands: SimulatedUse
     ]
 
 
-def test_a_list_pasted_on_the_day_registers_people_and_lets_nobody_arrive(screen: Screen, hands: SimulatedUser) -> None:
+def test_a_list_pasted_on_the_day_registers_people_and_lets_nobody_arrive(screen: Screen, user: SimulatedUser) -> None:
     door = screen.page.panel.check_in
     assert door.is_check_in
-    hands.click(door.field)
+    user.click(door.field)
     QGuiApplication.clipboard().setText("Bonjour Sylvie,\nPaul Martin + 1\ntoumi yasmine\ndelmas hugo")
-    hands.press("Ctrl+V", "Ctrl+Return")
+    user.press("Ctrl+V", "Ctrl+Return")
     assert screen.page.panel.detail is not None
     assert [registration.name for registration in screen.page.panel.detail.registrations] == [
         "Accompagnant de Paul Martin",
@@ -233,21 +233,21 @@ def test_a_list_pasted_on_the_day_registers_people_and_lets_nobody_arrive(screen
     assert (counts.present, counts.expected) == (0, 4)
 
 
-def test_who_is_noted_afterwards_was_there(screen: Screen, hands: SimulatedUser, clock: FixedClock) -> None:
+def test_who_is_noted_afterwards_was_there(screen: Screen, user: SimulatedUser, clock: FixedClock) -> None:
     clock.instant += timedelta(days=3)
     screen.page.activate()
-    hands.wait()
+    user.wait()
     door = screen.page.panel.check_in
-    hands.click(door.field)
-    scan(hands, "toumi")
+    user.click(door.field)
+    scan(user, "toumi")
     assert result_text(door) == "Yasmine Toumi : présence notée / Quai Libre"
 
 
-def test_a_mistyped_name_is_offered_after_the_guest(screen: Screen, hands: SimulatedUser) -> None:
+def test_a_mistyped_name_is_offered_after_the_guest(screen: Screen, user: SimulatedUser) -> None:
     """Entrée adds who was typed; the near name is there for the eyes."""
     door = screen.page.panel.check_in
-    hands.type("hugo delmass", into=door.field)
-    hands.press("Return")
+    user.type("hugo delmass", into=door.field)
+    user.press("Return")
     (menu,) = (menu for menu in door.findChildren(QMenu) if menu.isVisible())
     guest, heading, near = (action for action in menu.actions() if not action.isSeparator())
     assert "hugo delmass" in guest.text()
@@ -257,30 +257,30 @@ def test_a_mistyped_name_is_offered_after_the_guest(screen: Screen, hands: Simul
 
 @pytest.mark.parametrize("first", ["hugo delmass", "elmas", "abeille"])
 def test_entree_takes_nobody_who_was_offered_for_the_name_before(
-    screen: Screen, hands: SimulatedUser, app: Application, first: str
+    screen: Screen, user: SimulatedUser, app: Application, first: str
 ) -> None:
     """With forty people waiting nobody looks whether a list opened: the next name is typed at once."""
     door = screen.page.panel.check_in
-    hands.click(door.field)
-    scan(hands, first)
+    user.click(door.field)
+    scan(user, first)
     assert [menu for menu in door.findChildren(QMenu) if menu.isVisible()]
-    scan(hands, "toumi")
+    scan(user, "toumi")
     assert result_text(door).startswith("Yasmine Toumi : présence notée")
     assert screen.page.panel.detail is not None
     assert len(screen.page.panel.detail.registrations) == 1
-    scan(hands, "abeille")
-    scan(hands, " caron")
-    hands.press("Return")
+    scan(user, "abeille")
+    scan(user, " caron")
+    user.press("Return")
     assert result_text(door).startswith("Léa Caron : présence notée"), "after a space the same name goes on"
 
 
-def test_somebody_else_may_bear_the_name_of_who_is_here(screen: Screen, hands: SimulatedUser) -> None:
+def test_somebody_else_may_bear_the_name_of_who_is_here(screen: Screen, user: SimulatedUser) -> None:
     door = screen.page.panel.check_in
-    hands.click(door.field)
+    user.click(door.field)
     for _twice in range(2):
-        scan(hands, "toumi")
+        scan(user, "toumi")
     assert "déjà pointée" in result_text(door)
-    hands.click(door.result.next)
+    user.click(door.result.next)
     (menu,) = (menu for menu in door.findChildren(QMenu) if menu.isVisible())
     assert [action.text() for action in menu.actions() if action.text()] == [
         "Yasmine Toumi · Quai Libre",
@@ -288,49 +288,49 @@ def test_somebody_else_may_bear_the_name_of_who_is_here(screen: Screen, hands: S
     ]
 
 
-def test_a_guest_name_without_a_letter_is_refused_and_stays_in_the_field(screen: Screen, hands: SimulatedUser) -> None:
+def test_a_guest_name_without_a_letter_is_refused_and_stays_in_the_field(screen: Screen, user: SimulatedUser) -> None:
     door = screen.page.panel.check_in
-    hands.click(door.field)
-    scan(hands, "%_*(")
+    user.click(door.field)
+    scan(user, "%_*(")
     (menu,) = (menu for menu in door.findChildren(QMenu) if menu.isVisible())
-    hands.click(menu, menu.actionGeometry(menu.actions()[-1]).center())
+    user.click(menu, menu.actionGeometry(menu.actions()[-1]).center())
     assert door.field.text() == "%_*("
     assert "n’est pas un nom" in result_text(door)
 
 
-def test_the_door_names_who_is_registered_under_a_near_name(screen: Screen, hands: SimulatedUser) -> None:
+def test_the_door_names_who_is_registered_under_a_near_name(screen: Screen, user: SimulatedUser) -> None:
     door = screen.page.panel.check_in
-    hands.type("yasmine tumi", into=door.field)
+    user.type("yasmine tumi", into=door.field)
     assert door.empty.text().endswith("Noms proches\u00a0: Yasmine Toumi")
 
 
 def test_a_name_that_is_typed_over_the_people_is_not_taken_for_the_chosen_one(
-    screen: Screen, app: Application, hands: SimulatedUser
+    screen: Screen, app: Application, user: SimulatedUser
 ) -> None:
     door = screen.page.panel.check_in
     event_id = door.controller.detail.row.id
     app.events.register(RegisterParticipant(event_id=event_id, name="Zoé Ozanne"))
-    hands.wait()
+    user.wait()
     door.people.select_id(next(row.id for row in door.model.rows if "Toumi" in row.name))
     door.window().activateWindow()
     door.people.setFocus()
-    hands.wait()
-    hands.type("oza")
-    hands.press("Return")
+    user.wait()
+    user.type("oza")
+    user.press("Return")
     assert [row.name for row in app.events.registrations(event_id) if row.state == "present"] == ["Zoé Ozanne"]
 
 
 def test_a_signed_sheet_is_gone_down_with_the_space_bar_in_its_own_order(
-    qtbot: QtBot, app_theme: Theme, hands: SimulatedUser, app: Application
+    qtbot: QtBot, app_theme: Theme, user: SimulatedUser, app: Application
 ) -> None:
     past = app.events.create_event(CreateEvent(title="Tôt", starts_on=DAY, starts=time(6), ends_on=DAY, ends=time(7)))
     for name in ("Alice Zeller", "Bruno Martin", "Zoé Aubert"):
         app.events.register(RegisterParticipant(event_id=past, name=name))
     page = show(qtbot, app_theme, app).page
     page.go_to(EventRoute(past))
-    hands.wait(300)
-    hands.click(page.panel.check_in.field)
-    hands.press("Down", "Space", "Down", "Space")
+    user.wait(300)
+    user.click(page.panel.check_in.field)
+    user.press("Down", "Space", "Down", "Space")
     assert [
         (registration.name, registration.state is RegistrationState.PRESENT)
         for registration in page.panel.check_in.model.shown_rows()
@@ -339,12 +339,12 @@ def test_a_signed_sheet_is_gone_down_with_the_space_bar_in_its_own_order(
         ("Bruno Martin", False),
         ("Alice Zeller", True),
     ]
-    hands.press("Home", "Space", "Space", "Space")
+    user.press("Home", "Space", "Space", "Space")
     assert app.events.detail(past).row.counts.present == 3, "who was present stays so"
 
 
 def test_who_came_for_the_morning_is_checked_in_again_after_lunch(
-    screen: Screen, hands: SimulatedUser, app: Application, clock: FixedClock
+    screen: Screen, user: SimulatedUser, app: Application, clock: FixedClock
 ) -> None:
     """A double click on who is present takes the arrival back: there is none yet for this half-day."""
     day = {"starts_on": app.today, "starts": time(9), "ends_on": app.today, "ends": time(17)}
@@ -352,17 +352,17 @@ def test_who_came_for_the_morning_is_checked_in_again_after_lunch(
     luc = app.events.add_walk_in(RegisterParticipant(event_id=event_id, name="Luc Roy")).registration_id
     clock.instant += timedelta(hours=5)
     screen.page.show_record(event_id)
-    hands.wait()
+    user.wait()
     door = screen.page.panel.check_in
     door.controller.withdraw_check_in(luc)
-    hands.wait()
-    hands.click(door.result.next)
-    hands.wait()
+    user.wait()
+    user.click(door.result.next)
+    user.wait()
     assert len(app.attendance.detail(event_id).attended[luc]) == 2
 
 
 def test_a_low_panel_shows_its_people_and_opens_on_who_was_looked_for(
-    qtbot: QtBot, app_theme: Theme, hands: SimulatedUser, app: Application
+    qtbot: QtBot, app_theme: Theme, user: SimulatedUser, app: Application
 ) -> None:
     (event_id,) = app.events.add_events_in_bulk([event(DAY + timedelta(days=7), "Dîner", EventKind.OTHER, hour=19)])
     for end in "abcdefgh":
@@ -370,13 +370,13 @@ def test_a_low_panel_shows_its_people_and_opens_on_who_was_looked_for(
     ids = sorted(registration.id for registration in app.events.registrations(event_id))
     page = show(qtbot, app_theme, app, (910, 420)).page
     page.go_to(EventRoute(event_id, ids[-1]))
-    hands.wait(300)
+    user.wait(300)
     people = page.panel.check_in.people
     bar = page.panel.scroller.verticalScrollBar()
     assert (people.current_row().id, bar.maximum()) == (ids[-1], 0)
     assert people.viewport().rect().contains(people.visualRect(people.currentIndex()).center())
     assert (list_height := people.height()) >= 88
-    hands.click(page.panel.details)
+    user.click(page.panel.details)
     assert people.height() < list_height
-    hands.type("luc", page.panel.check_in.field)
+    user.type("luc", page.panel.check_in.field)
     assert people.height() == list_height

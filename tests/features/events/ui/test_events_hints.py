@@ -39,21 +39,21 @@ def plain(text: str) -> str:
     ],
 )
 def test_a_doubtful_day_is_told_while_it_is_typed_and_once_it_is_recorded(
-    screen: Screen, hands: SimulatedUser, app: Application, typed: str, expected: str
+    screen: Screen, user: SimulatedUser, app: Application, typed: str, expected: str
 ) -> None:
     """An event in the past or on a public holiday is made, and said."""
     changes: list[Changes] = []
     app.changes.subscribe(changes.append)
     screen.page.new_record()
     screen.settle()
-    hands.type("Vœux")
+    user.type("Vœux")
     field = screen.page.editor.form.fields["starts_on"]
-    hands.click(field.control)
-    hands.press("Ctrl+A")
-    hands.type(typed)
-    hands.press("Tab")
+    user.click(field.control)
+    user.press("Ctrl+A")
+    user.type(typed)
+    user.press("Tab")
     assert plain(field.message) == expected
-    hands.press("Ctrl+Return")
+    user.press("Ctrl+Return")
     screen.settle()
     assert [plain(text) for change in changes for text in change.notices] == ([expected] if expected else [])
     assert [row.title for row in app.events.year_rows(int(typed[-4:]))] == ["Vœux"]

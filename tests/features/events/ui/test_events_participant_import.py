@@ -75,13 +75,13 @@ def visible_dialog() -> QDialog:
     return dialog
 
 
-def drop(file: Path, on: QWidget, hands: SimulatedUser) -> ParticipantImportDialog:
+def drop(file: Path, on: QWidget, user: SimulatedUser) -> ParticipantImportDialog:
     data = QMimeData()
     how = (Qt.MouseButton.LeftButton, Qt.KeyboardModifier.NoModifier)
     data.setUrls([QUrl.fromLocalFile(str(file))])
     QApplication.sendEvent(on, QDragEnterEvent(on.rect().center(), Qt.DropAction.CopyAction, data, *how))
     QApplication.sendEvent(on, QDropEvent(QPointF(on.rect().center()), Qt.DropAction.CopyAction, data, *how))
-    hands.wait()
+    user.wait()
     dialog = visible_dialog()
     assert isinstance(dialog, ParticipantImportDialog)
     return dialog
@@ -89,76 +89,76 @@ def drop(file: Path, on: QWidget, hands: SimulatedUser) -> ParticipantImportDial
 
 @pytest.mark.parametrize("size", [(1366, 719), (911, 485)])
 def test_a_dropped_file_is_registered_in_two_keys_and_brings_nothing_the_second_time(
-    screen: Screen, hands: SimulatedUser, app: Application, tmp_path: Path, size: tuple[int, int]
+    screen: Screen, user: SimulatedUser, app: Application, tmp_path: Path, size: tuple[int, int]
 ) -> None:
     gone_to: list[object] = []
     screen.context.go_to = gone_to.append
     screen.page.resize(*size)
     file = write_ticket_file(tmp_path, HELLOASSO, *TWELVE_TICKETS)
-    dialog = drop(file, screen.page.panel, hands)
+    dialog = drop(file, screen.page.panel, user)
     assert dialog.choices.title.text() == "Quel Julien Marchand\u202f?"
     assert dialog.record.text() == "Inscrire 8 personnes"
     assert_no_cut_text(dialog, allow_elided=True)
     assert_within_reach(dialog)
     assert_accessible(dialog)
-    hands.type("é")  # 2, on a French keyboard
-    hands.press("Return")
+    user.type("é")  # 2, on a French keyboard
+    user.press("Return")
     assert (dialog.record.text(), app.events.registrations(1)) == ("Inscrire 9 personnes", ())
     last = app.history(limit=1)[0].id
-    with hands.slow_computer():
-        hands.press("Ctrl+Return", "Ctrl+Return")
+    with user.slow_computer():
+        user.press("Ctrl+Return", "Ctrl+Return")
     rows = registrations_by_name(app, 1)
     assert (app.history(limit=1)[0].id, len(rows)) == (last + 1, 9)
     assert rows["Julien Marchand"].organisation_name == "Corail Interactive"
     assert gone_to == [WriteToParticipantsRoute(1, "registration", tuple(sorted(row.id for row in rows.values())))]
-    again = drop(file, screen.page.panel.check_in.field, hands)
+    again = drop(file, screen.page.panel.check_in.field, user)
     assert (again.empty.title.text().split()[:8], again.record.isEnabled()) == (
         ["Rien", "de", "nouveau", "dans", "cette", "liste", "depuis", "le"],
         False,
     )
-    hands.press("Esc")
+    user.press("Esc")
 
 
 def test_a_pasted_text_is_coloured_follows_what_is_typed_and_outlives_echap(
-    screen: Screen, hands: SimulatedUser
+    screen: Screen, user: SimulatedUser
 ) -> None:
     QGuiApplication.clipboard().setText("Bonjour 😀\nNadia Nasri\n")
-    hands.press("Ctrl+V")
-    hands.type("Paul Martin")
-    hands.press("Esc")
+    user.press("Ctrl+V")
+    user.type("Paul Martin")
+    user.press("Esc")
     screen.page.activateWindow()
-    hands.click(screen.page.panel.check_in.field)
-    hands.press("Ctrl+V")
+    user.click(screen.page.panel.check_in.field)
+    user.press("Ctrl+V")
     dialog = visible_dialog()
     assert isinstance(dialog, ParticipantImportDialog)
     coloured = [selection.cursor.selectedText() for selection in dialog.pasted.edit.extraSelections()]
     assert (coloured, dialog.record.text()) == (["Nadia Nasri", "Paul Martin"], "Inscrire 2 personnes")
-    hands.press("Tab", "Space")
+    user.press("Tab", "Space")
     assert dialog.record.text() == "Inscrire 1 personne"
     table = dialog.findChild(ParticipantPreviewTable)
     assert sorted(map(table._format_action, table.shown_rows())) == ["Ignoré (non coché)", "Inscrire"]
     dialog.pasted.edit.clear()
-    hands.wait(200)
+    user.wait(200)
     assert (dialog.empty.title.text(), dialog.record.isEnabled()) == ("Aucune personne dans ce texte", False)
-    hands.press("Esc")
+    user.press("Esc")
 
 
 @pytest.mark.parametrize("size", [(1366, 719), (911, 485)])
 def test_the_text_stays_in_sight_of_who_chooses_a_namesake(
-    screen: Screen, hands: SimulatedUser, size: tuple[int, int]
+    screen: Screen, user: SimulatedUser, size: tuple[int, int]
 ) -> None:
     screen.page.resize(*size)
     screen.page.panel.check_in.field.setFocus()
     QGuiApplication.clipboard().setText("Julien Marchand\n" + "\n" * 40 + "Paul Martin")
-    hands.press("Ctrl+V")
+    user.press("Ctrl+V")
     dialog = visible_dialog()
     assert [widget.isVisible() for widget in (dialog.pasted, dialog.table, dialog.choices)] == [True] * 3
     assert dialog.pasted.edit.firstVisibleBlock().text() == "Julien Marchand"
     assert not dialog.table.horizontalScrollBar().maximum()
     assert_within_reach(dialog)
-    hands.type("12")
+    user.type("12")
     assert dialog.current_step().participant.organisation_name == "Corail Interactive", "a choice can be put right"
-    hands.press("Esc")
+    user.press("Esc")
 
 
 @pytest.mark.parametrize(
@@ -190,41 +190,39 @@ def test_the_bar_of_a_coming_event_shows_the_places_taken(screen: Screen, app: A
     assert [colour == filled[0] for colour in filled] == [True, False, True, True]
 
 
-def test_a_new_contact_is_the_same_typed_or_pasted(screen: Screen, hands: SimulatedUser, app: Application) -> None:
-    hands.type("Paul Ravel, Corail Interactive")
-    hands.press("Return")
+def test_a_new_contact_is_the_same_typed_or_pasted(screen: Screen, user: SimulatedUser, app: Application) -> None:
+    user.type("Paul Ravel, Corail Interactive")
+    user.press("Return")
     assert visible_dialog().record.text() == "Inscrire 1 personne"
-    hands.press("Ctrl+Return")
+    user.press("Ctrl+Return")
     row = registrations_by_name(app, 1)["Paul Ravel"]
     assert row.person_id in [contact.person_id for contact in app.members.member(row.organisation_id).contacts]
 
 
 def test_tickets_that_another_event_has_and_a_refund_left_unticked_are_told(
-    screen: Screen, hands: SimulatedUser, app: Application, tmp_path: Path
+    screen: Screen, user: SimulatedUser, app: Application, tmp_path: Path
 ) -> None:
     app.events.register(RegisterParticipant(event_id=1, name="Yves Lebrun", email="yves@courriel.example"))
     other = app.events.create_event(draft("Soirée", date(2027, 6, 22)))
     app.tickets.import_participants(build_list_import(other, HELLOASSO, TWELVE_TICKETS[2]))
     assert not app.tickets.preview_import(build_list_import(other, HELLOASSO, TWELVE_TICKETS[2])).elsewhere
     screen.settle()
-    dialog = drop(
-        write_ticket_file(tmp_path, HELLOASSO, TWELVE_TICKETS[2], TWELVE_TICKETS[9]), screen.page.panel, hands
-    )
+    dialog = drop(write_ticket_file(tmp_path, HELLOASSO, TWELVE_TICKETS[2], TWELVE_TICKETS[9]), screen.page.panel, user)
     assert any("Soirée" in widget.text() for widget in dialog.problem.findChildren(QLabel) if widget.isVisible())
     assert dialog.footer_hint.whole_text().startswith("1 personne s’est désistée")
-    hands.press("Esc")
+    user.press("Esc")
 
 
-def test_a_file_without_headers_shows_its_columns_first(screen: Screen, hands: SimulatedUser, tmp_path: Path) -> None:
-    dialog = drop(write_ticket_file(tmp_path, "Nadia Nasri;Cobalt", "Paul Martin;Marais"), screen.page.panel, hands)
+def test_a_file_without_headers_shows_its_columns_first(screen: Screen, user: SimulatedUser, tmp_path: Path) -> None:
+    dialog = drop(write_ticket_file(tmp_path, "Nadia Nasri;Cobalt", "Paul Martin;Marais"), screen.page.panel, user)
     assert dialog.record.text() == "Continuer"
-    hands.press("Ctrl+Return")
+    user.press("Ctrl+Return")
     assert dialog.record.text() == "Inscrire 2 personnes"
-    hands.press("Esc")
+    user.press("Esc")
 
 
 def test_unknown_answer_is_explained_before_registering_and_kept_in_the_draft(
-    screen: Screen, hands: SimulatedUser, tmp_path: Path
+    screen: Screen, user: SimulatedUser, tmp_path: Path
 ) -> None:
     lines = (
         "Nom;Société;Viendrez-vous ?",
@@ -234,69 +232,69 @@ def test_unknown_answer_is_explained_before_registering_and_kept_in_the_draft(
         "Luc Roy;Cobalt;Oui",
     )
     file = write_ticket_file(tmp_path, *lines)
-    dialog = drop(file, screen.page.panel, hands)
+    dialog = drop(file, screen.page.panel, user)
     (chooser,) = dialog.questions.choosers.values()
     assert (dialog.record.isEnabled(), chooser.hasFocus()) == (False, True)
     chooser.choose("coming")
-    hands.wait()
+    user.wait()
     assert (dialog.record.isEnabled(), dialog.record.text()) == (True, "Inscrire 2 personnes")
     assert dialog.choices.title.text().split() == ["Travaille", "chez", "Cobalt", "Sécurité", "?"]
-    hands.press("Esc")
-    dialog = drop(file, screen.page.panel, hands)
+    user.press("Esc")
+    dialog = drop(file, screen.page.panel, user)
     assert (dialog.record.isEnabled(), dialog.record.text()) == (True, "Inscrire 2 personnes")
-    hands.press("Esc")
+    user.press("Esc")
 
 
-def test_doubtful_column_of_pasted_cells_is_checked_first(screen: Screen, hands: SimulatedUser) -> None:
+def test_doubtful_column_of_pasted_cells_is_checked_first(screen: Screen, user: SimulatedUser) -> None:
     text = "Nom\tPrésence au repas\tPrésence à la réunion\nNadia Nasri\tNon\tOui\nPaul Martin\tOui\tOui"
     dialog = ParticipantImportDialog(screen.page, screen.context, 1, text).begin()
-    hands.wait()
+    user.wait()
     assert dialog.record.text() == "Continuer"
     dialog.column_mapping.set_keys(("name", "question", "attends"))
-    hands.press("Ctrl+Return")
+    user.press("Ctrl+Return")
     assert dialog.record.text() == "Inscrire 2 personnes"
-    hands.press("Esc")
+    user.press("Esc")
 
 
-def test_tickets_imported_as_members_ask_for_their_event(screen: Screen, hands: SimulatedUser, tmp_path: Path) -> None:
+def test_tickets_imported_as_members_ask_for_their_event(screen: Screen, user: SimulatedUser, tmp_path: Path) -> None:
     gone_to: list[object] = []
     screen.context.go_to = gone_to.append
     open_member_import(screen.page, screen.context, write_ticket_file(tmp_path, HELLOASSO, *TWELVE_TICKETS))
-    hands.wait()
-    hands.click(visible_dialog().elsewhere)
+    user.wait()
+    user.click(visible_dialog().elsewhere)
     assert visible_dialog().windowTitle() == "Pour quel événement\u202f?"
-    hands.press("Return")
+    user.press("Return")
     assert (type(visible_dialog()), gone_to) == (ParticipantImportDialog, [EventRoute(1)])
-    hands.press("Esc")
+    user.press("Esc")
 
 
 def test_a_misspelt_name_is_corrected_by_f2_with_its_price(
-    screen: Screen, hands: SimulatedUser, app: Application
+    screen: Screen, user: SimulatedUser, app: Application
 ) -> None:
     app.tickets.import_participants(ImportParticipants(event_id=1, text="Nadya Nasry"))
-    hands.wait()
-    hands.press("Down", "F2")
-    hands.type("Nadia Nasri")
-    hands.press("Ctrl+Return")
+    user.wait()
+    user.press("Down", "F2")
+    user.type("Nadia Nasri")
+    user.press("Ctrl+Return")
     (row,) = app.events.registrations(1)
     assert (row.name, row.organisation_name, row.price) == ("Nadia Nasri", "Cobalt Sécurité", 45)
 
 
 def test_the_door_says_what_is_left_to_pay_and_notes_it(
-    screen: Screen, hands: SimulatedUser, app: Application, clock: FixedClock
+    screen: Screen, user: SimulatedUser, app: Application, clock: FixedClock
 ) -> None:
     app.tickets.import_participants(build_list_import(1, HELLOASSO, TWELVE_TICKETS[2]))
     ask_guest_price(app, 1, "Pauline Quéré")
     clock.instant = clock.instant.replace(day=15)
     screen.page.show_record(1)
-    hands.wait()
+    user.wait()
     door = screen.page.panel.check_in
-    hands.type("quere")
-    hands.press("Return")
+    user.type("quere")
+    user.press("Return")
     assert door.result.detail.text().startswith("45,00\u00a0€ à payer")
     assert door.result.text.width() > door.result.width() * 0.6
-    hands.click(door.result.next)
-    hands.press("Ctrl+Return")
+    user.click(door.result.next)
+    user.press("Ctrl+Return")
     (row,) = app.events.registrations(1)
     assert (row.left, row.payments[-1].method, row.payments[-1].on) == (0, "cash", date(2027, 6, 15))
 
@@ -314,18 +312,18 @@ def test_exported_people_come_back_and_the_caterer_reads_no_address(app: Applica
     assert ("8 personnes attendues" in text, "Déjeuner : Oui × 1" in text, "@" in text) == (True, True, False)
 
 
-def test_the_excused_are_among_the_registered_as_in_the_panel(screen: Screen, hands: SimulatedUser) -> None:
+def test_the_excused_are_among_the_registered_as_in_the_panel(screen: Screen, user: SimulatedUser) -> None:
     door = screen.page.panel.check_in
     door.controller.add(
         lambda: RegisterParticipant(event_id=door.controller.detail.row.id, name="Xavier Ailleurs"), is_here=False
     )
-    hands.wait()
+    user.wait()
     door.controller.mark(
         next(row for row in door.model.rows if row.name == "Xavier Ailleurs"), RegistrationState.EXCUSED
     )
-    hands.wait()
+    user.wait()
     door.open_import("Nadia Nasri\nPaul Martin")
-    hands.wait()
+    user.wait()
     dialog = visible_dialog()
     counts = door.controller.detail.row.counts
     text = " ".join(widget.text() for widget in dialog.findChildren(QLabel)).replace("\u00a0", " ")
@@ -334,19 +332,19 @@ def test_the_excused_are_among_the_registered_as_in_the_panel(screen: Screen, ha
 
 
 def test_registration_says_whether_its_organisation_is_a_member(
-    screen: Screen, hands: SimulatedUser, app: Application
+    screen: Screen, user: SimulatedUser, app: Application
 ) -> None:
     app.tickets.import_participants(ImportParticipants(event_id=1, text="Marc Second"))
-    hands.wait()
-    hands.press("Down", "F2", "Tab")
+    user.wait()
+    user.press("Down", "F2", "Tab")
     dialog = visible_dialog()
     assert isinstance(dialog, FormDialog)
     field = dialog.form.fields["organisation_name"]
 
-    hands.type("cobalt")
+    user.type("cobalt")
     assert field.state == "warning"
-    hands.type(" securite")
+    user.type(" securite")
     assert field.message == "Adhérent reconnu\u00a0: Cobalt Sécurité"
 
-    hands.press("Ctrl+Return")
+    user.press("Ctrl+Return")
     assert app.events.registrations(1)[0].member_number

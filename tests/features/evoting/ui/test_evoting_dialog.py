@@ -218,47 +218,47 @@ def test_no_file_is_offered_where_the_statutes_know_no_vote_in_advance(held: Hel
     assert (record(dialog, held.settle), kept(held)) == (False, [])
 
 
-def test_the_step_of_a_meeting_and_a_drop_on_it_open_the_desk(opened: MainWindow) -> None:
-    app = opened.context.opened
+def test_the_step_of_a_meeting_and_a_drop_on_it_open_the_desk(demo_window: MainWindow) -> None:
+    app = demo_window.context.opened
     set_rule(app, "electronic_vote_allowed", True, MeetingKind.ORDINARY)
-    opened.show_tab("meetings")
-    settle(opened)
-    page: Any = opened.page("meetings")
+    demo_window.show_tab("meetings")
+    settle(demo_window)
+    page: Any = demo_window.page("meetings")
     page.show_record(next(row.id for row in page.list.shown_rows() if "AGO" in row.reference and not row.is_past))
-    settle(opened)
+    settle(demo_window)
     page.go_to_step(MeetingStep.VOTE)
-    settle(opened)
+    settle(demo_window)
     dialog = find_evoting_dialog()
     assert dialog is not None
     assert dialog.export_view.isVisible()
     dialog.reject()
-    dialog = drop(page.view, lambda: settle(opened), FILES / "tally.csv")
+    dialog = drop(page.view, lambda: settle(demo_window), FILES / "tally.csv")
     assert dialog.import_view.about.whole_text() == "Fichier Tally reconnu · 4 lignes"
     dialog.reject()
 
 
 @pytest.mark.parametrize("where", ["view", "editor", "roll", "list"])
 def test_a_file_dropped_anywhere_on_a_meeting_is_of_votes_whatever_the_statutes_say(
-    opened: MainWindow, where: str
+    demo_window: MainWindow, where: str
 ) -> None:
     """A secretary's trial: the import of members opened."""
     for name in ("electronic_vote_allowed", "postal_vote_allowed"):
-        set_rule(opened.context.opened, name, False, MeetingKind.ORDINARY)
-    opened.show_tab("meetings")
-    settle(opened)
-    page: Any = opened.page("meetings")
+        set_rule(demo_window.context.opened, name, False, MeetingKind.ORDINARY)
+    demo_window.show_tab("meetings")
+    settle(demo_window)
+    page: Any = demo_window.page("meetings")
     page.show_record(next(row.id for row in page.list.shown_rows() if "AGO" in row.reference and not row.is_past))
-    settle(opened)
+    settle(demo_window)
     if where == "editor":
         page.edit_record()
     elif where == "roll":
         page.go_to_step(MeetingStep.ROLL)
-    settle(opened)
-    dialog = drop(getattr(page, where), lambda: settle(opened), FILES / "tally.csv")
+    settle(demo_window)
+    dialog = drop(getattr(page, where), lambda: settle(demo_window), FILES / "tally.csv")
     assert "statuts" in texts(dialog.import_view)
     dialog.reject()
     page.new_record()
-    settle(opened)
+    settle(demo_window)
     assert not page.is_on_meeting()
     page.show_meeting()
 
@@ -340,22 +340,22 @@ def test_nothing_is_called_adopted_without_the_quorum(held: Held) -> None:
     assert {widget.text for widget in dialog.import_view.result.findChildren(Pill)} == {"Quorum non atteint"}
 
 
-def test_the_search_leads_to_the_desk_which_says_when_the_statutes_have_no_such_vote(opened: MainWindow) -> None:
-    opened.find_everywhere("vote en ligne")
-    settle(opened)
-    assert opened.search_palette is not None
-    (route,) = (hit.route for hit in opened.search_palette.results_view.hits if hit.title.text == "Vote en ligne")
+def test_the_search_leads_to_the_desk_which_says_when_the_statutes_have_no_such_vote(demo_window: MainWindow) -> None:
+    demo_window.find_everywhere("vote en ligne")
+    settle(demo_window)
+    assert demo_window.search_palette is not None
+    (route,) = (hit.route for hit in demo_window.search_palette.results_view.hits if hit.title.text == "Vote en ligne")
     assert route is not None
-    opened.search_palette.dismiss()
-    opened.go_to(route)
-    settle(opened)
+    demo_window.search_palette.dismiss()
+    demo_window.go_to(route)
+    settle(demo_window)
     dialog = find_evoting_dialog()
     assert dialog is not None
     assert "indiquez d’abord si vos statuts autorisent" in dialog.footnote_label.text()
     assert dialog.statutes_link.isVisible()
     dialog.statutes_link.click()
-    settle(opened)
-    (statutes,) = opened.findChildren(StatutesDialog)
+    settle(demo_window)
+    (statutes,) = demo_window.findChildren(StatutesDialog)
     assert statutes.isVisible()
     statutes.reject()
     dialog.reject()

@@ -106,9 +106,9 @@ MINUTES = (
 
 
 @pytest.fixture
-def office(home: Path, qtbot: QtBot, hands: SimulatedUser) -> Iterator[AssemblyDriver]:
+def office(home: Path, qtbot: QtBot, user: SimulatedUser) -> Iterator[AssemblyDriver]:
     named = CreateAssociation(name="Mécapôle Alpes", street="12, quai Perrière", postcode="38000", city="Grenoble")
-    yield from open_assembly_driver(named, home, qtbot, hands)
+    yield from open_assembly_driver(named, home, qtbot, user)
 
 
 def exported(folder: Path) -> Path:
@@ -123,7 +123,7 @@ def exported(folder: Path) -> Path:
 
 
 def test_a_board_is_renewed_online_and_the_room_amends_and_chooses(
-    office: AssemblyDriver, hands: SimulatedUser, home: Path
+    office: AssemblyDriver, user: SimulatedUser, home: Path
 ) -> None:
     office.admit(*MEMBERS)
     office.enter_statutes(STATUTES)
@@ -140,9 +140,9 @@ def test_a_board_is_renewed_online_and_the_room_amends_and_chooses(
     # 14 answers, of which member 6 replaced his first: 13 voters, one of them blank.
     office.advance_to(9, 0, date(2027, 6, 10))
     office.go(MeetingStep.PREPARE)
-    evoting_dialog = drop(office.page.view, hands.wait, exported(home))
+    evoting_dialog = drop(office.page.view, user.wait, exported(home))
     assert "13 votants, 13 voix Résultat masqué jusqu’au vote en séance." in visible_text(evoting_dialog)
-    hands.press("Ctrl+Return")
+    user.press("Ctrl+Return")
     assert find_evoting_dialog() is None
 
     # Half of 20 is 10. Members 1 to 9 come, and 11 to 16 have voted: 9 + 6 = 15, nobody twice.
@@ -159,7 +159,7 @@ def test_a_board_is_renewed_online_and_the_room_amends_and_chooses(
     # Online: Morin 5, Aubert 11, Haddad 7, Lenoir 9. Members 8 and 9 had not voted; their two papers name Aubert twice
     # and each other once: 13 + 2 = 15 ballots; Morin 6, Aubert 13, Haddad 8, Lenoir 10.
     office.advance_to(19, 30)
-    hands.press("Return")
+    user.press("Return")
     (election,) = office.app.voting.elections(office.meeting)
     online = {candidate.name: election.round_rows[0].votes[candidate.id] for candidate in election.candidates}
     assert online == {MORIN: 5, AUBERT: 11, HADDAD: 7, LENOIR: 9}
@@ -168,21 +168,21 @@ def test_a_board_is_renewed_online_and_the_room_amends_and_chooses(
     assert "Serait" not in shown
     assert not office.live_meeting.election.main.isEnabled()
     assert not any(box.text() for box in office.live_meeting.election.candidates.boxes)
-    count_boxes(hands, 2, 0, 0, 2, 1, 1, 1)  # by family name: Aubert, Haddad, Lenoir, Morin
+    count_boxes(user, 2, 0, 0, 2, 1, 1, 1)  # by family name: Aubert, Haddad, Lenoir, Morin
     assert read_result_strip(office.live_meeting)[0] == "Le décompte des voix est cohérent"
-    hands.press("Return", "Return")
+    user.press("Return", "Return")
     assert read_result_strip(office.live_meeting)[2] == "Proclamer les élus"
-    hands.wait(1000)
-    hands.press("Return")
+    user.wait(1000)
+    user.press("Return")
     office.advance_to(19, 45)
-    hands.press("F9")
+    user.press("F9")
 
     # The first text was amended before its vote: F2 on it, the second line of what is offered.
     scroll_to_text(office.page.minutes, "Le salon reçoit")
-    hands.press("F2", "Down", "Return")
+    user.press("F2", "Down", "Return")
     amendment = dialog(FactDialog)
     office.fill(amendment.form, text="Le salon reçoit 12 000 €.", amended_by="Renard")
-    hands.press("Tab")
+    user.press("Tab")
     office.click(amendment.submit_button)
     office.finish(optional="Profession, domicile et nationalité des élus, pour la préfecture")
 

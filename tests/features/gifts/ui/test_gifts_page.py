@@ -38,45 +38,45 @@ def list_marked_fields(window: MainWindow) -> list[str]:
 
 
 @pytest.mark.quick
-def test_a_gift_gets_its_receipt_once_the_association_has_confirmed(opened: MainWindow) -> None:
-    opened.go_to(NewGiftRoute())
-    save_payment(opened, "200", name=DONOR)
-    page = opened.current_page()
+def test_a_gift_gets_its_receipt_once_the_association_has_confirmed(demo_window: MainWindow) -> None:
+    demo_window.go_to(NewGiftRoute())
+    save_payment(demo_window, "200", name=DONOR)
+    page = demo_window.current_page()
     assert isinstance(page, GiftsPage)
     row = page.gifts.list.table.current_row()
     assert (row.name, row.amount, page.issue_button.isVisible()) == (DONOR, 200, False)
-    opened.go_to(TaxReceiptsRoute())
+    demo_window.go_to(TaxReceiptsRoute())
     page.enable_button.click()
     signer = {"signatory_name": "Claire Aubert", "signatory_title": "Présidente"}
-    submit(opened, quality=BeneficiaryQuality.GENERAL_INTEREST, purpose="Le chant", **signer)
-    assert find_open_form(opened).invalid_keys() == ("is_confirmed",)
-    submit(opened, is_confirmed=True)
+    submit(demo_window, quality=BeneficiaryQuality.GENERAL_INTEREST, purpose="Le chant", **signer)
+    assert find_open_form(demo_window).invalid_keys() == ("is_confirmed",)
+    submit(demo_window, is_confirmed=True)
     page.choice.choose("gifts")
-    settle(opened)
+    settle(demo_window)
     page.gifts.inspector.buttons[0].click()
-    submit(opened)
-    assert "street" in find_open_form(opened).invalid_keys()
-    submit(opened, kind="company")
-    assert list_marked_fields(opened) == ["name", "legal_form", "siren", "street", "postcode", "city"]
-    submit(opened, country="Belgique")
-    assert list_marked_fields(opened) == ["name", "legal_form", "street", "city"]
-    submit(opened, kind="person", country="", **ADDRESS)
-    letters = opened.current_page().correspondence  # type: ignore[attr-defined]
+    submit(demo_window)
+    assert "street" in find_open_form(demo_window).invalid_keys()
+    submit(demo_window, kind="company")
+    assert list_marked_fields(demo_window) == ["name", "legal_form", "siren", "street", "postcode", "city"]
+    submit(demo_window, country="Belgique")
+    assert list_marked_fields(demo_window) == ["name", "legal_form", "street", "city"]
+    submit(demo_window, kind="person", country="", **ADDRESS)
+    letters = demo_window.current_page().correspondence  # type: ignore[attr-defined]
     assert [(addressee.name, addressee.document_number[:3]) for addressee in letters.addressees] == [(DONOR, "RF-")]
 
 
-def test_switching_receipts_on_completes_the_association(opened: MainWindow) -> None:
-    store = get_app(opened).store
+def test_switching_receipts_on_completes_the_association(demo_window: MainWindow) -> None:
+    store = get_app(demo_window).store
     with store.write("Emptied") as unit:
         association = unit.get(Association, 1)
         association.rna = association.siret = association.street = association.locality = association.purpose = ""
-    opened.go_to(TaxReceiptsRoute())
-    settle(opened)
-    opened.current_page().enable_button.click()  # type: ignore[attr-defined]
+    demo_window.go_to(TaxReceiptsRoute())
+    settle(demo_window)
+    demo_window.current_page().enable_button.click()  # type: ignore[attr-defined]
     signer = {"signatory_name": "Claire Aubert", "signatory_title": "Présidente"}
-    submit(opened, quality=BeneficiaryQuality.GENERAL_INTEREST, is_confirmed=True, **signer)
-    assert set(find_open_form(opened).invalid_keys()) == {"purpose", "street", "rna"}
-    submit(opened, purpose="Le chant", rna="w632001234", **ADDRESS)
+    submit(demo_window, quality=BeneficiaryQuality.GENERAL_INTEREST, is_confirmed=True, **signer)
+    assert set(find_open_form(demo_window).invalid_keys()) == {"purpose", "street", "rna"}
+    submit(demo_window, purpose="Le chant", rna="w632001234", **ADDRESS)
     with store.read() as reading:
         saved = reading.session.get_one(Association, 1)
         assert (saved.purpose, saved.rna, saved.street) == ("Le chant", "W632001234", ADDRESS["street"])

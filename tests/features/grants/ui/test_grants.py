@@ -31,24 +31,24 @@ from tests.helpers.ui.windows import settle
 pytestmark = [pytest.mark.usefixtures("no_stray_windows"), pytest.mark.leaves_home]
 
 
-def fill(window: MainWindow, hands: SimulatedUser, **typed: str) -> None:
+def fill(window: MainWindow, user: SimulatedUser, **typed: str) -> None:
     """Type over what stands in the fields of the form that is open, and send it."""
     form = find_open_form(window)
     form.window().activateWindow()
     for key, text in typed.items():
         form.focus(key)
-        hands.type(text)
+        user.type(text)
         if QApplication.activePopupWidget():
-            hands.press("Esc")
+            user.press("Esc")
         form.window().activateWindow()  # without a screen, nothing gives the keyboard back after a list of names
-        hands.wait()
-    hands.press("Ctrl+Return")
+        user.wait()
+    user.press("Ctrl+Return")
     settle(window)
     assert QApplication.activeModalWidget() is None, form.values()
 
 
-def step(view: GrantsView, hands: SimulatedUser, rank: int) -> None:
-    hands.click(view.steps, QPoint(view.steps.width() * rank // 6 + 30, 14))
+def step(view: GrantsView, user: SimulatedUser, rank: int) -> None:
+    user.click(view.steps, QPoint(view.steps.width() * rank // 6 + 30, 14))
 
 
 def choose(text: str) -> None:
@@ -63,97 +63,97 @@ def cautions(view: GrantsView) -> list[str]:
     return [" ".join(strip.text.text().split()) for strip in view.strips if strip.isVisible()]
 
 
-def prepared(window: MainWindow, hands: SimulatedUser, target: Path) -> tuple[GrantDossierDialog, ZipFile]:
+def prepared(window: MainWindow, user: SimulatedUser, target: Path) -> tuple[GrantDossierDialog, ZipFile]:
     """Ctrl+Entrée opens the dossier, and saves it."""
     window.context.ask_save = lambda *_given: target
     window.activateWindow()
     window.current_page().steps.setFocus()  # type: ignore[union-attr]
-    hands.press("Ctrl+Return")
+    user.press("Ctrl+Return")
     dialog = QApplication.activeModalWidget()
     assert isinstance(dialog, GrantDossierDialog)
     dialog.activateWindow()
-    hands.wait(600)
-    hands.press("Ctrl+Return")
+    user.wait(600)
+    user.press("Ctrl+Return")
     settle(window)
     return dialog, ZipFile(target)
 
 
 def test_a_grant_is_followed_from_its_request_to_its_final_account(
-    opened: MainWindow, hands: SimulatedUser, home: Path
+    demo_window: MainWindow, user: SimulatedUser, home: Path
 ) -> None:
-    view = grants(opened)
-    year = opened.context.today().year - 2
-    hands.click(view.create_button)
-    fill(opened, hands, funder="Feder", action="Cyber", asked="24000", year_from=str(year))
+    view = grants(demo_window)
+    year = demo_window.context.today().year - 2
+    user.click(view.create_button)
+    fill(demo_window, user, funder="Feder", action="Cyber", asked="24000", year_from=str(year))
     assert (view.title.whole_text(), view.pill.text) == (f"Cyber {year}", "Demande à terminer")
 
-    app = opened.context.opened
+    app = demo_window.context.opened
     book(app, -61_000, CategoryKey.SALARIES, date(year, 5, 4), description="Paies")
-    settle(opened)
-    hands.click(view.budget.edit_button)
-    fill(opened, hands, **{str(category_id(app, CategoryKey.SALARIES)): "30000"})
-    hands.click(view.costs.add_button)
+    settle(demo_window)
+    user.click(view.budget.edit_button)
+    fill(demo_window, user, **{str(category_id(app, CategoryKey.SALARIES)): "30000"})
+    user.click(view.costs.add_button)
     picker = QApplication.activeModalWidget().findChild(CheckableTableView)
     line = next(line for line, cost in enumerate(picker.shown_rows()) if cost.label == "Paies")
     picker.scrollTo(index := picker.rows_model().index(line, 0))
-    hands.click(picker.viewport(), picker.visualRect(index).center())
-    fill(opened, hands, percent="60", action0="Forum", percent0="30", action1="Prix", percent1="15")
+    user.click(picker.viewport(), picker.visualRect(index).center())
+    fill(demo_window, user, percent="60", action0="Forum", percent0="30", action1="Prix", percent1="15")
     assert cautions(view) == ["Les mêmes dépenses sont présentées deux fois aux financeurs, pour 3 050 €"]
     assert "Paies" in view.strips[0].detail.text()
     table = view.costs.table
-    hands.click(table.viewport(), table.visualRect(view.costs.model.index(0, 3)).center())
-    fill(opened, hands, percent1="10")
+    user.click(table.viewport(), table.visualRect(view.costs.model.index(0, 3)).center())
+    fill(demo_window, user, percent1="10")
     assert (cautions(view), view.costs.total.texts["kept"]) == ([], "36\u202f600\xa0€")
 
-    dialog, request = prepared(opened, hands, home / "demande.zip")
+    dialog, request = prepared(demo_window, user, home / "demande.zip")
     assert {"01-demande.pdf", "03-administrateurs.pdf"} < set(request.namelist())
     assert "02 · Statuts en vigueur" in request.read("00-a-fournir.txt").decode()
     assert view.pill.text == "Demande à terminer"
-    hands.click(dialog.sent_button)
-    fill(opened, hands, done_on=f"02/01/{year}")
+    user.click(dialog.sent_button)
+    fill(demo_window, user, done_on=f"02/01/{year}")
     assert view.pill.text == "Décision attendue"
     assert (view.dossier_card.entries.isVisible(), "demande.zip" in view.dossier_card.copy.text()) == (False, True)
 
-    step(view, hands, 1)
-    fill(opened, hands, done_on=f"12/01/{year}", granted="24000")
+    step(view, user, 1)
+    fill(demo_window, user, done_on=f"12/01/{year}", granted="24000")
     assert "convention écrite" in cautions(view)[0]
-    step(view, hands, 2)
-    fill(opened, hands, done_on=f"12/03/{year}", cap_percent="75")
-    step(view, hands, 3)
+    step(view, user, 2)
+    fill(demo_window, user, done_on=f"12/03/{year}", cap_percent="75")
+    step(view, user, 3)
     choose("Prévoir un versement…")
-    fill(opened, hands, amount="14400")
+    fill(demo_window, user, amount="14400")
 
     book(app, 14_400, CategoryKey.GRANTS, date(year, 4, 3))
-    settle(opened)
-    hands.click(view.link_button)
-    fill(opened, hands)
+    settle(demo_window)
+    user.click(view.link_button)
+    fill(demo_window, user)
     assert "14\u202f400\xa0€ reçus" in view.steps.accessibleDescription()
 
-    hands.click(view.story.edit_button)
-    gap = next(key for key in find_open_form(opened).fields if key != "story")
-    fill(opened, hands, **{gap: "Un poste"})
+    user.click(view.story.edit_button)
+    gap = next(key for key in find_open_form(demo_window).fields if key != "story")
+    fill(demo_window, user, **{gap: "Un poste"})
     (home / "signee.pdf").write_bytes(statutes_pdf())
-    opened.context.ask_open = lambda *_given: home / "signee.pdf"
-    hands.click(view.dossier_card.entries.lines()[2])
+    demo_window.context.ask_open = lambda *_given: home / "signee.pdf"
+    user.click(view.dossier_card.entries.lines()[2])
     dialog = QApplication.activeModalWidget()
-    settle(opened)
-    hands.click(dialog.supply)
-    settle(opened)
+    settle(demo_window)
+    user.click(dialog.supply)
+    settle(demo_window)
     assert (dialog.document_kind, dialog.preview.page_count) == (GrantDocumentKind.CONVENTION, 2)
-    hands.click(
+    user.click(
         next(button for button in dialog.findChildren(QPushButton) if button.accessibleName() == "Page suivante")
     )
     assert dialog.preview_title.whole_text() == "Convention signée · page 2 sur 2"
     dialog.reject()
-    dialog, account = prepared(opened, hands, home / "compte.zip")
+    dialog, account = prepared(demo_window, user, home / "compte.zip")
     assert {"01-compte-rendu.pdf", "03-convention.pdf", "06-recit.pdf"} < set(account.namelist())
     left = account.read("00-a-fournir.txt").decode()
     assert ("04 · Justificatifs" in left, "Bilan de l’action" in left, "Convention" in left) == (True, False, False)
-    hands.click(dialog.sent_button)
-    fill(opened, hands)
-    step(view, hands, 5)
+    user.click(dialog.sent_button)
+    fill(demo_window, user)
+    step(view, user, 5)
     choose("Saisir un paiement…")
-    save_payment(opened, paid_on="hier")
+    save_payment(demo_window, paid_on="hier")
     assert view.row is not None
     assert (view.row.standing, view.row.received, view.costs.add_button.isVisible()) == (
         GrantStatus.SETTLED,
@@ -163,69 +163,69 @@ def test_a_grant_is_followed_from_its_request_to_its_final_account(
 
 
 def test_an_import_asks_for_its_columns_and_which_account_paid(
-    opened: MainWindow, hands: SimulatedUser, home: Path
+    demo_window: MainWindow, user: SimulatedUser, home: Path
 ) -> None:
     (home / "frais.csv").write_text("Libellé;Sorti\nBanderoles;91,13", "utf-8")
-    opened.context.ask_open = lambda *_given: home / "frais.csv"
-    view = grants(opened, 4)
+    demo_window.context.ask_open = lambda *_given: home / "frais.csv"
+    view = grants(demo_window, 4)
     view.import_expenses()
-    settle(opened)
+    settle(demo_window)
     dialog = QApplication.activeModalWidget()
     assert dialog.findChild(AccountComboBox).isVisible()
-    hands.click(dialog.import_button)
-    settle(opened)
+    user.click(dialog.import_button)
+    settle(demo_window)
     assert "Choisissez la colonne" in dialog.problem.text.text()
     dialog.review.choosers[1].choose("paid")
-    hands.click(dialog.import_button)
-    settle(opened)
+    user.click(dialog.import_button)
+    settle(demo_window)
     assert "Banderoles" in [cost.label for cost in view.costs.table.shown_rows()]
 
 
 def test_in_a_narrow_window_the_keys_go_from_the_list_to_a_grant_and_back(
-    opened: MainWindow, hands: SimulatedUser
+    demo_window: MainWindow, user: SimulatedUser
 ) -> None:
-    opened.resize(910, 485)
-    view = grants(opened)
-    opened.activateWindow()
-    hands.wait()
+    demo_window.resize(910, 485)
+    view = grants(demo_window)
+    demo_window.activateWindow()
+    user.wait()
     assert (view.list.table.hasFocus(), view.detail.isVisible()) == (True, False)
-    hands.press("Return")
+    user.press("Return")
     assert (view.steps.hasFocus(), view.list.isVisible()) == (True, False)
-    hands.press("Esc")
+    user.press("Esc")
     assert (view.list.table.hasFocus(), view.list.isVisible()) == (True, True)
 
 
 def test_the_papers_of_a_dossier_are_a_table_that_the_keys_read_and_tick(
-    opened: MainWindow, hands: SimulatedUser, home: Path
+    demo_window: MainWindow, user: SimulatedUser, home: Path
 ) -> None:
-    grants(opened, 5)
-    dialog, _archive = prepared(opened, hands, home / "d.zip")
+    grants(demo_window, 5)
+    dialog, _archive = prepared(demo_window, user, home / "d.zip")
     assert [column.title() for column in dialog.table.shown_columns()] == ["Pièce", "Pages", "État"]
     second = dialog.dossier.documents[1]
-    hands.press("Down", "Space")
-    settle(opened)
+    user.press("Down", "Space")
+    settle(demo_window)
     assert (dialog.document_kind, dialog.table.current_row().is_wanted) == (second.kind, not second.is_wanted)
     dialog.reject()
 
 
 def test_a_dossier_that_changed_since_it_was_saved_asks_to_be_saved_again(
-    opened: MainWindow, hands: SimulatedUser, home: Path
+    demo_window: MainWindow, user: SimulatedUser, home: Path
 ) -> None:
     id_ = next(
         grant.id
-        for grant in opened.context.opened.service(GrantsService).overview().rows
+        for grant in demo_window.context.opened.service(GrantsService).overview().rows
         if not grant.is_over and not grant.step(grant.dossier_step).done_on
     )
-    grants(opened, id_)
-    dialog, archive = prepared(opened, hands, home / "d.zip")
+    grants(demo_window, id_)
+    dialog, archive = prepared(demo_window, user, home / "d.zip")
     archive.close()
-    opened.context.opened.service(GrantsService).save_answers(
+    demo_window.context.opened.service(GrantsService).save_answers(
         SaveGrantAnswers(subsidy_id=id_, answers={"places": "Riom"})
     )
-    settle(opened)
+    settle(demo_window)
     assert ("a changé" in dialog.saved.text.text(), dialog.sent_button.isVisible()) == (True, False)
-    hands.click(dialog.save_button)
-    settle(opened)
+    user.click(dialog.save_button)
+    settle(demo_window)
     assert ("a changé" in dialog.saved.text.text(), dialog.sent_button.isVisible()) == (False, True)
     dialog.reject()
 
@@ -237,15 +237,15 @@ def test_the_beginning_of_a_known_name_is_doubted() -> None:
 
 
 def test_doubtful_amount_column_is_imported_only_after_a_warning(
-    opened: MainWindow, hands: SimulatedUser, home: Path
+    demo_window: MainWindow, user: SimulatedUser, home: Path
 ) -> None:
     (home / "frais.csv").write_text("Libellé;Montant dû\nBanderoles;91,13", "utf-8")
-    opened.context.ask_open = lambda *_given: home / "frais.csv"
-    view = grants(opened, 4)
+    demo_window.context.ask_open = lambda *_given: home / "frais.csv"
+    view = grants(demo_window, 4)
     view.import_expenses()
-    settle(opened)
+    settle(demo_window)
     dialog = QApplication.activeModalWidget()
     for is_imported in (False, True):
         dialog.import_button.click()
-        settle(opened)
+        settle(demo_window)
         assert ("Banderoles" in [cost.label for cost in view.costs.table.shown_rows()]) is is_imported

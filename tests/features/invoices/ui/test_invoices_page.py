@@ -29,16 +29,16 @@ pytestmark = pytest.mark.leaves_home
 
 
 @pytest.mark.quick
-def test_an_invoice_is_paid_and_cancelled_from_its_list(opened: MainWindow) -> None:
-    app = get_app(opened)
+def test_an_invoice_is_paid_and_cancelled_from_its_list(demo_window: MainWindow) -> None:
+    app = get_app(demo_window)
     due = next(row for row in app.dues.campaign_detail().rows if row.balance > 1 and not row.is_cancelled)
     app.service(InvoicesService).issue_invoices(IssueInvoices(due_ids=(due.id,), taxation=Taxation.OUTSIDE))
-    opened.go_to(InvoicesRoute())
-    settle(opened)
-    page = opened.current_page()
+    demo_window.go_to(InvoicesRoute())
+    settle(demo_window)
+    page = demo_window.current_page()
     assert isinstance(page, InvoicesPage)
     next(call for text, call, _is_possible in page.list_actions(page.rows[0]) if "un paiement" in text)()
-    save_payment(opened, "1")
+    save_payment(demo_window, "1")
     (row,) = page.rows
     assert row.debt.paid == due.paid + 1
     next(call for text, call, _is_possible in page.list_actions(row) if "avoir" in text)()
@@ -46,7 +46,7 @@ def test_an_invoice_is_paid_and_cancelled_from_its_list(opened: MainWindow) -> N
     assert panel is not None
     panel.form.set_values({"reason": "Erreur d’adresse", "is_still_owed": "yes"})
     panel.submit()
-    settle(opened)
+    settle(demo_window)
     assert [listed.signed_total for listed in app.service(InvoicesService).listed_invoices()] == [
         -due.called,
         due.called,
@@ -54,12 +54,12 @@ def test_an_invoice_is_paid_and_cancelled_from_its_list(opened: MainWindow) -> N
 
 
 @pytest.mark.parametrize("is_enabled", [True, False])
-def test_dues_mention_invoices_only_while_they_are_on(opened: MainWindow, is_enabled: bool) -> None:
-    get_app(opened).association.set_feature_enabled("invoices", is_enabled=is_enabled)
-    settle(opened)
-    opened.go_to(DuesRoute())
-    settle(opened)
-    view = opened.current_page().season  # type: ignore[attr-defined]
+def test_dues_mention_invoices_only_while_they_are_on(demo_window: MainWindow, is_enabled: bool) -> None:
+    get_app(demo_window).association.set_feature_enabled("invoices", is_enabled=is_enabled)
+    settle(demo_window)
+    demo_window.go_to(DuesRoute())
+    settle(demo_window)
+    view = demo_window.current_page().season  # type: ignore[attr-defined]
     due = next(row for row in view.list.model.rows if row.asked and not row.is_cancelled)
     for texts in (
         [action.text() for action in list_entries(view.build_row_menu((due,)))],
@@ -69,59 +69,59 @@ def test_dues_mention_invoices_only_while_they_are_on(opened: MainWindow, is_ena
         assert any("facture" in text.lower() for text in texts) is is_enabled
 
 
-def test_the_empty_list_leads_to_the_dues(opened: MainWindow) -> None:
-    opened.go_to(InvoicesRoute())
-    settle(opened)
-    buttons = opened.current_page().findChildren(QPushButton)
+def test_the_empty_list_leads_to_the_dues(demo_window: MainWindow) -> None:
+    demo_window.go_to(InvoicesRoute())
+    settle(demo_window)
+    buttons = demo_window.current_page().findChildren(QPushButton)
     next(button for button in buttons if button.isVisible() and button.text() == "Voir les cotisations").click()
-    assert opened.page_key == "dues"
+    assert demo_window.page_key == "dues"
 
 
-def test_a_place_is_invoiced_from_the_route_of_its_menu(opened: MainWindow) -> None:
-    app = get_app(opened)
+def test_a_place_is_invoiced_from_the_route_of_its_menu(demo_window: MainWindow) -> None:
+    app = get_app(demo_window)
     debt = next(row for row in app.ledger.receivables(ReceivableFilter(kinds=(ReceivableKind.TICKET,))) if row.party_id)
     app.events.register(RegisterParticipant(event_id=debt.event_id, organisation_id=debt.party_id, name="Luc Roy"))
     debts = app.service(InvoicesService).debts_to_invoice([debt.id])
     places = [row for row in debts if (row.party_id, row.event_id) == (debt.party_id, debt.event_id)]
     assert len(places) > 1
-    opened.go_to(InvoiceReceivablesRoute((debt.id,)))
-    settle(opened)
-    panel = opened.current_page().pane.form()
+    demo_window.go_to(InvoiceReceivablesRoute((debt.id,)))
+    settle(demo_window)
+    panel = demo_window.current_page().pane.form()
     panel.form.set_values({"taxation": Taxation.EXEMPT_TRAINING})
     panel.submit()
-    settle(opened)
+    settle(demo_window)
     (invoice,) = app.service(InvoicesService).invoices().rows
     assert set(invoice.receivable_ids) == {place.id for place in places}
     assert invoice.total == sum(place.amount for place in places)
-    assert opened.page_key != "invoices", "the invoice is opened for sending"
+    assert demo_window.page_key != "invoices", "the invoice is opened for sending"
 
 
-def test_the_form_asks_the_address_of_a_sponsor_who_has_no_record(opened: MainWindow) -> None:
-    app = get_app(opened)
+def test_the_form_asks_the_address_of_a_sponsor_who_has_no_record(demo_window: MainWindow) -> None:
+    app = get_app(demo_window)
     category = next(row for row in app.ledger.categories() if row.key is CategoryKey.SPONSORING)
     sale = SaveReceivable(
         called_on=app.today, amount=Decimal(800), category_id=category.id, description="Logo", counterparty="Sylva"
     )
-    opened.go_to(InvoiceReceivablesRoute((app.ledger.save_receivable(sale),)))
-    settle(opened)
-    panel = opened.current_page().pane.form()
+    demo_window.go_to(InvoiceReceivablesRoute((app.ledger.save_receivable(sale),)))
+    settle(demo_window)
+    panel = demo_window.current_page().pane.form()
     panel.form.set_values(
         {"taxation": Taxation.OUTSIDE, "street": "2 rue du Port", "postcode": "79000", "city": "Niort"}
     )
     panel.submit()
-    settle(opened)
+    settle(demo_window)
     assert [row.name for row in app.service(InvoicesService).invoices().rows] == ["Sylva"]
 
 
 @pytest.mark.parametrize("iban", ["", "FR7630006000011234567890189"])
-def test_the_form_warns_of_a_missing_iban_before_numbering(opened: MainWindow, iban: str) -> None:
-    app = get_app(opened)
+def test_the_form_warns_of_a_missing_iban_before_numbering(demo_window: MainWindow, iban: str) -> None:
+    app = get_app(demo_window)
     with app.store.write("Sample") as unit:
         unit.get(Association, 1).iban = iban
     due = next(row for row in app.dues.debts() if not row.invoice)
 
-    opened.go_to(InvoiceReceivablesRoute((due.id,)))
-    settle(opened)
+    demo_window.go_to(InvoiceReceivablesRoute((due.id,)))
+    settle(demo_window)
 
-    buttons = [button.text() for button in opened.current_page().findChildren(QPushButton)]
+    buttons = [button.text() for button in demo_window.current_page().findChildren(QPushButton)]
     assert ("Indiquer l’IBAN" in buttons) is not bool(iban)

@@ -40,15 +40,15 @@ pytestmark = pytest.mark.leaves_home
 
 
 @pytest.fixture
-def composer(opened: MainWindow, hands: SimulatedUser) -> MailComposerPage:
+def composer(demo_window: MainWindow, user: SimulatedUser) -> MailComposerPage:
     """Open the composer from the members page on a correspondence to all members."""
-    opened.go_to(MembersRoute())
-    hands.wait()
-    opened.show_page("writing")
-    page = opened.current_page()
+    demo_window.go_to(MembersRoute())
+    user.wait()
+    demo_window.show_page("writing")
+    page = demo_window.current_page()
     assert isinstance(page, MailComposerPage)
     page.start_composing(ComposerRoute(), load_sample_correspondence)
-    hands.wait(200)
+    user.wait(200)
     return page
 
 
@@ -56,161 +56,159 @@ def names(page: MailComposerPage) -> list[str]:
     return [recipient.addressee.name for recipient in page.recipients.selected()]
 
 
-def test_down_reads_the_message_of_the_next_one(composer: MailComposerPage, hands: SimulatedUser) -> None:
-    hands.press("Down")
-    hands.wait(200)
+def test_down_reads_the_message_of_the_next_one(composer: MailComposerPage, user: SimulatedUser) -> None:
+    user.press("Down")
+    user.wait(200)
     second = composer.list.table.current_row()
     assert composer.message.name.whole_text() == second.addressee.name
     assert composer.message.position_label.text().startswith("2 sur ")
 
 
-def test_alt_and_an_arrow_read_the_next_one_from_anywhere(composer: MailComposerPage, hands: SimulatedUser) -> None:
-    hands.click(composer.message.mail.text)
-    hands.press("Alt+Right", "Alt+Right", "Alt+Left")
+def test_alt_and_an_arrow_read_the_next_one_from_anywhere(composer: MailComposerPage, user: SimulatedUser) -> None:
+    user.click(composer.message.mail.text)
+    user.press("Alt+Right", "Alt+Right", "Alt+Left")
     assert composer.message.position_label.text().startswith("2 sur ")
 
 
-def test_space_leaves_somebody_out_and_one_click_puts_him_back(
-    composer: MailComposerPage, hands: SimulatedUser
-) -> None:
+def test_space_leaves_somebody_out_and_one_click_puts_him_back(composer: MailComposerPage, user: SimulatedUser) -> None:
     first = names(composer)[0]
     count = len(names(composer))
-    hands.press("Space")
+    user.press("Space")
     assert first not in names(composer)
     assert f"{count - 1}" in composer.list.chips.chip("all").text()
     assert composer.list.table.current_row().addressee.name == first  # he stays where he was
-    hands.press("Space")
+    user.press("Space")
     assert names(composer)[0] == first
 
 
-def test_enter_goes_through_the_ways_that_lead_to_somebody(composer: MailComposerPage, hands: SimulatedUser) -> None:
+def test_enter_goes_through_the_ways_that_lead_to_somebody(composer: MailComposerPage, user: SimulatedUser) -> None:
     reader = composer.list.table.current_row()
     channels = []
     for _way in range(5):
-        hands.press("Return")
+        user.press("Return")
         channels.append(composer.recipients.get_channels(reader))
     assert channels == [(Channel.PAPER,), EMAIL_AND_PAPER, (Channel.REGISTERED,), (Channel.HAND,), (Channel.EMAIL,)]
 
 
-def test_nobody_ticked_reaches_nobody(composer: MailComposerPage, hands: SimulatedUser) -> None:
-    hands.press("Ctrl+A")
+def test_nobody_ticked_reaches_nobody(composer: MailComposerPage, user: SimulatedUser) -> None:
+    user.press("Ctrl+A")
     assert not names(composer)
     assert not composer.foot.send.isEnabled()
     assert composer.message.empty_state.isVisible()
 
 
-def test_a_version_is_read_with_its_first_reader(composer: MailComposerPage, hands: SimulatedUser) -> None:
+def test_a_version_is_read_with_its_first_reader(composer: MailComposerPage, user: SimulatedUser) -> None:
     assert composer.validation is not None
     composer.message.versions.chosen.emit("Sans droit de vote")
-    hands.wait(200)
+    user.wait(200)
     reader = composer.list.table.current_row()
     assert composer.validation.versions[reader.id] == "Sans droit de vote"
 
 
-def test_who_would_read_a_gap_is_left_out_and_named(composer: MailComposerPage, hands: SimulatedUser) -> None:
+def test_who_would_read_a_gap_is_left_out_and_named(composer: MailComposerPage, user: SimulatedUser) -> None:
     gaps = [excluded for excluded in composer.recipients.exclusions() if excluded.reason[0] == "Il manque le prénom"]
     assert gaps
     assert all(excluded.recipient.addressee.name not in names(composer) for excluded in gaps)
 
 
-def test_who_was_set_aside_can_be_included_where_he_may(composer: MailComposerPage, hands: SimulatedUser) -> None:
+def test_who_was_set_aside_can_be_included_where_he_may(composer: MailComposerPage, user: SimulatedUser) -> None:
     handed = next(excluded for excluded in composer.recipients.exclusions() if "main propre" in excluded.reason[0])
     composer.list.excluded_panel.remedy_requested.emit(handed)
-    hands.wait()
+    user.wait()
     assert handed.recipient.addressee.name in names(composer)
 
 
 def test_what_was_changed_is_still_there_after_going_back(
-    composer: MailComposerPage, opened: MainWindow, hands: SimulatedUser
+    composer: MailComposerPage, demo_window: MainWindow, user: SimulatedUser
 ) -> None:
     first = names(composer)[0]
-    hands.press("Space", "Esc")
-    assert opened.header.isVisible()
-    opened.show_page("writing")
+    user.press("Space", "Esc")
+    assert demo_window.header.isVisible()
+    demo_window.show_page("writing")
     composer.start_composing(ComposerRoute(), load_sample_correspondence)
-    hands.wait(200)
+    user.wait(200)
     assert first not in names(composer)
 
 
 def test_what_is_attached_is_looked_at_in_the_place_of_the_message(
-    composer: MailComposerPage, hands: SimulatedUser
+    composer: MailComposerPage, user: SimulatedUser
 ) -> None:
     tile = composer.message.mail.attachment_tiles()[0]
-    hands.click(tile)
-    hands.wait(200)
+    user.click(tile)
+    user.wait(200)
     assert composer.message.pages.page_count == 2
-    hands.press("Esc")
+    user.press("Esc")
     assert composer.message.mail.isVisible()
 
 
-def test_a_letter_is_seen_as_its_page(composer: MailComposerPage, hands: SimulatedUser) -> None:
-    hands.press("Return")
-    hands.wait(200)
+def test_a_letter_is_seen_as_its_page(composer: MailComposerPage, user: SimulatedUser) -> None:
+    user.press("Return")
+    user.wait(200)
     assert composer.message.pages.isVisible()
 
 
 def test_on_a_small_window_the_options_lie_behind_a_button(
-    composer: MailComposerPage, opened: MainWindow, hands: SimulatedUser
+    composer: MailComposerPage, demo_window: MainWindow, user: SimulatedUser
 ) -> None:
-    opened.resize(911, 512)
-    hands.wait(200)
+    demo_window.resize(911, 512)
+    user.wait(200)
     assert not composer.options.isVisible()
-    hands.click(composer.message.options)
+    user.click(composer.message.options)
     assert composer.options.isVisible()
-    hands.press("Esc")
+    user.press("Esc")
     assert not composer.options.isVisible()
 
 
-def write_to(opened: MainWindow, hands: SimulatedUser, count: int) -> MailComposerPage:
+def write_to(demo_window: MainWindow, user: SimulatedUser, count: int) -> MailComposerPage:
     """Tick the first members of the list, then « Écrire », and leave the text for the recipients."""
-    opened.settings.ui["sender"] = "drafts"
-    opened.go_to(MembersRoute())
-    hands.wait()
-    page = opened.current_page()
+    demo_window.settings.ui["sender"] = "drafts"
+    demo_window.go_to(MembersRoute())
+    user.wait()
+    page = demo_window.current_page()
     assert isinstance(page, MembersPage)
     page.actions_.write_to(page.view.shown_rows()[:count])
-    hands.wait(200)
-    composer = opened.current_page()
+    user.wait(200)
+    composer = demo_window.current_page()
     assert isinstance(composer, MailComposerPage)
-    hands.click(composer.header.back)
-    hands.wait(200)
+    user.click(composer.header.back)
+    user.wait(200)
     return composer
 
 
 def test_a_letter_is_written_to_members_and_can_be_held_back(
-    opened: MainWindow, hands: SimulatedUser, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+    demo_window: MainWindow, user: SimulatedUser, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(composer_sending, "ask_folder", lambda *_args: tmp_path)
-    composer = write_to(opened, hands, 3)
+    composer = write_to(demo_window, user, 3)
     assert len(names(composer)) == 3
     assert not composer.foot.send.isEnabled()  # nothing is written yet
     composer.editing.open()
-    hands.wait(200)
-    hands.type("Bonjour. ")
-    before = opened.context.opened.outbox.mailings()
-    hands.press_twice("Ctrl+Return")
-    app = opened.context.opened
+    user.wait(200)
+    user.type("Bonjour. ")
+    before = demo_window.context.opened.outbox.mailings()
+    user.press_twice("Ctrl+Return")
+    app = demo_window.context.opened
     assert app.outbox.mailings() == before, "a key struck twice keeps the text and sends nothing"
     assert "Bonjour" not in app.association.template("letter")  # it was for this once
-    hands.press("Ctrl+Return")
-    hands.wait(300)
+    user.press("Ctrl+Return")
+    user.wait(300)
     for widget in QApplication.topLevelWidgets():
         if isinstance(widget, PrintPreview) and widget.isVisible():
             widget.reject()
-    hands.wait()
-    assert isinstance(opened.current_page(), MembersPage)
+    user.wait()
+    assert isinstance(demo_window.current_page(), MembersPage)
     rows = app.outbox.messages(app.outbox.mailings()[0].id)
     assert len(rows) == 3
     assert len(list(tmp_path.glob("*.eml"))) == sum(row.channel is Channel.EMAIL for row in rows)
-    hands.press("Ctrl+Z")
-    hands.wait(300)
-    assert opened.current_page() is composer
+    user.press("Ctrl+Z")
+    user.wait(300)
+    assert demo_window.current_page() is composer
     assert len(names(composer)) == 3
     assert not app.outbox.mailings()
     assert "Bonjour" in composer.message.mail.text.toPlainText()
 
 
-def test_the_message_beside_stays_at_what_is_being_changed(hands: SimulatedUser, qtbot: QtBot) -> None:
+def test_the_message_beside_stays_at_what_is_being_changed(user: SimulatedUser, qtbot: QtBot) -> None:
     """It went back to its top at every letter, so that the new sentence was never the one shown."""
     view = EmailPreview()
     qtbot.addWidget(view)
@@ -219,7 +217,7 @@ def test_the_message_beside_stays_at_what_is_being_changed(hands: SimulatedUser,
     reader = Addressee(party_id=1, name="Alizé", email="a@alize.fr")
     lines = tuple(map(str, range(60)))
     view.show_letter(Letter(subject="Adresse", parts=(LetterParagraphs(paragraphs=lines),)), reader)
-    hands.wait()
+    user.wait()
     assert view.verticalScrollBar().value() == 0
     view.show_letter(Letter(subject="Adresse", parts=(LetterParagraphs(paragraphs=(*lines, "Fin")),)), reader)
     assert view.verticalScrollBar().value() > 0
@@ -230,77 +228,77 @@ def test_the_message_beside_stays_at_what_is_being_changed(hands: SimulatedUser,
 
 
 def test_a_filter_reads_the_first_whom_it_leaves_and_ends_with_its_list(
-    composer: MailComposerPage, hands: SimulatedUser
+    composer: MailComposerPage, user: SimulatedUser
 ) -> None:
     """« Personne n’est choisi » stood beside 31 ticked people, and the next list was empty."""
-    hands.press("Return")
+    user.press("Return")
     by_email = next(
         recipient for recipient in composer.recipients.selected() if not composer.recipients.gets_letter(recipient)
     )
     composer.list.select_recipient(by_email.id)
-    hands.click(composer.list.chips.chip("paper"))
-    hands.wait(200)
+    user.click(composer.list.chips.chip("paper"))
+    user.wait(200)
     assert composer.recipients.gets_letter(composer.list.table.current_row())
     assert not composer.message.empty_state.isVisible()
     composer.start_composing(ComposerRoute(), load_sample_correspondence)
-    hands.wait(200)
+    user.wait(200)
     assert composer.list.chips.current() == "all"
     assert len(composer.list.table.shown_rows()) >= len(names(composer))
 
 
 def test_a_proof_shows_the_letters_that_are_printed(
-    composer: MailComposerPage, hands: SimulatedUser, monkeypatch: pytest.MonkeyPatch
+    composer: MailComposerPage, user: SimulatedUser, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     """With 31 letters chosen it showed 393 pages, those of the e-mails among them."""
     titles: list[str] = []
     monkeypatch.setattr(composer_sending, "preview_print", lambda *_args, title, **_others: titles.append(title))
-    hands.press("Return")
+    user.press("Return")
     count = composer.count_messages()[1]
     assert 0 < count < len(names(composer))
     composer.sending.preview_proof()
     assert str(count) in titles[0].split("\u00a0")[0].split()
 
 
-def test_on_a_small_window_a_second_reader_can_be_added(opened: MainWindow, hands: SimulatedUser) -> None:
-    opened.resize(911, 512)
-    assert write_to(opened, hands, 2).list.add.isVisible()
+def test_on_a_small_window_a_second_reader_can_be_added(demo_window: MainWindow, user: SimulatedUser) -> None:
+    demo_window.resize(911, 512)
+    assert write_to(demo_window, user, 2).list.add.isVisible()
 
 
-def test_to_one_member_there_is_no_list(opened: MainWindow, hands: SimulatedUser) -> None:
-    composer = write_to(opened, hands, 1)
+def test_to_one_member_there_is_no_list(demo_window: MainWindow, user: SimulatedUser) -> None:
+    composer = write_to(demo_window, user, 1)
     assert not composer.list.isVisible()
     assert composer.header.title.whole_text().startswith("Écrire à ")
     assert composer.options.channels.isVisible()
 
 
-def test_who_is_added_by_name_is_read_at_once(opened: MainWindow, hands: SimulatedUser) -> None:
-    composer = write_to(opened, hands, 2)
-    app = opened.context.app
+def test_who_is_added_by_name_is_read_at_once(demo_window: MainWindow, user: SimulatedUser) -> None:
+    composer = write_to(demo_window, user, 2)
+    app = demo_window.context.app
     assert app is not None
     other = app.overview.rows()[9]
-    hands.click(composer.list.add)
-    hands.type(other.number)
-    hands.press("Return")
-    hands.wait(300)
+    user.click(composer.list.add)
+    user.type(other.number)
+    user.press("Return")
+    user.wait(300)
     assert other.name in names(composer)
     assert composer.message.name.whole_text() == other.name
 
 
-def test_who_is_added_just_before_the_text_is_changed_gets_it_too(opened: MainWindow, hands: SimulatedUser) -> None:
+def test_who_is_added_just_before_the_text_is_changed_gets_it_too(demo_window: MainWindow, user: SimulatedUser) -> None:
     """The editor went on with the readers from before: he was ticked, and got nothing."""
-    composer = write_to(opened, hands, 2)
-    app = opened.context.app
+    composer = write_to(demo_window, user, 2)
+    app = demo_window.context.app
     assert app is not None
     other = app.overview.rows()[9]
     composer.list.added.emit(other.id, "")
     composer.editing.open()
-    hands.wait(200)
-    hands.type("Bonjour. ")
+    user.wait(200)
+    user.type("Bonjour. ")
     composer.reload()  # and an answer that comes while one types
-    hands.wait(600)
+    user.wait(600)
     assert "Bonjour" in composer.message.mail.text.toPlainText()
-    hands.press("Ctrl+Return")
-    hands.wait(200)
+    user.press("Ctrl+Return")
+    user.wait(200)
     assert composer.correspondence is not None
     assert {recipient.party_id for recipient in composer.correspondence.addressees} == set(composer.recipients.all)
     assert other.name in names(composer)
@@ -308,22 +306,22 @@ def test_who_is_added_just_before_the_text_is_changed_gets_it_too(opened: MainWi
     assert composer.foot.send.isEnabled()
 
 
-def test_a_free_letter_is_kept_as_a_model_by_its_subject(opened: MainWindow, hands: SimulatedUser) -> None:
-    composer = write_to(opened, hands, 2)
+def test_a_free_letter_is_kept_as_a_model_by_its_subject(demo_window: MainWindow, user: SimulatedUser) -> None:
+    composer = write_to(demo_window, user, 2)
     composer.editing.open()
-    hands.wait(200)
+    user.wait(200)
     editor = composer.editing.editor
     assert not editor.original.isEnabled()
-    hands.type("Nos bureaux déménagent. ")
+    user.type("Nos bureaux déménagent. ")
     editor.save_template_box.setChecked(True)
-    hands.press("Ctrl+Return")
+    user.press("Ctrl+Return")
     assert editor.fault.isVisible()  # it has no name yet
     assert not composer.message.fault.isVisible()
-    hands.type("Notre nouvelle adresse")
-    hands.press("Ctrl+Return")
-    hands.wait(300)
+    user.type("Notre nouvelle adresse")
+    user.press("Ctrl+Return")
+    user.wait(300)
     assert not composer.editing.is_open
-    app = opened.context.app
+    app = demo_window.context.app
     assert app is not None
     (kind,) = list_custom_templates(app.association.customised_template_names())
     assert kind.label == "Notre nouvelle adresse"
@@ -332,35 +330,35 @@ def test_a_free_letter_is_kept_as_a_model_by_its_subject(opened: MainWindow, han
     assert kind in text.kinds
 
 
-def test_a_new_model_takes_the_place_of_no_other(opened: MainWindow, hands: SimulatedUser) -> None:
-    app = opened.context.opened
-    composer = write_to(opened, hands, 2)
+def test_a_new_model_takes_the_place_of_no_other(demo_window: MainWindow, user: SimulatedUser) -> None:
+    app = demo_window.context.opened
+    composer = write_to(demo_window, user, 2)
     theirs = SetTemplate(name=f"{CUSTOM_TEMPLATE_PREFIX}Vœux", subject="Vœux", body="Le texte d’une collègue.")
     app.association.set_template(theirs)
     composer.editing.open()
-    hands.wait(200)
+    user.wait(200)
     editor = composer.editing.editor
     editor.replace_texts("Vœux", "Bonne année.")
-    hands.wait(600)
-    hands.click(editor.save_template_box)
-    hands.press("Ctrl+Return")
+    user.wait(600)
+    user.click(editor.save_template_box)
+    user.press("Ctrl+Return")
     assert composer.editing.is_open
     assert editor.fault.isVisible()
     assert app.association.template(theirs.name) == theirs.body
 
 
-def test_nothing_leaves_before_every_text_was_read(composer: MailComposerPage, hands: SimulatedUser) -> None:
+def test_nothing_leaves_before_every_text_was_read(composer: MailComposerPage, user: SimulatedUser) -> None:
     assert composer.foot.send.isEnabled()
     composer.reload()
     assert not composer.foot.send.isEnabled()
-    hands.wait(200)
+    user.wait(200)
     assert composer.foot.send.isEnabled()
 
 
 def test_who_is_ticked_and_unknown_to_the_text_stops_the_sending(
-    composer: MailComposerPage, opened: MainWindow, hands: SimulatedUser
+    composer: MailComposerPage, demo_window: MainWindow, user: SimulatedUser
 ) -> None:
-    app = opened.context.app
+    app = demo_window.context.app
     assert app is not None
     assert composer.correspondence is not None
     lost = composer.recipients.selected()[0]
@@ -369,55 +367,57 @@ def test_who_is_ticked_and_unknown_to_the_text_stops_the_sending(
         addressees=tuple(recipient for recipient in composer.correspondence.addressees if recipient != lost.addressee),
     )
     texts: list[str] = []
-    opened.context.notices.posted.connect(lambda notice: texts.append(notice.text))
-    hands.press("Ctrl+Return")
-    hands.wait(200)
+    demo_window.context.notices.posted.connect(lambda notice: texts.append(notice.text))
+    user.press("Ctrl+Return")
+    user.wait(200)
     assert any(lost.addressee.name in text for text in texts)
     assert not app.outbox.mailings()
 
 
 def test_the_first_sending_asks_for_an_address_and_then_goes_on(
-    opened: MainWindow, hands: SimulatedUser, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+    demo_window: MainWindow, user: SimulatedUser, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(eml_drafts_folder_picker, "documents_folder", lambda: tmp_path)
-    composer = write_to(opened, hands, 2)
-    opened.settings.ui.pop("sender")
+    composer = write_to(demo_window, user, 2)
+    demo_window.settings.ui.pop("sender")
     composer.start_composing(ComposerRoute(), load_sample_correspondence)
-    hands.wait(200)
-    hands.press("Ctrl+Return")
+    user.wait(200)
+    user.press("Ctrl+Return")
     dialog = next(
         widget
         for widget in QApplication.topLevelWidgets()
         if isinstance(widget, MailAccountDialog) and widget.isVisible()
     )
     dialog.mode.choose("drafts")
-    hands.click(dialog.drafts_button)
-    hands.wait(300)
+    user.click(dialog.drafts_button)
+    user.wait(300)
     for widget in QApplication.topLevelWidgets():
         if isinstance(widget, PrintPreview) and widget.isVisible():
             widget.reject()
-    app = opened.context.app
+    app = demo_window.context.app
     assert app is not None
     assert app.outbox.mailings()
     assert list((tmp_path / "Secrétariat" / "Brouillons").glob("*.eml")), "the folder is not asked for again"
-    hands.wait(200)
+    user.wait(200)
 
 
-def test_an_event_that_is_cancelled_while_one_writes_is_not_recalled(opened: MainWindow, hands: SimulatedUser) -> None:
-    app = opened.context.app
+def test_an_event_that_is_cancelled_while_one_writes_is_not_recalled(
+    demo_window: MainWindow, user: SimulatedUser
+) -> None:
+    app = demo_window.context.app
     assert app is not None
-    on = opened.context.today() + timedelta(days=3)
+    on = demo_window.context.today() + timedelta(days=3)
     event_id = app.events.create_event(
         CreateEvent(title="Atelier", starts_on=on, starts=time(8, 30), ends_on=on, ends=time(10), place="Salle")
     )
     app.events.register(RegisterParticipant(event_id=event_id, name="Paul Invité", email="paul@example.org"))
-    opened.go_to(WriteToParticipantsRoute(event_id))
-    hands.wait(200)
-    composer = opened.current_page()
+    demo_window.go_to(WriteToParticipantsRoute(event_id))
+    user.wait(200)
+    composer = demo_window.current_page()
     assert isinstance(composer, MailComposerPage)
     assert composer.options.kinds.value() == "event_reminder"
     app.events.cancel_event(event_id)
-    hands.wait(300)
+    user.wait(300)
     assert composer.options.kinds.value() == "event_change"
     assert composer.options.kinds.count() == 1
 
@@ -428,67 +428,67 @@ def test_what_goes_along_is_named_anew_for_another_text(composer: MailComposerPa
         assert composer.options._boxes["letter"].text() == name
 
 
-def test_a_letter_can_be_read_before_it_leaves(composer: MailComposerPage, hands: SimulatedUser) -> None:
+def test_a_letter_can_be_read_before_it_leaves(composer: MailComposerPage, user: SimulatedUser) -> None:
     """The page takes the width that there is, and is not fitted into the height of the window."""
-    hands.press("Return")  # on paper
-    hands.wait(600)
+    user.press("Return")  # on paper
+    user.wait(600)
     pages = composer.message.pages
     assert pages.isVisible()
     assert pages._canvas.display_size.width() >= min(794, pages.width() - 60) > 500
 
 
-def test_names_are_added_one_after_the_other_or_everybody_at_once(opened: MainWindow, hands: SimulatedUser) -> None:
-    opened.go_to(ComposerRoute())
-    hands.wait(200)
-    hands.press("Esc")
-    composer = opened.current_page()
-    rows = opened.context.opened.overview.rows()
+def test_names_are_added_one_after_the_other_or_everybody_at_once(demo_window: MainWindow, user: SimulatedUser) -> None:
+    demo_window.go_to(ComposerRoute())
+    user.wait(200)
+    user.press("Esc")
+    composer = demo_window.current_page()
+    rows = demo_window.context.opened.overview.rows()
     assert isinstance(composer, MailComposerPage)
     active = [row for row in rows if row.state == "active"]
     for row in active[3:6]:
-        hands.type(row.number)
-        hands.press("Return")
+        user.type(row.number)
+        user.press("Return")
     assert names(composer) == [row.name for row in active[3:6]]
-    opened.go_to(ComposerRoute())
-    hands.wait(200)
-    hands.press("Esc")
-    hands.click(
+    demo_window.go_to(ComposerRoute())
+    user.wait(200)
+    user.press("Esc")
+    user.click(
         next(button for button in composer.message.empty_state.findChildren(QPushButton) if "actifs" in button.text())
     )
     assert set(composer.recipients.all) == {row.id for row in active}
 
 
-def test_a_colleagues_change_of_the_model_is_told_while_one_types(opened: MainWindow, hands: SimulatedUser) -> None:
-    app = opened.context.opened
-    composer = write_to(opened, hands, 2)
+def test_a_colleagues_change_of_the_model_is_told_while_one_types(demo_window: MainWindow, user: SimulatedUser) -> None:
+    app = demo_window.context.opened
+    composer = write_to(demo_window, user, 2)
     composer.editing.open()
-    hands.wait(200)
+    user.wait(200)
     editor = composer.editing.editor
-    hands.type("Le mien. ")
+    user.type("Le mien. ")
     assert not editor.conflict_strip.isVisible()
     app.association.set_template(SetTemplate(name="letter", body="Le texte d’une collègue."))
-    hands.wait(600)
+    user.wait(600)
     assert editor.conflict_strip.text.text().startswith("Camille Morel a modifié ce texte à ")
     assert "Le mien" in editor.texts()[1]
-    hands.click(editor.conflict_strip.see)
+    user.click(editor.conflict_strip.see)
     assert (editor.texts()[1].strip(), editor.conflict_strip.isVisible()) == ("Le texte d’une collègue.", False)
-    hands.press("Ctrl+Z")
+    user.press("Ctrl+Z")
     assert "Le mien" in editor.texts()[1]
 
 
 def test_a_letter_goes_to_the_contact_by_whose_name_the_member_was_found_and_so_does_its_copy(
-    opened: MainWindow, hands: SimulatedUser
+    demo_window: MainWindow, user: SimulatedUser
 ) -> None:
-    composer = write_to(opened, hands, 2)
-    app = opened.context.opened
+    composer = write_to(demo_window, user, 2)
+    app = demo_window.context.opened
     firm = app.overview.rows()[9]
     contact = NewContact(civility="Madame", first_name="Zoé", last_name="Wyzynski", email="zw@example.org")
     app.members.add_contact(AddContact(organisation_id=firm.id, contact=contact))
-    hands.wait(200)
-    hands.click(composer.list.add)
-    hands.type("wyzynski")
-    hands.press("Return")
-    hands.wait(200)
+    user.wait(200)
+    user.click(composer.list.add)
+    user.type("wyzynski")
+    user.press("Return")
+    user.wait(200)
     assert composer.correspondence is not None
     (reader,) = [recipient for recipient in composer.correspondence.addressees if recipient.party_id == firm.id]
     assert (reader.person, reader.email) == ("Zoé Wyzynski", "zw@example.org")
@@ -505,19 +505,19 @@ def test_a_letter_goes_to_the_contact_by_whose_name_the_member_was_found_and_so_
 
 
 def test_a_message_to_one_member_also_goes_to_a_second_contact_and_to_a_typed_address(
-    opened: MainWindow, hands: SimulatedUser
+    demo_window: MainWindow, user: SimulatedUser
 ) -> None:
-    composer = write_to(opened, hands, 1)
-    app = opened.context.opened
+    composer = write_to(demo_window, user, 1)
+    app = demo_window.context.opened
     ((firm_id, usual),) = composer.recipients.all.items()
     contact = NewContact(civility="Madame", first_name="Zoé", last_name="Wyzynski", email="zw@example.org")
     app.members.add_contact(AddContact(organisation_id=firm_id, contact=contact))
-    hands.wait(200)
-    hands.click(composer.header.add_recipient)
+    user.wait(200)
+    user.click(composer.header.add_recipient)
     for typed in ("wyzynski", "mairie@example.org", "ZW@example.org"):
-        hands.type(typed)
-        hands.press("Return")
-        hands.wait(200)
+        user.type(typed)
+        user.press("Return")
+        user.wait(200)
     assert composer.correspondence is not None
     channels = dict.fromkeys(composer.recipients.all, (Channel.EMAIL,))
     mailing = queue_mailing(app, composer.correspondence, channels, enclosures=("card",), sender="a@example.org")
@@ -526,75 +526,75 @@ def test_a_message_to_one_member_also_goes_to_a_second_contact_and_to_a_typed_ad
         [(usual.addressee.email, firm_id), ("zw@example.org", firm_id), ("mairie@example.org", 0)]
     )
     composer.start_composing(composer.route)  # from the draft
-    hands.wait(200)
+    user.wait(200)
     assert len(composer.recipients.selected()) == 3
 
 
 def test_attaching_a_file_that_cannot_be_printed_warns_if_letters_are_posted(
-    opened: MainWindow, hands: SimulatedUser, tmp_path: Path
+    demo_window: MainWindow, user: SimulatedUser, tmp_path: Path
 ) -> None:
-    composer = write_to(opened, hands, 1)
+    composer = write_to(demo_window, user, 1)
     composer.list.set_all_on_paper(True)
     (tmp_path / "plan.docx").write_bytes(b"plan")
     composer.attach_file(tmp_path / "plan.docx")
-    hands.wait(200)
-    assert "ne sera pas imprimé" in opened.overlay.notice.text.text()
+    user.wait(200)
+    assert "ne sera pas imprimé" in demo_window.overlay.notice.text.text()
 
 
-def test_who_signs_is_chosen_once_for_a_kind_of_letter(opened: MainWindow, hands: SimulatedUser) -> None:
-    app = opened.context.opened
+def test_who_signs_is_chosen_once_for_a_kind_of_letter(demo_window: MainWindow, user: SimulatedUser) -> None:
+    app = demo_window.context.opened
     app.association.save_signatory(SaveSignatory(name="Olivier Lucas", title="Le trésorier", is_default=False))
     for is_chosen in (False, True):
-        opened.go_to(WriteToMembersRoute(app.members.active_ids()[:2], "welcome"))
-        hands.wait(200)
-        composer = opened.current_page()
+        demo_window.go_to(WriteToMembersRoute(app.members.active_ids()[:2], "welcome"))
+        user.wait(200)
+        composer = demo_window.current_page()
         assert isinstance(composer, MailComposerPage)
         if not is_chosen:
             composer.options.signer_chosen.emit("Olivier Lucas")
-            hands.wait(200)
+            user.wait(200)
         assert composer.correspondence is not None
         letter = composer.correspondence.build_letter(composer.correspondence.addressees[0], by_email=False)
         assert [signatory.name for signatory in letter.signatories] == ["Olivier Lucas"]
         assert composer.options.signers.value() == "Olivier Lucas"
-        hands.press("Esc")
+        user.press("Esc")
 
 
-def test_whose_letter_has_more_pages_is_named(opened: MainWindow, hands: SimulatedUser) -> None:
-    app = opened.context.opened
+def test_whose_letter_has_more_pages_is_named(demo_window: MainWindow, user: SimulatedUser) -> None:
+    app = demo_window.context.opened
     readers = app.member_letters.build_letters([row.id for row in app.overview.rows()]).addressees
     three = [recipient for recipient in readers if recipient.address_lines and not recipient.exclusion_reason][:3]
     long = "{% if member == " + repr(three[1].name) + " %}" + "Un mot de plus. " * 300 + "{% endif %}"
     app.association.set_template(SetTemplate(name="letter", body=f"Bonjour.\n\n{long}", subject="Un mot"))
-    opened.go_to(WriteToMembersRoute(tuple(recipient.party_id for recipient in three)))
-    hands.wait(300)
-    composer = opened.current_page()
+    demo_window.go_to(WriteToMembersRoute(tuple(recipient.party_id for recipient in three)))
+    user.wait(300)
+    composer = demo_window.current_page()
     assert isinstance(composer, MailComposerPage)
     for reader in composer.recipients.selected():
         composer.list.table.channels_chosen.emit(reader, (Channel.PAPER,))
-    hands.wait(400)
+    user.wait(400)
     texts = [label.text() for label in composer.options.pages_check.findChildren(QLabel) if label.isVisible()]
     assert texts[-2:] == ["Certaines lettres ont plus de pages que les autres", three[1].name]
 
 
 def test_attachments_too_heavy_for_microsoft_block_sending(
-    opened: MainWindow, hands: SimulatedUser, tmp_path: Path
+    demo_window: MainWindow, user: SimulatedUser, tmp_path: Path
 ) -> None:
-    opened.context.opened.mail_accounts.save(WORK_ACCOUNT)
-    opened.go_to(WriteToMembersRoute(opened.context.opened.members.active_ids()[:2], "welcome"))
-    hands.wait(200)
-    composer = opened.current_page()
+    demo_window.context.opened.mail_accounts.save(WORK_ACCOUNT)
+    demo_window.go_to(WriteToMembersRoute(demo_window.context.opened.members.active_ids()[:2], "welcome"))
+    user.wait(200)
+    composer = demo_window.current_page()
     assert isinstance(composer, MailComposerPage)
     assert composer.foot.send.isEnabled()
     (tmp_path / "plan.docx").write_bytes(bytes(2_500_000))
     composer.attach_file(tmp_path / "plan.docx")
-    hands.wait(200)
+    user.wait(200)
     assert "Microsoft" in composer.foot.send.toolTip()
     assert not composer.foot.send.isEnabled()
     composer.options.sender_chosen.emit("drafts")
     assert composer.foot.send.isEnabled()
 
 
-def test_letters_without_a_street_are_named_in_the_checks(composer: MailComposerPage, hands: SimulatedUser) -> None:
+def test_letters_without_a_street_are_named_in_the_checks(composer: MailComposerPage, user: SimulatedUser) -> None:
     check = composer.options.streets_check
     text = composer.correspondence
     assert check.isHidden()
@@ -608,7 +608,7 @@ def test_letters_without_a_street_are_named_in_the_checks(composer: MailComposer
         for addressee, (name, lines) in zip(text.addressees, addresses.items(), strict=False)
     )
     composer.start_composing(ComposerRoute(), lambda *_args: replace(text, addressees=addressees))
-    hands.wait(200)
+    user.wait(200)
     assert not check.isHidden()
     assert (check.text.text(), check.toolTip()) == ("2 adresses postales sans rue", "Anne\nAtelier")
     assert composer.foot.send.isEnabled()

@@ -23,9 +23,9 @@ pytestmark = pytest.mark.leaves_home
 class Office:
     """A window without an account, and two members who read e-mails."""
 
-    def __init__(self, window: MainWindow, hands: SimulatedUser, folder: Path) -> None:
+    def __init__(self, window: MainWindow, user: SimulatedUser, folder: Path) -> None:
         self.window = window
-        self.hands = hands
+        self.user = user
         self.folder = folder
         app = window.context.opened
         everybody = app.member_letters.build_letters([row.id for row in app.overview.rows()]).addressees
@@ -44,7 +44,7 @@ class Office:
 
     def go(self, route: ComposerRoute | MailRoute) -> None:
         self.window.go_to(route)
-        self.hands.wait(300)
+        self.user.wait(300)
 
     def write(self, text: str, *, keeps: bool = True) -> None:
         """Courrier ▸ Écrire, a reader found by name, a file, some words."""
@@ -52,14 +52,14 @@ class Office:
         self.composer.list.added.emit(self.one, "")
         (self.folder / "devis.txt").write_text("12", encoding="utf-8")
         self.composer.attach_file(self.folder / "devis.txt")
-        self.hands.wait(300)
-        self.hands.type(text)
-        self.hands.press(*(["Ctrl+Return"] if keeps else []))
-        self.hands.wait(500)
+        self.user.wait(300)
+        self.user.type(text)
+        self.user.press(*(["Ctrl+Return"] if keeps else []))
+        self.user.wait(500)
 
     def send(self) -> None:
-        self.hands.press("Ctrl+Return")
-        self.hands.wait(300)
+        self.user.press("Ctrl+Return")
+        self.user.wait(300)
 
     def choose(self, line: int) -> None:
         """Trigger the given entry of the drafts menu."""
@@ -67,7 +67,7 @@ class Office:
         button = self.window.current_page().drafts_menu.button
         assert button.isVisible()
         button.menu().actions()[line].trigger()
-        self.hands.wait(300)
+        self.user.wait(300)
 
     def assert_whole(self, text: str) -> None:
         assert text in self.composer.correspondence.body
@@ -76,9 +76,9 @@ class Office:
 
 
 @pytest.fixture
-def office(opened: MainWindow, hands: SimulatedUser, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Office:
+def office(demo_window: MainWindow, user: SimulatedUser, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Office:
     monkeypatch.setattr(composer_sending, "ask_folder", lambda *_args: tmp_path)
-    return Office(opened, hands, tmp_path)
+    return Office(demo_window, user, tmp_path)
 
 
 def test_what_was_written_for_one_is_not_offered_for_another_and_is_found_again(office: Office) -> None:
@@ -92,7 +92,7 @@ def test_what_was_written_for_one_is_not_offered_for_another_and_is_found_again(
 def test_what_was_being_typed_is_found_again_the_next_day(office: Office) -> None:
     office.write("Demain", keeps=False)
     office.window.open_target(office.window.context.opened.store.target)
-    office.hands.wait()
+    office.user.wait()
     office.choose(0)
     assert office.composer.editing.is_open
     office.assert_whole("Demain")
@@ -104,7 +104,7 @@ def test_a_letter_that_is_held_back_comes_back_although_the_next_was_begun(offic
     office.go(ComposerRoute())
     assert ("Oups" in office.composer.correspondence.body, office.composer.recipients.all) == (False, {})
     office.window.undo()
-    office.hands.wait(300)
+    office.user.wait(300)
     office.assert_whole("Oups")
     assert not list(office.folder.glob("*.eml"))
 
@@ -126,11 +126,11 @@ def test_another_model_changes_the_text_and_ticks_no_file_again(office: Office) 
     office.composer.options._boxes["devis.txt"].setChecked(False)
     other = office.composer.correspondence.kinds[1].name
     office.composer.options.kind_chosen.emit(other)
-    office.hands.wait(300)
+    office.user.wait(300)
     assert office.composer.correspondence.kind == other != "letter"
     assert "devis.txt" not in tuple(office.composer.enclosure_keys())
     office.composer.attach_file(office.folder / "devis.txt")
-    office.hands.wait()
+    office.user.wait()
     assert "devis.txt" in tuple(office.composer.enclosure_keys())
 
 
@@ -159,11 +159,11 @@ def test_drafts_that_are_chosen_for_want_of_a_password_are_drafts(
     (office.folder / "pris").touch()
     chosen = iter((office.folder / "pris", office.folder))
     monkeypatch.setattr(eml_drafts_folder_picker, "ask_folder", lambda *_args: next(chosen))
-    office.hands.click(dialog.drafts.choose)
-    office.hands.click(dialog.drafts_button)
+    office.user.click(dialog.drafts.choose)
+    office.user.click(dialog.drafts_button)
     assert "pris" in dialog.drafts.fields["folder"].message, "a file is no folder"
-    office.hands.click(dialog.drafts.choose)
-    office.hands.click(dialog.drafts_button)
+    office.user.click(dialog.drafts.choose)
+    office.user.click(dialog.drafts_button)
     assert office.window.context.opened.mail_accounts.chosen_sender == "drafts"
 
 
@@ -195,25 +195,25 @@ def test_letters_begun_for_the_same_reader_are_told_apart_by_their_words(office:
 def test_who_leaves_a_letter_is_told_where_it_waits_and_can_take_it_up(office: Office) -> None:
     office.write("Premier")
     office.composer.leave()
-    office.hands.wait(300)
-    office.hands.click(office.window.overlay.notice.action)
-    office.hands.wait(300)
+    office.user.wait(300)
+    office.user.click(office.window.overlay.notice.action)
+    office.user.wait(300)
     office.assert_whole("Premier")
 
 
 def test_ctrl_f_on_the_desk_types_into_a_field_that_is_seen(office: Office) -> None:
     office.write("Premier")
-    office.hands.press("Ctrl+F")
+    office.user.press("Ctrl+F")
     assert office.composer.list.search.hasFocus()
     assert office.composer.list.search.isVisible()
 
 
 def test_a_click_into_a_message_that_is_still_to_be_written_opens_it(office: Office) -> None:
     office.go(WriteToMembersRoute((office.one,)))
-    office.hands.press("Esc")
+    office.user.press("Esc")
     assert not office.composer.editing.is_open
-    office.hands.click(office.composer.message.mail.text.viewport())
-    office.hands.wait(300)
+    office.user.click(office.composer.message.mail.text.viewport())
+    office.user.wait(300)
     assert office.composer.editing.is_open
 
 
@@ -224,5 +224,5 @@ def test_a_mailing_undone_later_takes_its_drafts_along_and_leaves_those_of_anoth
     office.write("Deux")
     office.send()
     office.window.context.opened.undo()
-    office.hands.wait()
+    office.user.wait()
     assert set(office.folder.rglob("*.eml")) == first != set()

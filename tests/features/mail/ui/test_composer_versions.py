@@ -13,19 +13,19 @@ from tests.helpers.ui.simulated_user import SimulatedUser
 
 
 @pytest.mark.leaves_home
-def test_the_versions_are_read_whole_at_any_width(opened: MainWindow, hands: SimulatedUser) -> None:
-    composer: Any = show(opened, "desk")
-    hands.wait(1500)
+def test_the_versions_are_read_whole_at_any_width(demo_window: MainWindow, user: SimulatedUser) -> None:
+    composer: Any = show(demo_window, "desk")
+    user.wait(1500)
     versions = composer.message.versions
     for width in (911, 1100, 1280, 1366):
-        opened.resize(width, 600)
+        demo_window.resize(width, 600)
         for names in (
             ("Votants", "Sans droit de vote"),
             ("Première relance", "Deuxième relance", "Dernière relance"),
             ("Première relance, sans paiement", "Deuxième relance, paiement partiel"),
         ):
             versions.show_variants(dict.fromkeys(names, 12), "")
-            hands.wait()
+            user.wait()
             assert versions.isVisible()
             assert versions.findChild(QComboBox).currentText() in [f"12 · {name}" for name in names]
             assert versions.width() >= versions.sizeHint().width(), (width, names)

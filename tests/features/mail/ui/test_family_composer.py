@@ -24,7 +24,7 @@ pytestmark = [pytest.mark.gate, pytest.mark.leaves_home]
 
 
 @pytest.fixture
-def opened(window: MainWindow, home: Path) -> MainWindow:
+def demo_window(window: MainWindow, home: Path) -> MainWindow:
     app = bootstrap.new_association(home / "club.secretariat", window.settings)
     create_club(app)
     families = add_families(app)
@@ -39,22 +39,22 @@ def opened(window: MainWindow, home: Path) -> MainWindow:
     return window
 
 
-def compose(opened: MainWindow, hands: SimulatedUser, route: Route) -> MailComposerPage:
-    opened.go_to(route)
-    hands.wait(400)
-    composer = opened.current_page()
+def compose(demo_window: MainWindow, user: SimulatedUser, route: Route) -> MailComposerPage:
+    demo_window.go_to(route)
+    user.wait(400)
+    composer = demo_window.current_page()
     assert isinstance(composer, MailComposerPage)
     return composer
 
 
-def test_checks_and_counts_describe_the_convocation_of_families(opened: MainWindow, hands: SimulatedUser) -> None:
-    app = opened.context.opened
+def test_checks_and_counts_describe_the_convocation_of_families(demo_window: MainWindow, user: SimulatedUser) -> None:
+    app = demo_window.context.opened
     app.association.complete_sender(CompleteSender(city="Riom"))
     held_on = app.today + timedelta(days=40)
     meeting = SaveMeeting(
         kind=MeetingKind.ORDINARY, held_on=held_on, starts=time(18), room="Salle", with_typical_agenda=True
     )
-    composer = compose(opened, hands, SendConvocationRoute(app.meetings.save_meeting(meeting)))
+    composer = compose(demo_window, user, SendConvocationRoute(app.meetings.save_meeting(meeting)))
     check = composer.options.duplicates_check
     assert check.text.text() == "1 famille recevra un seul e-mail pour tous ses membres, avec la convocation de chacun"
     assert (composer.count_messages(), len(composer.recipients.selected())) == ((1, 1), 5)
@@ -69,43 +69,43 @@ def test_checks_and_counts_describe_the_convocation_of_families(opened: MainWind
     assert composer.count_messages() == (1, 1)
 
 
-def test_quick_message_is_signed_by_its_writer_unless_she_chooses(opened: MainWindow, hands: SimulatedUser) -> None:
-    party_ids = opened.context.opened.members.active_ids()
-    composer = compose(opened, hands, WriteToMembersRoute(party_ids))
-    hands.click(composer.header.back)
+def test_quick_message_is_signed_by_its_writer_unless_she_chooses(demo_window: MainWindow, user: SimulatedUser) -> None:
+    party_ids = demo_window.context.opened.members.active_ids()
+    composer = compose(demo_window, user, WriteToMembersRoute(party_ids))
+    user.click(composer.header.back)
     signers = composer.options.signers
     labels = [signers.itemText(index) for index in range(signers.count())]
     assert labels == ["Moi (Camille Morel)", "La présidente (Françoise Allain)", "Personne"]
     for index, ending in enumerate(("message.\nCamille Morel", "Françoise Allain\nLa présidente", "message.")):
         signers.setCurrentIndex(index)
         signers.activated.emit(index)
-        hands.wait(400)
+        user.wait(400)
         assert composer.message.mail.text.toPlainText().endswith(ending)
-    signers = compose(opened, hands, WriteToMembersRoute(party_ids[:2])).options.signers
+    signers = compose(demo_window, user, WriteToMembersRoute(party_ids[:2])).options.signers
     assert signers.currentText() == "Moi (Camille Morel)"
 
 
-def test_persons_are_offered_no_merge_field_of_a_company(opened: MainWindow, hands: SimulatedUser) -> None:
-    composer = compose(opened, hands, WriteToMembersRoute(opened.context.opened.members.active_ids()))
+def test_persons_are_offered_no_merge_field_of_a_company(demo_window: MainWindow, user: SimulatedUser) -> None:
+    composer = compose(demo_window, user, WriteToMembersRoute(demo_window.context.opened.members.active_ids()))
     composer.editing.open()
-    hands.wait(400)
+    user.wait(400)
     labels = {row.text for row in composer.editing.editor.fields.rows}
     assert "Bonjour Prénom," in labels
     assert "SIRET" not in labels
 
 
-def test_copy_to_the_second_parent_can_be_declined(opened: MainWindow, hands: SimulatedUser) -> None:
-    app = opened.context.opened
+def test_copy_to_the_second_parent_can_be_declined(demo_window: MainWindow, user: SimulatedUser) -> None:
+    app = demo_window.context.opened
     born_on = date(app.today.year - 9, 1, 1)
     child = add_person(
         app, "Maël Roux", born_on=born_on, email="a@example.org", extra={"second_email": "b@example.org"}
     )
-    composer = compose(opened, hands, WriteToMembersRoute((child,)))
-    opened.resize(1366, 768)
-    hands.wait(300)
+    composer = compose(demo_window, user, WriteToMembersRoute((child,)))
+    demo_window.resize(1366, 768)
+    user.wait(300)
     assert not composer.message.fault.isVisible()
-    hands.click(composer.header.back)
-    hands.wait(300)
+    user.click(composer.header.back)
+    user.wait(300)
     assert composer.options.parent_copies.isVisible()
     assert "2" in composer.foot.send.text()
     composer.options.parent_copies.click()
@@ -114,31 +114,31 @@ def test_copy_to_the_second_parent_can_be_declined(opened: MainWindow, hands: Si
 
 
 def test_a_page_count_that_ends_while_another_letter_loads_is_ignored(
-    opened: MainWindow, hands: SimulatedUser, qtbot: QtBot
+    demo_window: MainWindow, user: SimulatedUser, qtbot: QtBot
 ) -> None:
-    party_ids = opened.context.opened.members.active_ids()
-    composer = compose(opened, hands, WriteToMembersRoute(party_ids))
-    opened.go_to(WriteToMembersRoute(party_ids[:1]))
+    party_ids = demo_window.context.opened.members.active_ids()
+    composer = compose(demo_window, user, WriteToMembersRoute(party_ids))
+    demo_window.go_to(WriteToMembersRoute(party_ids[:1]))
     assert composer.correspondence is None
     with qtbot.captureExceptions() as errors:
         composer.page_counter.counted.emit()
     assert errors == []
-    hands.wait(400)
+    user.wait(400)
     assert len(composer.recipients.selected()) == 1
 
 
 def test_a_plain_message_opens_ready_to_type_and_asks_for_recipients_next(
-    opened: MainWindow, hands: SimulatedUser
+    demo_window: MainWindow, user: SimulatedUser
 ) -> None:
-    opened.resize(1366, 728)
-    composer = compose(opened, hands, ComposerRoute())
-    hands.type("Gymnase fermé")
+    demo_window.resize(1366, 728)
+    composer = compose(demo_window, user, ComposerRoute())
+    user.type("Gymnase fermé")
     editor = composer.editing.editor
     assert not editor.fields.isVisible()
-    hands.click(editor.insert)
+    user.click(editor.insert)
     assert editor.fields.isVisible()
-    hands.press("Ctrl+Return")
-    hands.type("monique")
-    hands.wait(200)
+    user.press("Ctrl+Return")
+    user.type("monique")
+    user.wait(200)
     assert "Gymnase fermé" in composer.correspondence.body
     assert composer.list.member_picker.text() == "monique"

@@ -61,13 +61,13 @@ def serve(monkeypatch: pytest.MonkeyPatch) -> Iterator[Serve]:
         yield start
 
 
-def open_account_dialog(window: MainWindow, hands: SimulatedUser) -> MailAccountDialog:
+def open_account_dialog(window: MainWindow, user: SimulatedUser) -> MailAccountDialog:
     """By the address at the right of the tab."""
     window.show_tab("mail")
-    hands.wait()
+    user.wait()
     page = window.current_page()
     assert isinstance(page, MailPage)
-    hands.click(page.account)
+    user.click(page.account)
     return next(
         widget
         for widget in QApplication.topLevelWidgets()
@@ -75,14 +75,14 @@ def open_account_dialog(window: MainWindow, hands: SimulatedUser) -> MailAccount
     )
 
 
-def fill_in(dialog: MailAccountDialog, hands: SimulatedUser, password: str = PASSWORD) -> None:
+def fill_in(dialog: MailAccountDialog, user: SimulatedUser, password: str = PASSWORD) -> None:
     """Enter the address and password with the keyboard."""
     dialog.form.focus("address")
-    hands.press("Ctrl+A")
-    hands.type(USER)
-    hands.press("Return")
-    hands.type(password)
-    hands.press("Return")
+    user.press("Ctrl+A")
+    user.type(USER)
+    user.press("Return")
+    user.type(password)
+    user.press("Return")
 
 
 def checks_text(dialog: MailAccountDialog) -> str:
@@ -90,79 +90,79 @@ def checks_text(dialog: MailAccountDialog) -> str:
 
 
 def test_an_address_and_a_password_are_enough_and_nothing_is_green_before_a_message_has_left(
-    opened: MainWindow, hands: SimulatedUser, serve: Serve
+    demo_window: MainWindow, user: SimulatedUser, serve: Serve
 ) -> None:
     server = serve()
-    dialog = open_account_dialog(opened, hands)
+    dialog = open_account_dialog(demo_window, user)
     assert dialog.form.fields["server"].isHidden()
-    fill_in(dialog, hands)
+    fill_in(dialog, user)
     assert dialog.form.fields["address"].message == "Messagerie OVHcloud"
     assert server.readers == [USER]
     assert "E-mail de test envoyé" in checks_text(dialog)
-    assert get_app(opened).accounts() == ()
+    assert get_app(demo_window).accounts() == ()
     assert_accessible(dialog)
     assert_no_cut_text(dialog)
-    hands.click(dialog.use_button)
-    (kept,) = get_app(opened).accounts()
+    user.click(dialog.use_button)
+    (kept,) = get_app(demo_window).accounts()
     assert (kept.address, kept.server, kept.port) == (USER, "localhost", server.port)
-    assert PASSWORD not in repr(opened.settings)
-    page = opened.current_page()
+    assert PASSWORD not in repr(demo_window.settings)
+    page = demo_window.current_page()
     assert isinstance(page, MailPage)
     assert page.account.text() == USER
 
 
 def test_a_refused_password_is_said_beside_it_and_may_be_typed_again(
-    opened: MainWindow, hands: SimulatedUser, serve: Serve
+    demo_window: MainWindow, user: SimulatedUser, serve: Serve
 ) -> None:
     serve()
-    dialog = open_account_dialog(opened, hands)
-    fill_in(dialog, hands, "azerty")
+    dialog = open_account_dialog(demo_window, user)
+    fill_in(dialog, user, "azerty")
     assert dialog.form.fields["password"].state == "error"
     assert dialog.form.fields["password"].control.hasFocus()
     assert dialog.use_button.isHidden()
-    hands.type(PASSWORD)
-    hands.press("Return")
+    user.type(PASSWORD)
+    user.press("Return")
     assert dialog.use_button.isVisible()
     dialog.reject()
 
 
 def test_where_nothing_arrives_the_likeliest_reasons_come_first(
-    opened: MainWindow, hands: SimulatedUser, serve: Serve
+    demo_window: MainWindow, user: SimulatedUser, serve: Serve
 ) -> None:
     server = serve()
-    dialog = open_account_dialog(opened, hands)
-    fill_in(dialog, hands)
-    hands.click(dialog.not_received_button)
+    dialog = open_account_dialog(demo_window, user)
+    fill_in(dialog, user)
+    user.click(dialog.not_received_button)
     assert "courrier indésirable" in checks_text(dialog)
     again = next(
         widget for widget in dialog.checks.findChildren(type(dialog.use_button)) if widget.text() == "Renvoyer"
     )
-    hands.click(again)
+    user.click(again)
     assert server.readers == [USER, USER]
     dialog.reject()
-    assert get_app(opened).accounts() == ()
+    assert get_app(demo_window).accounts() == ()
 
 
 def test_an_unknown_host_unfolds_the_settings(
-    opened: MainWindow, hands: SimulatedUser, monkeypatch: pytest.MonkeyPatch
+    demo_window: MainWindow, user: SimulatedUser, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(account_module, "detect_mail_provider", lambda _address: None)
-    dialog = open_account_dialog(opened, hands)
+    dialog = open_account_dialog(demo_window, user)
     dialog.form.focus("address")
-    hands.press("Ctrl+A")
-    hands.type(USER)
-    hands.press("Tab")
+    user.press("Ctrl+A")
+    user.type(USER)
+    user.press("Tab")
     assert dialog.form.fields["server"].isVisible()
     assert "serveur sortant" in dialog.form.fields["server"].message
     assert "Le serveur d’asso.example n’a pas été trouvé" in checks_text(dialog)
     dialog.reject()
 
 
-def type_address(dialog: MailAccountDialog, hands: SimulatedUser, address: str) -> None:
+def type_address(dialog: MailAccountDialog, user: SimulatedUser, address: str) -> None:
     dialog.form.focus("address")
-    hands.press("Ctrl+A")
-    hands.type(address)
-    hands.press("Tab")
+    user.press("Ctrl+A")
+    user.type(address)
+    user.press("Tab")
 
 
 def find_button(dialog: MailAccountDialog, text: str) -> QPushButton:
@@ -175,7 +175,7 @@ def list_visible_fields(dialog: MailAccountDialog) -> list[str]:
 
 @pytest.mark.expects_warnings  # the OpenID Connect server logs the revoked token
 def test_an_office_signs_in_with_microsoft_and_again_once_that_is_revoked(
-    opened: MainWindow, hands: SimulatedUser, monkeypatch: pytest.MonkeyPatch, qtbot: QtBot
+    demo_window: MainWindow, user: SimulatedUser, monkeypatch: pytest.MonkeyPatch, qtbot: QtBot
 ) -> None:
     pages: list[str] = []
     monkeypatch.setattr(account_module, "detect_mail_provider", lambda _address: MICROSOFT_365)
@@ -188,45 +188,47 @@ def test_an_office_signs_in_with_microsoft_and_again_once_that_is_revoked(
         return pages.pop()
 
     with microsoft_servers(monkeypatch) as microsoft:
-        dialog = open_account_dialog(opened, hands)
-        type_address(dialog, hands, USER)
+        dialog = open_account_dialog(demo_window, user)
+        type_address(dialog, user, USER)
         assert dialog.password.isVisible() is False
         assert "Nouvelle inscription" in checks_text(dialog)
         assert find_button(dialog, "Utiliser Brevo")
         assert_accessible(dialog)
         assert_no_cut_text(dialog)
-        hands.click(dialog.test)
+        user.click(dialog.test)
         assert dialog.form.invalid_keys() == ("client_id",)
-        hands.type(CLIENT_ID)
+        user.type(CLIENT_ID)
         assert dialog.test.text() == "Se connecter avec Microsoft"
         start_signing_in(dialog)
         qtbot.waitUntil(lambda: "copiez le lien" in checks_text(dialog))
         find_button(dialog, "Annuler la connexion").click()
-        hands.wait()
+        user.wait()
         assert "dans Outlook" in checks_text(dialog)
         microsoft.browse(start_signing_in(dialog))
-        hands.wait()
-        hands.click(dialog.use_button)
+        user.wait()
+        user.click(dialog.use_button)
         assert microsoft.readers == [USER]
 
         microsoft.revoke()
-        app = get_app(opened)
-        notice = opened.overlay.notice
+        app = get_app(demo_window)
+        notice = demo_window.overlay.notice
         mailing = write_to(app, EMAIL)
-        until(opened, lambda: "Reconnectez-vous" in notice.text.text(), qtbot)
+        until(demo_window, lambda: "Reconnectez-vous" in notice.text.text(), qtbot)
         assert set(states(app.outbox.messages(mailing)).values()) == {"waiting"}
-        hands.click(notice.action)
-        dialog = MailPageDriver(opened, hands).dialog(MailAccountDialog)
+        user.click(notice.action)
+        dialog = MailPageDriver(demo_window, user).dialog(MailAccountDialog)
         microsoft.browse(start_signing_in(dialog))
-        hands.wait()
-        hands.click(dialog.use_button)
-        hands.wait()
+        user.wait()
+        user.click(dialog.use_button)
+        user.wait()
         assert set(states(app.outbox.messages(mailing)).values()) == {"accepted"}
 
 
-def test_a_hotmail_address_is_offered_a_relay_and_no_administrator(opened: MainWindow, hands: SimulatedUser) -> None:
-    dialog = open_account_dialog(opened, hands)
-    type_address(dialog, hands, "chorale@hotmail.fr")
+def test_a_hotmail_address_is_offered_a_relay_and_no_administrator(
+    demo_window: MainWindow, user: SimulatedUser
+) -> None:
+    dialog = open_account_dialog(demo_window, user)
+    type_address(dialog, user, "chorale@hotmail.fr")
     assert "Hotmail" in checks_text(dialog)
     assert "gère" not in checks_text(dialog)
     assert_no_cut_text(dialog)
@@ -235,7 +237,7 @@ def test_a_hotmail_address_is_offered_a_relay_and_no_administrator(opened: MainW
     assert "clé SMTP" in checks_text(dialog)
     assert_accessible(dialog)
     assert_no_cut_text(dialog)
-    type_address(dialog, hands, "chorale@gmail.com")
+    type_address(dialog, user, "chorale@gmail.com")
     assert list_visible_fields(dialog)[:3] == ["address", "method", "password"]
     assert "16" in checks_text(dialog)
     assert dialog.form.fields["password"].title.text() == "Mot de passe d’application"
@@ -243,44 +245,44 @@ def test_a_hotmail_address_is_offered_a_relay_and_no_administrator(opened: MainW
 
 
 def test_being_offline_blames_no_setting_and_keeps_the_steps(
-    opened: MainWindow, hands: SimulatedUser, monkeypatch: pytest.MonkeyPatch
+    demo_window: MainWindow, user: SimulatedUser, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     def fail(_connection: SmtpConnection) -> None:
         raise MailConnectionError(MailConnectionFault.UNREACHABLE)
 
     monkeypatch.setattr(SmtpConnection, "connect", fail)
-    dialog = open_account_dialog(opened, hands)
-    type_address(dialog, hands, "chorale@orange.fr")
+    dialog = open_account_dialog(demo_window, user)
+    type_address(dialog, user, "chorale@orange.fr")
     dialog.password.setText(PASSWORD)
-    hands.click(dialog.test)
+    user.click(dialog.test)
     assert "Vérifiez votre connexion Internet" in checks_text(dialog)
     assert dialog.form.invalid_keys() == ()
     dialog.choose_method("brevo")
-    hands.type("login")
-    hands.click(dialog.test)
+    user.type("login")
+    user.click(dialog.test)
     assert "Vérifiez votre connexion Internet" in checks_text(dialog)
     assert "clé SMTP" in checks_text(dialog)
     assert_no_cut_text(dialog)
     dialog.choose_method("password")
     dialog.expand_server_settings()
-    hands.type("smtp.office365.com")
+    user.type("smtp.office365.com")
     assert dialog.test.text() == "Se connecter avec Microsoft"
     dialog.reject()
 
 
 @pytest.mark.parametrize("count", [1, 4])
 def test_e_mails_held_by_a_limit_are_explained_and_can_be_tried_at_once(
-    opened: MainWindow, hands: SimulatedUser, serve: Serve, count: int
+    demo_window: MainWindow, user: SimulatedUser, serve: Serve, count: int
 ) -> None:
-    driver = MailPageDriver(opened, hands)
+    driver = MailPageDriver(demo_window, user)
     reply = "550 5.4.5 Daily user sending limit exceeded."
     server = serve(rcpt_replies={email: reply for _id, _name, email in members(driver.app, count)})
     save_mail_account(driver.app.mail_accounts, account(server), PASSWORD)
     mailing = write_to(driver.app, *[EMAIL] * count)
-    hands.wait()
-    opened.show_tab("home")
-    hands.wait(300)
-    assert "mail-waiting" in [item.key for item in opened.current_page().today.visible_items()]  # type: ignore[attr-defined]
+    user.wait()
+    demo_window.show_tab("home")
+    user.wait(300)
+    assert "mail-waiting" in [item.key for item in demo_window.current_page().today.visible_items()]  # type: ignore[attr-defined]
     page = driver.open()
     assert "limite le nombre" in page.card.strip.text.text()
     advice, quote = page.card.strip.detail.text().splitlines()
@@ -291,182 +293,182 @@ def test_e_mails_held_by_a_limit_are_explained_and_can_be_tried_at_once(
         line.message.next_at for line in page.panel.waiting_emails.findChildren(FailedDeliveryRow) if line.isVisible()
     ] == [None] * count
     server.behaviour.rcpt_replies.clear()
-    hands.click(page.card.retry_button)
-    hands.wait(300)
+    user.click(page.card.retry_button)
+    user.wait(300)
     assert set(states(driver.app.outbox.messages(mailing)).values()) == {"accepted"}
 
 
-def test_what_waits_leaves_once_there_is_an_address(opened: MainWindow, hands: SimulatedUser, serve: Serve) -> None:
+def test_what_waits_leaves_once_there_is_an_address(demo_window: MainWindow, user: SimulatedUser, serve: Serve) -> None:
     server = serve()
-    app = get_app(opened)
+    app = get_app(demo_window)
     mailing = write_to(app, EMAIL, EMAIL)
-    driver = MailPageDriver(opened, hands)
+    driver = MailPageDriver(demo_window, user)
     page = driver.open()
     assert page.card.isVisible()
     assert "adresse d’envoi sur cet ordinateur" in page.card.strip.text.text()
-    hands.click(page.card._fix_button)
+    user.click(page.card._fix_button)
     dialog = driver.dialog(MailAccountDialog)
     assert isinstance(dialog, MailAccountDialog)
-    fill_in(dialog, hands)
-    hands.click(dialog.use_button)
-    hands.wait()
+    fill_in(dialog, user)
+    user.click(dialog.use_button)
+    user.wait()
     assert set(states(app.outbox.messages(mailing)).values()) == {"accepted"}
     assert len(server.readers) == 3
     assert page.card.isHidden()
 
 
 def test_a_suspended_mailing_stays_until_it_is_told_to_go_on(
-    opened: MainWindow, hands: SimulatedUser, serve: Serve
+    demo_window: MainWindow, user: SimulatedUser, serve: Serve
 ) -> None:
     serve()
-    driver = MailPageDriver(opened, hands)
+    driver = MailPageDriver(demo_window, user)
     mailing = write_to(driver.app, EMAIL)
     page = driver.open()
-    hands.click(page.card.pause_button)
+    user.click(page.card.pause_button)
     assert page.card.pill.text == "Suspendu"
-    hands.click(page.account)
+    user.click(page.account)
     dialog = driver.dialog(MailAccountDialog)
     assert isinstance(dialog, MailAccountDialog)
-    fill_in(dialog, hands)
-    hands.click(dialog.use_button)
+    fill_in(dialog, user)
+    user.click(dialog.use_button)
     assert set(states(driver.app.outbox.messages(mailing)).values()) == {"waiting"}
-    hands.click(page.card.pause_button)
-    hands.wait()
+    user.click(page.card.pause_button)
+    user.wait()
     assert set(states(driver.app.outbox.messages(mailing)).values()) == {"accepted"}
 
 
 def test_what_was_leaving_when_the_program_was_closed_goes_on_and_it_is_said_once_it_does(
-    opened: MainWindow, hands: SimulatedUser, serve: Serve
+    demo_window: MainWindow, user: SimulatedUser, serve: Serve
 ) -> None:
     server = serve()
-    app = get_app(opened)
-    notice = opened.overlay.notice
+    app = get_app(demo_window)
+    notice = demo_window.overlay.notice
     write_to(app, EMAIL, EMAIL)
-    hands.wait()
+    user.wait()
     notice.dismiss()
-    opened.context.shared(BackgroundMailSender).start()
-    hands.wait()
+    demo_window.context.shared(BackgroundMailSender).start()
+    user.wait()
     assert notice.isHidden()  # there is no address to send from yet
-    save_mail_account(get_app(opened).mail_accounts, account(server), PASSWORD)
-    opened.context.shared(BackgroundMailSender).start()
-    hands.wait()
+    save_mail_account(get_app(demo_window).mail_accounts, account(server), PASSWORD)
+    demo_window.context.shared(BackgroundMailSender).start()
+    user.wait()
     assert len(server.readers) == 2
     assert "reprend. Il reste 2 e-mails" in notice.text.text()
 
 
 def test_refusals_are_read_where_the_tick_allows_it_a_minute_after_the_e_mails_left(
-    opened: MainWindow, hands: SimulatedUser, serve: Serve, monkeypatch: pytest.MonkeyPatch
+    demo_window: MainWindow, user: SimulatedUser, serve: Serve, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     server = serve()
-    app = get_app(opened)
-    notice = opened.overlay.notice
+    app = get_app(demo_window)
+    notice = demo_window.overlay.notice
     box = FakeMailbox()
-    save_mail_account(get_app(opened).mail_accounts, account(server), PASSWORD)
+    save_mail_account(get_app(demo_window).mail_accounts, account(server), PASSWORD)
     with mailbox_server(box) as mailbox:
         monkeypatch.setattr(imap_mailbox_reader, "PORT", mailbox.port)
-        dialog = open_account_dialog(opened, hands)
-        hands.click(dialog.read_bounces)
-        hands.click(dialog.test)  # the password is known
+        dialog = open_account_dialog(demo_window, user)
+        user.click(dialog.read_bounces)
+        user.click(dialog.test)  # the password is known
         assert "Suivi des e-mails non distribués activé" in checks_text(dialog)
         assert_accessible(dialog)
         assert_no_cut_text(dialog)
-        hands.click(dialog.use_button)
-        assert get_app(opened).accounts()[0].incoming == "localhost"
+        user.click(dialog.use_button)
+        assert get_app(demo_window).accounts()[0].incoming == "localhost"
         mailing = write_to(app, EMAIL)
-        hands.wait()
+        user.wait()
         assert set(states(app.outbox.messages(mailing)).values()) == {"accepted"}
         box.messages[1] = build_raw_report(POSTFIX, str(server.message(server.readers[-1])["Message-ID"]))
         notice.dismiss()
-        watch = opened.context.shared(BackgroundMailSender).bounce_watcher
+        watch = demo_window.context.shared(BackgroundMailSender).bounce_watcher
         assert watch.is_polling_soon
         watch.poll()
-        hands.wait()
+        user.wait()
         assert set(states(app.outbox.messages(mailing)).values()) == {"refused"}
         assert "n’a pas été distribué" in notice.text.text()
         box.on_password = "NO IMAP is off"
         watch.poll()
-        hands.wait()
-    page = opened.current_page()
+        user.wait()
+    page = demo_window.current_page()
     assert isinstance(page, MailPage)
     assert "n’autorise pas la lecture de cette boîte" in page.account.toolTip()
 
 
 def test_a_password_that_nothing_keeps_is_asked_for_on_any_page_where_something_waits(
-    opened: MainWindow, hands: SimulatedUser, serve: Serve, qtbot: QtBot
+    demo_window: MainWindow, user: SimulatedUser, serve: Serve, qtbot: QtBot
 ) -> None:
     server = serve()
-    app = get_app(opened)
-    notice = opened.overlay.notice
-    save_mail_account(get_app(opened).mail_accounts, account(server), "")
+    app = get_app(demo_window)
+    notice = demo_window.overlay.notice
+    save_mail_account(get_app(demo_window).mail_accounts, account(server), "")
     mailing = write_to(app, EMAIL)
-    until(opened, lambda: f"mot de passe de {USER}" in notice.text.text(), qtbot)
-    hands.click(notice.action)
+    until(demo_window, lambda: f"mot de passe de {USER}" in notice.text.text(), qtbot)
+    user.click(notice.action)
     dialog = next(
         widget
         for widget in QApplication.topLevelWidgets()
         if isinstance(widget, MailAccountDialog) and widget.isVisible()
     )
     assert dialog.password.hasFocus()
-    hands.type(PASSWORD)
-    hands.press("Return")
-    hands.click(dialog.use_button)
-    hands.wait()
+    user.type(PASSWORD)
+    user.press("Return")
+    user.click(dialog.use_button)
+    user.wait()
     assert set(states(app.outbox.messages(mailing)).values()) == {"accepted"}
 
 
 def test_a_colleagues_account_only_needs_its_password_and_a_stored_one_is_not_offered(
-    opened: MainWindow, hands: SimulatedUser, serve: Serve
+    demo_window: MainWindow, user: SimulatedUser, serve: Serve
 ) -> None:
     server = serve()
-    app = get_app(opened)
+    app = get_app(demo_window)
     save_mail_account(app.mail_accounts, account(server), PASSWORD)
-    opened.settings.mail.clear()  # as on another computer
-    dialog = open_account_dialog(opened, hands)
+    demo_window.settings.mail.clear()  # as on another computer
+    dialog = open_account_dialog(demo_window, user)
     assert (
         dialog.form.fields["password"].message
         == "Le mot de passe sera transmis uniquement à cette messagerie : localhost."
     )
-    hands.click(dialog.test)
+    user.click(dialog.test)
     assert server.connection_count == 0
-    hands.type(PASSWORD)
-    hands.press("Return")
-    hands.click(dialog.use_button)
+    user.type(PASSWORD)
+    user.press("Return")
+    user.click(dialog.use_button)
     assert [saved.address for saved in app.accounts()] == [USER]
 
 
 def test_an_address_used_here_for_another_association_brings_its_server_but_not_its_password(
-    opened: MainWindow, hands: SimulatedUser, monkeypatch: pytest.MonkeyPatch
+    demo_window: MainWindow, user: SimulatedUser, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(account_module, "detect_mail_provider", lambda _address: None)
-    app = get_app(opened)
+    app = get_app(demo_window)
     save_mail_account(app.mail_accounts, account_at(4650), PASSWORD)
-    opened.settings.mail["another association"] = opened.settings.mail.popitem()[1]
+    demo_window.settings.mail["another association"] = demo_window.settings.mail.popitem()[1]
     app.undo()
-    dialog = open_account_dialog(opened, hands)
-    type_address(dialog, hands, USER)
+    dialog = open_account_dialog(demo_window, user)
+    type_address(dialog, user, USER)
     assert (dialog.form.value("server"), dialog.form.value("port")) == ("localhost", 4650)
-    hands.click(dialog.test)
+    user.click(dialog.test)
     assert dialog.form.invalid_keys() == ("password",)
     dialog.reject()
 
 
-def test_a_refused_sender_is_announced_on_any_page(opened: MainWindow, serve: Serve, qtbot: QtBot) -> None:
+def test_a_refused_sender_is_announced_on_any_page(demo_window: MainWindow, serve: Serve, qtbot: QtBot) -> None:
     server = serve(on_sender="550 5.7.1 Not your address")
-    save_mail_account(get_app(opened).mail_accounts, account(server), PASSWORD)
-    write_to(get_app(opened), EMAIL)
-    qtbot.waitUntil(lambda: "interrompu" in opened.overlay.notice.text.text(), timeout=10_000)
+    save_mail_account(get_app(demo_window).mail_accounts, account(server), PASSWORD)
+    write_to(get_app(demo_window), EMAIL)
+    qtbot.waitUntil(lambda: "interrompu" in demo_window.overlay.notice.text.text(), timeout=10_000)
 
 
-def test_the_dialog_uses_the_height_of_a_small_screen(opened: MainWindow, hands: SimulatedUser) -> None:
-    opened.resize(1366, 728)
-    dialog = open_account_dialog(opened, hands)
+def test_the_dialog_uses_the_height_of_a_small_screen(demo_window: MainWindow, user: SimulatedUser) -> None:
+    demo_window.resize(1366, 728)
+    dialog = open_account_dialog(demo_window, user)
     assert dialog.height() == 680
     dialog.reject()
 
 
 @pytest.mark.parametrize("is_readable", [True, False])
 def test_new_account_reads_bounces_if_it_can(
-    opened: MainWindow, hands: SimulatedUser, serve: Serve, monkeypatch: pytest.MonkeyPatch, is_readable: bool
+    demo_window: MainWindow, user: SimulatedUser, serve: Serve, monkeypatch: pytest.MonkeyPatch, is_readable: bool
 ) -> None:
     serve()
     box = FakeMailbox()
@@ -475,17 +477,17 @@ def test_new_account_reads_bounces_if_it_can(
 
     with mailbox_server(box) as mailbox:
         monkeypatch.setattr(imap_mailbox_reader, "PORT", mailbox.port)
-        dialog = open_account_dialog(opened, hands)
+        dialog = open_account_dialog(demo_window, user)
         assert dialog.read_bounces.isChecked()
-        hands.click(dialog.form.fields["address"].control)
-        hands.press("Ctrl+A")
-        hands.type(USER)
-        hands.click(dialog.password)
-        hands.type(PASSWORD)
-        hands.click(dialog.test)
+        user.click(dialog.form.fields["address"].control)
+        user.press("Ctrl+A")
+        user.type(USER)
+        user.click(dialog.password)
+        user.type(PASSWORD)
+        user.click(dialog.test)
 
     assert dialog.read_bounces.isChecked() == is_readable
     assert ("ne seront pas repérés" in checks_text(dialog)) != is_readable
     assert_no_cut_text(dialog)
-    hands.click(dialog.use_button)
-    assert bool(get_app(opened).accounts()[0].incoming) == is_readable
+    user.click(dialog.use_button)
+    assert bool(get_app(demo_window).accounts()[0].incoming) == is_readable

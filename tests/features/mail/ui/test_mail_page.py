@@ -61,8 +61,8 @@ def answer(app: Application, mailing_id: int, name: str, reply: str) -> None:
 
 
 @pytest.fixture
-def driver(opened: MainWindow, hands: SimulatedUser) -> MailPageDriver:
-    return MailPageDriver(opened, hands)
+def driver(demo_window: MainWindow, user: SimulatedUser) -> MailPageDriver:
+    return MailPageDriver(demo_window, user)
 
 
 def test_the_list_says_what_became_of_each_mailing_and_counts_what_is_to_be_done(driver: MailPageDriver) -> None:
@@ -111,13 +111,13 @@ def test_a_person_is_found_as_well_as_a_subject(driver: MailPageDriver) -> None:
     ((_id, name, _email),) = members(driver.app, 1)
     write_to(driver.app, EMAIL, title="Invitation au salon")
     page = driver.open()
-    driver.hands.press("Ctrl+F")
-    driver.hands.type("salon")
+    driver.user.press("Ctrl+F")
+    driver.user.type("salon")
     assert [row.title for row in page.model.shown_rows()] == ["Invitation au salon"]
-    driver.hands.press("Esc")
-    driver.hands.type(name.split()[0])
+    driver.user.press("Esc")
+    driver.user.type(name.split()[0])
     assert len(page.model.shown_rows()) == 2
-    driver.hands.press("Down", "Down", "Down")
+    driver.user.press("Down", "Down", "Down")
     assert [line.text() for line in page.panel.recipients.lines() if line.isVisible()] == [name]
 
 
@@ -132,33 +132,33 @@ def test_a_refused_address_is_corrected_in_its_place_and_only_that_reader_is_wri
     page = driver.open(FailedDeliveriesRoute())
     assert page.chips.current() == "redo"
     (line,) = page.panel.failed_deliveries.findChildren(FailedDeliveryRow)
-    driver.hands.click(line.fix_button)
+    driver.user.click(line.fix_button)
     assert line.form is not None
     assert line.form.value("email") == email
-    driver.hands.type("rien")
-    driver.hands.press("Return")
+    driver.user.type("rien")
+    driver.user.press("Return")
     assert line.form.fields["email"].state == "error"
-    driver.hands.press("Ctrl+A")
-    driver.hands.type("contact@mal-tape.example")
-    driver.hands.press("Return")
+    driver.user.press("Ctrl+A")
+    driver.user.type("contact@mal-tape.example")
+    driver.user.press("Return")
     (line,) = page.panel.failed_deliveries.findChildren(FailedDeliveryRow)
-    driver.hands.click(line.fix_button)
+    driver.user.click(line.fix_button)
     assert line.form is not None
     assert line.form.value("email") == "contact@mal-tape.example"
-    driver.hands.press("Ctrl+A")
-    driver.hands.type("contact@nouveau.example")
-    driver.hands.press("Return")
+    driver.user.press("Ctrl+A")
+    driver.user.type("contact@nouveau.example")
+    driver.user.press("Return")
     (line,) = page.panel.failed_deliveries.findChildren(FailedDeliveryRow)
     assert (line.resend_button.isVisible(), line.reply.isVisible()) == (True, False)
     assert page.panel.failed_deliveries.resend_button.text() == "Renvoyer à 1\xa0personne"
-    driver.hands.click(page.panel.failed_deliveries.resend_button)
+    driver.user.click(page.panel.failed_deliveries.resend_button)
     assert driver.window.overlay.notice.text.text().startswith("1 e-mail sera envoyé dans ")
     app.outbox.pause(calls)  # something else is done meanwhile
-    driver.hands.wait()
-    driver.hands.click(driver.window.overlay.notice.action)
+    driver.user.wait()
+    driver.user.click(driver.window.overlay.notice.action)
     assert states(app.outbox.messages(calls)) == {first: "accepted", second: "refused"}
     assert app.outbox.mailing(calls).is_paused
-    driver.hands.click(page.panel.failed_deliveries.resend_button)
+    driver.user.click(page.panel.failed_deliveries.resend_button)
     assert states(app.outbox.messages(calls)) == {first: "accepted", second: "waiting"}
     (again,) = [row for row in app.outbox.messages(calls) if row.party_id == party_id]
     assert again.address == "contact@nouveau.example"
@@ -171,9 +171,9 @@ def test_an_address_that_is_given_up_stays_as_it_was(driver: MailPageDriver) -> 
     answer(driver.app, calls, name, "550 5.1.1 User unknown")
     page = driver.open(MailingRoute(calls))
     (line,) = page.panel.failed_deliveries.findChildren(FailedDeliveryRow)
-    driver.hands.click(line.fix_button)
-    driver.hands.type("x")
-    driver.hands.press("Esc")
+    driver.user.click(line.fix_button)
+    driver.user.type("x")
+    driver.user.press("Esc")
     assert line.form is None
     assert page.split.is_panel_shown
     assert members(driver.app, 1)[0][2] == email
@@ -186,7 +186,7 @@ def test_what_was_cut_is_decided_by_a_person(driver: MailPageDriver) -> None:
     driver.app.outbox.record_outcome(due.number, MessageState.UNCERTAIN)
     page = driver.open(MailingRoute(calls))
     (line,) = page.panel.failed_deliveries.findChildren(FailedDeliveryRow)
-    driver.hands.click(line.fix_button)
+    driver.user.click(line.fix_button)
     driver.choose("Marquer comme reçu")
     assert list(states(driver.app.outbox.messages(calls)).values()) == ["accepted"]
 
@@ -194,17 +194,17 @@ def test_what_was_cut_is_decided_by_a_person(driver: MailPageDriver) -> None:
 def test_letters_are_posted_by_one_click_or_only_some_of_them(driver: MailPageDriver) -> None:
     letters = write_to(driver.app, PAPER, PAPER, PAPER)
     page = driver.open(LettersToPostRoute())
-    driver.hands.click(page.panel.posted_all.more)
+    driver.user.click(page.panel.posted_all.more)
     driver.choose("Indiquer quels messages sont envoyés, et quand…")
     dialog = driver.dialog(MarkSentDialog)
     assert isinstance(dialog, MarkSentDialog)
     assert dialog.record.text() == "Marquer 3 messages comme envoyés"
-    driver.hands.press("Space")
-    driver.hands.click(dialog.record)
+    driver.user.press("Space")
+    driver.user.click(dialog.record)
     rows = driver.app.outbox.messages(letters)
     assert sorted(str(row.state) for row in rows) == ["posted", "posted", "printed"]
     assert {row.sent_on for row in rows} == {driver.window.context.today(), None}
-    driver.hands.click(page.panel.posted_all.all)
+    driver.user.click(page.panel.posted_all.all)
     assert set(states(driver.app.outbox.messages(letters)).values()) == {"posted"}
 
 
@@ -216,12 +216,12 @@ def test_letters_marked_as_posted_on_a_later_day_ask_for_the_day(driver: MailPag
             message.state_at = printed_at
     printed_on = driver.window.context.to_local_time(printed_at).date()
 
-    driver.hands.click(driver.open(LettersToPostRoute()).panel.posted_all.all)
+    driver.user.click(driver.open(LettersToPostRoute()).panel.posted_all.all)
     assert {row.sent_on for row in driver.app.outbox.messages(letters)} == {None}
 
     dialog = driver.dialog(MarkSentDialog)
     assert isinstance(dialog, MarkSentDialog)
-    driver.hands.click(dialog.record)
+    driver.user.click(dialog.record)
     assert {row.sent_on for row in driver.app.outbox.messages(letters)} == {printed_on}
 
 
@@ -233,13 +233,13 @@ def test_drafts_and_letters_of_one_mailing_are_marked_separately(
     mailing = write_to(driver.app, EMAIL, PAPER, sender="")
     button = getattr(driver.open().card, name)
     if uses_dialog:
-        driver.hands.click(button.more)
+        driver.user.click(button.more)
         driver.choose("Indiquer quels messages sont envoyés, et quand…")
         dialog = driver.dialog(MarkSentDialog)
         assert isinstance(dialog, MarkSentDialog)
-        driver.hands.click(dialog.record)
+        driver.user.click(dialog.record)
     else:
-        driver.hands.click(button.all)
+        driver.user.click(button.all)
     assert set(states(driver.app.outbox.messages(mailing)).values()) == expected
 
 
@@ -249,13 +249,13 @@ def test_letters_have_left_neither_on_a_day_to_come_nor_before_they_were_made(
 ) -> None:
     letters = write_to(driver.app, PAPER)
     page = driver.open(LettersToPostRoute())
-    driver.hands.click(page.panel.posted_all.more)
+    driver.user.click(page.panel.posted_all.more)
     driver.choose("Indiquer quels messages sont envoyés, et quand…")
     dialog = driver.dialog(MarkSentDialog)
     assert isinstance(dialog, MarkSentDialog)
-    driver.hands.click(dialog.day)
-    driver.hands.type((driver.window.context.today() + timedelta(days=days)).strftime("%d/%m/%Y"))
-    driver.hands.click(dialog.record)
+    driver.user.click(dialog.day)
+    driver.user.type((driver.window.context.today() + timedelta(days=days)).strftime("%d/%m/%Y"))
+    driver.user.click(dialog.record)
     assert dialog.isVisible()
     assert dialog._date_row.state == "error"
     assert set(states(driver.app.outbox.messages(letters)).values()) == {"printed"}
@@ -267,15 +267,15 @@ def test_a_letter_that_came_back_is_found_by_name_and_stands_among_what_is_to_be
     driver.app.outbox.mark_sent(letters)
     _other, (_id, name, _email) = members(driver.app, 2)
     page = driver.open(MailingRoute(letters))
-    driver.hands.click(page.panel.failed_deliveries.returned)
+    driver.user.click(page.panel.failed_deliveries.returned)
     dialog = driver.dialog(ReturnedLetterDialog)
     assert isinstance(dialog, ReturnedLetterDialog)
-    driver.hands.type(name)
+    driver.user.type(name)
     dialog.reason.choose(ReturnReason.UNCLAIMED.value)
-    driver.hands.click(dialog.record_button)
+    driver.user.click(dialog.record_button)
     assert name in dialog.status_label.text()
     dialog.reject()
-    driver.hands.wait()
+    driver.user.wait()
     (line,) = page.panel.failed_deliveries.findChildren(FailedDeliveryRow)
     assert line.message.name == name
     assert line.message.return_reason == ReturnReason.UNCLAIMED
@@ -284,13 +284,13 @@ def test_a_letter_that_came_back_is_found_by_name_and_stands_among_what_is_to_be
 def test_a_letter_that_came_back_is_found_by_a_scan_after_the_other(driver: MailPageDriver) -> None:
     letters = write_to(driver.app, PAPER, PAPER)
     driver.app.outbox.mark_sent(letters)
-    driver.hands.click(driver.open(MailingRoute(letters)).panel.failed_deliveries.returned)
+    driver.user.click(driver.open(MailingRoute(letters)).panel.failed_deliveries.returned)
     dialog = driver.dialog(ReturnedLetterDialog)
     for party_id, _name, _email in members(driver.app, 2):
         number = next(row.number for row in driver.app.overview.rows() if row.id == party_id)
-        driver.hands.type(build_card_code(driver.app.association.detail().card_key, number, driver.app.today))
-        driver.hands.press("Return")
-        driver.hands.wait(300)
+        driver.user.type(build_card_code(driver.app.association.detail().card_key, number, driver.app.today))
+        driver.user.press("Return")
+        driver.user.wait(300)
         assert {row.party_id for row in dialog.model.rows} == {party_id}
     dialog.reject()
 
@@ -311,7 +311,7 @@ def test_a_reason_that_was_noted_in_other_words_is_said_in_them(driver: MailPage
 def test_enter_on_a_reader_shows_the_exact_message_with_its_files(driver: MailPageDriver) -> None:
     calls = write_to(driver.app, EMAIL)
     page = driver.open(MailingRoute(calls))
-    driver.hands.click(page.panel.recipients.lines()[0])
+    driver.user.click(page.panel.recipients.lines()[0])
     dialog = driver.dialog(SentMessageDialog)
     assert isinstance(dialog, SentMessageDialog)
     ((_id, name, _email),) = members(driver.app, 1)
@@ -326,12 +326,12 @@ def test_a_members_card_shows_what_he_was_written(driver: MailPageDriver) -> Non
     ((party_id, name, _email),) = members(driver.app, 1)
     answer(driver.app, calls, name, "552 5.2.2 Mailbox full")
     driver.window.go_to(MemberRoute(party_id))
-    driver.hands.wait(200)
+    driver.user.wait(200)
     inspector = driver.window.current_page().inspector  # type: ignore[attr-defined]
     line = next(widget for widget in inspector._messages.lines() if widget.isVisible())
     assert line.accessibleName().startswith("Appel de cotisations 2027, Boîte du destinataire pleine")
     inspector.all_messages_requested.emit()
-    driver.hands.wait()
+    driver.user.wait()
     dialog = driver.dialog(MessageListDialog)
     assert isinstance(dialog, MessageListDialog)
     assert [row.title for row in dialog.model.shown_rows()][:1] == ["Appel de cotisations 2027"]
@@ -347,7 +347,7 @@ def test_a_failure_report_dropped_on_the_window_ends_at_its_message(driver: Mail
     report = tmp_path / "Undelivered.eml"
     report.write_text(f"From: MAILER-DAEMON@asso.example\n\n550 5.1.1 User unknown\n\nMessage-ID: {due.number}\n")
     driver.window.opening.open_or_import(report)
-    driver.hands.wait()
+    driver.user.wait()
     page = driver.window.current_page()
     assert isinstance(page, MailPage)
     (line,) = page.panel.failed_deliveries.findChildren(FailedDeliveryRow)
@@ -355,7 +355,7 @@ def test_a_failure_report_dropped_on_the_window_ends_at_its_message(driver: Mail
     other = tmp_path / "Bonjour.eml"
     other.write_text("From: ami@asso.example\n\nBonjour\n")
     driver.window.opening.open_or_import(other)
-    driver.hands.wait()
+    driver.user.wait()
     assert driver.window.overlay.notice.text.text().endswith("ne concerne aucun e-mail envoyé par Secrétariat.")
     assert states(driver.app.outbox.messages(calls)) == {name: "refused"}
 
@@ -365,10 +365,10 @@ def test_the_first_page_counts_what_is_to_be_redone_and_posted(driver: MailPageD
     ((_id, name, _email),) = members(driver.app, 1)
     answer(driver.app, calls, name, "550 5.1.1 User unknown")
     driver.window.show_tab("home")
-    driver.hands.wait()
+    driver.user.wait()
     page = driver.window.current_page()
     page.refresh()
-    driver.hands.wait()
+    driver.user.wait()
     lines = {line.title: line.route for line in page.today.visible_items()}  # type: ignore[attr-defined]
     assert lines["1 envoi a des messages à vérifier"] == FailedDeliveriesRoute()
     assert lines["1 lettre à poster"] == LettersToPostRoute()
@@ -382,12 +382,12 @@ def test_a_letter_that_came_back_is_printed_again_for_the_new_address(driver: Ma
     page = driver.open(MailingRoute(letters))
     (line,) = page.panel.failed_deliveries.findChildren(FailedDeliveryRow)
     if line.resend_button.isHidden():
-        driver.hands.click(line.fix_button)
+        driver.user.click(line.fix_button)
         assert line.form is not None
         line.form.focus("street")
-        driver.hands.type("12 rue Neuve")
-        driver.hands.press("Ctrl+Return")
-    driver.hands.click(page.panel.failed_deliveries.resend_button)
+        driver.user.type("12 rue Neuve")
+        driver.user.press("Ctrl+Return")
+    driver.user.click(page.panel.failed_deliveries.resend_button)
     preview = preview_shown()
     assert preview.preview.page_count
     preview.reject()
@@ -405,11 +405,11 @@ def test_letters_whose_window_was_closed_are_printed_from_the_copies_that_were_k
     ]
     letters = driver.app.outbox.enqueue(QueueMailing(title="Lettre", sender="", messages=messages, held_s=0))
     page = driver.open(MailingRoute(letters))
-    driver.hands.click(page.panel.print_all)
+    driver.user.click(page.panel.print_all)
     preview = preview_shown()
     assert preview.preview.page_count == 2
     preview.reject()
-    driver.hands.click(page.panel.recipients.lines()[0])
+    driver.user.click(page.panel.recipients.lines()[0])
     dialog = driver.dialog(SentMessageDialog)
     assert isinstance(dialog, SentMessageDialog)
     assert dialog.print.isVisible()
@@ -423,18 +423,18 @@ def test_a_suspended_mailing_is_told_on_the_first_page_and_its_rest_can_be_given
     answer(driver.app, calls, members(driver.app, 1)[0][1], "250 ok")
     page = driver.open()
     assert not page.card.cancel_button.isVisible()
-    driver.hands.click(page.card.pause_button)
+    driver.user.click(page.card.pause_button)
     driver.window.show_tab("home")
-    driver.hands.wait()
+    driver.user.wait()
     lines = driver.window.current_page().today.visible_items()  # type: ignore[attr-defined]
     assert "2 e-mails ne sont pas encore envoyés" in [line.title for line in lines]
     asked: list[str] = []
     driver.window.context.ask = lambda _parent, _title, text, **_options: asked.append(text) or len(asked) > 1
-    driver.hands.click(driver.open().card.cancel_button)
+    driver.user.click(driver.open().card.cancel_button)
     assert page.card.isVisible(), "its letter may lie in the letter box"
     assert asked[0].startswith("1 lettre à poster sera aussi annulée")
-    driver.hands.wait(600)
-    driver.hands.click(page.card.cancel_button)
+    driver.user.wait(600)
+    driver.user.click(page.card.cancel_button)
     assert not page.card.isVisible()
     assert driver.app.outbox.claim_next_email(SENDER) is None
     assert [row.reply for row in driver.app.outbox.messages(calls)] == ["250 ok", *[StaleReason.GIVEN_UP] * 3]
@@ -447,10 +447,10 @@ def test_who_says_that_nothing_came_is_sent_a_copy_and_the_first_stays_the_proof
     answer(driver.app, calls, members(driver.app, 1)[0][1], "250 ok")
     driver.app.accounts = lambda: (account_at(1),)
     (first,) = driver.app.outbox.messages(calls)
-    driver.hands.click(driver.open(MailingRoute(calls)).panel.recipients.lines()[0])
+    driver.user.click(driver.open(MailingRoute(calls)).panel.recipients.lines()[0])
     dialog = driver.dialog(SentMessageDialog)
     assert isinstance(dialog, SentMessageDialog)
-    driver.hands.double_click(dialog.resend_button)
+    driver.user.double_click(dialog.resend_button)
     copy, kept = driver.app.outbox.party_messages(first.party_id)[:2]
     assert (kept, copy.title) == (first, "Copie : Appel de cotisations 2027")
     assert driver.app.outbox.message_content(copy.id) == driver.app.outbox.message_content(first.id)
@@ -465,7 +465,7 @@ def test_mail_queued_on_another_computer_is_taken_over_once_the_risk_is_accepted
     for accepts, hold in ((False, "elsewhere"), (True, None)):
         driver.window.context.ask = ask = Mock(return_value=accepts)
         card.release_button.click()
-        driver.hands.wait()
+        driver.user.wait()
         assert "deux fois" in ask.call_args.args[2]
         assert (driver.app.outbox.mailing(calls).hold, card.release_button.isHidden()) == (hold, accepts)
 
@@ -474,7 +474,7 @@ def test_one_decision_serves_all_that_are_uncertain(driver: MailPageDriver) -> N
     calls = write_to(driver.app, EMAIL, EMAIL, EMAIL)
     driver.app.outbox.mark_queued_uncertain()
     driver.app.outbox.finish_delivery_run()
-    driver.hands.click(driver.open(MailingRoute(calls)).panel.failed_deliveries.decide)
+    driver.user.click(driver.open(MailingRoute(calls)).panel.failed_deliveries.decide)
     driver.choose("Renvoyer les e-mails non reçus")
     assert [row.state for row in driver.app.outbox.messages(calls)] == [MessageState.WAITING] * 3
 
@@ -485,12 +485,12 @@ def test_the_number_of_a_registered_letter_is_typed_later_and_kept_however_the_s
     letters = write_to(driver.app, Channel.REGISTERED)
     driver.app.outbox.mark_sent(letters)
     page = driver.open(MailingRoute(letters))
-    driver.hands.click(page.panel.recipients.lines()[0])
+    driver.user.click(page.panel.recipients.lines()[0])
     dialog = driver.dialog(SentMessageDialog)
     assert isinstance(dialog, SentMessageDialog)
-    driver.hands.click(dialog.tracking)
-    driver.hands.type("1a 123 456 7890 1")
-    driver.hands.press("Esc")
+    driver.user.click(dialog.tracking)
+    driver.user.type("1a 123 456 7890 1")
+    driver.user.press("Esc")
     (letter,) = driver.app.outbox.messages(letters)
     text = mailing_text.format_delivery_status(letter, driver.window.context.to_local_time, driver.app.today)
     assert text.startswith("Recommandé posté le ")
@@ -506,7 +506,7 @@ def test_a_full_mailbox_is_named_at_the_top_and_its_attempts_can_be_ended(driver
     (line,) = page.panel.waiting_emails.findChildren(FailedDeliveryRow)
     assert not page.panel.failed_deliveries.isVisible()
     assert line.fix_button.text() == "Ne plus réessayer"
-    driver.hands.double_click(line.fix_button)
+    driver.user.double_click(line.fix_button)
     (message,) = driver.app.outbox.messages(calls)
     assert (message.state, driver.app.outbox.find_next_due_time([SENDER])) == (MessageState.REFUSED, None)
     (line,) = [widget for widget in page.panel.failed_deliveries.findChildren(FailedDeliveryRow) if widget.isVisible()]
@@ -524,9 +524,9 @@ def test_a_refusal_is_quoted_and_can_be_forgotten_or_resent(driver: MailPageDriv
     line = section.findChildren(FailedDeliveryRow)[0]
     assert reply in line.reply.text()
     assert_within_reach(driver.window)
-    driver.hands.click(line.resend_button)
+    driver.user.click(line.resend_button)
     assert sorted(states(driver.app.outbox.messages(calls)).values()) == ["refused", "waiting"]
-    driver.hands.click(section.forget_button)
+    driver.user.click(section.forget_button)
     assert (driver.app.outbox.bounced_addresses(), section.forget_button.isVisible()) == ({}, False)
 
 
@@ -540,7 +540,7 @@ def test_a_letter_that_waits_for_an_address_that_has_changed_is_told(driver: Mai
     assert not page.panel.moved.isVisible()
     member = app.members.member(text.addressees[1].party_id)
     app.members.edit_member(EditMember(party_id=member.id, version=member.version, street="1 rue Neuve"))
-    driver.hands.wait(300)
+    driver.user.wait(300)
     assert page.panel.moved.isVisible()
     assert page.panel.moved.text() == f"Corrigez l’enveloppe d’{member.name} : l’adresse a changé depuis l’impression."
 
@@ -560,9 +560,9 @@ def test_a_reminder_to_who_has_paid_since_is_told_and_need_not_be_posted(
     app.dues.record_payment(
         RecordPayment(party_id=paid.party_id, amount=Decimal(10), paid_on=app.today, method=PaymentMethod.TRANSFER)
     )
-    driver.hands.wait(300)
+    driver.user.wait(300)
     assert page.panel.stale_warning.text() == f"La lettre n’est plus à jour pour {paid.name}."
-    driver.hands.double_click(page.panel.withdraw_button)
+    driver.user.double_click(page.panel.withdraw_button)
     assert states(app.outbox.messages(mailing)) == {paid.name: "withdrawn", other.name: "printed"}
 
 
@@ -572,12 +572,12 @@ def test_one_letter_is_taken_out_and_the_export_says_so(driver: MailPageDriver, 
     kept, posted = app.outbox.messages(mailing)
     page = driver.open(MailingRoute(mailing))
     driver.window.context.ask = lambda *_args, **_more: True
-    driver.hands.click(open_sent_message(page, driver.window.context, kept).withdraw_button)
+    driver.user.click(open_sent_message(page, driver.window.context, kept).withdraw_button)
     with pytest.raises(UserError, match="plus à poster"):
         app.outbox.withdraw_letters([kept.id])
     app.outbox.mark_sent(mailing)
     dialog = open_mailing_recipients(page, driver.window.context, app.outbox.mailing(mailing))
-    driver.hands.wait()
+    driver.user.wait()
     write_list_spreadsheet(tmp_path / "a.csv", build_exportable_list(dialog.table), Progress())
     dialog.accept()
     table = read_table(tmp_path / "a.csv")
@@ -597,7 +597,7 @@ def test_each_mailing_is_suspended_and_resumed_from_its_own_menu(driver: MailPag
         menu = PlainMenu(page)
         page.panel.fill_menu(menu, driver.app.outbox.mailing(first))
         next(action for action in menu.actions() if action.text() == text).trigger()
-        driver.hands.wait()
+        driver.user.wait()
         assert [row.id for row in driver.app.outbox.mailings() if row.is_paused] == paused
 
 
@@ -606,6 +606,6 @@ def test_on_a_narrow_window_the_panel_leaves_the_toolbar_free(driver: MailPageDr
     driver.window.resize(911, 485)
     page = driver.open()
     driver.window.go_to(MailingRoute(mailing))
-    driver.hands.wait(200)
+    driver.user.wait(200)
     assert page.panel.isVisible()
     assert page.childAt(page.write.mapTo(page, page.write.rect().center())) is page.write

@@ -32,32 +32,32 @@ def list_template_groups(window: MainWindow) -> set[str]:
     return {row.used_for for row in page.model.rows}
 
 
-def test_the_templates_of_features_that_are_off_are_not_listed(opened: MainWindow) -> None:
-    assert {"Presse", "Chartes"} < list_template_groups(opened)
-    switch_all_off(opened)
-    assert list_template_groups(opened) == {"Réunions", "Cotisations", "Événements", "Adhérents"}
+def test_the_templates_of_features_that_are_off_are_not_listed(demo_window: MainWindow) -> None:
+    assert {"Presse", "Chartes"} < list_template_groups(demo_window)
+    switch_all_off(demo_window)
+    assert list_template_groups(demo_window) == {"Réunions", "Cotisations", "Événements", "Adhérents"}
 
 
-def test_a_past_mailing_of_a_feature_that_is_off_is_shown_as_ordinary_mail(opened: MainWindow) -> None:
-    app = opened.context.opened
+def test_a_past_mailing_of_a_feature_that_is_off_is_shown_as_ordinary_mail(demo_window: MainWindow) -> None:
+    app = demo_window.context.opened
     email = build_email(add_recipient(app, "Joran", "joran@asso.example"), "Joran", "joran@asso.example")
     mailing_id = app.outbox.enqueue(
         QueueMailing(kind="project_news", about_table="project", title="Des nouvelles", messages=[email])
     )
-    switch_all_off(opened)
-    opened.go_to(MailingRoute(mailing_id))
-    settle(opened)
-    page = opened.current_page()
+    switch_all_off(demo_window)
+    demo_window.go_to(MailingRoute(mailing_id))
+    settle(demo_window)
+    page = demo_window.current_page()
     assert isinstance(page, MailPage)
     assert (page.panel.title.text(), page.panel.family.text) == ("Des nouvelles", "Courrier")
 
 
 @pytest.mark.parametrize("is_enabled", [True, False])
-def test_a_new_member_is_asked_about_the_newsletter_only_if_it_is_on(opened: MainWindow, is_enabled: bool) -> None:
+def test_a_new_member_is_asked_about_the_newsletter_only_if_it_is_on(demo_window: MainWindow, is_enabled: bool) -> None:
     if not is_enabled:
-        switch_all_off(opened)
-    opened.go_to(NewMemberRoute())
-    settle(opened)
-    labels = {label.text() for label in opened.current_page().findChildren(QLabel)}
+        switch_all_off(demo_window)
+    demo_window.go_to(NewMemberRoute())
+    settle(demo_window)
+    labels = {label.text() for label in demo_window.current_page().findChildren(QLabel)}
     assert "Publication" in labels
     assert ("Lettre d’information" in labels) is is_enabled

@@ -77,60 +77,60 @@ def test_no_code_and_no_english_name_is_ever_shown(letter_editor: LetterTemplate
 
 
 def test_a_word_typed_inside_a_passage_that_adapts_changes_the_text_by_that_word(
-    letter_editor: LetterTemplateEditor, hands: SimulatedUser
+    letter_editor: LetterTemplateEditor, user: SimulatedUser
 ) -> None:
     _at(letter_editor, "par visioconférence", after=True)
-    hands.type(" simple")
+    user.type(" simple")
     assert letter_editor.template() == TEXTS["convocation"].replace(
         "par visioconférence", "par visioconférence simple", 1
     )
 
 
 def test_signs_that_would_be_code_cannot_be_typed_or_pasted(
-    letter_editor: LetterTemplateEditor, hands: SimulatedUser
+    letter_editor: LetterTemplateEditor, user: SimulatedUser
 ) -> None:
     _at(letter_editor, "Vous êtes")
-    hands.type("a{{ b {% c ** d")
+    user.type("a{{ b {% c ** d")
     assert "a{ b { c * dVous êtes" in letter_editor.template()
 
 
 def test_a_field_is_put_in_by_a_stroke_and_its_first_letters(
-    letter_editor: LetterTemplateEditor, hands: SimulatedUser
+    letter_editor: LetterTemplateEditor, user: SimulatedUser
 ) -> None:
     _at(letter_editor, "Vous êtes")
-    hands.type("/")
+    user.type("/")
     assert letter_editor.menu.isVisible()
-    hands.type("numéro d’ad")
-    hands.press("Return")
+    user.type("numéro d’ad")
+    user.press("Return")
     assert "{{ number }}Vous êtes" in letter_editor.template()
     assert letter_editor.menu.isHidden()
 
 
-def test_escape_keeps_the_stroke_as_a_sign(letter_editor: LetterTemplateEditor, hands: SimulatedUser) -> None:
+def test_escape_keeps_the_stroke_as_a_sign(letter_editor: LetterTemplateEditor, user: SimulatedUser) -> None:
     _at(letter_editor, "Vous êtes")
-    hands.type("et/")
-    hands.press("Esc")
-    hands.type("ou ")
+    user.type("et/")
+    user.press("Esc")
+    user.type("ou ")
     assert "et/ou Vous êtes" in letter_editor.template()
 
 
 def test_a_paragraph_is_cut_by_return_joined_by_backspace_and_taken_back(
-    letter_editor: LetterTemplateEditor, hands: SimulatedUser
+    letter_editor: LetterTemplateEditor, user: SimulatedUser
 ) -> None:
     original = letter_editor.template()
     _at(letter_editor, "de l’association")
-    hands.press("Return")
+    user.press("Return")
     assert "{{ to_meeting }}\n\nde l’association" in letter_editor.template()
     _at(letter_editor, "de l’association")
-    hands.press("Backspace")
+    user.press("Backspace")
     assert letter_editor.template() == original
-    hands.press("Ctrl+Z")
-    hands.press("Ctrl+Z")
+    user.press("Ctrl+Z")
+    user.press("Ctrl+Z")
     assert letter_editor.template() == original
 
 
 def test_an_unticked_paragraph_is_not_printed_and_its_text_is_kept(
-    letter_editor: LetterTemplateEditor, hands: SimulatedUser
+    letter_editor: LetterTemplateEditor, user: SimulatedUser
 ) -> None:
     box = next(
         held.box
@@ -149,23 +149,23 @@ def test_an_unticked_paragraph_is_not_printed_and_its_text_is_kept(
     assert letter_editor.template() == TEXTS["convocation"]
 
 
-def test_what_was_typed_is_taken_back_word_by_word(letter_editor: LetterTemplateEditor, hands: SimulatedUser) -> None:
+def test_what_was_typed_is_taken_back_word_by_word(letter_editor: LetterTemplateEditor, user: SimulatedUser) -> None:
     _at(letter_editor, "Vous êtes")
-    hands.type("Bonjour à tous. ")
+    user.type("Bonjour à tous. ")
     while letter_editor.template() != TEXTS["convocation"]:
         before = letter_editor.template()
-        hands.press("Ctrl+Z")
+        user.press("Ctrl+Z")
         assert letter_editor.template() != before
-    hands.press("Ctrl+Shift+Z")
+    user.press("Ctrl+Shift+Z")
     assert letter_editor.template() != TEXTS["convocation"]
 
 
-def test_bold_and_copied_tiles_are_kept(letter_editor: LetterTemplateEditor, hands: SimulatedUser) -> None:
+def test_bold_and_copied_tiles_are_kept(letter_editor: LetterTemplateEditor, user: SimulatedUser) -> None:
     text = _at(letter_editor, "Vous êtes")
     cursor = text.textCursor()
     cursor.movePosition(QTextCursor.MoveOperation.NextCharacter, QTextCursor.MoveMode.KeepAnchor, 4)
     text.setTextCursor(cursor)
-    hands.press("Ctrl+B")
+    user.press("Ctrl+B")
     assert "**Vous** êtes convoqué{{ e }}" in letter_editor.template()
     text.selectAll()
     data = text.createMimeDataFromSelection()
@@ -175,7 +175,7 @@ def test_bold_and_copied_tiles_are_kept(letter_editor: LetterTemplateEditor, han
 
 
 def test_the_other_case_of_a_passage_is_changed_beside_the_one_shown(
-    letter_editor: LetterTemplateEditor, hands: SimulatedUser
+    letter_editor: LetterTemplateEditor, user: SimulatedUser
 ) -> None:
     from secretariat.features.mail.ui.shared.letter_editor import ConditionalCasesPopup
 
@@ -188,33 +188,33 @@ def test_the_other_case_of_a_passage_is_changed_beside_the_one_shown(
         "Aucun lieu n’est indiqué",
     ]
     other = popup.fields[1][2]
-    hands.click(other)
-    hands.press("End")
-    hands.type(" seulement")
+    user.click(other)
+    user.press("End")
+    user.type(" seulement")
     popup.close()
     assert "{% else %}, à distance seulement{% endif %}" in letter_editor.template()
 
 
 @pytest.mark.parametrize("last_key", ["Return", "Ctrl+Return"])
 def test_a_passage_is_opened_changed_and_left_by_keys(
-    letter_editor: LetterTemplateEditor, hands: SimulatedUser, last_key: str
+    letter_editor: LetterTemplateEditor, user: SimulatedUser, last_key: str
 ) -> None:
     _at(letter_editor, ", et à distance")
     letter_editor.open_popup_at_cursor()
-    hands.press("Tab", "End")
-    hands.type(" seulement")
-    hands.press(last_key)
+    user.press("Tab", "End")
+    user.type(" seulement")
+    user.press(last_key)
     assert "{% else %}, à distance seulement{% endif %}" in letter_editor.template()
     assert ", et à distance" in _focused(letter_editor).toPlainText()
 
 
-def test_what_is_typed_between_two_ctrl_b_is_bold(letter_editor: LetterTemplateEditor, hands: SimulatedUser) -> None:
+def test_what_is_typed_between_two_ctrl_b_is_bold(letter_editor: LetterTemplateEditor, user: SimulatedUser) -> None:
     letter_editor.set_template("Venez tous.")
     _at(letter_editor, "tous")
-    hands.press("Ctrl+B")
-    hands.type("donc")
-    hands.press("Ctrl+B")
-    hands.type(" ")
+    user.press("Ctrl+B")
+    user.type("donc")
+    user.press("Ctrl+B")
+    user.type(" ")
     assert letter_editor.template() == "Venez **donc** tous."
 
 
@@ -227,46 +227,46 @@ def _is_in_sight(letter_editor: LetterTemplateEditor, text: ParagraphEditor) -> 
     return all(letter_editor.viewport().rect().contains(corner) for corner in corners)
 
 
-def test_the_line_that_one_types_in_stays_in_sight(letter_editor: LetterTemplateEditor, hands: SimulatedUser) -> None:
+def test_the_line_that_one_types_in_stays_in_sight(letter_editor: LetterTemplateEditor, user: SimulatedUser) -> None:
     """Return and Ctrl+Z threw the text back to its top, and the next words were written blind."""
     letter_editor.resize(640, 240)
     text = _at(letter_editor, "Nous vous prions", after=True)
-    hands.press("End")
+    user.press("End")
     assert _is_in_sight(letter_editor, text)
     for keys in (("Return",), ("Return",), ("Ctrl+Z",), ("Ctrl+Z",), ("Ctrl+Shift+Z",)):
-        hands.press(*keys)
+        user.press(*keys)
         text = letter_editor._paragraph_rows[letter_editor._current].text
         assert text is not None
         assert text.hasFocus()
         assert _is_in_sight(letter_editor, text), keys
         assert letter_editor.verticalScrollBar().value() > 0
-    hands.type("Un verre de l’amitié suivra la réunion, et chacun y est le bienvenu avec les siens. ")
+    user.type("Un verre de l’amitié suivra la réunion, et chacun y est le bienvenu avec les siens. ")
     assert _is_in_sight(letter_editor, text)
 
 
 def test_taking_back_a_cut_leaves_the_cursor_where_it_was_cut(
-    letter_editor: LetterTemplateEditor, hands: SimulatedUser
+    letter_editor: LetterTemplateEditor, user: SimulatedUser
 ) -> None:
     _at(letter_editor, "Vous êtes", after=True)
     rank = letter_editor._current
-    hands.press("End", "Return", "Ctrl+Z")
+    user.press("End", "Return", "Ctrl+Z")
     assert letter_editor._current == rank
 
 
 def test_a_click_beside_the_words_only_puts_the_cursor_there(
-    letter_editor: LetterTemplateEditor, hands: SimulatedUser
+    letter_editor: LetterTemplateEditor, user: SimulatedUser
 ) -> None:
     from secretariat.features.mail.ui.shared.letter_editor import ConditionalCasesPopup
 
     text = _at(letter_editor, "consultables sur demande")
     letter_editor.ensureWidgetVisible(text)
-    hands.wait()
+    user.wait()
     text.moveCursor(QTextCursor.MoveOperation.End)
     end = text.cursorRect().center()
-    hands.click(text.viewport(), end + QPoint(30, 0))
+    user.click(text.viewport(), end + QPoint(30, 0))
     assert letter_editor.window().findChild(ConditionalCasesPopup) is None
     assert text.textCursor().atEnd()
-    hands.click(text.viewport(), end - QPoint(12, 0))
+    user.click(text.viewport(), end - QPoint(12, 0))
     popup = letter_editor.window().findChild(ConditionalCasesPopup)
     assert popup is not None
     layout = popup.layout()
@@ -274,29 +274,29 @@ def test_a_click_beside_the_words_only_puts_the_cursor_there(
     assert popup.height() >= layout.minimumSize().height(), "none of it is cut off"
 
 
-def test_escape_leaves_a_passage_as_it_was(letter_editor: LetterTemplateEditor, hands: SimulatedUser) -> None:
+def test_escape_leaves_a_passage_as_it_was(letter_editor: LetterTemplateEditor, user: SimulatedUser) -> None:
     text = _at(letter_editor, ", et à distance", after=True)
     text.case_requested.emit(text.textCursor().position() - 1)
-    hands.type("mot perdu ")
-    hands.press("Esc")
+    user.type("mot perdu ")
+    user.press("Esc")
     assert letter_editor.template() == TEXTS["convocation"]
 
 
 def test_a_hint_goes_at_the_first_letter_and_is_no_text(
-    letter_editor: LetterTemplateEditor, hands: SimulatedUser
+    letter_editor: LetterTemplateEditor, user: SimulatedUser
 ) -> None:
     """« Écrivez ici voNos bureaux déménagent…tre message. » was sent to members."""
     letter_editor.set_template_type(LETTER)
     letter_editor.set_template(TEXTS["letter"])
-    hands.wait()
+    user.wait()
     text = _at(letter_editor, LETTER.hint)
-    hands.click(text.viewport(), text.cursorRect().center() + QPoint(40, 0))
-    hands.type("Nos bureaux déménagent.")
+    user.click(text.viewport(), text.cursorRect().center() + QPoint(40, 0))
+    user.type("Nos bureaux déménagent.")
     assert letter_editor.template() == TEXTS["letter"].replace(f"{LETTER.hint}.", "Nos bureaux déménagent.")
     assert {form.foreground().color().name() for _sign, form in text._iter_chars()} == {
         theme.current().color("text").name()
     }
-    hands.press("Return")
+    user.press("Return")
     assert "…" not in letter_editor.template()
 
 
@@ -316,7 +316,7 @@ def test_the_letter_follows_the_theme_that_is_chosen_while_it_is_open(letter_edi
 
 
 def test_a_ready_paragraph_stands_below_where_one_types_and_is_taken_back(
-    letter_editor: LetterTemplateEditor, hands: SimulatedUser
+    letter_editor: LetterTemplateEditor, user: SimulatedUser
 ) -> None:
     offered = MergeFieldList()
     letter_editor.connect_field_list(offered)
@@ -324,11 +324,11 @@ def test_a_ready_paragraph_stands_below_where_one_types_and_is_taken_back(
     offered.apply_filter("vos donn")
     _at(letter_editor, "Majorité")
     offered.activated.emit(offered.currentIndex())
-    hands.wait()
+    user.wait()
     paragraph = load_stock_paragraphs("convocation")["Vos données"]
     assert "{% endif %}\n\n" + paragraph + "\n\n{% if requires_up_to_date" in letter_editor.template()
     assert "Vos données" in _focused(letter_editor).toPlainText()
-    hands.press("Ctrl+Z")
+    user.press("Ctrl+Z")
     assert letter_editor.template() == TEXTS["convocation"]
 
 
@@ -338,7 +338,7 @@ def test_from_the_salutation_a_ready_paragraph_goes_above_the_last_words(letter_
 
 
 def test_a_ready_paragraph_takes_the_place_of_one_that_waits_for_its_words(
-    letter_editor: LetterTemplateEditor, hands: SimulatedUser
+    letter_editor: LetterTemplateEditor, user: SimulatedUser
 ) -> None:
     letter_editor.set_template_type(LETTER)
     letter_editor.set_template(TEXTS["letter"])
@@ -348,13 +348,13 @@ def test_a_ready_paragraph_takes_the_place_of_one_that_waits_for_its_words(
         letter_editor.template().strip()
         == TEXTS["letter"].replace(f"{LETTER.hint}.", "Nos bureaux déménagent.").strip()
     )
-    hands.press("Return")
+    user.press("Return")
     letter_editor.insert_paragraph("Merci.")
     assert letter_editor.template() == "{{ greeting }}\n\nNos bureaux déménagent.\n\nMerci."
 
 
 def test_a_click_on_a_tile_tells_what_it_says_here_while_one_types_on(
-    letter_editor: LetterTemplateEditor, hands: SimulatedUser
+    letter_editor: LetterTemplateEditor, user: SimulatedUser
 ) -> None:
     letter_editor.shows_origins = True
     text = _at(letter_editor, "Vous êtes")
@@ -365,7 +365,7 @@ def test_a_click_on_a_tile_tells_what_it_says_here_while_one_types_on(
     assert popup is not None
     assert build_sample_convocation_values()["day"] in [label.text() for label in popup.findChildren(QLabel)]
     assert text.hasFocus()
-    hands.click(popup.open)
+    user.click(popup.open)
     assert asked == ["day"]
     text.setFocus()
     text.moveCursor(QTextCursor.MoveOperation.End)
@@ -373,48 +373,46 @@ def test_a_click_on_a_tile_tells_what_it_says_here_while_one_types_on(
     text.moveCursor(QTextCursor.MoveOperation.Left)
     letter_editor.open_popup_at_cursor()
     assert letter_editor.window().findChild(FieldOriginPopup) is not None
-    hands.press("Esc")
+    user.press("Esc")
     assert letter_editor.window().findChild(FieldOriginPopup) is None
     assert letter_editor.template() == TEXTS["convocation"]
 
 
 def test_the_stroke_opens_a_list_that_says_what_each_field_says_here(
-    letter_editor: LetterTemplateEditor, hands: SimulatedUser
+    letter_editor: LetterTemplateEditor, user: SimulatedUser
 ) -> None:
     _at(letter_editor, "Vous êtes")
-    hands.type("/jour de la r")
+    user.type("/jour de la r")
     row = letter_editor.menu.rows[letter_editor.menu.currentRow()]
     assert letter_editor.menu.hints[row.name] == build_sample_convocation_values()["day"]
 
 
-def test_a_letter_that_is_pasted_keeps_its_paragraphs(
-    letter_editor: LetterTemplateEditor, hands: SimulatedUser
-) -> None:
+def test_a_letter_that_is_pasted_keeps_its_paragraphs(letter_editor: LetterTemplateEditor, user: SimulatedUser) -> None:
     _at(letter_editor, "Vous êtes")
     QGuiApplication.clipboard().setText("Un.\r\n\r\nDeux.\r\nTrois.")
-    hands.press("Ctrl+V")
+    user.press("Ctrl+V")
     assert "Un.\n\nDeux.\n\nTrois. Vous êtes" in letter_editor.template()
 
 
 def test_return_twice_at_the_end_of_a_paragraph_opens_one_new_one(
-    letter_editor: LetterTemplateEditor, hands: SimulatedUser
+    letter_editor: LetterTemplateEditor, user: SimulatedUser
 ) -> None:
     letter_editor.set_template("Un.\n\nTrois.")
     _at(letter_editor, "Un.", after=True)
-    hands.press("Return", "Return")
-    hands.type("Deux.")
+    user.press("Return", "Return")
+    user.type("Deux.")
     assert letter_editor.template() == "Un.\n\nDeux.\n\nTrois."
 
 
 def test_what_was_pasted_is_taken_back_and_brought_back_in_one_step(
-    letter_editor: LetterTemplateEditor, hands: SimulatedUser
+    letter_editor: LetterTemplateEditor, user: SimulatedUser
 ) -> None:
     letter_editor.set_template("Un.")
     _at(letter_editor, "Un.", after=True)
     QGuiApplication.clipboard().setText("Deux.\nTrois.\nQuatre.")
-    hands.press("Ctrl+V")
+    user.press("Ctrl+V")
     pasted = letter_editor.template()
-    hands.press("Ctrl+Z")
+    user.press("Ctrl+Z")
     assert letter_editor.template() == "Un."
-    hands.press("Ctrl+Y")
+    user.press("Ctrl+Y")
     assert letter_editor.template() == pasted != "Un."

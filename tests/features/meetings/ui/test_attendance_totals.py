@@ -31,8 +31,8 @@ MAX_GESTURES = 45
 class CountingUser:
     """Count each click and each key, apart from the characters of the values typed."""
 
-    def __init__(self, hands: SimulatedUser, page: MeetingsPage) -> None:
-        self._hands = hands
+    def __init__(self, user: SimulatedUser, page: MeetingsPage) -> None:
+        self._hands = user
         self._page = page
         self.count = 0
 
@@ -87,35 +87,35 @@ def page(window: MainWindow, home: Path) -> MeetingsPage:
     return window.findChildren(MeetingsPage)[0]
 
 
-def test_an_ordinary_assembly_with_an_election_takes_few_gestures(page: MeetingsPage, hands: SimulatedUser) -> None:
-    user = CountingUser(hands, page)
+def test_an_ordinary_assembly_with_an_election_takes_few_gestures(page: MeetingsPage, user: SimulatedUser) -> None:
+    counting_user = CountingUser(user, page)
     held_on = page.app.today - timedelta(days=11)
-    user.click_button("Nouvelle réunion")
-    user.fill(held_on=f"{held_on:%d/%m/%Y}", starts="18h", room="Salle des fêtes")
-    user.click_button("Créer")
-    user.fill(present="141", represented="96")
-    user.click_button("Enregistrer")
+    counting_user.click_button("Nouvelle réunion")
+    counting_user.fill(held_on=f"{held_on:%d/%m/%Y}", starts="18h", room="Salle des fêtes")
+    counting_user.click_button("Créer")
+    counting_user.fill(present="141", represented="96")
+    counting_user.click_button("Enregistrer")
 
-    user.click_button("président de séance")
-    user.fill(chaired_by="Anne Allain", secretary="Bruno Barbier", closed_at="20h")
-    user.click_button("Enregistrer")
-    user.click_button("envoi de la convocation")
-    user.fill(sent_on=f"{held_on - timedelta(days=21):%d/%m/%Y}")
-    user.press("Tab", "Down")
-    user.click_button("Enregistrer")
+    counting_user.click_button("président de séance")
+    counting_user.fill(chaired_by="Anne Allain", secretary="Bruno Barbier", closed_at="20h")
+    counting_user.click_button("Enregistrer")
+    counting_user.click_button("envoi de la convocation")
+    counting_user.fill(sent_on=f"{held_on - timedelta(days=21):%d/%m/%Y}")
+    counting_user.press("Tab", "Down")
+    counting_user.click_button("Enregistrer")
 
-    user.click_button("résultat du vote")
-    user.fill(for_0="230", against_0="4", abstention_0="3")
-    user.press("Ctrl+Return")
+    counting_user.click_button("résultat du vote")
+    counting_user.fill(for_0="230", against_0="4", abstention_0="3")
+    counting_user.press("Ctrl+Return")
     for _vote in range(3):
-        user.click_button("unanimité")
-        user.click_button("suivant")
+        counting_user.click_button("unanimité")
+        counting_user.click_button("suivant")
     for line, name in enumerate(("Anne Allain", "Claire Caron", "Bruno Barbier")):
-        user.fill(**{f"person_{line}": name})
-        user.press("Down", "Return")  # « Ajouter », as the file does not know them
-    user.click_button("Enregistrer")
-    user.click_button("Terminer")
-    user.click_button("Terminer")
+        counting_user.fill(**{f"person_{line}": name})
+        counting_user.press("Down", "Return")  # « Ajouter », as the file does not know them
+    counting_user.click_button("Enregistrer")
+    counting_user.click_button("Terminer")
+    counting_user.click_button("Terminer")
 
     (meeting,) = page.app.meetings.meetings()
     pdf = BytesIO()
@@ -131,89 +131,89 @@ def test_an_ordinary_assembly_with_an_election_takes_few_gestures(page: Meetings
         "20 h",
     ):
         assert fact in text
-    assert user.count <= MAX_GESTURES
+    assert counting_user.count <= MAX_GESTURES
 
 
 def test_totals_are_typed_and_corrected_from_the_minutes_on_the_same_day(
-    page: MeetingsPage, hands: SimulatedUser
+    page: MeetingsPage, user: SimulatedUser
 ) -> None:
     app = page.app
     set_rule(app, "quorum", "1/2", MeetingKind.ORDINARY)
     meeting_id = app.meetings.save_meeting(SaveMeeting(kind=MeetingKind.ORDINARY, held_on=app.today, starts=None))
     app.minutes.begin_minutes(meeting_id)
-    hands.wait(500)
+    user.wait(500)
     page.go_to(MeetingRoute(meeting_id, MeetingStep.MINUTES))
-    hands.wait(500)
+    user.wait(500)
 
-    user = CountingUser(hands, page)
-    user.click_button("liste des présents")
-    user.fill(present="141", represented="96")
-    user.click_button("Enregistrer")
+    counting_user = CountingUser(user, page)
+    counting_user.click_button("liste des présents")
+    counting_user.fill(present="141", represented="96")
+    counting_user.click_button("Enregistrer")
     assert dialog(AttendanceTotalsDialog).form.invalid_keys() == ("members",)
-    user.fill(members="400")
-    user.press("Return")
+    counting_user.fill(members="400")
+    counting_user.press("Return")
     assert "237 présents ou représentés sur 400" in " ".join(editor_text(page.minutes).split())
 
     page.minutes.text.go_to_fact("attendance")
-    user.press("F2")
-    user.fill(present="114")
-    user.click_button("Enregistrer")
+    counting_user.press("F2")
+    counting_user.fill(present="114")
+    counting_user.click_button("Enregistrer")
     assert app.meetings.detail(meeting_id).totals == AttendanceTotals(present=114, represented=96, members=400)
     assert app.meetings.detail(meeting_id).is_typed_up  # Nothing is left to convene.
 
     page.show_meeting()
-    hands.wait(500)
+    user.wait(500)
     page.go_to_step(MeetingStep.ATTEND)
-    hands.wait(500)
-    user.click_button("Effacer les totaux")
+    user.wait(500)
+    counting_user.click_button("Effacer les totaux")
     assert app.meetings.detail(meeting_id).totals is None
 
 
-def test_the_form_says_where_the_remote_members_of_the_sheet_go(page: MeetingsPage, hands: SimulatedUser) -> None:
+def test_the_form_says_where_the_remote_members_of_the_sheet_go(page: MeetingsPage, user: SimulatedUser) -> None:
     app = page.app
     meeting = SaveMeeting(kind=MeetingKind.ORDINARY, held_on=app.today, video_link="https://visio.example/ag")
     meeting_id = app.meetings.save_meeting(meeting)
     app.minutes.begin_minutes(meeting_id)
-    hands.wait(500)
+    user.wait(500)
     page.go_to(MeetingRoute(meeting_id, MeetingStep.MINUTES))
-    hands.wait(500)
+    user.wait(500)
 
-    user = CountingUser(hands, page)
-    user.click_button("liste des présents")
+    counting_user = CountingUser(user, page)
+    counting_user.click_button("liste des présents")
     shown = " ".join(label.text() for label in dialog(AttendanceTotalsDialog).findChildren(QLabel))
-    user.press("Escape")
+    counting_user.press("Escape")
     assert "membres à distance" in shown
 
 
 def test_amendments_are_typed_up_with_their_part_majority_and_blank_votes(
-    page: MeetingsPage, hands: SimulatedUser
+    page: MeetingsPage, user: SimulatedUser
 ) -> None:
     app = page.app
     meeting_id = app.meetings.save_meeting(SaveMeeting(kind=MeetingKind.MIXED, held_on=app.today - timedelta(days=9)))
     app.meetings.record_totals(meeting_id, AttendanceTotals(present=86))
     app.minutes.begin_minutes(meeting_id)
-    hands.wait(500)
+    user.wait(500)
     page.go_to(MeetingRoute(meeting_id, MeetingStep.MINUTES))
-    hands.wait(500)
+    user.wait(500)
 
-    user = CountingUser(hands, page)
-    user.add("Nouveau point")
-    user.fill(title="Modification des statuts")
-    user.click_button("Enregistrer")
+    counting_user = CountingUser(user, page)
+    counting_user.add("Nouveau point")
+    counting_user.fill(title="Modification des statuts")
+    counting_user.click_button("Enregistrer")
     assert "Partie extraordinaire" in editor_text(page.minutes)
 
-    user.click_button("résultat du vote")
-    user.click_button("Autre majorité")
-    user.press("Down", "Down", "Down", "Down")
-    user.fill(for_0="70", against_0="13", blank_0="3")
-    user.click_button("Enregistrer")
+    counting_user.click_button("résultat du vote")
+    counting_user.click_button("Autre majorité")
+    counting_user.press("Down", "Down", "Down", "Down")
+    counting_user.fill(for_0="70", against_0="13", blank_0="3")
+    counting_user.click_button("Enregistrer")
     text = " ".join(editor_text(page.minutes).split())
     assert "trois quarts" in text
     assert "3 blancs" in text
     assert "secret" not in text
 
-    user.add("Vote")
-    user.fill(title="Second amendement", for_0="50", against_0="36")
-    user.click_button("Enregistrer")
+    counting_user.add("Vote")
+    counting_user.fill(title="Second amendement", for_0="50", against_0="36")
+    counting_user.click_button("Enregistrer")
     assert [vote.state for vote in app.minutes.facts(meeting_id).resolutions] == ["adopted", "rejected"]
     assert app.meetings.detail(meeting_id).resolution_count == 2

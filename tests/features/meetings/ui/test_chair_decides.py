@@ -70,13 +70,13 @@ def test_other_ways_of_voting_wait_behind_one_link(assembly: Held) -> None:
     assert assembly.page.method_actions.popup.isVisible()
 
 
-def test_a_scanned_card_writes_nothing_but_the_arrival(assembly: Held, hands: SimulatedUser) -> None:
+def test_a_scanned_card_writes_nothing_but_the_arrival(assembly: Held, user: SimulatedUser) -> None:
     open_on_a_vote(assembly)
     app = assembly.app
     late = assembly.people["Abeille"]
     last = app.history(limit=1)[0].id
     number = assembly.page.finder.elector(late).number
-    hands.type(build_card_code(app.association.detail().card_key, number, date(2027, 12, 31)))
-    hands.press("Return")
+    user.type(build_card_code(app.association.detail().card_key, number, date(2027, 12, 31)))
+    user.press("Return")
     assert assembly.page.live.is_present(late)
     assert len([entry for entry in app.history(limit=5) if entry.id > last]) == 1

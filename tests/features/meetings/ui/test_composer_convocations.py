@@ -61,22 +61,22 @@ def context(
 
 
 @pytest.fixture
-def composer(context: UiContext, sample: MeetingSample, hands: SimulatedUser) -> Iterator[MailComposerPage]:
+def composer(context: UiContext, sample: MeetingSample, user: SimulatedUser) -> Iterator[MailComposerPage]:
     page = MailComposerPage(context)
     page.resize(1366, 728)
     page.show()
-    convene(page, hands, sample)
+    convene(page, user, sample)
     yield page
-    hands.wait()
+    user.wait()
     page.close()
     page.deleteLater()
 
 
 def convene(
-    composer: MailComposerPage, hands: SimulatedUser, sample: MeetingSample, *, is_erratum: bool = False
+    composer: MailComposerPage, user: SimulatedUser, sample: MeetingSample, *, is_erratum: bool = False
 ) -> None:
     composer.go_to(SendConvocationRoute(sample.meeting_id, is_erratum=is_erratum))
-    hands.wait(200)
+    user.wait(200)
 
 
 def names(composer: MailComposerPage) -> list[str]:
@@ -92,14 +92,14 @@ def reasons(composer: MailComposerPage) -> dict[str, str]:
     }
 
 
-def send(composer: MailComposerPage, hands: SimulatedUser) -> None:
+def send(composer: MailComposerPage, user: SimulatedUser) -> None:
     """Ctrl+Entrée; the letters are looked at, and their preview closed."""
-    hands.press("Ctrl+Return")
-    hands.wait(200)
+    user.press("Ctrl+Return")
+    user.wait(200)
     for widget in QApplication.topLevelWidgets():
         if isinstance(widget, PrintPreview) and widget.isVisible():
             widget.reject()
-    hands.wait()
+    user.wait()
 
 
 def left(app: Application) -> None:
@@ -116,67 +116,67 @@ def test_who_cannot_be_convened_is_left_out_with_the_reason(composer: MailCompos
 
 
 def test_of_a_cancelled_meeting_only_that_is_written_to_those_who_were_convened(
-    composer: MailComposerPage, app: Application, sample: MeetingSample, hands: SimulatedUser
+    composer: MailComposerPage, app: Application, sample: MeetingSample, user: SimulatedUser
 ) -> None:
     convened = names(composer)
-    send(composer, hands)
+    send(composer, user)
     left(app)
     app.meetings.end_meeting(sample.meeting_id, MeetingState.CANCELLED)
-    convene(composer, hands, sample)
+    convene(composer, user, sample)
     assert names(composer) == convened
     assert composer.correspondence is not None
     assert composer.correspondence.kind == "cancellation"
 
 
 def test_who_will_have_left_by_then_is_named(
-    composer: MailComposerPage, app: Application, sample: MeetingSample, hands: SimulatedUser
+    composer: MailComposerPage, app: Application, sample: MeetingSample, user: SimulatedUser
 ) -> None:
     leave = ChangeState(party_id=sample.members["Abeille"], state=State.RESIGNED, since=date(2027, 6, 16))
     app.members.change_state(leave)
-    hands.wait(200)
+    user.wait(200)
     assert "Abeille Data" not in names(composer)
     assert reasons(composer)["Abeille Data"] == "Quitte l’association le 16/06/2027"
 
 
 @pytest.mark.quick
 def test_what_is_given_to_the_outbox_stands_in_the_register_and_convenes_once_it_left(
-    composer: MailComposerPage, app: Application, sample: MeetingSample, hands: SimulatedUser
+    composer: MailComposerPage, app: Application, sample: MeetingSample, user: SimulatedUser
 ) -> None:
     assert composer.foot.send.text().replace("\u00a0", " ") == "Préparer 4 brouillons et imprimer 1 lettre"
-    send(composer, hands)
+    send(composer, user)
     rows = {row.name: row for row in list_convocations(app, sample.meeting_id)}
     assert set(rows) == {"Abeille Data", "Atelier Brume", "Doyenne", "L’Amie du numérique", "Tramontane"}
     assert {row.channel for row in rows.values()} == {Channel.EMAIL, Channel.PAPER}
     assert app.meetings.detail(sample.meeting_id).state is MeetingState.DRAFT
     left(app)
     assert app.meetings.detail(sample.meeting_id).state is MeetingState.CONVENED
-    convene(composer, hands, sample)
+    convene(composer, user, sample)
     assert names(composer) == []  # nobody is convened twice by a second opening
     assert not composer.foot.send.isEnabled()
 
 
 def test_an_item_added_since_is_put_on_the_agenda_by_a_corrected_convocation(
-    composer: MailComposerPage, app: Application, sample: MeetingSample, hands: SimulatedUser
+    composer: MailComposerPage, app: Application, sample: MeetingSample, user: SimulatedUser
 ) -> None:
     clock = app.clock
     assert isinstance(clock, FixedClock)
     clock.instant += timedelta(hours=1)  # the agenda is older than the letters
-    send(composer, hands)
+    send(composer, user)
     left(app)
     clock.instant += timedelta(hours=1)
     app.meetings.save_agenda_item(SaveAgendaItem(meeting_id=sample.meeting_id, title="Achat d’un local"))
     clock.instant += timedelta(hours=1)
-    convene(composer, hands, sample, is_erratum=True)
+    convene(composer, user, sample, is_erratum=True)
     assert len(names(composer)) == 5
     assert "Achat d’un local" in composer.message.mail.text.toPlainText()
 
 
 def test_an_incomplete_convocation_says_what_is_missing(
-    composer: MailComposerPage, app: Application, sample: MeetingSample, hands: SimulatedUser
+    composer: MailComposerPage, app: Application, sample: MeetingSample, user: SimulatedUser
 ) -> None:
     for signatory in app.association.signatories():
         app.association.remove_signatory(signatory.id)
-    hands.wait(200)
+    user.wait(200)
     assert not composer.foot.send.isEnabled()
     assert "la personne qui signe" in composer.foot.send.toolTip()
 
@@ -184,89 +184,89 @@ def test_an_incomplete_convocation_says_what_is_missing(
 # Its text
 
 
-def open_text(composer: MailComposerPage, hands: SimulatedUser) -> None:
-    hands.click(composer.options.text.link)  # type: ignore[arg-type]
-    hands.wait(200)
+def open_text(composer: MailComposerPage, user: SimulatedUser) -> None:
+    user.click(composer.options.text.link)  # type: ignore[arg-type]
+    user.wait(200)
 
 
 def test_a_text_that_is_kept_is_for_this_sending(
-    composer: MailComposerPage, app: Application, hands: SimulatedUser
+    composer: MailComposerPage, app: Application, user: SimulatedUser
 ) -> None:
     """What was written for the general assembly stood in all later convocations."""
-    open_text(composer, hands)
-    hands.type("Chers amis, ")
-    hands.press("Ctrl+Return")
-    hands.wait(200)
+    open_text(composer, user)
+    user.type("Chers amis, ")
+    user.press("Ctrl+Return")
+    user.wait(200)
     assert "Chers amis" in composer.message.mail.text.toPlainText()
     assert "Chers amis" not in app.association.template("convocation")
 
 
 def test_a_text_that_is_kept_for_the_next_ones_too_is_used_from_then_on(
-    composer: MailComposerPage, app: Application, context: UiContext, hands: SimulatedUser
+    composer: MailComposerPage, app: Application, context: UiContext, user: SimulatedUser
 ) -> None:
-    open_text(composer, hands)
-    hands.type("Chers amis, ")
-    hands.wait(600)
+    open_text(composer, user)
+    user.type("Chers amis, ")
+    user.wait(600)
     assert "Chers amis" in extract_pdf_text(composer.message.pages._source)
-    hands.click(composer.editing.editor.save_template_box)
-    hands.press("Ctrl+Return")
-    hands.wait(200)
+    user.click(composer.editing.editor.save_template_box)
+    user.press("Ctrl+Return")
+    user.wait(200)
     assert composer.list.isVisible()
     assert app.association.template("convocation").startswith("Chers amis")
     assert context.drafts.names() == ()
 
 
 def test_a_text_for_the_next_ones_replaces_that_of_a_colleague_only_once_she_agreed(
-    composer: MailComposerPage, app: Application, context: UiContext, hands: SimulatedUser
+    composer: MailComposerPage, app: Application, context: UiContext, user: SimulatedUser
 ) -> None:
-    open_text(composer, hands)
-    hands.type("Mien ")
+    open_text(composer, user)
+    user.type("Mien ")
     app.association.set_template(
         SetTemplate(name="convocation", body="Sien " + app.association.template("convocation"))
     )
-    hands.click(composer.editing.editor.save_template_box)
+    user.click(composer.editing.editor.save_template_box)
     for agrees, text in ((False, "Sien"), (True, "Mien")):
         context.ask = lambda *_question, answer=agrees, **_options: answer
-        hands.press("Ctrl+Return")
+        user.press("Ctrl+Return")
         assert app.association.template("convocation").startswith(text)
 
 
 def test_a_text_that_is_left_comes_back_as_a_draft(
-    composer: MailComposerPage, app: Application, hands: SimulatedUser
+    composer: MailComposerPage, app: Application, user: SimulatedUser
 ) -> None:
-    open_text(composer, hands)
-    hands.type("Chers amis, ")
-    hands.wait(600)
+    open_text(composer, user)
+    user.type("Chers amis, ")
+    user.wait(600)
     composer.on_escape()
-    hands.wait(200)
+    user.wait(200)
     assert "Chers amis" not in app.association.template("convocation")
-    open_text(composer, hands)
+    open_text(composer, user)
     assert composer.editing.editor.body_editor.template().startswith("Chers amis")
 
 
 def test_a_text_that_is_given_up_is_as_before(
-    composer: MailComposerPage, context: UiContext, hands: SimulatedUser
+    composer: MailComposerPage, context: UiContext, user: SimulatedUser
 ) -> None:
-    open_text(composer, hands)
-    hands.type("Chers amis, ")
-    hands.wait(600)
-    hands.click(composer.editing.editor.cancel)
-    hands.wait(200)
+    open_text(composer, user)
+    user.type("Chers amis, ")
+    user.wait(600)
+    user.click(composer.editing.editor.cancel)
+    user.wait(200)
     assert "Chers amis" not in composer.message.mail.text.toPlainText()
     assert context.drafts.names() == ()
 
 
 def test_a_text_without_the_day_is_refused_in_words(
-    composer: MailComposerPage, app: Application, hands: SimulatedUser
+    composer: MailComposerPage, app: Application, user: SimulatedUser
 ) -> None:
     before = app.association.template("convocation")
-    open_text(composer, hands)
+    open_text(composer, user)
     composer.editing.editor.body_editor.replace_template(
         "{{ inconnu }}\n[ordre du jour]\n[encadré]\n[fin de l’encadré]"
     )
-    hands.wait(600)
+    user.wait(600)
     assert composer.editing.editor.fault.isVisible()
-    hands.click(composer.editing.editor.accept_button)
+    user.click(composer.editing.editor.accept_button)
     assert app.association.template("convocation") == before
 
 
@@ -279,7 +279,7 @@ def test_ticking_everybody_leaves_out_who_cannot_be_reached(composer: MailCompos
 
 
 def test_nothing_about_emails_is_shown_when_all_is_on_paper(
-    composer: MailComposerPage, hands: SimulatedUser, monkeypatch: pytest.MonkeyPatch
+    composer: MailComposerPage, user: SimulatedUser, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(MailComposerPage, "can_send_test", True)
     composer.show_senders()
@@ -292,21 +292,21 @@ def test_nothing_about_emails_is_shown_when_all_is_on_paper(
     assert list_shown() == about_emails
     composer.options.all_on_paper.click()
     composer.update_layout()
-    hands.wait(200)
+    user.wait(200)
     assert not list_shown()
     composer.options.all_on_paper.click()
-    hands.wait(200)
+    user.wait(200)
     assert list_shown() == about_emails
 
 
 def test_the_preview_shows_the_parts_and_resolutions_of_the_agenda(
-    composer: MailComposerPage, app: Application, sample: MeetingSample, hands: SimulatedUser
+    composer: MailComposerPage, app: Application, sample: MeetingSample, user: SimulatedUser
 ) -> None:
     text = "Le siège passe à Lyon."
     app.meetings.save_agenda_item(
         SaveAgendaItem(meeting_id=sample.meeting_id, title="Siège", details=text, part=AssemblyPart.EXTRAORDINARY)
     )
-    hands.wait(200)
+    user.wait(200)
     shown = composer.findChild(EmailBodyView).toPlainText()
     assert "Siège" in shown
     assert "Partie extraordinaire" in shown

@@ -14,33 +14,33 @@ from tests.helpers.ui.windows import settle
 
 
 def test_a_decision_is_added_and_found_and_its_task_leads_to_the_meeting(
-    opened: MainWindow, hands: SimulatedUser
+    demo_window: MainWindow, user: SimulatedUser
 ) -> None:
-    app = opened.context.opened
+    app = demo_window.context.opened
     meeting_id = board(app, date(2020, 5, 11))
     decision_id = app.decisions.save_decision(SaveDecision(meeting_id=meeting_id, text="Bilan validé"))
-    opened.go_to(MeetingRoute(meeting_id, MeetingStep.DECISIONS))
-    settle(opened)
-    page = opened.current_page()
+    demo_window.go_to(MeetingRoute(meeting_id, MeetingStep.DECISIONS))
+    settle(demo_window)
+    page = demo_window.current_page()
     assert isinstance(page, DecisionsPage)
     assert page.list.table.current_row().id == decision_id
     page.new_record()
-    settle(opened)
-    hands.type("Piano")
-    hands.press("Tab", "Tab")
-    hands.type("Zyx")
-    hands.press("Ctrl+S")
-    settle(opened)
+    settle(demo_window)
+    user.type("Piano")
+    user.press("Tab", "Tab")
+    user.type("Zyx")
+    user.press("Ctrl+S")
+    settle(demo_window)
     page.list.model.set_search("zyx")
     assert [row.text for row in page.list.model.shown_rows()] == ["Piano"]
-    opened.show_tab("home")
-    settle(opened)
-    (card,) = opened.findChildren(TasksCard)
+    demo_window.show_tab("home")
+    settle(demo_window)
+    (card,) = demo_window.findChildren(TasksCard)
     card.expand("all")
-    settle(opened)
+    settle(demo_window)
     next(line for line in card.list.lines() if line.task.text == "Piano").meeting.click()
-    settle(opened)
-    meetings = opened.current_page()
+    settle(demo_window)
+    meetings = demo_window.current_page()
     assert isinstance(meetings, MeetingsPage)
     assert meetings.view.detail is not None
     assert meetings.view.detail.id == meeting_id

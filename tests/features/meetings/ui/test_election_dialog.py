@@ -217,7 +217,7 @@ def test_a_board_re_elected_at_its_first_recorded_assembly_is_nothing_to_declare
 
 
 def test_one_click_adds_a_candidate_while_names_are_suggested(
-    window: MainWindow, home: Path, hands: SimulatedUser
+    window: MainWindow, home: Path, user: SimulatedUser
 ) -> None:
     club, page = open_club(window, home)
     club.app.meetings.save_agenda_item(SaveAgendaItem(meeting_id=club.meeting_id, title="Élection du conseil"))
@@ -226,10 +226,10 @@ def test_one_click_adds_a_candidate_while_names_are_suggested(
     dialog.open()
     settle(window)
 
-    hands.click(dialog.person)
-    hands.type("Deni")
+    user.click(dialog.person)
+    user.type("Deni")
     assert dialog.person.is_list_open
-    hands.click(dialog.add)
+    user.click(dialog.add)
     settle(window)
     dialog.reject()
 
@@ -238,20 +238,20 @@ def test_one_click_adds_a_candidate_while_names_are_suggested(
 
 
 def test_enter_goes_to_the_next_name_among_the_members_of_a_board(
-    window: MainWindow, home: Path, hands: SimulatedUser
+    window: MainWindow, home: Path, user: SimulatedUser
 ) -> None:
     _club, page = open_club(window, home)
     ask_officers(page, kind=CommitteeKind.BOARD)
     settle(window)
     (form,) = window.findChildren(OfficersForm)
 
-    hands.click(form.person_fields["other_0"])
-    hands.type("Deni")
-    hands.press("Return")
+    user.click(form.person_fields["other_0"])
+    user.type("Deni")
+    user.press("Return")
 
     assert form.person_fields["other_0"].text() == "Denise Roy"
     assert form.window().focusWidget() is form.person_fields["other_1"]
-    hands.press("Ctrl+Return")
+    user.press("Ctrl+Return")
     settle(window)
 
 

@@ -41,9 +41,11 @@ def _troubled(app: Application) -> tuple[set[int], set[int]]:
     return {disputed.party_id, promised.party_id}, {kept.party_id, parted.party_id}
 
 
-def test_every_place_names_the_same_late_members_and_reminds_the_same(opened: MainWindow, hands: SimulatedUser) -> None:
+def test_every_place_names_the_same_late_members_and_reminds_the_same(
+    demo_window: MainWindow, user: SimulatedUser
+) -> None:
     """« Relancer » of the first page led to a list with nothing to do."""
-    app = get_app(opened)
+    app = get_app(demo_window)
     held, in_order = _troubled(app)
     dues = [due for due in app.dues.debts() if due.overdue]
     late = {due.party_id for due in dues}
@@ -51,13 +53,13 @@ def test_every_place_names_the_same_late_members_and_reminds_the_same(opened: Ma
     assert in_order.isdisjoint(late)
 
     def page(route: Any) -> Any:
-        opened.go_to(route)
-        hands.wait(200)
-        return opened.current_page()
+        demo_window.go_to(route)
+        user.wait(200)
+        return demo_window.current_page()
 
     members = page(MembersRoute())
     members.toolbar.chips.choose("late")
-    hands.wait(200)
+    user.wait(200)
     active = {row.id for row in app.overview.rows() if row.state is State.ACTIVE}
     assert {row.id for row in members.model.shown_rows()} == late & active
     with app.store.read() as unit:
@@ -80,8 +82,8 @@ def test_every_place_names_the_same_late_members_and_reminds_the_same(opened: Ma
     )
     assert row.line.title == f"{len(reminded)} adhérents en retard à relancer"
     assert row.line.detail.startswith(format_money(sum(due.overdue for due in dues if due.party_id in reminded), EUR))
-    hands.click(row.action_button)
-    hands.wait(200)
-    composer: Any = opened.current_page()
+    user.click(row.action_button)
+    user.wait(200)
+    composer: Any = demo_window.current_page()
     assert {recipient.id for recipient in composer.recipients.selected()} == reminded
     assert set(app.dues_letters.prepare_reminders().debtors) == late

@@ -33,82 +33,82 @@ def is_visible(widget: QWidget) -> bool:
     return widget.visibleRegion().boundingRect() == widget.rect()
 
 
-def list_of_three(held: Held, hands: SimulatedUser, seats: str = "") -> ElectionSetupDialog:
+def list_of_three(held: Held, user: SimulatedUser, seats: str = "") -> ElectionSetupDialog:
     """Open the candidates dialog for a new bureau, add two names and type a third without adding it."""
-    sit(held, hands, size=SMALL)
-    choose_voting_method(hands, 3)
+    sit(held, user, size=SMALL)
+    choose_voting_method(user, 3)
     asked = dialog(ElectionSetupDialog)
     asked.form.restore_draft({"body_id": CommitteeKind.BUREAU} | ({"seats": seats} if seats else {}))
     for name in ("Basile", "Clémence"):
         asked.person.setText(name)
         asked.add_candidate()
-        hands.wait()
-    hands.type("damien")
+        user.wait()
+    user.type("damien")
     return asked
 
 
-def test_seats_that_nobody_gave_follow_the_list_and_the_term_can_be_said_last(held: Held, hands: SimulatedUser) -> None:
-    asked = list_of_three(held, hands)
+def test_seats_that_nobody_gave_follow_the_list_and_the_term_can_be_said_last(held: Held, user: SimulatedUser) -> None:
+    asked = list_of_three(held, user)
     assert asked.form.fields["term_months"].isVisible()
     asked.form.restore_draft({"term_months": 24})
-    hands.press("Ctrl+Return")
-    hands.wait()
+    user.press("Ctrl+Return")
+    user.wait()
     (election,) = held.app.voting.elections(held.meeting)
     assert (election.seats, len(election.active_candidates), election.term_months) == (3, 3, 24)
     assert held.page.current == f"election:{election.id}"
 
 
 @pytest.mark.parametrize("is_by_keys", [False, True])
-def test_a_list_that_is_too_long_leads_back_to_its_seats(held: Held, hands: SimulatedUser, is_by_keys: bool) -> None:
-    list_of_three(held, hands, seats="2")
-    hands.press("Ctrl+Return")
+def test_a_list_that_is_too_long_leads_back_to_its_seats(held: Held, user: SimulatedUser, is_by_keys: bool) -> None:
+    list_of_three(held, user, seats="2")
+    user.press("Ctrl+Return")
     held.page.activateWindow()
-    hands.wait()
+    user.wait()
     assert is_visible(held.page.vote.card.candidates_button)
     app_theme(held)
     if is_by_keys:
-        choose_voting_method(hands, 3)
+        choose_voting_method(user, 3)
     else:
-        hands.click(held.page.vote.card.candidates_button)
+        user.click(held.page.vote.card.candidates_button)
     form = dialog(ElectionSetupDialog).form
     assert (form.value("seats"), form.fields["seats"].state) == ("2", "warning")
     form.restore_draft({"seats": "3"})
-    hands.press("Ctrl+Return")
-    hands.wait()
+    user.press("Ctrl+Return")
+    user.wait()
     assert held.app.voting.elections(held.meeting)[0].seats == 3
 
 
-def tie(held: Held, hands: SimulatedUser) -> int:
-    election = elect(held, hands, 2, "Basile", "Clémence", "Damien")
-    choose_voting_method(hands, 2)
-    hands.press("Return")
-    count_boxes(hands, 17, 0, 0, 15, 2, 9, 8, 9, 8)
+def tie(held: Held, user: SimulatedUser) -> int:
+    election = elect(held, user, 2, "Basile", "Clémence", "Damien")
+    choose_voting_method(user, 2)
+    user.press("Return")
+    count_boxes(user, 17, 0, 0, 15, 2, 9, 8, 9, 8)
     return election
 
 
-def test_where_the_statutes_are_silent_a_tie_may_go_to_the_next_round(held: Held, hands: SimulatedUser) -> None:
+def test_where_the_statutes_are_silent_a_tie_may_go_to_the_next_round(held: Held, user: SimulatedUser) -> None:
     held.app.association.set_statute(
         SetStatute(
             meeting_kind=MeetingKind.BOARD, name="tie_break", value=None, effective_on=date(2021, 1, 1), is_silent=True
         )
     )
-    election = tie(held, hands)
+    election = tie(held, user)
     view = held.page.election
     held.page.resize(*SMALL)
-    hands.wait()
+    user.wait()
     assert (read_result_strip(held.page)[2], view.main.isEnabled(), view.lot.isVisible()) == (
         "Passer au tour 2",
         True,
         True,
     )
     app_theme(held)
-    hands.click(view.main)
+    user.click(view.main)
     assert [line.state.text for line in view.candidates.lines.values()] == ["Élu", "Égalité", "Égalité"]
-    hands.press("Return")
-    count_boxes(hands, 17, 0, 0, 9, 8, 9, 8)
+    user.press("Return")
+    count_boxes(user, 17, 0, 0, 9, 8, 9, 8)
     assert not view.main.isEnabled()
-    hands.click(view.lot)
-    hands.click(view.main)
+    user.click(view.lot)
+    user.click(view.main)
     ended = held.app.voting.election(election)
     assert sorted(candidate.elected_in or 0 for candidate in ended.candidates) == [0, 1, 2]
     held.app.live_meeting.close_meeting(held.meeting)
@@ -116,16 +116,16 @@ def test_where_the_statutes_are_silent_a_tie_may_go_to_the_next_round(held: Held
     held.app.minutes.correct_round(copy_fields(RecordRound, first, round_id=first.id, against={}))
 
 
-def test_statutes_that_draw_lots_give_a_tie_no_further_round(held: Held, hands: SimulatedUser) -> None:
+def test_statutes_that_draw_lots_give_a_tie_no_further_round(held: Held, user: SimulatedUser) -> None:
     set_rule(held.app, "tie_break", TieBreak.LOT.value)
-    (round_,) = held.app.voting.election(tie(held, hands)).round_rows
+    (round_,) = held.app.voting.election(tie(held, user)).round_rows
     assert not held.page.election.main.isEnabled()
     with pytest.raises(LotRequiredError):
         held.app.voting.close_round(round_.id, leaves_tie=True)
 
 
 def test_enter_in_the_empty_box_of_arrivals_opens_the_sitting_unless_struck_twice(
-    held: Held, hands: SimulatedUser
+    held: Held, user: SimulatedUser
 ) -> None:
     page = held.page
     page.resize(*SMALL)
@@ -133,51 +133,51 @@ def test_enter_in_the_empty_box_of_arrivals_opens_the_sitting_unless_struck_twic
     check_in_people(held)
     assert is_visible(page.opening.open)
     page.presence.check_in._repeat_guard.setInterval(60_000)  # however slow the computer
-    hands.type("gue")
-    hands.press("Return", "Return")
+    user.type("gue")
+    user.press("Return", "Return")
     assert held.app.live_meeting.detail(held.meeting).opened_at is None
     page.presence.check_in._repeat_guard.stop()
-    hands.press("Return")
+    user.press("Return")
     assert held.app.live_meeting.detail(held.meeting).opened_at is not None
 
 
-def test_the_last_point_leads_to_the_closing_after_a_question(held: Held, hands: SimulatedUser) -> None:
+def test_the_last_point_leads_to_the_closing_after_a_question(held: Held, user: SimulatedUser) -> None:
     held.app.meetings.save_agenda_item(SaveAgendaItem(meeting_id=held.meeting, title="Divers", ballot=Ballot.NONE))
-    sit(held, hands)
+    sit(held, user)
     for row in held.app.voting.resolutions(held.meeting):
         held.app.voting.mark_not_put_to_vote(row.id, "Retirée par son auteur")
-    hands.wait()
+    user.wait()
     held.page.choose_point(next(point.key for point in held.page.points if point.title == "Divers"))
-    hands.wait()
+    user.wait()
     assert (held.focus(), held.page.discussion.next.text()) == (held.page.discussion.next, "Lever la séance")
     asked = answer(held)
-    hands.press("Return")
+    user.press("Return")
     assert [title for title, _text in asked] == ["Lever la séance ?"]
     assert held.app.live_meeting.detail(held.meeting).closed_at is not None
 
 
 @pytest.mark.parametrize("key", ["Return", "Esc", "F3"])
-def test_on_a_small_window_the_quorum_comes_back_after_a_note(held: Held, hands: SimulatedUser, key: str) -> None:
-    sit(held, hands, size=SMALL)
+def test_on_a_small_window_the_quorum_comes_back_after_a_note(held: Held, user: SimulatedUser, key: str) -> None:
+    sit(held, user, size=SMALL)
     held.page.new_record()
-    hands.type("Vu")
-    hands.press(key)
+    user.type("Vu")
+    user.press(key)
     assert (held.page.presence.isVisible(), held.page.agenda.isVisible()) == (True, False)
 
 
-def test_an_amendment_takes_one_key_and_its_author_three_letters(held: Held, hands: SimulatedUser) -> None:
-    first = sit(held, hands)
+def test_an_amendment_takes_one_key_and_its_author_three_letters(held: Held, user: SimulatedUser) -> None:
+    first = sit(held, user)
     held.app.voting.amend(first, "Tout.")
-    hands.type("t")
-    hands.wait(1000)
+    user.type("t")
+    user.wait(1000)
     asked = dialog(FactDialog)
     asked.form.restore_draft({"text": "Rien.", "amended_by": "xyz"})
     asked.submit()
     assert asked.form.invalid_keys() == ("amended_by",)
-    hands.type("gue")
-    hands.press("Return")
+    user.type("gue")
+    user.press("Return")
     assert asked.form.value("amended_by") == "Léa Guérin"
-    hands.press("Ctrl+Return")
+    user.press("Ctrl+Return")
     items = held.app.minutes.page(held.meeting).facts.all_items
     assert [resolution.amended_by for item in items for resolution in item.resolutions if resolution.id == first] == [
         "Léa Guérin"

@@ -32,43 +32,43 @@ from tests.helpers.ui.simulated_user import SimulatedUser
 from tests.helpers.ui.voting_steps import choose_voting_method, count_boxes, count_keys, read_result_strip
 
 
-def show_room_screen(held: Held, hands: SimulatedUser) -> ProjectorWindow:
+def show_room_screen(held: Held, user: SimulatedUser) -> ProjectorWindow:
     held.page.show_screen()
     held.page.activateWindow()
-    hands.wait()
+    user.wait()
     assert held.page.screen_window is not None
     return held.page.screen_window
 
 
-def test_m_and_a_digit_choose_the_way_and_counted_votes_are_asked_about(held: Held, hands: SimulatedUser) -> None:
-    election = elect(held, hands, 2, "Basile", "Clémence")
+def test_m_and_a_digit_choose_the_way_and_counted_votes_are_asked_about(held: Held, user: SimulatedUser) -> None:
+    election = elect(held, user, 2, "Basile", "Clémence")
     page = held.page
-    hands.type("m")
-    hands.wait(1000)
+    user.type("m")
+    user.wait(1000)
     assert page.method_actions.popup.isVisible()
     app_theme(held)
-    hands.press("Esc")
+    user.press("Esc")
     assert not page.method_actions.popup.isVisible()
-    choose_voting_method(hands, 3)
-    count_keys(hands, "p9 cr")
+    choose_voting_method(user, 3)
+    count_keys(user, "p9 cr")
     asked = answer(held)
-    choose_voting_method(hands, 1)
+    choose_voting_method(user, 1)
     assert [title for title, _text in asked] == ["Recommencer ce vote ?"]
     assert held.app.voting.election(election).kind is ElectionKind.SEVERAL
 
 
-def test_each_candidate_is_approved_sorted_and_proclaimed(held: Held, hands: SimulatedUser) -> None:
-    election = elect(held, hands, 2, "Basile", "Clémence", "Damien", "Léa")
+def test_each_candidate_is_approved_sorted_and_proclaimed(held: Held, user: SimulatedUser) -> None:
+    election = elect(held, user, 2, "Basile", "Clémence", "Damien", "Léa")
     page = held.page
-    choose_voting_method(hands, 2)
-    hands.press("Return")
-    hands.wait()
+    choose_voting_method(user, 2)
+    user.press("Return")
+    user.wait()
     card = page.election.candidates
     ballot = list(card.order)
-    count_boxes(hands, "r", 1, 0, 6, "r", 9, 5, 12, 3, 15)
+    count_boxes(user, "r", 1, 0, 6, "r", 9, 5, 12, 3, 15)
     assert card.order == ballot
-    hands.press("Tab")
-    count_boxes(hands, 0)
+    user.press("Tab")
+    count_boxes(user, 0)
     assert card.order == ballot[::-1]
     states = [plain(card.lines[candidate_id].state.text) for candidate_id in card.order]
     assert states == ["Élue", "Élu", "Classé 3e pour 2 postes", "Plus de non que de oui"]
@@ -81,51 +81,51 @@ def test_each_candidate_is_approved_sorted_and_proclaimed(held: Held, hands: Sim
     assert read_result_strip(page)[::2] == ("2 élus pour 3 ans", "Proclamer l’élection")
     for size in ((1366, 720), (911, 485)):
         page.resize(*size)
-        hands.wait()
+        user.wait()
         app_theme(held)
         assert all(bar.isVisible() and bar.width() >= 48 for line in card.lines.values() for bar in line.bars)
-    hands.press("Return")
-    hands.wait()
+    user.press("Return")
+    user.wait()
     assert held.app.voting.election(election).is_closed
-    assert [line[1] for line in show_room_screen(held, hands).lines][:2] == ["6 oui, 10 non", "9 oui, 5 non"]
+    assert [line[1] for line in show_room_screen(held, user).lines][:2] == ["6 oui, 10 non", "9 oui, 5 non"]
 
 
-def test_a_seat_for_which_nobody_is_approved_is_left_vacant(held: Held, hands: SimulatedUser) -> None:
-    election = elect(held, hands, 2, "Basile", "Clémence")
-    choose_voting_method(hands, 2)
-    hands.press("Return")
-    count_boxes(hands, 17, 0, 0, 8, 8, 9, 1)
-    hands.press("Return", "Return")
-    hands.wait()
+def test_a_seat_for_which_nobody_is_approved_is_left_vacant(held: Held, user: SimulatedUser) -> None:
+    election = elect(held, user, 2, "Basile", "Clémence")
+    choose_voting_method(user, 2)
+    user.press("Return")
+    count_boxes(user, 17, 0, 0, 8, 8, 9, 1)
+    user.press("Return", "Return")
+    user.wait()
     assert read_result_strip(held.page)[::2] == ("1 élu, 1 poste vacant", "Nouveau tour")
     assert held.page.election.end.text() == "Laisser vacant"
     held.page.election.end.click()
-    hands.wait()
+    user.wait()
     assert held.app.voting.election(election).is_closed
 
 
-def test_a_whole_list_takes_one_vote_unless_a_member_asks(held: Held, hands: SimulatedUser) -> None:
-    election = elect(held, hands, 3, "Basile", "Clémence", "Damien")
+def test_a_whole_list_takes_one_vote_unless_a_member_asks(held: Held, user: SimulatedUser) -> None:
+    election = elect(held, user, 3, "Basile", "Clémence", "Damien")
     page = held.page
     assert page.election.slate_button.isVisible()
-    choose_voting_method(hands, 3)
+    choose_voting_method(user, 3)
     assert [point.key for point in page.points].count(f"election:{election}") == 1
-    hands.click(page.vote.card.split_button)
+    user.click(page.vote.card.split_button)
     assert page.election.voting_method_button.text() == "Oui ou non par candidat"
-    choose_voting_method(hands, 3)
-    count_keys(hands, "p14 c1 ar")
+    choose_voting_method(user, 3)
+    count_keys(user, "p14 c1 ar")
     text, detail, verb = read_result_strip(page)
     assert (text, verb) == ("Les 3 candidats sont élus", "Proclamer l’élection")
     assert detail.startswith("14 pour, 1 contre, 2 abstentions. Mandats jusqu’au ")
     app_theme(held)
-    hands.press("Return")
-    hands.wait()
+    user.press("Return")
+    user.wait()
     assert all(candidate.mandate_id for candidate in held.app.voting.election(election).candidates)
 
 
 @pytest.mark.parametrize("is_by_enter", [False, True])
 def test_the_first_election_of_an_association_makes_its_body(
-    assembly: Held, hands: SimulatedUser, is_by_enter: bool
+    assembly: Held, user: SimulatedUser, is_by_enter: bool
 ) -> None:
     """An item under a secret ballot gives a secret election."""
     app = assembly.app
@@ -136,39 +136,39 @@ def test_the_first_election_of_an_association_makes_its_body(
     check_in_members(assembly, "Abeille", "Tramontane", "Perdue", "Doyenne")
     page.opening.act()
     page.activateWindow()
-    hands.wait()
+    user.wait()
     page.choose_point(page.points[0].key)
-    hands.wait()
+    user.wait()
     page.choose_point(next(point.key for point in page.points if point.title == title))
-    hands.wait()
+    user.wait()
     assert page.focusWidget() is page.centre.no_candidates.enter
     assert page.centre.no_candidates.enter.isVisible()
     assert not page.vote.enter_key.isVisible()
     app_theme(assembly)
     if is_by_enter:
-        hands.press("Return")
-        hands.wait()
+        user.press("Return")
+        user.wait()
     else:
-        choose_voting_method(hands, 2)
+        choose_voting_method(user, 2)
     shown = (widget for widget in QApplication.topLevelWidgets() if widget.isVisible())
     dialog = next(widget for widget in shown if isinstance(widget, ElectionSetupDialog))
     dialog.form.restore_draft({"term_months": 24})
     for name in ("Claire Aubert", "Quelqu’un d’autre"):
         dialog.person.setText(name)
         dialog.add_candidate()
-        hands.wait()
+        user.wait()
     dialog.save()
-    hands.wait()
+    user.wait()
     (election,) = app.voting.elections(assembly.meeting)
     assert (election.body, election.term_months, len(election.candidates)) == ("Conseil d’administration", 24, 2)
     kind = ElectionKind.SEVERAL if is_by_enter else ElectionKind.APPROVAL
     assert (election.kind, election.is_secret, page.current) == (kind, True, f"election:{election.id}")
 
 
-def test_an_answer_older_than_what_is_being_recorded_takes_no_figure_away(held: Held, hands: SimulatedUser) -> None:
+def test_an_answer_older_than_what_is_being_recorded_takes_no_figure_away(held: Held, user: SimulatedUser) -> None:
     """On a slow computer figures were lost, and others proclaimed than those shown."""
     page = held.page
-    election = elect(held, hands, 1, "Basile", "Clémence")
+    election = elect(held, user, 1, "Basile", "Clémence")
 
     def overtake(keep: Callable[[], None]) -> None:
         with ThreadPoolExecutor(1) as executor:
@@ -178,113 +178,113 @@ def test_an_answer_older_than_what_is_being_recorded_takes_no_figure_away(held: 
         page.show_data(old)
 
     page.election.act()
-    hands.wait()
+    user.wait()
     QTest.keyClicks(page.election.ballots, "17")
     overtake(page.election.flush_autosave)
     assert page.election.ballots.text() == "17"
-    hands.wait()
+    user.wait()
     held.app.voting.set_election_kind(election, ElectionKind.APPROVAL, starts_again=True)
     resolution = held.app.voting.resolutions(held.meeting)[0].id
     held.app.voting.open_vote(resolution)
     page.choose_point(f"resolution:{resolution}")
-    hands.wait()
+    user.wait()
     page.vote.take_focus()
     QTest.keyClicks(held.focus(), "9")
     overtake(page.vote.flush_autosave)
     assert page.vote.entry is not None
     assert [count.tally for count in page.vote.entry.typed_counts()] == [VoteTally(for_count=9)]
-    hands.wait()
+    user.wait()
 
 
 @pytest.mark.parametrize(("rounds", "majority"), [(2, "Majorité absolue"), (1, "Majorité relative")])
-def test_a_running_round_says_its_own_majority(held: Held, hands: SimulatedUser, rounds: int, majority: str) -> None:
+def test_a_running_round_says_its_own_majority(held: Held, user: SimulatedUser, rounds: int, majority: str) -> None:
     set_rule(held.app, "first_round_is_absolute", True)
-    elect(held, hands, 1, "Basile", "Clémence", rounds=rounds)
-    hands.press("Return")
-    count_boxes(hands, 17)
+    elect(held, user, 1, "Basile", "Clémence", rounds=rounds)
+    user.press("Return")
+    count_boxes(user, 17)
     assert majority in held.page.election.expressed.text()
 
 
-def test_the_agenda_is_not_said_to_be_done_while_a_vote_waits(held: Held, hands: SimulatedUser) -> None:
+def test_the_agenda_is_not_said_to_be_done_while_a_vote_waits(held: Held, user: SimulatedUser) -> None:
     """The vote comes back once the end was reached."""
-    sit(held, hands)
+    sit(held, user)
     for row in held.app.voting.resolutions(held.meeting):
         held.app.voting.mark_not_put_to_vote(row.id, "Retirée par son auteur")
-    hands.wait()
+    user.wait()
     held.page.go_next()
-    hands.wait()
+    user.wait()
     assert held.page.current_point() is None
     held.app.undo()
-    hands.wait()
+    user.wait()
     assert held.page.centre.is_showing(held.page.vote)
 
 
-def test_digits_typed_beside_votes_cast_in_advance_are_those_of_the_room(held: Held, hands: SimulatedUser) -> None:
-    first = sit(held, hands)
+def test_digits_typed_beside_votes_cast_in_advance_are_those_of_the_room(held: Held, user: SimulatedUser) -> None:
+    first = sit(held, user)
     with held.app.store.write("Online") as unit:
         unit.add(VoteCount(resolution_id=first, counted_as=VoteChannel.ELECTRONIC, for_count=5))
-    count_keys(hands, "p12")
+    count_keys(user, "p12")
     assert held.page.vote.boxes[BallotChoice.FOR].value == 17
 
 
 def test_counts_typed_stay_when_an_older_reading_arrives_while_they_are_recorded(
-    held: Held, hands: SimulatedUser
+    held: Held, user: SimulatedUser
 ) -> None:
     """A secretary's trial on a slow computer: three of fourteen figures were lost, and 12 proclaimed for 13 shown."""
-    election = elect(held, hands, 1, "Basile", "Clémence")
+    election = elect(held, user, 1, "Basile", "Clémence")
     page = held.page
-    choose_voting_method(hands, 2)
-    hands.press("Return")
-    hands.wait()
-    count_boxes(hands, 17, 0, 0, 9, 5)
+    choose_voting_method(user, 2)
+    user.press("Return")
+    user.wait()
+    count_boxes(user, 17, 0, 0, 9, 5)
     with ThreadPoolExecutor() as beside:
         older = beside.submit(load_live_meeting_data, held.app, held.meeting, page.current).result()
-    with hands.slow_computer():
-        hands.press("Tab")
-        count_boxes(hands, 12, 3)
+    with user.slow_computer():
+        user.press("Tab")
+        count_boxes(user, 12, 3)
         page.show_data(older)
         assert [box.text() for box in page.election.candidates.boxes] == ["9", "5", "12", "3"]
-    hands.wait(1000)
+    user.wait(1000)
     page.election.act()
-    hands.wait()
+    user.wait()
     (counted,) = held.app.voting.election(election).round_rows
     assert (sorted(counted.votes.values()), sorted(counted.against.values())) == ([9, 12], [3, 5])
 
 
-def test_the_result_stays_in_sight_in_a_low_window(held: Held, hands: SimulatedUser) -> None:
-    sit(held, hands, (911, 485))
-    count_keys(hands, "a5 c3 pr")
+def test_the_result_stays_in_sight_in_a_low_window(held: Held, user: SimulatedUser) -> None:
+    sit(held, user, (911, 485))
+    count_keys(user, "a5 c3 pr")
     proclaim = held.page.vote.proclaim
     assert proclaim.visibleRegion().boundingRect() == proclaim.rect()
 
 
-def test_on_a_low_screen_the_bar_is_in_sight_below_a_text_of_two_lines(held: Held, hands: SimulatedUser) -> None:
-    sit(held, hands, (911, 472))
-    count_keys(hands, "a5 c3 pr")
+def test_on_a_low_screen_the_bar_is_in_sight_below_a_text_of_two_lines(held: Held, user: SimulatedUser) -> None:
+    sit(held, user, (911, 472))
+    count_keys(user, "a5 c3 pr")
     held.page.resize(911, 472)  # which it can once it is compact
-    hands.wait()
+    user.wait()
     vote = held.page.vote
     vote.card.text.setText("L’assemblée décide d’affecter le résultat\ncomme il lui est proposé.")
     vote.card.text.show()
-    hands.wait()
+    user.wait()
     assert vote.counts.bar.visibleRegion().boundingRect() == vote.counts.bar.rect()
 
 
-def test_a_count_that_is_shown_anew_keeps_the_zero_of_who_has_every_yes(held: Held, hands: SimulatedUser) -> None:
-    elect(held, hands, 2, "Basile", "Clémence")
-    choose_voting_method(hands, 2)
-    hands.press("Return")
-    count_boxes(hands, "r", 0, 0, 17, 0, 9, 5)
-    hands.wait(2_000)
+def test_a_count_that_is_shown_anew_keeps_the_zero_of_who_has_every_yes(held: Held, user: SimulatedUser) -> None:
+    elect(held, user, 2, "Basile", "Clémence")
+    choose_voting_method(user, 2)
+    user.press("Return")
+    count_boxes(user, "r", 0, 0, 17, 0, 9, 5)
+    user.wait(2_000)
     card = held.page.election.candidates
     card._layout_key = ()  # as after a new start
     held.page.refresh()
-    hands.wait()
+    user.wait()
     assert [box.text() for box in card.boxes] == ["17", "0", "9", "5"]
 
 
-def test_where_all_are_in_the_room_its_line_shows_what_was_counted(held: Held, hands: SimulatedUser) -> None:
-    sit(held, hands)
-    count_keys(hands, "p12 cr")
+def test_where_all_are_in_the_room_its_line_shows_what_was_counted(held: Held, user: SimulatedUser) -> None:
+    sit(held, user)
+    count_keys(user, "p12 cr")
     cells = held.page.vote.table._cells.values()
     assert [(cell.text(), cell.placeholderText()) for cell in cells] == [("", "12"), ("", "5"), ("", "0")]

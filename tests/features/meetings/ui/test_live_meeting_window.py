@@ -27,31 +27,31 @@ from tests.helpers.ui.live_assembly import PARIS, evening
 from tests.helpers.ui.windows import settle
 
 
-def test_the_sitting_has_a_frame_of_its_own_and_escape_leaves_it_open(opened: MainWindow, qtbot: QtBot) -> None:
-    app = opened.context.app
+def test_the_sitting_has_a_frame_of_its_own_and_escape_leaves_it_open(demo_window: MainWindow, qtbot: QtBot) -> None:
+    app = demo_window.context.app
     assert app is not None
     row = next(meeting for meeting in app.meetings.meetings() if not meeting.is_past)
-    opened.go_to(LiveMeetingRoute(row.id))
-    settle(opened)
-    opened.activateWindow()
-    qtbot.waitUntil(opened.isActiveWindow)  # F2 belongs to the window's own actions
-    page = opened.current_page()
+    demo_window.go_to(LiveMeetingRoute(row.id))
+    settle(demo_window)
+    demo_window.activateWindow()
+    qtbot.waitUntil(demo_window.isActiveWindow)  # F2 belongs to the window's own actions
+    page = demo_window.current_page()
     assert isinstance(page, LiveMeetingPage)
-    assert opened.header.isHidden()
+    assert demo_window.header.isHidden()
     assert page.live is not None
     assert page.opening.isVisible()
     QTest.keyClick(page.presence.check_in.arrival.field, Qt.Key.Key_F3)
     assert page.presence.check_in.is_departing
     QTest.keyClick(page.presence.check_in.leaver.field, Qt.Key.Key_F2)
     assert not page.presence.check_in.is_departing
-    assert opened.focusWidget() is page.presence.check_in.arrival.field
+    assert demo_window.focusWidget() is page.presence.check_in.arrival.field
     QTest.keyClick(page.presence.check_in.arrival.field, Qt.Key.Key_N, Qt.KeyboardModifier.ControlModifier)
-    assert opened.focusWidget() is page.agenda.notes.field
+    assert demo_window.focusWidget() is page.agenda.notes.field
     QTest.keyClick(page.agenda.notes.field, Qt.Key.Key_Escape)
     QTest.keyClick(page.presence.check_in.arrival.field, Qt.Key.Key_Escape)
-    settle(opened)
-    assert not opened.header.isHidden()
-    assert opened.current_page() is opened.page("meetings")
+    settle(demo_window)
+    assert not demo_window.header.isHidden()
+    assert demo_window.current_page() is demo_window.page("meetings")
 
 
 def test_a_sitting_without_a_quorum_leads_to_a_second_convocation_with_the_same_agenda(

@@ -81,7 +81,7 @@ def typed(app: Application, meeting: int) -> list[str]:
 
 
 def test_the_minutes_are_there_and_what_is_typed_between_two_facts_is_kept_at_the_pause(
-    view: MinutesView, page: MeetingsPage, app: Application, meeting: int, hands: SimulatedUser
+    view: MinutesView, page: MeetingsPage, app: Application, meeting: int, user: SimulatedUser
 ) -> None:
     """No empty page, no link to find, and opening them records nothing."""
     assert "La séance est présidée par Mme Alix Renard." in editor_text(view)
@@ -89,14 +89,14 @@ def test_the_minutes_are_there_and_what_is_typed_between_two_facts_is_kept_at_th
     assert app.meetings.detail(meeting).minutes_state is MinutesState.NONE
     assert_accessible(view)
     assert_no_cut_text(view, allow_elided=True)
-    write_below(view, hands, HUGO, "Il s’excuse.")
+    write_below(view, user, HUGO, "Il s’excuse.")
     assert "au vote. Il s’excuse. [15 h 30] **Deuxième" in flat(app.minutes.rendered_minutes(meeting))
     assert view.outline.saved.whole_text().startswith("Enregistré à ")
-    hands.press("Return")
-    hands.type("- un")
-    hands.press("Return", "Ctrl+G")
-    hands.type("deux")
-    hands.press("Esc")
+    user.press("Return")
+    user.type("- un")
+    user.press("Return", "Ctrl+G")
+    user.type("deux")
+    user.press("Esc")
     assert typed(app, meeting) == ["Il s’excuse.", "- un", "- **deux**"]
     assert page.list.isVisible()
 
@@ -105,7 +105,7 @@ def test_pasted_text_is_saved_reopened_and_exported_as_written(
     view: MinutesView,
     app: Application,
     meeting: int,
-    hands: SimulatedUser,
+    user: SimulatedUser,
     settle: Settle,
     tmp_path: Path,
     monkeypatch: pytest.MonkeyPatch,
@@ -116,15 +116,15 @@ def test_pasted_text_is_saved_reopened_and_exported_as_written(
         '<p>Une <i>nouvelle </i>aide : <a href="https://ville.example/a">voir</a></p>'
         "<ul><li>Formation<ul><li>payée</li></ul></li></ul>"
     )
-    click_below(view, hands, HUGO)
+    click_below(view, user, HUGO)
     view.text.insertFromMimeData(pasted)
-    hands.wait(600)
+    user.wait(600)
     assert "Une *nouvelle* aide : [voir](https://ville.example/a)\n\n- Formation\n  - payée\n\n" in (
         app.meetings.minutes(meeting).body
     )
     theme.current().changed.emit()  # lays the stored text out again
-    hands.press("Return")
-    hands.type("en mai")
+    user.press("Return")
+    user.type("en mai")
     monkeypatch.setattr(view.workflow._context, "ask_save", lambda *_arguments: target)
     view.top.word.click()
     settle()
@@ -134,47 +134,47 @@ def test_pasted_text_is_saved_reopened_and_exported_as_written(
 
 
 def test_a_generated_sentence_is_reworded_by_typing_and_restored(
-    view: MinutesView, app: Application, meeting: int, hands: SimulatedUser
+    view: MinutesView, app: Application, meeting: int, user: SimulatedUser
 ) -> None:
     scroll_to_text(view, HUGO)
     accent = QInputMethodEvent()
     accent.setCommitString("ê")
-    hands.press("End", "Delete", "Backspace")
-    hands.type(", g")
+    user.press("End", "Delete", "Backspace")
+    user.type(", g")
     QApplication.sendEvent(view.text, accent)
-    hands.type("né le 1/2.")
-    hands.wait(600)
+    user.type("né le 1/2.")
+    user.wait(600)
     assert "pris part au vote, gêné le 1/2. [15 h 30]" in flat(app.minutes.rendered_minutes(meeting))
-    hands.click(view.actions_.suggestions.restore)
-    hands.wait(600)
+    user.click(view.actions_.suggestions.restore)
+    user.wait(600)
     assert app.minutes.rendered_minutes(meeting) == generate_minutes(app, meeting)
     scroll_to_text(view, HUGO)
-    hands.press("Home", "Backspace", "Shift+End", "Delete", "Delete", "Backspace")
-    hands.wait(600)
+    user.press("Home", "Backspace", "Shift+End", "Delete", "Delete", "Backspace")
+    user.wait(600)
     assert "Delmas quitte" not in flat(app.minutes.rendered_minutes(meeting))
-    hands.press("Ctrl+Z", "Ctrl+A", "Delete", "Ctrl+Z")
-    hands.wait(600)
+    user.press("Ctrl+Z", "Ctrl+A", "Delete", "Ctrl+Z")
+    user.wait(600)
     assert app.minutes.rendered_minutes(meeting) == generate_minutes(app, meeting)
 
 
 def test_a_rewording_is_flagged_when_its_facts_change_and_is_signed_once_kept(
-    view: MinutesView, page: MeetingsPage, app: Application, meeting: int, hands: SimulatedUser, settle: Settle
+    view: MinutesView, page: MeetingsPage, app: Application, meeting: int, user: SimulatedUser, settle: Settle
 ) -> None:
     name_officers(view, settle, "Alix Renard", "Inès Carlier")
-    write_below(view, hands, HUGO, CONVENED)
+    write_below(view, user, HUGO, CONVENED)
     scroll_to_text(view, "par 15 voix pour")
-    hands.press("End")
-    hands.type(" Bravo.")
+    user.press("End")
+    user.type(" Bravo.")
     scroll_to_text(view, HUGO)
-    hands.press("End")
-    hands.type(" Merci.")
-    hands.wait(600)
+    user.press("End")
+    user.type(" Merci.")
+    user.wait(600)
     view.actions_.correct_current_fact()
     submit_fact_dialog(settle, at=time(15, 25))
     (flagged,) = [check for check in app.minutes.checks(meeting) if check.goal is MinutesFixTarget.REWORDING]
     assert "15 h 25" in flat(flagged.hint)
     view.guide.go_to_item(view.guide.missing.index(flagged))
-    hands.press("Space")
+    user.press("Space")
     settle()
     assert flagged not in app.minutes.checks(meeting)
     sign_minutes(page, settle)
@@ -186,39 +186,39 @@ def test_a_rewording_is_flagged_when_its_facts_change_and_is_signed_once_kept(
 
 
 def test_a_result_cannot_be_changed_in_the_text_alone(
-    view: MinutesView, app: Application, meeting: int, hands: SimulatedUser
+    view: MinutesView, app: Application, meeting: int, user: SimulatedUser
 ) -> None:
     before = editor_text(view)
     view.text.setFocus()
     view.text.scroll_to(view.text.document().find("15 voix pour"))
-    hands.type("12")
+    user.type("12")
     assert editor_text(view) == before
     assert [offer.text for offer in view.actions_.suggestions.list.suggestions] == ["Corriger ce résultat"]
     view.text.insertPlainText("12 voix pour")
-    hands.wait(600)
+    user.wait(600)
     (check,) = [check for check in app.minutes.checks(meeting) if check.goal is MinutesFixTarget.ALTERED_RESULT]
     assert check.is_required
     view.guide.open_fix(check)
-    hands.wait(600)
+    user.wait(600)
     assert editor_text(view) == before
 
 
 def test_a_completed_name_replaces_its_typed_first_name(
-    view: MinutesView, app: Application, meeting: int, hands: SimulatedUser
+    view: MinutesView, app: Application, meeting: int, user: SimulatedUser
 ) -> None:
-    write_below(view, hands, HUGO, "Selon Hugo Delm")
-    hands.press("Return")
-    hands.wait(600)
+    write_below(view, user, HUGO, "Selon Hugo Delm")
+    user.press("Return")
+    user.wait(600)
     assert re.fullmatch(r"Selon \*\*\S+\sDelmas\*\*.*", typed(app, meeting)[0])
 
 
 def test_a_draft_is_sent_for_review_with_its_pdf(
-    view: MinutesView, app: Application, meeting: int, hands: SimulatedUser
+    view: MinutesView, app: Application, meeting: int, user: SimulatedUser
 ) -> None:
     routes: list[object] = []
     with pytest.MonkeyPatch.context() as patch:
         patch.setattr(view.workflow._context, "go_to", routes.append)
-        hands.click(view.top.review)
+        user.click(view.top.review)
     assert routes == [SendMinutesRoute(meeting, is_draft=True)]
     letters = app.minute_book.build_review_letters(meeting)
     assert [file.content[:4] for file in letters.documents.values()] == [b"%PDF"]
@@ -226,35 +226,35 @@ def test_a_draft_is_sent_for_review_with_its_pdf(
 
 
 def test_three_letters_name_who_spoke_those_present_first(
-    view: MinutesView, app: Application, meeting: int, hands: SimulatedUser
+    view: MinutesView, app: Application, meeting: int, user: SimulatedUser
 ) -> None:
     suggestions = view.actions_.suggestions.list
-    click_below(view, hands, HUGO)
-    hands.type("del")
+    click_below(view, user, HUGO)
+    user.type("del")
     assert [(suggestion.text, suggestion.detail) for suggestion in suggestions.suggestions] == [
         ("Hugo Delmas", "n’était pas en séance à cette heure")
     ]
-    hands.press("Esc")
+    user.press("Esc")
     assert view.isVisible()
-    hands.type(" gue")
+    user.type(" gue")
     assert suggestions.suggestions[0].detail == "en salle"
-    hands.press("Return")
-    hands.type(" et tan")
-    hands.press("Return")
-    hands.type(", puis tan")
-    hands.press("Return")
-    hands.wait(600)
+    user.press("Return")
+    user.type(" et tan")
+    user.press("Return")
+    user.type(", puis tan")
+    user.press("Return")
+    user.wait(600)
     assert typed(app, meeting) == ["del **Mme Guérin** et **Zoé Tanguy** (expert-comptable), puis **Zoé Tanguy**"]
 
 
 def test_a_word_typed_right_after_a_speaker_gets_its_space(
-    view: MinutesView, app: Application, meeting: int, hands: SimulatedUser
+    view: MinutesView, app: Application, meeting: int, user: SimulatedUser
 ) -> None:
-    click_below(view, hands, HUGO)
-    hands.type("gue")
-    hands.press("Return")
-    hands.type("approuve.")
-    hands.wait(600)
+    click_below(view, user, HUGO)
+    user.type("gue")
+    user.press("Return")
+    user.type("approuve.")
+    user.wait(600)
     assert typed(app, meeting) == ["**Mme Guérin** approuve."]
 
 
@@ -262,16 +262,16 @@ def test_a_slash_adds_a_fact_where_the_cursor_is_at_the_hour_of_its_neighbour(
     view: MinutesView,
     app: Application,
     meeting: int,
-    hands: SimulatedUser,
+    user: SimulatedUser,
     settle: Settle,
     context: UiContext,
     tmp_path: Path,
 ) -> None:
-    write_below(view, hands, HUGO, "Avant.")
-    hands.press("Return")
-    hands.type("Après, et/ou 1/2.")
+    write_below(view, user, HUGO, "Avant.")
+    user.press("Return")
+    user.type("Après, et/ou 1/2.")
     scroll_to_text(view, "Avant.")
-    hands.type(" /s")
+    user.type(" /s")
     asking = dialog(FactDialog)
     assert asking.form.value("from_at") == time(15, 20)
     assert_accessible(asking)
@@ -284,11 +284,11 @@ def test_a_slash_adds_a_fact_where_the_cursor_is_at_the_hour_of_its_neighbour(
     file.write_bytes(b"%PDF")
     context.ask_open = lambda *_given: file
     scroll_to_text(view, "Après")
-    hands.type(" /a")
+    user.type(" /a")
     scroll_to_text(view, "Après")
-    hands.type(" /t")
-    hands.press("Down", "Return")
-    hands.type(" /o")
+    user.type(" /t")
+    user.press("Down", "Return")
+    user.type(" /o")
     submit_fact_dialog(settle, name="Yann Morvan")
     text = flat(app.minutes.rendered_minutes(meeting))
     assert (
@@ -300,13 +300,13 @@ def test_a_slash_adds_a_fact_where_the_cursor_is_at_the_hour_of_its_neighbour(
 
 
 def test_a_fact_is_corrected_in_the_sitting_and_the_votes_after_it_follow(
-    view: MinutesView, app: Application, meeting: int, hands: SimulatedUser, settle: Settle
+    view: MinutesView, app: Application, meeting: int, user: SimulatedUser, settle: Settle
 ) -> None:
-    write_below(view, hands, HUGO, "On discute.")
+    write_below(view, user, HUGO, "On discute.")
     scroll_to_text(view, HUGO)
     bar = view.actions_.suggestions
     assert bar.correct.text() == "Modifier"
-    hands.click(bar.correct)
+    user.click(bar.correct)
     submit_fact_dialog(settle, at=time(15, 35))
     text = editor_text(view)
     assert text.index("On discute.") < text.index("Deuxième résolution") < text.index("quitte la séance à 15 h 35")
@@ -314,17 +314,17 @@ def test_a_fact_is_corrected_in_the_sitting_and_the_votes_after_it_follow(
     assert "17 voix peuvent s’exprimer" in flat(" ".join(view.text.page.entries[f"vote {second.id}"].blocks))
     scroll_to_text(view, "Deuxième résolution")
     view.actions_.correct_current_fact()
-    hands.press("Down", "Return")
+    user.press("Down", "Return")
     submit_fact_dialog(settle, text="Budget : adopté sous réserve.", amended_by="guérin")
     assert "Texte présenté : Budget : adopté. Texte modifié en séance, proposé par Mme Guérin :" in editor_text(view)
-    click_below(view, hands, "Deuxième résolution")
-    hands.type("/v")
+    click_below(view, user, "Deuxième résolution")
+    user.type("/v")
     submit_fact_dialog(settle, title="Motion", text="Le conseil remercie.", for_0=15, against_0=2)
     assert "Le conseil remercie. Résolution adoptée par 15 voix pour et 2 contre." in editor_text(view)
 
 
 def test_the_second_person_to_correct_a_fact_is_told(
-    view: MinutesView, app: Application, meeting: int, hands: SimulatedUser, settle: Settle
+    view: MinutesView, app: Application, meeting: int, user: SimulatedUser, settle: Settle
 ) -> None:
     scroll_to_text(view, HUGO)
     view.actions_.correct_current_fact()
@@ -341,37 +341,37 @@ def test_the_second_person_to_correct_a_fact_is_told(
 
 
 def test_f4_leads_to_each_missing_thing_and_alt_left_back_to_the_line(
-    view: MinutesView, app: Application, meeting: int, hands: SimulatedUser, settle: Settle
+    view: MinutesView, app: Application, meeting: int, user: SimulatedUser, settle: Settle
 ) -> None:
     with app.store.write("No text") as unit:
         unit.get(Resolution, app.voting.resolutions(meeting)[2].id).text = ""
     settle()
     assert view.missing.title.text() == "4 éléments manquants"
     assert view.outline.numbers["opening"] == (1, 2, 3)
-    write_below(view, hands, HUGO, "Je m’arrête")
-    hands.press("F4", "Space")
+    write_below(view, user, HUGO, "Je m’arrête")
+    user.press("F4", "Space")
     assert "Choisissez" in submit_fact_dialog(settle, sent_on=date(2027, 6, 1)).form.fields["way"].message
     submit_fact_dialog(settle, way="email")
     assert "Convocation de la présidente envoyée le 1er juin 2027 par e-mail." in editor_text(view)
-    hands.press("F4")
-    hands.type("Ordre du jour : le budget.")
-    hands.wait(600)
-    hands.press("F4", "Space")
+    user.press("F4")
+    user.type("Ordre du jour : le budget.")
+    user.wait(600)
+    user.press("F4", "Space")
     assert "prénom" in submit_fact_dialog(settle, secretary="personne").form.fields["secretary"].message
     submit_fact_dialog(settle, secretary="carlier")
     scroll_to_text(view, "Je m’arrête")
-    hands.press("F4", "Space")
+    user.press("F4", "Space")
     submit_fact_dialog(settle, text="Le conseil adopte.")
     assert (view.missing.title.text(), app.minutes.missing_content(meeting)) == ("Il ne manque rien", ())
     view.window().activateWindow()
-    hands.press("Alt+Left")
-    hands.type(" ici.")
+    user.press("Alt+Left")
+    user.type(" ici.")
     assert "Je m’arrête ici." in editor_text(view)
     assert "Mme Inès Carlier assure le secrétariat" in editor_text(view)
 
 
 def test_without_a_sitting_the_minutes_begin_from_the_agenda_and_are_completed_there(
-    page: MeetingsPage, app: Application, hands: SimulatedUser, settle: Settle
+    page: MeetingsPage, app: Application, user: SimulatedUser, settle: Settle
 ) -> None:
     past = board(app, date(2027, 5, 11))
     app.meetings.save_agenda_item(SaveAgendaItem(meeting_id=past, title="Budget", subject=AgendaSubject.BUDGET))
@@ -387,7 +387,7 @@ def test_without_a_sitting_the_minutes_begin_from_the_agenda_and_are_completed_t
     view = page.minutes
     guide = page.minutes.guide
     assert "Le procès-verbal n’est pas commencé." in visible_text(view)
-    hands.click(view.begin)
+    user.click(view.begin)
     assert [section.title for section in view.outline.sections] == [
         "Ouverture, présences",
         "Budget",
@@ -395,19 +395,19 @@ def test_without_a_sitting_the_minutes_begin_from_the_agenda_and_are_completed_t
     guide.go_to_item(next(at for at, gap in enumerate(guide.missing) if gap.suggestion))
     assert view.missing.first_button is not None
     assert view.missing.first_button.text() == "Utiliser ce texte"
-    hands.press("Space")
+    user.press("Space")
     assert app.voting.resolutions(past)[0].text == get_standard_resolution_text(
         AgendaSubject.BUDGET, app.meetings.detail(past).kind
     )
     guide.go_to_item(next(at for at, gap in enumerate(guide.missing) if gap.reason[0] == "the list of attendees"))
-    hands.press("Space")
+    user.press("Space")
     assert page.attendance.isVisible()
     assert guide.bar is not None
     assert guide.back.isVisible()
 
 
 def test_a_colleagues_change_keeps_the_typed_text_until_the_user_chooses(
-    view: MinutesView, app: Application, meeting: int, hands: SimulatedUser, settle: Settle
+    view: MinutesView, app: Application, meeting: int, user: SimulatedUser, settle: Settle
 ) -> None:
 
     def colleague_writes(old: str, new: str) -> None:
@@ -415,15 +415,15 @@ def test_a_colleagues_change_keeps_the_typed_text_until_the_user_chooses(
             kept = other.meetings.minutes(meeting).body
             other.minutes.save_text(meeting, kept, kept.replace(old, new))
 
-    write_below(view, hands, HUGO, "Un")
+    write_below(view, user, HUGO, "Un")
     for button, stays in ((view.conflict_strip.keep_mine, "Un ici"), (view.conflict_strip.take_theirs, "Un là ici")):
         colleague_writes("\nUn", "\nUn là")
-        hands.type(" ici")
-        hands.wait(600)
+        user.type(" ici")
+        user.wait(600)
         assert typed(app, meeting)[0].startswith("Un là")
         assert "Un ici" in editor_text(view)
         assert_no_cut_text(view.conflict_strip)
-        hands.click(button)
+        user.click(button)
         settle()
         assert (typed(app, meeting), view.conflict_strip.isHidden()) == ([stays], True)
         assert stays in editor_text(view)
@@ -431,23 +431,23 @@ def test_a_colleagues_change_keeps_the_typed_text_until_the_user_chooses(
 
 
 def test_what_the_file_does_not_take_stays_on_this_computer_until_it_does(
-    view: MinutesView, app: Application, meeting: int, hands: SimulatedUser, context: UiContext
+    view: MinutesView, app: Application, meeting: int, user: SimulatedUser, context: UiContext
 ) -> None:
     def cut(*_given: object, **_values: object) -> None:
         raise InfrastructureError(N_("Close"))
 
     with pytest.MonkeyPatch.context() as patch:
         patch.setattr(Store, "write", cut)
-        write_below(view, hands, HUGO, "Un")
+        write_below(view, user, HUGO, "Un")
     assert "Un" in (context.drafts.get(f"minutes:{meeting}") or {})["body"]
     assert view.outline.saved.whole_text() == "Enregistré seulement sur cet ordinateur"
-    hands.type(" mot")
-    hands.wait(600)
+    user.type(" mot")
+    user.wait(600)
     assert (typed(app, meeting), context.drafts.names()) == (["Un mot"], ())
 
 
 def test_an_older_draft_keeps_its_text_to_the_letter_and_may_follow_the_sitting(
-    page: MeetingsPage, app: Application, meeting: int, hands: SimulatedUser, settle: Settle
+    page: MeetingsPage, app: Application, meeting: int, user: SimulatedUser, settle: Settle
 ) -> None:
     save_complete_minutes(app, meeting)
     old = generate_minutes(app, meeting).replace("## Décisions", "Un  *mot*\nde plus.\n\n* a\n* b\n\n## Décisions")
@@ -456,20 +456,20 @@ def test_an_older_draft_keeps_its_text_to_the_letter_and_may_follow_the_sitting(
     settle()
     view = page.minutes
     scroll_to_text(view, HUGO)
-    hands.type(" Bon.")
-    hands.wait(600)
+    user.type(" Bon.")
+    user.wait(600)
     assert app.meetings.minutes(meeting).body.replace(" Bon.", "") == old
-    hands.click(view.follow_button)
+    user.click(view.follow_button)
     assert typed(app, meeting)[1:] == ["Un *mot* de plus.", "* a * b"]
     assert view.detached_strip.isHidden()
 
 
 def test_signed_minutes_are_plain_text_look_the_same_and_are_written_again_once_taken_back(
-    view: MinutesView, page: MeetingsPage, app: Application, meeting: int, hands: SimulatedUser, settle: Settle
+    view: MinutesView, page: MeetingsPage, app: Application, meeting: int, user: SimulatedUser, settle: Settle
 ) -> None:
     """One's own step is nobody else's change."""
     name_officers(view, settle, "Alix Renard", "Inès Carlier")
-    write_below(view, hands, HUGO, f"{CONVENED} Un")
+    write_below(view, user, HUGO, f"{CONVENED} Un")
     before = editor_text(view)
     sign_minutes(page, settle)
     assert "{{" not in app.meetings.minutes(meeting).body
@@ -478,9 +478,9 @@ def test_signed_minutes_are_plain_text_look_the_same_and_are_written_again_once_
     app.minute_book.correct(meeting)
     settle()
     scroll_to_text(view, "au vote.")
-    hands.press("Right", "End")
-    hands.type(" mot")
-    hands.wait(600)
+    user.press("Right", "End")
+    user.type(" mot")
+    user.wait(600)
     assert typed(app, meeting) == [f"{CONVENED} Un mot"]
     app.undo()
     settle()
@@ -488,26 +488,26 @@ def test_signed_minutes_are_plain_text_look_the_same_and_are_written_again_once_
 
 
 def test_in_a_narrow_window_plan_and_list_open_from_two_buttons(
-    view: MinutesView, page: MeetingsPage, hands: SimulatedUser, settle: Settle
+    view: MinutesView, page: MeetingsPage, user: SimulatedUser, settle: Settle
 ) -> None:
     page.resize(911, 440)
     settle()
     assert (view.outline.isVisible(), view.missing.isVisible(), page.width()) == (False, False, 911)
     assert view.side_button.text() == "3 éléments manquants"
-    hands.click(view.outline_button)
-    hands.press("End", "Return")
+    user.click(view.outline_button)
+    user.press("End", "Return")
     assert (view.text.hasFocus(), view.outline.isVisible()) == (True, False)
     assert view.text.textCursor().block().text().startswith("La séance est levée")
-    hands.press("F4")
+    user.press("F4")
     assert view.missing.isVisible()
     assert_no_cut_text(view, allow_elided=True)
-    hands.press("Esc")
+    user.press("Esc")
     assert (view.isVisible(), view.missing.isVisible()) == (True, False)
 
 
-def test_a_stroke_typed_on_a_fact_offers_what_can_be_added(view: MinutesView, hands: SimulatedUser) -> None:
+def test_a_stroke_typed_on_a_fact_offers_what_can_be_added(view: MinutesView, user: SimulatedUser) -> None:
     scroll_to_text(view, "Deuxième résolution")
-    hands.type("/")
+    user.type("/")
     assert view.text.findChild(MinutesSuggestionList).isVisible()
-    hands.press("Esc")
-    hands.wait(600)
+    user.press("Esc")
+    user.wait(600)

@@ -84,13 +84,13 @@ MINUTES = (
 
 
 @pytest.fixture
-def office(home: Path, qtbot: QtBot, hands: SimulatedUser) -> Iterator[AssemblyDriver]:
+def office(home: Path, qtbot: QtBot, user: SimulatedUser) -> Iterator[AssemblyDriver]:
     named = CreateAssociation(name="Chœurs du Tarn", street="2, rue Mariès", postcode="81000", city="Albi")
-    yield from open_assembly_driver(named, home, qtbot, hands)
+    yield from open_assembly_driver(named, home, qtbot, user)
 
 
 def test_an_assembly_without_its_quorum_meets_again_with_a_reduced_one(
-    office: AssemblyDriver, hands: SimulatedUser
+    office: AssemblyDriver, user: SimulatedUser
 ) -> None:
     office.admit(*(f"{PEOPLE[at % 5]} {NAMES[at // 5]}, Chorale {town}" for at, town in enumerate(TOWNS)))
     office.enter_statutes(STATUTES)
@@ -116,7 +116,7 @@ def test_an_assembly_without_its_quorum_meets_again_with_a_reduced_one(
     assert not office.live_meeting.opening.open.isEnabled()
     office.advance_to(19, 0)
     office.open_sitting("Odile Bastide", "Marc Bastide")
-    hands.press("Return")
+    user.press("Return")
     again = dialog(SecondMeetingDialog)
     assert "à partir du samedi 10 avril 2027 (art. 19)" in visible_text(again)  # 15 clear days: 26 March to 9 April
     office.fill(again.form, held_on="15/04/2027")
@@ -150,7 +150,7 @@ def test_an_assembly_without_its_quorum_meets_again_with_a_reduced_one(
     office.advance_to(19, 20)
     office.vote("c4 a1 pr")
     office.advance_to(19, 30)
-    hands.press("F9")
+    user.press("F9")
     office.finish()
 
     office.advance_to(9, 0, date(2027, 6, 1))

@@ -79,12 +79,12 @@ MINUTES = (
 
 
 @pytest.fixture
-def office(home: Path, qtbot: QtBot, hands: SimulatedUser) -> Iterator[AssemblyDriver]:
+def office(home: Path, qtbot: QtBot, user: SimulatedUser) -> Iterator[AssemblyDriver]:
     named = CreateAssociation(name="Les Cahiers ouverts", street="4, rue des Lices", postcode="49100", city="Angers")
-    yield from open_assembly_driver(named, home, qtbot, hands)
+    yield from open_assembly_driver(named, home, qtbot, user)
 
 
-def test_nine_people_are_elected_together_by_video(office: AssemblyDriver, hands: SimulatedUser) -> None:
+def test_nine_people_are_elected_together_by_video(office: AssemblyDriver, user: SimulatedUser) -> None:
     office.admit(*MEMBERS)
     office.enter_statutes(STATUTES)
     require_approval_of_minutes(office.app)
@@ -112,16 +112,16 @@ def test_nine_people_are_elected_together_by_video(office: AssemblyDriver, hands
     office.arrive([12])
     # Nobody had declared: the nine are named on the spot. 12 + 2 = 14 votes; 14 - 1 - 1 = 12 for.
     office.advance_to(10, 50)
-    hands.wait(1000)
-    hands.press("Return")
+    user.wait(1000)
+    user.press("Return")
     names = [member.split()[-1] for member in MEMBERS[:9]]
     office.enter_candidates(*names, seats="9", kind="Liste entière")
-    count_keys(hands, "c1 a1 pr")
+    count_keys(user, "c1 a1 pr")
     assert read_result_strip(office.live_meeting)[0] == "Les 9 candidats sont élus"
-    hands.press("Return")
+    user.press("Return")
     office.advance_to(11, 10)
-    hands.press("F9")
-    write_below(office.page.minutes, hands, "1. Rapport moral", "Trois cours sont en ligne.")
+    user.press("F9")
+    write_below(office.page.minutes, user, "1. Rapport moral", "Trois cours sont en ligne.")
     office.advance_to(9, 0, date(2027, 3, 23))
     office.finish(optional="Profession, domicile et nationalité des élus, pour la préfecture")
 
@@ -135,7 +135,7 @@ def test_nine_people_are_elected_together_by_video(office: AssemblyDriver, hands
     office.arrive(range(1, 10))
     office.open_sitting("Roux", "Perrin")
     office.vote("pr")
-    hands.press("F9")
+    user.press("F9")
     office.meeting = first
     assert find_missing_facts(office.read_archive(), *MINUTES) == []
     approval = office.app.minute_book.approval(first)

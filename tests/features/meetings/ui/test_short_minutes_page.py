@@ -43,7 +43,7 @@ LINES = (
 class CountingUser:
     """Count clicks and command keys. Text, with its line breaks, is free."""
 
-    hands: SimulatedUser
+    user: SimulatedUser
     count: int = 0
 
     def click(self, target: QWidget | str) -> None:
@@ -52,17 +52,17 @@ class CountingUser:
             buttons = (button for button in top.findChildren(QAbstractButton) if button.isVisible())
             target = next(button for button in buttons if button.text().strip().startswith(target))
         self.count += 1
-        self.hands.click(target)
-        self.hands.wait(600)
+        self.user.click(target)
+        self.user.wait(600)
 
     def press(self, *keys: str) -> None:
         self.count += len(keys)
-        self.hands.press(*keys)
+        self.user.press(*keys)
 
     def write(self, *lines: str) -> None:
         for line in lines:
-            self.hands.type(line)
-            self.hands.press("Return")
+            self.user.type(line)
+            self.user.press("Return")
 
 
 @pytest.fixture
@@ -84,46 +84,46 @@ def get_view(window: MainWindow) -> ShortMinutesView:
     return page.short_minutes
 
 
-def write_and_send(window: MainWindow, user: CountingUser) -> None:
+def write_and_send(window: MainWindow, counting_user: CountingUser) -> None:
     view = get_view(window)
-    user.write(*LINES)
-    user.click(view.people.ticks[3].present)
-    user.click(view.people.ticks[3].excused)
-    user.click(view.day)
-    user.press("Ctrl+A")
-    user.hands.type("hier")
-    user.click(view.send)
-    user.click(window.current_page().foot.send)
+    counting_user.write(*LINES)
+    counting_user.click(view.people.ticks[3].present)
+    counting_user.click(view.people.ticks[3].excused)
+    counting_user.click(view.day)
+    counting_user.press("Ctrl+A")
+    counting_user.user.type("hier")
+    counting_user.click(view.send)
+    counting_user.click(window.current_page().foot.send)
 
 
 @pytest.mark.quick
 def test_monthly_minutes_take_at_most_15_clicks_and_25_the_first_time(
-    club: MainWindow, hands: SimulatedUser, home: Path, monkeypatch: pytest.MonkeyPatch
+    club: MainWindow, user: SimulatedUser, home: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     def choose_folder(*_arguments: object) -> Path:
-        user.count += 2  # the system's dialog: a folder, then OK
+        counting_user.count += 2  # the system's dialog: a folder, then OK
         return home
 
     monkeypatch.setattr(composer_page, "ask_folder", choose_folder)
     app = club.context.opened
-    user = CountingUser(hands)
-    user.click("Réunions")
-    user.click("Nouveau compte rendu")
-    user.click(get_view(club).name_members)
+    counting_user = CountingUser(user)
+    counting_user.click("Réunions")
+    counting_user.click("Nouveau compte rendu")
+    counting_user.click(get_view(club).name_members)
     for name, tab_count in zip(NAMES, (1, 1, 1, 2, 1), strict=True):
-        hands.type(name)
-        user.press(*["Tab"] * tab_count)
-    user.click("Enregistrer")
+        user.type(name)
+        counting_user.press(*["Tab"] * tab_count)
+    counting_user.click("Enregistrer")
     assert app.meetings.meetings() == ()
-    write_and_send(club, user)
-    assert user.count <= 25
+    write_and_send(club, counting_user)
+    assert counting_user.count <= 25
 
     club.show_page("home")
-    user = CountingUser(hands)
-    user.click("Réunions")
-    user.click("Nouveau compte rendu")
-    write_and_send(club, user)
-    assert user.count <= 15
+    counting_user = CountingUser(user)
+    counting_user.click("Réunions")
+    counting_user.click("Nouveau compte rendu")
+    write_and_send(club, counting_user)
+    assert counting_user.count <= 15
 
     latest = app.short_minutes.page(app.meetings.meetings()[0].id).content
     assert [line for line in latest.text.replace("\\", "").splitlines() if line.startswith("#")] == [
@@ -137,21 +137,21 @@ def test_monthly_minutes_take_at_most_15_clicks_and_25_the_first_time(
     assert [mailing.reader_count for mailing in app.outbox.mailings()] == [5, 5]
 
 
-def test_pasted_notes_give_topics_and_can_be_finished_then_corrected(club: MainWindow, hands: SimulatedUser) -> None:
+def test_pasted_notes_give_topics_and_can_be_finished_then_corrected(club: MainWindow, user: SimulatedUser) -> None:
     app = club.context.opened
-    user = CountingUser(hands)
+    counting_user = CountingUser(user)
     club.go_to(NewShortMinutesRoute())
-    hands.wait(100)
+    user.wait(100)
     view = get_view(club)
     notes = QMimeData()
     notes.setText("1. Concert\nDeux choix :\n1. piano\n2. orgue\nDécision : le piano.\n2. Comptes\nRien.")
     view.text.insertFromMimeData(notes)
-    user.click(view.todo)
-    hands.type("ranger")
-    user.click(view.topic)
-    hands.type("Divers")
-    user.click(view.people.add_guest)
-    user.write("Paul Durand")
+    counting_user.click(view.todo)
+    user.type("ranger")
+    counting_user.click(view.topic)
+    user.type("Divers")
+    counting_user.click(view.people.add_guest)
+    counting_user.write("Paul Durand")
     assert view.text.markdown().replace("\\", "").replace("\u00a0", " ").split("\n\n") == [
         "## 1. Concert",
         "Deux choix :",
@@ -165,44 +165,44 @@ def test_pasted_notes_give_topics_and_can_be_finished_then_corrected(club: MainW
     ]
     assert_accessible(view)
     assert_no_cut_text(view)
-    user.click(view.finish)
+    counting_user.click(view.finish)
     assert view.text.isReadOnly()
-    user.click(view.correct)
-    hands.type(" et fin")
-    user.click(view.finish)
+    counting_user.click(view.correct)
+    user.type(" et fin")
+    counting_user.click(view.finish)
     assert [entry.title for entry in app.minute_book.entries()] == ["Bureau", "Bureau (version 2)"]
     assert app.minute_book.verify() is None
 
 
-def test_choosing_formal_minutes_keeps_the_text(club: MainWindow, hands: SimulatedUser) -> None:
+def test_choosing_formal_minutes_keeps_the_text(club: MainWindow, user: SimulatedUser) -> None:
     club.go_to(NewShortMinutesRoute())
-    hands.wait(100)
-    hands.type("Bonjour")
+    user.wait(100)
+    user.type("Bonjour")
     get_view(club).build_menu().actions()[0].trigger()
-    hands.wait(1000)
+    user.wait(1000)
     page = club.current_page()
     assert page.right.currentWidget() is page.minutes
     assert "Bonjour" in page.minutes.text.toPlainText()
 
 
 def test_a_colleagues_change_keeps_the_typed_notes_until_the_user_chooses(
-    club: MainWindow, hands: SimulatedUser
+    club: MainWindow, user: SimulatedUser
 ) -> None:
     service = club.context.opened.short_minutes
     club.go_to(NewShortMinutesRoute())
     settle(club)
     view = get_view(club)
-    hands.type("Un", into=view.text)
-    hands.wait(600)
+    user.type("Un", into=view.text)
+    user.wait(600)
     assert view.meeting_id is not None
     for button, stays in ((view.conflict_strip.keep_mine, "Un ici"), (view.conflict_strip.take_theirs, "Autre")):
-        hands.type(" ici")
+        user.type(" ici")
         stored = service.page(view.meeting_id).content
         service.save(view.meeting_id, stored, replace(stored, text="Autre\n"))
-        hands.wait(600)
+        user.wait(600)
         assert "Un ici" in view.text.toPlainText()
         assert service.page(view.meeting_id).content.text.strip() == "Autre"
-        hands.click(button)
+        user.click(button)
         settle(club)
         assert service.page(view.meeting_id).content.text.strip() == view.text.toPlainText().strip() == stays
         assert view.conflict_strip.isHidden()

@@ -75,29 +75,29 @@ def test_the_note_counts_its_own_table() -> None:
 
 
 def test_the_interview_is_answered_by_keys_and_resumed_from_the_first_page(
-    new: MainWindow, hands: SimulatedUser
+    new: MainWindow, user: SimulatedUser
 ) -> None:
     app = new.context.opened
     dialog = open_statutes(new)
     dialog._double_press_timer.setInterval(60_000)  # however slow the computer: it ends when the test says so
-    hands.press("Down", "Return")
-    hands.wait()
-    hands.type("21")
-    hands.press("Tab", "Down")
-    hands.wait()
+    user.press("Down", "Return")
+    user.wait()
+    user.type("21")
+    user.press("Tab", "Down")
+    user.wait()
     assert "vingt et un jours francs avant" in texts(dialog.effects).replace("-", " ")
-    hands.press_twice("Return")
-    hands.wait()
+    user.press_twice("Return")
+    user.wait()
     assert asked(dialog) == "voters", "a key struck twice confirms one answer"
     dialog._double_press_timer.stop()
-    hands.press("Alt+N")
-    hands.wait()
-    hands.press("Shift+Return")
-    hands.wait()
+    user.press("Alt+N")
+    user.wait()
+    user.press("Shift+Return")
+    user.wait()
     assert dialog.card is not None
     assert (asked(dialog), dialog.card.silent.isChecked()) == ("voters", True)
-    hands.press("Esc")
-    hands.wait()
+    user.press("Esc")
+    user.wait()
     rules = app.association.statutes(AGO, app.today)
     assert (rules.convening_organ, rules.notice_days, rules.specifies("notice_mode")) == ("board", 21, True)
     with ThreadPoolExecutor(1) as away:
@@ -176,14 +176,14 @@ def test_a_show_of_hands_except_for_elections_proposes_secret_elections(new: Mai
     assert dialog.card.current_answer().lines == {"secret": {"who": (None, None)}, "secret_elections": {"how": (True,)}}
 
 
-def test_entree_records_no_blank_that_was_not_read(new: MainWindow, hands: SimulatedUser) -> None:
+def test_entree_records_no_blank_that_was_not_read(new: MainWindow, user: SimulatedUser) -> None:
     app = new.context.opened
     app.statutes.attach_pdf(statutes_pdf(), "Statuts.pdf", SINCE)
     dialog = open_statutes(new)
     dialog.select_question("change")
-    hands.wait(1000)
-    hands.press("Return")
-    hands.wait()
+    user.wait(1000)
+    user.press("Return")
+    user.wait()
     assert (asked(dialog), app.association.statute_rows()) == ("change", ())
 
 
@@ -199,8 +199,8 @@ def to_a_third(window: MainWindow) -> tuple[StatutesDialog, date, Callable[[date
 
 
 @pytest.mark.leaves_home
-def test_one_rule_is_changed_from_the_assembly_that_voted_it(opened: MainWindow) -> None:
-    dialog, held_on, quorum = to_a_third(opened)
+def test_one_rule_is_changed_from_the_assembly_that_voted_it(demo_window: MainWindow) -> None:
+    dialog, held_on, quorum = to_a_third(demo_window)
     assert dialog.change is not None
     assert dialog.change.day.value() == held_on
     assert "Assemblée du" in dialog.change.hint_label.text()
@@ -210,14 +210,16 @@ def test_one_rule_is_changed_from_the_assembly_that_voted_it(opened: MainWindow)
     assert "Choisissez une date plus tardive" in texts(dialog.list)
     dialog.change.day.set_value(held_on)
     dialog.save_and_continue()
-    settle(opened)
+    settle(demo_window)
     assert [quorum(day) for day in (date.fromordinal(held_on.toordinal() - 1), held_on)] == ["1/4", "1/3"]
     assert "le tiers au moins" in dialog.list.lines["quorum"].summary.text()
 
 
 @pytest.mark.leaves_home
-def test_a_deposit_slip_is_corrected_without_a_new_day_and_names_the_meetings_it_touches(opened: MainWindow) -> None:
-    dialog, _held_on, _quorum = to_a_third(opened)
+def test_a_deposit_slip_is_corrected_without_a_new_day_and_names_the_meetings_it_touches(
+    demo_window: MainWindow,
+) -> None:
+    dialog, _held_on, _quorum = to_a_third(demo_window)
     dialog.select_question("cap")
     assert dialog.list.lines["quorum"].pill.text == "non enregistrée"
     dialog.select_question("quorum")
@@ -225,31 +227,31 @@ def test_a_deposit_slip_is_corrected_without_a_new_day_and_names_the_meetings_it
     dialog.change.correct.click()
     assert "Assemblée générale ordinaire" in dialog.change.hint_label.text()
     dialog.save_and_continue()
-    settle(opened)
-    (only,) = opened.context.opened.statutes.interview().histories["quorum"]
+    settle(demo_window)
+    (only,) = demo_window.context.opened.statutes.interview().histories["quorum"]
     assert only.lines["quorum"]["share"][0] == "1/3"
 
 
 @pytest.mark.leaves_home
-def test_rules_are_found_by_a_word_and_printed(opened: MainWindow) -> None:
-    dialog = open_statutes(opened, "99")
+def test_rules_are_found_by_a_word_and_printed(demo_window: MainWindow) -> None:
+    dialog = open_statutes(demo_window, "99")
     assert "Aucune règle ne cite" in texts(dialog.strip)
     dialog.list.filter_questions("blanc")
     assert [key for key, line in dialog.list.lines.items() if line.isVisible()] == ["blank"]
     dialog.print_rules()
-    settle(opened)
-    assert opened.findChildren(PrintPreview)
+    settle(demo_window)
+    assert demo_window.findChildren(PrintPreview)
 
 
 def test_an_answer_brings_no_notice_over_the_next_question_and_is_taken_back_by_its_key(
-    new: MainWindow, hands: SimulatedUser
+    new: MainWindow, user: SimulatedUser
 ) -> None:
     open_statutes(new)
     waiting = new.context.opened.statutes.interview().unanswered_keys()
-    hands.press("Alt+N")
+    user.press("Alt+N")
     assert new.context.opened.statutes.interview().unanswered_keys() == waiting[1:]
     assert not new.overlay.notice.isVisible()
-    hands.press("Ctrl+Z")
+    user.press("Ctrl+Z")
     assert new.context.opened.statutes.interview().unanswered_keys() == waiting
 
 

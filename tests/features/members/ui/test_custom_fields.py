@@ -109,31 +109,31 @@ def test_a_filter_on_a_field_that_is_removed_is_no_longer_in_force(
 
 
 def test_a_field_is_added_in_the_settings_and_stands_on_the_record_at_once(
-    opened: MainWindow, hands: SimulatedUser
+    demo_window: MainWindow, user: SimulatedUser
 ) -> None:
-    opened.show_tab("members")
-    settle_window(opened)
-    dialog = opened.show_settings("own_fields")
+    demo_window.show_tab("members")
+    settle_window(demo_window)
+    dialog = demo_window.show_settings("own_fields")
     section = dialog.section("own_fields")
     assert isinstance(section, CustomFieldsSection)
-    settle_window(opened)
+    settle_window(demo_window)
     section.fields.add()
     card = section.fields.cards[-1]
     assert isinstance(card, CustomFieldCard)
     assert not card.form.fields["choices"].isVisible()
-    hands.type("Filière")
+    user.type("Filière")
     card.kind.set_value(ExtraKind.CHOICE)
     assert card.form.fields["choices"].isVisible()
     card.save()
     assert card.form.invalid_keys() == ("choices",)
     card.form.set_values({"choices": ("Bois", "Métal")})
     card.save()
-    settle_window(opened)
-    assert [field.name for field in opened.context.app.members.custom_fields()] == ["Filière"]  # type: ignore[union-attr]
+    settle_window(demo_window)
+    assert [field.name for field in demo_window.context.app.members.custom_fields()] == ["Filière"]  # type: ignore[union-attr]
     dialog.reject()
-    page = opened.page("members")
+    page = demo_window.page("members")
     assert isinstance(page, MembersPage)
     assert "extra.Filière" in [column.key for column in page.model.columns]
     page.edit_record()
-    settle_window(opened)
+    settle_window(demo_window)
     assert "extra.Filière" in page.editing.editor.form.fields  # type: ignore[union-attr]

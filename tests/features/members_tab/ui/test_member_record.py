@@ -30,14 +30,14 @@ pytestmark = pytest.mark.leaves_home
 
 
 @pytest.fixture
-def page(opened: MainWindow, hands: SimulatedUser) -> MembersPage:
+def page(demo_window: MainWindow, user: SimulatedUser) -> MembersPage:
     """At the second member, of whom nothing is noted."""
-    opened.resize(1366, 728)
-    opened.go_to(MembersRoute())
-    hands.wait(300)
-    hands.press("Down")
-    hands.wait(300)
-    return get_members_page(opened)
+    demo_window.resize(1366, 728)
+    demo_window.go_to(MembersRoute())
+    user.wait(300)
+    user.press("Down")
+    user.wait(300)
+    return get_members_page(demo_window)
 
 
 def task_texts(page: MembersPage) -> list[str]:
@@ -45,39 +45,39 @@ def task_texts(page: MembersPage) -> list[str]:
 
 
 def test_a_call_is_noted_once_with_the_task_that_was_shown(
-    opened: MainWindow, page: MembersPage, hands: SimulatedUser
+    demo_window: MainWindow, page: MembersPage, user: SimulatedUser
 ) -> None:
     row = page.view.shown_rows()[5]
     caller = page.app.members.member(row.id).contacts[-1]
-    with hands.slow_computer():  # who types does not wait for the record
-        opened.go_to(LogCallRoute(row.id, caller.person_id))
-        hands.type("Rappeler demain")
+    with user.slow_computer():  # who types does not wait for the record
+        demo_window.go_to(LogCallRoute(row.id, caller.person_id))
+        user.type("Rappeler demain")
     assert task_texts(page)[0].endswith(f"rappeler {caller.name}")
-    hands.press_twice("Ctrl+Return")
+    user.press_twice("Ctrl+Return")
     (note,) = page.app.notes.notes_of(row.id)
     (task,) = page.app.notes.tasks(row.id)
     assert (note.kind, note.person, task.due_on) == ("call", caller.name, page.app.today + timedelta(days=1))
     composer = page.inspector.composer
     assert (composer.text.toPlainText(), composer.problem.text(), page.context.drafts.names()) == ("", "", ())
     assert [line.task for line in page.inspector.pinned_box.tasks.lines()] == [task]
-    hands.press("Ctrl+Z")
+    user.press("Ctrl+Z")
     assert (page.app.notes.notes_of(row.id), page.inspector.pinned_box.isVisible()) == ((), False)
 
 
 @pytest.mark.parametrize("size", [(1366, 728), (911, 485)])
 def test_the_telephone_is_in_sight_once(
-    opened: MainWindow, page: MembersPage, hands: SimulatedUser, size: tuple[int, int]
+    demo_window: MainWindow, page: MembersPage, user: SimulatedUser, size: tuple[int, int]
 ) -> None:
-    opened.resize(*size)
-    hands.press("Up", "Ctrl+J")
-    hands.wait(300)
+    demo_window.resize(*size)
+    user.press("Up", "Ctrl+J")
+    user.wait(300)
     assert page.inspector.pinned_box.isVisible()
     shown = [fact for fact in page.findChildren(FactButton) if fact.visibleRegion().boundingRect() == fact.rect()]
     assert [fact.text() for fact in shown].count(format_phone(page.member.detail.phone)) == 1
 
 
 @pytest.mark.parametrize("is_typing", [True, False])
-def test_a_note_follows_its_record_into_a_merge(page: MembersPage, hands: SimulatedUser, is_typing: bool) -> None:
+def test_a_note_follows_its_record_into_a_merge(page: MembersPage, user: SimulatedUser, is_typing: bool) -> None:
     app = page.app
     kept, absorbed = (
         app.members.add_member(AddMember(name=name, category_id=app.members.categories()[0].id))
@@ -85,114 +85,114 @@ def test_a_note_follows_its_record_into_a_merge(page: MembersPage, hands: Simula
     )
     for party_id, text in ((kept, "Devis"), (absorbed, "Un st")):
         page.go_to(LogCallRoute(party_id))
-        hands.wait(300)
-        hands.type(text)
+        user.wait(300)
+        user.type(text)
     if not is_typing:
         page.go_to(LogCallRoute(kept))
     merge(app, kept, absorbed)
-    hands.wait(500)
-    hands.type("and")
-    hands.press("Ctrl+Return")
+    user.wait(500)
+    user.type("and")
+    user.press("Ctrl+Return")
     assert ([note.text for note in app.notes.notes_of(kept)], page.context.drafts.names()) == (["Devis\nUn stand"], ())
 
 
 def test_a_call_is_recorded_by_a_key_struck_before_the_members_are_read(
-    opened: MainWindow, hands: SimulatedUser
+    demo_window: MainWindow, user: SimulatedUser
 ) -> None:
-    app = opened.context.opened
+    app = demo_window.context.opened
     row = app.overview.rows()[3]
     caller = app.members.member(row.id).contacts[-1]
-    with hands.slow_computer():
-        opened.go_to(LogCallRoute(row.id, caller.person_id))
-        hands.type("Rappeler demain")
-        hands.press("Ctrl+Return", "Ctrl+Return")
-    hands.wait(300)
+    with user.slow_computer():
+        demo_window.go_to(LogCallRoute(row.id, caller.person_id))
+        user.type("Rappeler demain")
+        user.press("Ctrl+Return", "Ctrl+Return")
+    user.wait(300)
     assert [task.text for task in app.notes.tasks(row.id)] == [f"Rappeler {caller.name}"]
 
 
-def test_a_draft_stays_with_its_member_and_so_does_a_task_left_out(page: MembersPage, hands: SimulatedUser) -> None:
+def test_a_draft_stays_with_its_member_and_so_does_a_task_left_out(page: MembersPage, user: SimulatedUser) -> None:
     composer = page.inspector.composer
     row = page.view.current_row()
-    hands.press("Ctrl+J", "Ctrl+Return")
+    user.press("Ctrl+J", "Ctrl+Return")
     assert composer.problem.isVisible(), "an empty note says what is lacking"
-    hands.type("Relancer")
-    hands.click(composer.tasks[0][0].children()[-1])
-    hands.press("Esc", "Down")
+    user.type("Relancer")
+    user.click(composer.tasks[0][0].children()[-1])
+    user.press("Esc", "Down")
     assert (composer.text.toPlainText(), page.split.is_panel_shown) == ("", True)
-    hands.press("Up", "Ctrl+J")
+    user.press("Up", "Ctrl+J")
     assert (composer.text.toPlainText(), task_texts(page)) == ("Relancer", [])
-    hands.press("Ctrl+Return")
+    user.press("Ctrl+Return")
     assert (len(page.app.notes.notes_of(row.id)), page.app.notes.tasks(row.id)) == (1, ())
 
 
 @pytest.mark.parametrize("size", [(1366, 728), (1200, 600), (911, 500)])
 def test_a_second_line_enlarges_the_record_and_echap_gives_the_list_back(
-    opened: MainWindow, page: MembersPage, hands: SimulatedUser, size: tuple[int, int]
+    demo_window: MainWindow, page: MembersPage, user: SimulatedUser, size: tuple[int, int]
 ) -> None:
-    opened.resize(*size)
-    hands.wait()
-    hands.press("Ctrl+J")
+    demo_window.resize(*size)
+    user.wait()
+    user.press("Ctrl+J")
     columns = page.view.shown_columns()
     inspector = page.inspector
-    hands.type("Rappeler")
-    hands.press("Return")
-    hands.type("ok")
+    user.type("Rappeler")
+    user.press("Return")
+    user.type("ok")
     assert (inspector.is_large, inspector.composer.text.toPlainText()) == (True, "Rappeler\nok")
     assert [column.key for column in page.view.shown_columns()] == ["number", "name", "status"]
-    assert_no_cut_text(opened, allow_elided=True)
-    assert_accessible(opened)
-    assert_within_reach(opened)
-    hands.press("Ctrl+Return")
+    assert_no_cut_text(demo_window, allow_elided=True)
+    assert_accessible(demo_window)
+    assert_within_reach(demo_window)
+    user.press("Ctrl+Return")
     assert inspector.journal.view.isVisible()
     page.save_state()
-    assert "dues" not in opened.settings.ui["members"]["columns"]["hidden"]
-    hands.press("Esc")
+    assert "dues" not in demo_window.settings.ui["members"]["columns"]["hidden"]
+    user.press("Esc")
     assert (inspector.is_large, page.view.shown_columns(), page.toolbar.isVisible()) == (False, columns, True)
-    hands.press("Return", "Down")
-    hands.wait(300)
+    user.press("Return", "Down")
+    user.wait(300)
     assert (inspector.is_large, inspector.name.text()) == (True, page.view.shown_rows()[2].name)
 
 
 def test_the_journal_is_narrowed_and_a_note_changed_and_removed_by_keys(
-    opened: MainWindow, page: MembersPage, hands: SimulatedUser
+    demo_window: MainWindow, page: MembersPage, user: SimulatedUser
 ) -> None:
     party_id = page.view.current_row().id
     note_id = page.app.notes.add_note(AddNote(party_id=party_id, text="Titre\nveut le vidéoprojecteur"))
-    opened.go_to(MemberJournalRoute(party_id, note_id=note_id))
-    hands.wait(300)
+    demo_window.go_to(MemberJournalRoute(party_id, note_id=note_id))
+    user.wait(300)
     pane = page.inspector.journal
     assert pane.view.current_line().note.id == note_id
-    hands.press("Ctrl+F")
-    hands.type("videop")
+    user.press("Ctrl+F")
+    user.type("videop")
     counts = [pane.chips.chip(key).text() for key in ("all", "exchanges", "money")]
     assert counts == ["Tous 1", "Échanges 1", "Paiements 0"]
-    hands.press("Down", "F2")
-    hands.type("s")
-    hands.press("Ctrl+Return")
+    user.press("Down", "F2")
+    user.type("s")
+    user.press("Ctrl+Return")
     assert page.app.notes.notes_of(party_id)[0].text.endswith("vidéoprojecteurs")
     next(
         call
         for label, _icon, call in page.note_actions.build_line_actions(pane.view.current_line())
         if label == "Épingler"
     )()
-    hands.wait()
+    user.wait()
     assert page.inspector.pinned_box.note.first.text().startswith("Titre")
-    hands.press("Del")
+    user.press("Del")
     assert page.app.notes.notes_of(party_id) == ()
 
 
 def test_a_payment_of_the_journal_is_opened_to_be_read(
-    opened: MainWindow, page: MembersPage, hands: SimulatedUser
+    demo_window: MainWindow, page: MembersPage, user: SimulatedUser
 ) -> None:
     line = next(entry for entry in page.inspector.record.journal if entry.key.startswith("payment"))
     page.note_actions.open_line(line)
-    hands.wait(300)
-    dues: Any = opened.current_page()
+    user.wait(300)
+    dues: Any = demo_window.current_page()
     assert dues.payments.list.table.current_row().id == line.route.payment_id
     assert dues.payments.inspector.isVisible()
 
 
-def test_files_dropped_on_a_record_stay_with_it(page: MembersPage, hands: SimulatedUser, tmp_path: Path) -> None:
+def test_files_dropped_on_a_record_stay_with_it(page: MembersPage, user: SimulatedUser, tmp_path: Path) -> None:
     (tmp_path / "liste.csv").write_text("Nom\nRoy", encoding="utf-8")
     files = QMimeData()
     row = page.view.current_row()
@@ -204,61 +204,61 @@ def test_files_dropped_on_a_record_stay_with_it(page: MembersPage, hands: Simula
         f"Joindre à la fiche de {row.name}",
     )
     QApplication.sendEvent(page.inspector, QDropEvent(QPointF(40, 200), *how))
-    hands.wait()
+    user.wait()
     assert not page.note_actions.drop_overlay.isVisible()
     assert "liste.csv" in [line.text() for line in page.inspector.history.lines()]
 
 
 def test_neither_a_change_of_the_list_nor_the_editor_disturbs_what_is_noted(
-    page: MembersPage, hands: SimulatedUser
+    page: MembersPage, user: SimulatedUser
 ) -> None:
     first = page.view.shown_rows()[0]
     text = page.inspector.composer.text
-    hands.press("Return", "Ctrl+J")
-    hands.type("Un ")
+    user.press("Return", "Ctrl+J")
+    user.type("Un ")
     page.app.members.edit_member(EditMember(party_id=first.id, version=first.version, name="Zèbre"))
-    hands.wait(300)
-    hands.type("stand")
+    user.wait(300)
+    user.type("stand")
     assert (text.toPlainText(), text.hasFocus()) == ("Un stand", True)
-    hands.press("F2")
+    user.press("F2")
     assert page.editing.is_open
-    hands.press("Esc")
+    user.press("Esc")
     assert (text.toPlainText(), page.inspector.journal.isVisible()) == ("Un stand", True)
     assert [column.key for column in page.view.shown_columns()] == ["number", "name", "status"]
 
 
-def test_an_archived_record_takes_no_note(page: MembersPage, hands: SimulatedUser) -> None:
+def test_an_archived_record_takes_no_note(page: MembersPage, user: SimulatedUser) -> None:
     page.app.members.archive_members([page.view.current_row().id])
     page.filtering.show_archived(True)
-    hands.wait(300)
+    user.wait(300)
     page.view.selectRow(0)
-    hands.wait(300)
+    user.wait(300)
     text = page.inspector.composer.text
     assert (text.isEnabled(), text.placeholderText()) == (False, "Fiche archivée")
 
 
-def test_my_tasks_are_typed_and_ticked_on_the_first_page(opened: MainWindow, hands: SimulatedUser) -> None:
-    app = opened.context.opened
+def test_my_tasks_are_typed_and_ticked_on_the_first_page(demo_window: MainWindow, user: SimulatedUser) -> None:
+    app = demo_window.context.opened
     app.notes.save_task(SaveTask(text="Pour Léa", due_on=app.today, assignee="Léa Roy"))
     app.notes.save_task(SaveTask(text="En retard", due_on=app.today - timedelta(days=1)))
-    opened.go_to(NewTaskRoute("Poster"))
-    hands.wait()
-    hands.type(" demain")  # after what the search handed over, not in its place
-    hands.press("Ctrl+Return")
-    opened.go_to(HomeRoute())
-    card = opened.current_page().tasks  # type: ignore[attr-defined]
+    demo_window.go_to(NewTaskRoute("Poster"))
+    user.wait()
+    user.type(" demain")  # after what the search handed over, not in its place
+    user.press("Ctrl+Return")
+    demo_window.go_to(HomeRoute())
+    card = demo_window.current_page().tasks  # type: ignore[attr-defined]
     late, typed, *_others = card.list.lines()
     assert (late.when.text(), late.when.property("tone")) == ("hier", "bad")
     assert (typed.task.text, typed.when.text(), typed.task.assignee) == ("Poster", "demain", app.store.actor)
-    hands.double_click(late.box)
+    user.double_click(late.box)
     assert [task.text for task in app.notes.tasks(done=True) if not (task.objective or task.meeting_id)] == [
         "En retard"
     ]
     assert (late.task.text, late.box.isChecked()) == ("En retard", True), "nothing slides under the hand"
-    hands.press("Ctrl+Z")
+    user.press("Ctrl+Z")
     assert not late.box.isChecked()
     card.scope.set_value("all")
-    hands.wait()
+    user.wait()
     assert "Pour Léa, pour Léa Roy" in [line.text_button.accessibleName() for line in card.list.lines()]
 
 
@@ -279,11 +279,11 @@ def test_a_long_journal_comes_by_pages_and_a_new_line_moves_nothing(qtbot: Any, 
 
 
 def test_the_record_of_the_next_caller_is_shown_from_its_top(
-    opened: MainWindow, page: MembersPage, hands: SimulatedUser
+    demo_window: MainWindow, page: MembersPage, user: SimulatedUser
 ) -> None:
     bar = page.inspector.panel.scroller.verticalScrollBar()
     bar.setValue(bar.maximum())
     assert bar.value()
-    opened.go_to(LogCallRoute(page.view.shown_rows()[5].id, None))
-    hands.wait(300)
+    demo_window.go_to(LogCallRoute(page.view.shown_rows()[5].id, None))
+    user.wait(300)
     assert bar.value() == 0

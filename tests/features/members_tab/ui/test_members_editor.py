@@ -302,28 +302,28 @@ def test_a_contact_without_a_name_stays_open_with_its_sentence(page: MembersPage
 
 
 def test_what_was_typed_of_a_contact_outlives_escape_until_it_is_recorded_or_forgotten(
-    page: MembersPage, hands: SimulatedUser
+    page: MembersPage, user: SimulatedUser
 ) -> None:
     row = page.view.current_row()
 
     def opened() -> FormDialog:
         dialog = open_contact_dialog(page, row.id, row.name, None)
-        hands.wait()
+        user.wait()
         return dialog
 
     dialog = opened()
-    hands.click(dialog.form.fields["last_name"].control)
-    hands.type("Nasri")
-    hands.press("Escape")
+    user.click(dialog.form.fields["last_name"].control)
+    user.type("Nasri")
+    user.press("Escape")
     assert not [
         widget for widget in QApplication.topLevelWidgets() if isinstance(widget, FormDialog) and widget.isVisible()
     ]
     dialog = opened()
     assert dialog.form.values()["last_name"] == "Nasri"
     (forget,) = [button for button in dialog.findChildren(QPushButton) if button.text() == "Effacer la saisie"]
-    hands.click(forget)
+    user.click(forget)
     assert opened().form.values()["last_name"] == ""
-    hands.press("Escape")
+    user.press("Escape")
 
 
 def test_striking_off_asks_who_decided_and_why(page: MembersPage, app: Application, qtbot: Any) -> None:

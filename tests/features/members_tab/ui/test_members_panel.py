@@ -62,18 +62,18 @@ def test_the_category_that_decides_the_dues_is_shown(page: MembersPage, qtbot: A
     qtbot.waitUntil(lambda: other.name in page.inspector.identity.pills.accessibleName())
 
 
-def test_a_click_shows_the_member_again_after_escape(page: MembersPage, qtbot: Any, hands: SimulatedUser) -> None:
+def test_a_click_shows_the_member_again_after_escape(page: MembersPage, qtbot: Any, user: SimulatedUser) -> None:
     page.on_escape()
     assert not page.split.is_panel_shown
     page.load_members()
     settle(page, qtbot)
     assert not page.split.is_panel_shown, "another answer of the file does not bring it back"
     line = page.view.visualRect(page.model.index(3, 2)).center()
-    hands.click(page.view.viewport(), line)
+    user.click(page.view.viewport(), line)
     assert page.split.is_panel_shown
     assert page.inspector.name.text() == page.view.shown_rows()[3].name
     page.inspector.closed.emit()
-    hands.click(page.view.viewport(), line)
+    user.click(page.view.viewport(), line)
     assert not page.split.is_panel_shown, "who closed it with the cross wants the room"
 
 
@@ -106,15 +106,15 @@ def test_a_departure_to_come_is_shown_and_can_be_taken_back(page: MembersPage, q
         assert page.app.members.member(row.id).membership.state is State.ACTIVE
 
 
-def test_the_card_leads_back_to_a_headcount_that_was_typed(page: MembersPage, qtbot: Any, hands: SimulatedUser) -> None:
+def test_the_card_leads_back_to_a_headcount_that_was_typed(page: MembersPage, qtbot: Any, user: SimulatedUser) -> None:
     page.actions_.record_headcount()
-    hands.wait()
-    hands.type("37")
-    hands.press("Esc")
+    user.wait()
+    user.type("37")
+    user.press("Esc")
     ((text, line),) = drafts_offered(page).items()
     assert "nombre de salariés" in text
     line.click()
-    hands.wait()
+    user.wait()
     dialog = QApplication.activeModalWidget()
     assert isinstance(dialog, FormDialog)
     assert dialog.form.value("count") == 37
@@ -130,7 +130,7 @@ def drafts_offered(page: MembersPage) -> dict[str, Any]:
 
 
 def test_the_card_offers_what_was_typed_for_the_member_and_not_recorded(
-    page: MembersPage, qtbot: Any, hands: SimulatedUser
+    page: MembersPage, qtbot: Any, user: SimulatedUser
 ) -> None:
     """A draft that nobody sees is lost: after Échap, and after a crash, the card leads back to it."""
     assert not drafts_offered(page)
@@ -139,16 +139,16 @@ def test_the_card_offers_what_was_typed_for_the_member_and_not_recorded(
     editor = page.editing.editor
     assert editor is not None
     editor.form.focus("street")
-    hands.wait()
-    hands.type("Cour du Moulin")
-    hands.press("Esc")
+    user.wait()
+    user.type("Cour du Moulin")
+    user.press("Esc")
     assert len(drafts_offered(page)) == 1
     page.view.selectRow(2)
     settle(page, qtbot)
     assert not drafts_offered(page), "it is the draft of another member"
     page.view.selectRow(0)
     settle(page, qtbot)
-    hands.click(*drafts_offered(page).values())
+    user.click(*drafts_offered(page).values())
     settle(page, qtbot)
     editor = page.editing.editor
     assert editor is not None

@@ -13,32 +13,32 @@ from tests.helpers.ui.simulated_user import SimulatedUser
 from tests.helpers.ui.windows import settle
 
 
-def open_removal(window: MainWindow, hands: SimulatedUser, party_id: int) -> RemovalDialog:
+def open_removal(window: MainWindow, user: SimulatedUser, party_id: int) -> RemovalDialog:
     window.go_to(MemberRoute(party_id))
     settle(window)
-    hands.click(window.current_page().inspector.more)
+    user.click(window.current_page().inspector.more)
     menu = QApplication.activePopupWidget()
     entries = {entry.text(): entry for entry in list_entries(menu)}
     assert not entries.keys() & {"Archiver", "Supprimer", "Enregistrer le départ…"}
-    click_entry(hands, menu, entries["Retirer…"])
-    hands.wait()
+    click_entry(user, menu, entries["Retirer…"])
+    user.wait()
     dialog = QApplication.activeModalWidget()
     assert isinstance(dialog, RemovalDialog)
     return dialog
 
 
 def test_a_departure_is_proposed_first_and_a_former_member_can_be_archived(
-    opened: MainWindow, hands: SimulatedUser
+    demo_window: MainWindow, user: SimulatedUser
 ) -> None:
-    app = opened.context.opened
+    app = demo_window.context.opened
     member = next(row for row in app.overview.rows() if row.state is State.ACTIVE and not row.is_unpaid)
-    assert list(open_removal(opened, hands, member.id).choices) == list(Removal)
-    hands.press("Return")
-    hands.wait()
-    hands.press("Ctrl+Return")
-    settle(opened)
+    assert list(open_removal(demo_window, user, member.id).choices) == list(Removal)
+    user.press("Return")
+    user.wait()
+    user.press("Ctrl+Return")
+    settle(demo_window)
     assert app.members.member(member.id).membership.state is State.RESIGNED
-    assert list(open_removal(opened, hands, member.id).choices) == [Removal.ARCHIVE, Removal.DELETE]
-    hands.press("Return")
-    settle(opened)
+    assert list(open_removal(demo_window, user, member.id).choices) == [Removal.ARCHIVE, Removal.DELETE]
+    user.press("Return")
+    settle(demo_window)
     assert app.members.member(member.id).is_archived

@@ -23,9 +23,9 @@ from tests.helpers.ui.members_sample import app, page, settle  # noqa: F401
 from tests.helpers.ui.simulated_user import SimulatedUser
 
 
-def front(hands: SimulatedUser) -> Any:
+def front(user: SimulatedUser) -> Any:
     """Wait, then return the only visible dialog."""
-    hands.wait(600)
+    user.wait(600)
     (dialog,) = (
         widget for widget in QApplication.topLevelWidgets() if isinstance(widget, QDialog) and widget.isVisible()
     )
@@ -37,7 +37,7 @@ def firms(page: MembersPage) -> list[MemberRow]:
 
 
 def test_twins_are_gone_through_by_the_keys_and_a_key_struck_twice_merges_once(
-    page: MembersPage, hands: SimulatedUser
+    page: MembersPage, user: SimulatedUser
 ) -> None:
     first, second = firms(page)[:2]
     for row in (first, second):
@@ -52,24 +52,24 @@ def test_twins_are_gone_through_by_the_keys_and_a_key_struck_twice_merges_once(
             )
         )
     page.go_to(DuplicatesRoute())
-    dialog = front(hands)
+    dialog = front(user)
     assert_no_cut_text(dialog, allow_elided=True)
     assert [*dialog.field_chooser.value_buttons][:2] == ["name", "address"]
-    hands.press("Left", "Return", "Left", "Right")
-    hands.press_twice("Ctrl+Return")
+    user.press("Left", "Return", "Left", "Right")
+    user.press_twice("Ctrl+Return")
     (merge,) = page.app.merge.merges()
     kept = page.app.members.member(first.id)
     assert (kept.name, kept.street) == (first.name, "1, rue Neuve")
-    dialog = front(hands)
+    dialog = front(user)
     assert dialog.comparison.kept.id == second.id
-    hands.click(dialog.swap)
+    user.click(dialog.swap)
     assert dialog.comparison.absorbed.id == second.id
-    hands.click(dialog.distinct_button)
+    user.click(dialog.distinct_button)
     assert not page.app.members.duplicates()
     page.go_to(UnmergeRoute(merge.id))
-    assert front(hands).unmerge_button.isEnabled()
-    hands.press("Ctrl+Return")
-    hands.wait(200)
+    assert front(user).unmerge_button.isEnabled()
+    user.press("Ctrl+Return")
+    user.wait(200)
     assert page.view.current_row().id == merge.absorbed_id
 
 
@@ -96,46 +96,44 @@ def test_the_call_that_stays_follows_the_kept_record_until_one_is_chosen(page: M
     dialog.reject()
 
 
-def test_a_person_and_a_firm_are_not_merged_but_attached(page: MembersPage, hands: SimulatedUser) -> None:
+def test_a_person_and_a_firm_are_not_merged_but_attached(page: MembersPage, user: SimulatedUser) -> None:
     firm = firms(page)[0]
     notices = []
     nasri = AddMember(kind=PartyKind.PERSON, last_name="Nasri", category_id=firm.category_id)
     person = page.app.members.add_member(nasri)
     page.context.notices.posted.connect(notices.append)
-    hands.wait(200)
+    user.wait(200)
     open_merge_dialog(page, firm.id, person)
-    hands.wait()
+    user.wait()
     assert notices[-1].action == "Ajouter la personne comme contact"
     notices[-1].on_action()
-    hands.click(front(hands).record)
+    user.click(front(user).record)
     assert page.app.members.member(person).represents[0].organisation_id == firm.id
 
 
 def test_a_known_person_typed_at_another_firm_changes_firm_with_what_was_typed(
-    page: MembersPage, hands: SimulatedUser
+    page: MembersPage, user: SimulatedUser
 ) -> None:
     left, joined = firms(page)[:2]
     he = page.app.members.member(left.id).contacts[0]
     form = open_contact_dialog(page, joined.id, joined.name, None).form
     for key, text in (("first_name", he.first_name), ("last_name", he.last_name), ("function", "DSI")):
-        hands.type(text, into=form.fields[key].control)
-    hands.wait(400)
+        user.type(text, into=form.fields[key].control)
+    user.wait(400)
     assert form.fields["last_name"].message == f"{he.name} est déjà un contact chez {left.name}."
-    hands.click(form.fields["last_name"].findChild(QPushButton))
-    dialog = front(hands)
+    user.click(form.fields["last_name"].findChild(QPushButton))
+    dialog = front(user)
     assert_within_reach(dialog)
-    hands.type("il@ailleurs.example")
-    hands.press("Return")
+    user.type("il@ailleurs.example")
+    user.press("Return")
     assert dialog.isVisible()  # what is to be settled is read first
-    hands.press("Ctrl+Return")
+    user.press("Ctrl+Return")
     arrived = page.app.members.member(joined.id).contacts[-1]
     assert (arrived.person_id, arrived.function, arrived.email) == (he.person_id, "DSI", "il@ailleurs.example")
     assert not page.context.drafts.names()
 
 
-def test_the_filters_in_force_are_saved_as_a_list_that_follows_the_file(
-    page: MembersPage, hands: SimulatedUser
-) -> None:
+def test_the_filters_in_force_are_saved_as_a_list_that_follows_the_file(page: MembersPage, user: SimulatedUser) -> None:
     page.toolbar.chips.choose("late")
     page.filtering.set_field_filter("category", str(page.view.shown_rows()[0].category_id))
     shown = page.view.shown_rows()
@@ -144,60 +142,58 @@ def test_the_filters_in_force_are_saved_as_a_list_that_follows_the_file(
         for action in page.toolbar.build_chip_menu("").actions()
         if action.text().startswith("Enregistrer la liste")
     ).trigger()
-    assert front(hands).form.fields["criteria"].control.count.text().startswith(f"{len(shown)} adhérent")
-    hands.type("Petits retards")
-    hands.press("Return")
-    hands.wait(200)
+    assert front(user).form.fields["criteria"].control.count.text().startswith(f"{len(shown)} adhérent")
+    user.type("Petits retards")
+    user.press("Return")
+    user.wait(200)
     assert (page.toolbar.fields[""].text().strip(), page.view.shown_rows()) == ("Petits retards", shown)
     assert page.toolbar.build_chip_menu("").actions()[0].text() == f"Petits retards ({len(shown)})"
     page.app.members.archive_members([shown[0].id])
-    hands.wait(200)
+    user.wait(200)
     assert page.view.shown_rows() == shown[1:]
     page.app.members.remove_saved_list(page.filtering.saved.id)
-    hands.wait(200)
+    user.wait(200)
     assert page.filtering.format_active_filters() == ""
     assert not any(row.has_left for row in page.view.shown_rows())
 
 
 @pytest.mark.parametrize("key", ["Return", "Tab"])
-def test_the_only_firm_that_is_offered_is_taken(page: MembersPage, hands: SimulatedUser, key: str) -> None:
+def test_the_only_firm_that_is_offered_is_taken(page: MembersPage, user: SimulatedUser, key: str) -> None:
     left = firms(page)[0]
     joined = max(firms(page)[1:], key=lambda firm: len(firm.name))
     open_employer_change_dialog(page, page.app.members.member(left.id).contacts[0].id)
-    hands.wait(300)
-    hands.type(joined.name[:-2])
-    hands.press(key)
-    assert front(hands).form.value("organisation_id") == joined.id
-    front(hands).reject()
+    user.wait(300)
+    user.type(joined.name[:-2])
+    user.press(key)
+    assert front(user).form.value("organisation_id") == joined.id
+    front(user).reject()
 
 
 def test_among_several_firms_the_list_stays_and_the_chosen_one_is_told_at_once(
-    page: MembersPage, hands: SimulatedUser
+    page: MembersPage, user: SimulatedUser
 ) -> None:
     open_employer_change_dialog(page, page.app.members.member(firms(page)[0].id).contacts[0].id)
-    form = front(hands).form
+    form = front(user).form
     asked = form.fields["organisation_id"]
     top = form.fields["since"].y()
-    hands.type("e")
+    user.type("e")
     form.validate("organisation_id")
     assert "Plusieurs" in asked.message
-    hands.press("Return")
+    user.press("Return")
     assert asked.control.completer().popup().isVisible()
-    hands.press("Down", "Return")
+    user.press("Down", "Return")
     assert (asked.state, form.fields["since"].y()) == ("ok", top)
-    front(hands).reject()
+    front(user).reject()
 
 
-def test_enter_in_the_search_compares_with_the_record_that_looks_chosen(
-    page: MembersPage, hands: SimulatedUser
-) -> None:
+def test_enter_in_the_search_compares_with_the_record_that_looks_chosen(page: MembersPage, user: SimulatedUser) -> None:
     page.actions_.merge_with(firms(page)[0])
-    picker = front(hands)
-    hands.type("a")
+    picker = front(user)
+    user.type("a")
     assert picker.model.rowCount() > 1
-    hands.press("Return")
-    assert isinstance(front(hands), MergeDialog)
-    front(hands).reject()
+    user.press("Return")
+    assert isinstance(front(user), MergeDialog)
+    front(user).reject()
 
 
 def test_the_dialog_says_that_credit_notes_stay(page: MembersPage) -> None:

@@ -59,16 +59,16 @@ def context(app: Application, runner: JobRunner, app_theme: Theme) -> Iterator[U
 
 
 @pytest.fixture
-def page(context: UiContext, hands: SimulatedUser) -> Iterator[NewsletterPage]:
+def page(context: UiContext, user: SimulatedUser) -> Iterator[NewsletterPage]:
     widget = NewsletterPage(context)
     widget.resize(1366, 680)
     widget.show()
     widget.activateWindow()
     widget.activate()
-    hands.wait(300)
+    user.wait(300)
     yield widget
     widget.close()
-    hands.wait()
+    user.wait()
     widget.deleteLater()
 
 
@@ -86,35 +86,35 @@ def read(page: NewsletterPage) -> str:
 
 
 def test_who_opens_the_letter_types_over_the_last_sentence_and_sees_it_in_the_letter(
-    page: NewsletterPage, app: Application, hands: SimulatedUser
+    page: NewsletterPage, app: Application, user: SimulatedUser
 ) -> None:
     before = len(app.history())
-    hands.type("Bel été à tous")
-    hands.wait(600)
+    user.type("Bel été à tous")
+    user.wait(600)
     assert "Bonjour Claire,\nBel été à tous\n" in read(page)
     assert len(app.history()) == before  # it is a draft until the cursor leaves it
-    hands.click(page.parts.tenders.link)
+    user.click(page.parts.tenders.link)
     assert "Bel été à tous" in app.service(NewsletterService).issue().blocks[0].text
     assert len(app.history()) == before + 1
     assert "Bel été à tous" in read(page)
 
 
 def test_what_was_typed_is_still_there_after_the_program_was_closed(
-    page: NewsletterPage, context: UiContext, hands: SimulatedUser
+    page: NewsletterPage, context: UiContext, user: SimulatedUser
 ) -> None:
-    hands.type("Bel été")
+    user.type("Bel été")
     page.keep_draft()
     again = NewsletterPage(context)
     again.resize(1366, 680)
     again.show()
-    hands.wait(300)
+    user.wait(300)
     assert "Bel été" in again.parts.texts[again.issue.blocks[0].id].text()
     again.close()
     again.deleteLater()
 
 
 def test_a_copied_address_begins_a_call_for_tenders_wherever_the_cursor_is(
-    page: NewsletterPage, app: Application, hands: SimulatedUser, monkeypatch: pytest.MonkeyPatch
+    page: NewsletterPage, app: Application, user: SimulatedUser, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     tender_row = TenderRow(id=0, title="Audit de la mairie", link=LINK, answer_by=date(2027, 6, 20), domains=(SAFETY,))
     monkeypatch.setattr(
@@ -124,16 +124,16 @@ def test_a_copied_address_begins_a_call_for_tenders_wherever_the_cursor_is(
         raising=False,
     )
     QApplication.clipboard().setText(LINK)
-    hands.press("Ctrl+V")
+    user.press("Ctrl+V")
     assert LINK not in page.parts.texts[page.issue.blocks[0].id].text()
-    hands.press("Return")  # all of it was found: one key keeps it
-    hands.wait(300)
+    user.press("Return")  # all of it was found: one key keeps it
+    user.wait(300)
     assert [tender.title for tender in page.issue.tenders] == ["Audit du CHU", "Audit de la mairie"]
     assert "Deux appels d’offres pour vous" in read(page)
 
 
 def test_what_somebody_types_wins_over_what_the_page_of_a_call_says(
-    page: NewsletterPage, app: Application, hands: SimulatedUser, monkeypatch: pytest.MonkeyPatch
+    page: NewsletterPage, app: Application, user: SimulatedUser, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     tender_row = TenderRow(id=0, title="Accueil - marches.example", domains=(SAFETY,))
     monkeypatch.setattr(
@@ -146,21 +146,21 @@ def test_what_somebody_types_wins_over_what_the_page_of_a_call_says(
     form = page.parts.tenders.form
     assert form is not None
     form.form.fields["title"].control.setText("Audit")  # type: ignore[attr-defined]
-    hands.wait()
+    user.wait()
     assert (form.form.value("title"), form.form.value("domains")) == ("Audit", (SAFETY,))
     form.form.focus("domains")
-    hands.type(WEB)
-    hands.press("Ctrl+Return")  # a word that is still being typed counts
-    hands.wait(200)
+    user.type(WEB)
+    user.press("Ctrl+Return")  # a word that is still being typed counts
+    user.wait(200)
     assert page.issue.tenders[-1].domains == (SAFETY, WEB)
 
 
 def test_a_part_is_moved_by_its_keys_or_its_grip_and_that_is_one_action(
-    page: NewsletterPage, app: Application, hands: SimulatedUser
+    page: NewsletterPage, app: Application, user: SimulatedUser
 ) -> None:
     before = len(app.history())
-    hands.press("Alt+Down", "Alt+Down")
-    hands.wait(400)
+    user.press("Alt+Down", "Alt+Down")
+    user.wait(400)
     assert order(page) == ["programme", "tenders", "greeting", "newcomers"]
     assert len(app.history()) == before + 1
     frame = part(page, BlockKind.GREETING)
@@ -168,67 +168,67 @@ def test_a_part_is_moved_by_its_keys_or_its_grip_and_that_is_one_action(
     QTest.mousePress(frame.grip, Qt.MouseButton.LeftButton)
     QTest.mouseMove(frame.grip, frame.grip.mapFromGlobal(first.mapToGlobal(QPoint(4, 4))))
     QTest.mouseRelease(frame.grip, Qt.MouseButton.LeftButton)
-    hands.wait(400)
+    user.wait(400)
     assert order(page) == ["greeting", "programme", "tenders", "newcomers"]
 
 
-def test_a_date_that_is_unticked_leaves_every_letter(page: NewsletterPage, hands: SimulatedUser) -> None:
-    hands.click(part(page, BlockKind.PROGRAMME).link)
-    hands.press("Space")
-    hands.wait(300)
+def test_a_date_that_is_unticked_leaves_every_letter(page: NewsletterPage, user: SimulatedUser) -> None:
+    user.click(part(page, BlockKind.PROGRAMME).link)
+    user.press("Space")
+    user.wait(300)
     assert "Les mots de passe" not in read(page)
     assert "La facture électronique" in read(page)
     page.on_escape()  # Échap
     assert not page.parts.programme.boxes
 
 
-def test_a_part_that_is_unticked_is_left_out_at_once(page: NewsletterPage, hands: SimulatedUser) -> None:
-    hands.click(part(page, BlockKind.TENDERS).box)
-    hands.wait(300)
+def test_a_part_that_is_unticked_is_left_out_at_once(page: NewsletterPage, user: SimulatedUser) -> None:
+    user.click(part(page, BlockKind.TENDERS).box)
+    user.wait(300)
     assert "Audit" not in read(page)
     assert "Bonjour Claire" in read(page)
-    hands.click(part(page, BlockKind.PROGRAMME).box)
-    hands.wait(300)
+    user.click(part(page, BlockKind.PROGRAMME).box)
+    user.wait(300)
     assert page.recipients.selected() == [], "the usual greeting alone is not worth sending"
     assert not page.foot.send.isEnabled()
-    hands.click(part(page, BlockKind.TENDERS).box)
-    hands.wait(300)
+    user.click(part(page, BlockKind.TENDERS).box)
+    user.wait(300)
     assert "Audit" in read(page)
     assert "Programme" not in read(page)
     assert [recipient.addressee.name for recipient in page.recipients.selected()] == [WOMAN]
 
 
-def test_the_readers_of_a_call_are_listed_and_one_of_them_is_read(page: NewsletterPage, hands: SimulatedUser) -> None:
-    hands.press("Alt+Right")
+def test_the_readers_of_a_call_are_listed_and_one_of_them_is_read(page: NewsletterPage, user: SimulatedUser) -> None:
+    user.press("Alt+Right")
     assert page.message.name.whole_text() == MAN
     page.parts.tenders.readers_requested.emit(page.issue.tenders[0])
-    hands.wait(200)
+    user.wait(200)
     dialog = next(child for child in page.findChildren(NewsletterReadersDialog))
     assert [recipient.addressee.name for recipient in dialog.table.shown_rows()] == [WOMAN]
-    hands.press("Down", "Return")
-    hands.wait(200)
+    user.press("Down", "Return")
+    user.wait(200)
     assert page.message.name.whole_text() == WOMAN
 
 
-def test_a_text_is_added_and_taken_out(page: NewsletterPage, hands: SimulatedUser) -> None:
+def test_a_text_is_added_and_taken_out(page: NewsletterPage, user: SimulatedUser) -> None:
     page.parts._add_block(BlockKind.TEXT)
-    hands.wait(300)
-    hands.type("Nos bureaux ferment le 14 juillet.")
-    hands.wait(600)
+    user.wait(300)
+    user.type("Nos bureaux ferment le 14 juillet.")
+    user.wait(600)
     assert "14 juillet" in read(page)
-    hands.click(part(page, BlockKind.TEXT).remove)
-    hands.wait(300)
+    user.click(part(page, BlockKind.TEXT).remove)
+    user.wait(300)
     assert "14 juillet" not in read(page)
 
 
 def test_a_document_goes_with_every_letter(
-    page: NewsletterPage, context: UiContext, hands: SimulatedUser, tmp_path: Path
+    page: NewsletterPage, context: UiContext, user: SimulatedUser, tmp_path: Path
 ) -> None:
     file = tmp_path / "Plan d’accès.txt"
     file.write_text("Tout droit.", encoding="utf-8")
     context.ask_open = lambda *_args: file
     page.parts._add_block(BlockKind.DOCUMENT)
-    hands.wait(300)
+    user.wait(300)
     (tile,) = page.message.mail.attachment_tiles()
     assert "Plan d’accès" in tile.accessibleName()
 
@@ -237,7 +237,7 @@ def test_the_letter_leaves_with_what_was_typed_last_and_can_be_held_back(
     page: NewsletterPage,
     context: UiContext,
     app: Application,
-    hands: SimulatedUser,
+    user: SimulatedUser,
     tmp_path: Path,
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
@@ -245,14 +245,14 @@ def test_the_letter_leaves_with_what_was_typed_last_and_can_be_held_back(
     context.notices.posted.connect(notices.append)
     monkeypatch.setattr(composer_sending, "ask_folder", lambda *_args: tmp_path)
     assert page.foot.send.text() == "Préparer 2\u00a0brouillons et imprimer 1\u00a0lettre"
-    hands.type("Bel été")
-    with hands.slow_computer():
-        hands.click(part(page, BlockKind.PROGRAMME).box)
-        hands.press("Ctrl+Return")
-    hands.wait(600)
+    user.type("Bel été")
+    with user.slow_computer():
+        user.click(part(page, BlockKind.PROGRAMME).box)
+        user.press("Ctrl+Return")
+    user.wait(600)
     for preview in page.findChildren(PrintPreview):
         preview.reject()
-    hands.wait(300)
+    user.wait(300)
     assert page.issue.state is IssueState.SENT
     (mailing,) = app.outbox.mailings()
     sent = app.outbox.message_content(app.outbox.messages(mailing.id)[0].id).text
@@ -265,82 +265,82 @@ def test_the_letter_leaves_with_what_was_typed_last_and_can_be_held_back(
     held = next(notice for notice in notices if notice.text_at is not None)
     assert held.on_action is not None
     held.on_action()
-    hands.wait(300)
+    user.wait(300)
     assert page.issue.state is IssueState.DRAFT
     assert page.foot.isVisible()
 
 
 def test_without_anything_to_say_the_page_says_until_when(
-    page: NewsletterPage, app: Application, hands: SimulatedUser
+    page: NewsletterPage, app: Application, user: SimulatedUser
 ) -> None:
     app.service(NewsletterService).remove_tender(page.issue.tenders[0].id)
     app.store.clock.instant = datetime(2027, 7, 12, 9, 0, tzinfo=ZoneInfo("Europe/Paris"))  # type: ignore[attr-defined]
     event(app, "La rentrée", date(2027, 9, 7))
-    hands.wait(300)
+    user.wait(300)
     assert page.empty.isVisible()
     assert page.empty.title.text() == "Aucun rendez-vous avant le 7 septembre"
     page._skip()
-    hands.wait(300)
+    user.wait(300)
     assert page.issue.state is IssueState.SKIPPED
     page._write_anyway()
-    hands.wait(300)
+    user.wait(300)
     assert not page.empty.isVisible()
     assert page.foot.isVisible()
 
 
 @pytest.mark.parametrize("size", [(1366, 600), (911, 424)])
 def test_everything_is_named_whole_and_within_reach(
-    page: NewsletterPage, hands: SimulatedUser, size: tuple[int, int]
+    page: NewsletterPage, user: SimulatedUser, size: tuple[int, int]
 ) -> None:
     page.resize(*size)
-    hands.wait(300)
+    user.wait(300)
     for _shown in range(2):
         assert_accessible(page)
         assert_no_cut_text(page, allow_elided=True)
         assert_within_reach(page)
         if page.head.preview.isVisible() and not page.head.preview.isChecked():
-            hands.click(page.head.preview)
+            user.click(page.head.preview)
     assert page.message.isVisible()
 
 
 def test_what_a_colleague_wrote_meanwhile_stays_beside_what_is_typed(
-    page: NewsletterPage, app: Application, hands: SimulatedUser
+    page: NewsletterPage, app: Application, user: SimulatedUser
 ) -> None:
-    hands.type("Bel été")
-    hands.wait(600)
+    user.type("Bel été")
+    user.wait(600)
     block_id = page.issue.blocks[0].id
     app.service(NewsletterService).set_block(SetBlock(week=page.issue.week, block_id=block_id, text="Bonnes vacances"))
-    hands.wait(300)
+    user.wait(300)
     page.typed.save()
-    hands.wait(300)
+    user.wait(300)
     for text in (app.service(NewsletterService).issue().blocks[0].text, page.parts.texts[block_id].text()):
         assert ("Bonnes vacances" in text, "Bel été" in text) == (True, True)
 
 
-def test_an_address_that_is_pasted_in_a_sentence_belongs_to_it(page: NewsletterPage, hands: SimulatedUser) -> None:
+def test_an_address_that_is_pasted_in_a_sentence_belongs_to_it(page: NewsletterPage, user: SimulatedUser) -> None:
     QApplication.clipboard().setText(LINK)
-    hands.type("Ici ")
-    hands.press("Ctrl+V")
+    user.type("Ici ")
+    user.press("Ctrl+V")
     assert f"Ici {LINK}" in page.parts.texts[page.issue.blocks[0].id].text()
 
 
 def test_a_part_that_is_removed_while_it_is_typed_in_holds_nothing_up(
-    page: NewsletterPage, app: Application, hands: SimulatedUser
+    page: NewsletterPage, app: Application, user: SimulatedUser
 ) -> None:
     block_id = app.service(NewsletterService).add_block(AddBlock(week=page.issue.week, kind=BlockKind.TEXT))
-    hands.wait(300)
+    user.wait(300)
     page.typed.update_text(block_id, "Perdu")
     app.undo()
-    hands.wait(300)
+    user.wait(300)
     assert not page.typed.texts
 
 
 def test_a_letter_that_nobody_would_get_is_not_called_ready(
-    page: NewsletterPage, app: Application, hands: SimulatedUser
+    page: NewsletterPage, app: Application, user: SimulatedUser
 ) -> None:
     assert page.head.status.text == "Prête"
     service = app.service(NewsletterService)
     for frame in (part(page, BlockKind.PROGRAMME), part(page, BlockKind.TENDERS)):
         service.set_block(SetBlock(week=page.issue.week, block_id=frame.block.id, is_on=False))
-    hands.wait(300)
+    user.wait(300)
     assert page.head.status.text == "Pas prête"

@@ -15,22 +15,22 @@ pytestmark = [pytest.mark.usefixtures("no_stray_windows"), pytest.mark.leaves_ho
 
 
 def test_a_release_is_written_with_todays_figures_and_goes_to_the_desk(
-    opened: MainWindow, hands: SimulatedUser
+    demo_window: MainWindow, user: SimulatedUser
 ) -> None:
-    opened.go_to(NewPressReleaseRoute())
-    settle(opened)
-    form = find_open_form(opened)
+    demo_window.go_to(NewPressReleaseRoute())
+    settle(demo_window)
+    form = find_open_form(demo_window)
     form.window().activateWindow()
     assert "40 adhérents" in " ".join(form.value("text").split())
-    hands.type("Un titre")
-    hands.press("Return")
-    hands.type("Un chapeau")
-    hands.press("Ctrl+Return")
-    release_view = opened.current_page().current_list.inspector  # type: ignore[attr-defined]
+    user.type("Un titre")
+    user.press("Return")
+    user.type("Un chapeau")
+    user.press("Ctrl+Return")
+    release_view = demo_window.current_page().current_list.inspector  # type: ignore[attr-defined]
     assert release_view.title.text() == "Un titre"
     release_view.buttons[0].click()
-    settle(opened)
-    text = opened.current_page().correspondence  # type: ignore[attr-defined]
+    settle(demo_window)
+    text = demo_window.current_page().correspondence  # type: ignore[attr-defined]
     assert (text.subtitle, [recipient.exclusion_reason is None for recipient in text.addressees].count(True)) == (
         "Un titre",
         5,
@@ -38,19 +38,19 @@ def test_a_release_is_written_with_todays_figures_and_goes_to_the_desk(
 
 
 def test_a_contact_at_a_known_medium_takes_its_area_and_is_deleted_by_suppr(
-    opened: MainWindow, hands: SimulatedUser
+    demo_window: MainWindow, user: SimulatedUser
 ) -> None:
-    page = open_press_page(opened, "contacts")
+    page = open_press_page(demo_window, "contacts")
     existing = page.current_list.list.model.rows[0]
-    hands.press("Ctrl+N")
-    set_control_value(find_open_form(opened).fields["medium"].control, existing.medium[:-1])
-    hands.press("End")
-    hands.type(existing.medium[-1])
-    hands.press("Tab")
-    find_open_form(opened).focus("name")
-    hands.type("Zoe Brun")
-    hands.press("Ctrl+Return")
+    user.press("Ctrl+N")
+    set_control_value(find_open_form(demo_window).fields["medium"].control, existing.medium[:-1])
+    user.press("End")
+    user.type(existing.medium[-1])
+    user.press("Tab")
+    find_open_form(demo_window).focus("name")
+    user.type("Zoe Brun")
+    user.press("Ctrl+Return")
     added = page.current_list.list.table.current_row()
     assert (added.name, added.area) == ("Zoe Brun", existing.area)
-    hands.press("Del")
+    user.press("Del")
     assert "Zoe Brun" not in [line.name for line in page.current_list.list.model.rows]

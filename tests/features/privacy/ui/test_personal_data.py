@@ -36,111 +36,111 @@ def visible_text(dialog: Any) -> str:
 
 
 def test_a_request_is_noted_stands_on_the_first_page_and_leads_to_the_desk(
-    opened: MainWindow, hands: SimulatedUser
+    demo_window: MainWindow, user: SimulatedUser
 ) -> None:
-    person = next(row for row in opened.context.opened.privacy.people() if row.tie is RetentionCategory.CONTACT)
-    opened.go_to(DataRequestsRoute())
-    front(opened).section("requests").add.click()
-    form = front(opened).form
+    person = next(row for row in demo_window.context.opened.privacy.people() if row.tie is RetentionCategory.CONTACT)
+    demo_window.go_to(DataRequestsRoute())
+    front(demo_window).section("requests").add.click()
+    form = front(demo_window).form
     form.fields["name"].control.setText(f"{person.name} — {person.email}")
-    hands.press("Ctrl+Return")
-    front(opened).reject()
-    opened.go_to(HomeRoute())
-    settle(opened)
-    page: Any = opened.current_page()
+    user.press("Ctrl+Return")
+    front(demo_window).reject()
+    demo_window.go_to(HomeRoute())
+    settle(demo_window)
+    page: Any = demo_window.current_page()
     line = next(row for row in page.today.visible_items() if person.name in row.title)
-    opened.go_to(line.route)
-    dialog = front(opened)
-    hands.press("Return")
-    settle(opened)
+    demo_window.go_to(line.route)
+    dialog = front(demo_window)
+    user.press("Return")
+    settle(demo_window)
     assert person.email in visible_text(dialog)
     dialog.section("people").write.click()
-    settle(opened)
-    assert opened.current_page() is opened.page("writing")
+    settle(demo_window)
+    assert demo_window.current_page() is demo_window.page("writing")
 
 
 def test_echap_goes_back_to_the_list_and_a_contact_who_is_still_one_is_not_erased(
-    opened: MainWindow, hands: SimulatedUser
+    demo_window: MainWindow, user: SimulatedUser
 ) -> None:
-    person = next(row for row in opened.context.opened.privacy.people() if row.obstacle)
-    opened.go_to(PersonalDataRoute())
-    dialog = front(opened)
-    hands.type(person.email)
-    hands.press("Return", "Return")
-    settle(opened)
+    person = next(row for row in demo_window.context.opened.privacy.people() if row.obstacle)
+    demo_window.go_to(PersonalDataRoute())
+    dialog = front(demo_window)
+    user.type(person.email)
+    user.press("Return", "Return")
+    settle(demo_window)
     dialog.section("people").erase.click()
-    asking = front(opened)
+    asking = front(demo_window)
     assert ("d’abord" in visible_text(asking), asking.erase.isVisible()) == (True, False)
-    hands.press("Return")
-    assert front(opened) is dialog
-    hands.press("Esc")
+    user.press("Return")
+    assert front(demo_window) is dialog
+    user.press("Esc")
     assert dialog.section("people").view.isVisible()
-    hands.press("Esc", "Esc")  # the first one empties the search
+    user.press("Esc", "Esc")  # the first one empties the search
     assert QApplication.activeModalWidget() is None
 
 
 def test_the_list_of_the_year_erases_who_is_ticked_once_and_never_by_entree(
-    opened: MainWindow, hands: SimulatedUser
+    demo_window: MainWindow, user: SimulatedUser
 ) -> None:
-    app = opened.context.opened
+    app = demo_window.context.opened
     app.store.clock = FixedClock(app.clock.now() + timedelta(days=800))
-    opened.resize(911, 500)
+    demo_window.resize(911, 500)
     spared, *others = app.privacy.expired_people()
-    opened.context.drafts.save("note:1", {"text": f"Écrire à {others[0].email}"})
-    opened.go_to(PeopleToEraseRoute())
-    dialog = front(opened)
-    hands.press("Space")
+    demo_window.context.drafts.save("note:1", {"text": f"Écrire à {others[0].email}"})
+    demo_window.go_to(PeopleToEraseRoute())
+    dialog = front(demo_window)
+    user.press("Space")
     for key in ("people", "requests", "years", "lapsed"):
         dialog.choose(key)
-        settle(opened)
+        settle(demo_window)
         assert_no_cut_text(dialog, allow_elided=True)
     for is_meant in (False, True):
         dialog.section("lapsed").erase.click()
-        asking = front(opened)
+        asking = front(demo_window)
         assert isinstance(asking, ErasureDialog)
         assert_within_reach(asking)
-        hands.double_click(asking.erase) if is_meant else hands.press("Return")
-        settle(opened)
+        user.double_click(asking.erase) if is_meant else user.press("Return")
+        settle(demo_window)
         assert len(app.privacy.expired_people()) == (1 if is_meant else 1 + len(others))
     assert [row.id for row in dialog.section("lapsed").model.rows] == [spared.id]
-    assert not opened.context.drafts.names()
+    assert not demo_window.context.drafts.names()
     dialog.reject()
 
 
-def test_each_section_takes_the_keys_when_it_is_clicked(opened: MainWindow, hands: SimulatedUser) -> None:
-    opened.go_to(PersonalDataRoute())
-    dialog = front(opened)
+def test_each_section_takes_the_keys_when_it_is_clicked(demo_window: MainWindow, user: SimulatedUser) -> None:
+    demo_window.go_to(PersonalDataRoute())
+    dialog = front(demo_window)
     for key, entry in dialog._buttons.items():
-        hands.click(entry)
+        user.click(entry)
         assert dialog.stack.currentWidget() is dialog.section(key)
     assert dialog.section("years").isAncestorOf(dialog.focusWidget())
-    hands.press("Esc")
+    user.press("Esc")
     assert QApplication.activeModalWidget() is None
 
 
-def test_outside_contacts_always_have_a_retention_period_since_a_payer_may_be_one(opened: MainWindow) -> None:
+def test_outside_contacts_always_have_a_retention_period_since_a_payer_may_be_one(demo_window: MainWindow) -> None:
     for feature in ("press", "charters", "gifts"):
-        dialog = opened.show_settings("years")
-        assert RetentionCategory.OUTSIDER in front(opened).section("years").form.fields
+        dialog = demo_window.show_settings("years")
+        assert RetentionCategory.OUTSIDER in front(demo_window).section("years").form.fields
         dialog.reject()
-        opened.context.opened.association.set_feature_enabled(feature, False)
-        settle(opened)
-    dialog = opened.show_settings("years")
-    assert front(opened).section("years").form.fields.keys() == set(RetentionCategory)
+        demo_window.context.opened.association.set_feature_enabled(feature, False)
+        settle(demo_window)
+    dialog = demo_window.show_settings("years")
+    assert front(demo_window).section("years").form.fields.keys() == set(RetentionCategory)
     dialog.reject()
 
 
-def test_a_contact_is_removed_from_the_dialog_that_anonymises(opened: MainWindow, hands: SimulatedUser) -> None:
-    app = opened.context.opened
+def test_a_contact_is_removed_from_the_dialog_that_anonymises(demo_window: MainWindow, user: SimulatedUser) -> None:
+    app = demo_window.context.opened
     firm = next(payer for payer in app.dues.payers() if payer.people)
     person = NewContact(first_name="Zoé", last_name="Wyx", since=app.today - timedelta(days=30))
     app.members.add_contact(AddContact(organisation_id=firm.party_id, contact=person))
     contact = find_person(app, "Zoé Wyx")
-    dialog = ErasureDialog(opened, opened.context, [contact], lambda: None)
+    dialog = ErasureDialog(demo_window, demo_window.context, [contact], lambda: None)
     dialog.open()
-    settle(opened)
+    settle(demo_window)
     assert not dialog.erase.isVisible()
-    hands.click(dialog.remove_contacts)
-    settle(opened)
+    user.click(dialog.remove_contacts)
+    settle(demo_window)
     assert (dialog.erase.isVisible(), dialog.erase.isEnabled()) == (True, True)
     dialog.reject()

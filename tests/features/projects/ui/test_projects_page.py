@@ -33,30 +33,32 @@ pytestmark = pytest.mark.leaves_home
 
 
 @pytest.mark.usefixtures("no_stray_windows")
-def test_a_project_goes_from_nothing_to_the_agenda_by_its_one_button(opened: MainWindow, hands: SimulatedUser) -> None:
-    app = opened.context.opened
+def test_a_project_goes_from_nothing_to_the_agenda_by_its_one_button(
+    demo_window: MainWindow, user: SimulatedUser
+) -> None:
+    app = demo_window.context.opened
     existing = next(row for row in app.service(ProjectsService).projects() if row.title.startswith("Réemploi"))
-    opened.show_page("projects")
-    settle(opened)
-    page = opened.current_page()
+    demo_window.show_page("projects")
+    settle(demo_window)
+    page = demo_window.current_page()
     assert isinstance(page, ProjectsPage)
-    assert opened.header.tab("network").isChecked()
+    assert demo_window.header.tab("network").isChecked()
 
     def typed(*texts: str) -> None:
         assert page.editor is not None
         for key, text in zip(page.editor.form.fields, texts, strict=False):
-            hands.type(text, into=page.editor.form.fields[key].control)
+            user.type(text, into=page.editor.form.fields[key].control)
             if QApplication.activePopupWidget() is not None:
-                hands.press("Down", "Return")
-        hands.press("Ctrl+Return")
+                user.press("Down", "Return")
+        user.press("Ctrl+Return")
         assert not page.is_editing, page.editor.form.get_raw_input()
 
     def go_on(expected: str) -> None:
         assert (page.view.main.text(), page.view.main.hasFocus()) == (expected, True)
-        hands.press("Space")
+        user.press("Space")
 
-    opened.new_record()
-    settle(opened)
+    demo_window.new_record()
+    settle(demo_window)
     typed("Hydra", existing.carrier, existing.call_title, "")
     go_on("Déclarer recevable")
     go_on("Désigner les rapporteurs")
@@ -77,36 +79,36 @@ def test_a_project_goes_from_nothing_to_the_agenda_by_its_one_button(opened: Mai
     )
 
 
-def test_a_step_that_is_not_due_says_what_comes_first(opened: MainWindow) -> None:
+def test_a_step_that_is_not_due_says_what_comes_first(demo_window: MainWindow) -> None:
     messages: list[str] = []
-    opened.context.notify = lambda text, **_more: messages.append(text)  # type: ignore[method-assign]
+    demo_window.context.notify = lambda text, **_more: messages.append(text)  # type: ignore[method-assign]
     for begins, ask, expected in (
         ("Données", ProjectPageAction.MARKS, "recevable"),
         ("Jumeau", ProjectPageAction.MARKS, "a voté"),
         ("Place", ProjectPageAction.NEWS, "labellisé"),
     ):
-        page = show_project(opened, begins)
+        page = show_project(demo_window, begins)
         page.run_project_action(ask)
         assert (expected in messages.pop(), page.is_editing) == (True, False)
 
 
-def test_notifying_numbers_the_labels_and_opens_the_desk(opened: MainWindow, hands: SimulatedUser) -> None:
-    page = show_project(opened, "Jumeau")
+def test_notifying_numbers_the_labels_and_opens_the_desk(demo_window: MainWindow, user: SimulatedUser) -> None:
+    page = show_project(demo_window, "Jumeau")
     assert page.view.main.text() == "Envoyer l’avis"
-    hands.double_click(page.view.main)
-    settle(opened)
-    labels = [row.label for row in opened.context.opened.service(ProjectsService).projects() if row.label]
+    user.double_click(page.view.main)
+    settle(demo_window)
+    labels = [row.label for row in demo_window.context.opened.service(ProjectsService).projects() if row.label]
     assert [(label.number or "")[-3:] for label in labels] == ["001", "002", "003"]
-    (readers,) = (table for table in opened.current_page().findChildren(RowTableView) if table.isVisible())
+    (readers,) = (table for table in demo_window.current_page().findChildren(RowTableView) if table.isVisible())
     assert len(readers.shown_rows()) == 5
 
 
-def test_the_carrier_of_a_draft_is_found_again(opened: MainWindow, hands: SimulatedUser) -> None:
-    page = show_project(opened, "Données")
-    other = opened.context.opened.dues.payers()[0]
+def test_the_carrier_of_a_draft_is_found_again(demo_window: MainWindow, user: SimulatedUser) -> None:
+    page = show_project(demo_window, "Données")
+    other = demo_window.context.opened.dues.payers()[0]
     for is_again in (False, True):
         page.edit_record()
-        settle(opened)
+        settle(demo_window)
         assert page.editor is not None
         if not is_again:
             page.editor.form.fields["carrier_id"].control.set_value(other.party_id)  # type: ignore[attr-defined]
@@ -115,37 +117,41 @@ def test_the_carrier_of_a_draft_is_found_again(opened: MainWindow, hands: Simula
         page.leave_editor()
 
 
-def test_the_rules_are_typed_and_a_wrong_floor_is_said_at_its_field(opened: MainWindow, hands: SimulatedUser) -> None:
-    opened.go_to(LabelRulesRoute())
-    settle(opened)
-    page = opened.current_page()
+def test_the_rules_are_typed_and_a_wrong_floor_is_said_at_its_field(
+    demo_window: MainWindow, user: SimulatedUser
+) -> None:
+    demo_window.go_to(LabelRulesRoute())
+    settle(demo_window)
+    page = demo_window.current_page()
     assert isinstance(page, ProjectsPage)
     assert page.editor is not None
     for text, wrong in (("3,8", ("reserves_from",)), ("3,25", ())):
         page.editor.form.focus("reserves_from")
-        hands.type(text)
-        hands.press("Ctrl+Return")
+        user.type(text)
+        user.press("Ctrl+Return")
         assert page.editor.form.invalid_keys() == wrong
-    assert opened.context.opened.service(ProjectsService).rules().grid.floors == (350, 325, 200)
+    assert demo_window.context.opened.service(ProjectsService).rules().grid.floors == (350, 325, 200)
 
 
 @pytest.mark.usefixtures("no_stray_windows")
 def test_the_member_that_the_arrows_came_to_is_taken_on_leaving_the_field(
-    opened: MainWindow, hands: SimulatedUser
+    demo_window: MainWindow, user: SimulatedUser
 ) -> None:
-    page = show_project(opened, "Données")
-    opened.new_record()
-    settle(opened)
+    page = show_project(demo_window, "Données")
+    demo_window.new_record()
+    settle(demo_window)
     assert page.editor is not None
     field = page.editor.form.fields["carrier_id"].control
-    hands.type("e", into=field)
-    hands.press("Down", "Down", "Tab")
-    (chosen,) = (payer for payer in opened.context.opened.dues.payers() if format_payer_label(payer) == field.text())
+    user.type("e", into=field)
+    user.press("Down", "Down", "Tab")
+    (chosen,) = (
+        payer for payer in demo_window.context.opened.dues.payers() if format_payer_label(payer) == field.text()
+    )
     assert (page.editor.form.value("carrier_id"), page.editor.form.invalid_keys()) == (chosen.party_id, ())
 
 
-def test_the_search_finds_a_project_and_a_charter(opened: MainWindow) -> None:
-    app = opened.context.opened
+def test_the_search_finds_a_project_and_a_charter(demo_window: MainWindow) -> None:
+    app = demo_window.context.opened
     app.search.update_index()
     existing = app.service(ProjectsService).projects()[0]
     assert app.search.search_index(existing.title, group=SearchGroup.WORKS).results[0].route == ProjectRoute(
@@ -157,10 +163,10 @@ def test_the_search_finds_a_project_and_a_charter(opened: MainWindow) -> None:
     )
 
 
-def test_an_adjourned_project_is_presented_again_once_its_call_has_closed(opened: MainWindow) -> None:
+def test_an_adjourned_project_is_presented_again_once_its_call_has_closed(demo_window: MainWindow) -> None:
     (row,) = (
         row
-        for row in opened.context.opened.service(ProjectsService).projects()
+        for row in demo_window.context.opened.service(ProjectsService).projects()
         if row.current_opinion and row.current_opinion.is_given and row.current_opinion.opinion is Opinion.ADJOURNED
     )
     assert row.current_opinion is not None
@@ -171,8 +177,8 @@ def test_an_adjourned_project_is_presented_again_once_its_call_has_closed(opened
     ]
 
 
-def test_presences_noted_beforehand_reach_the_sitting_by_one_key(opened: MainWindow, hands: SimulatedUser) -> None:
-    app = opened.context.opened
+def test_presences_noted_beforehand_reach_the_sitting_by_one_key(demo_window: MainWindow, user: SimulatedUser) -> None:
+    app = demo_window.context.opened
     meeting = next(
         row.current_opinion.meeting_id
         for row in app.service(ProjectsService).projects()
@@ -182,19 +188,19 @@ def test_presences_noted_beforehand_reach_the_sitting_by_one_key(opened: MainWin
     app.meetings.record_presences(
         noted, RecordPresence(meeting_id=meeting, party_id=1, presence=AttendanceStatus.PRESENT)
     )
-    opened.go_to(LiveMeetingRoute(meeting))
-    settle(opened)
-    page = opened.findChild(LiveMeetingPage)
+    demo_window.go_to(LiveMeetingRoute(meeting))
+    settle(demo_window)
+    page = demo_window.findChild(LiveMeetingPage)
     assert page is not None
     page.opening.check_in_button.setFocus()
-    hands.press("Return")
-    settle(opened)
+    user.press("Return")
+    settle(demo_window)
     assert app.live_meeting.snapshot(meeting).present.keys() == set(noted)
     assert (page.opening.premarked_strip.isHidden(), page.opening.open.isEnabled()) == (True, True)
-    assert page.presence.check_in.isAncestorOf(opened.focusWidget())
+    assert page.presence.check_in.isAncestorOf(demo_window.focusWidget())
 
 
-def _create_project(window: MainWindow, hands: SimulatedUser, **texts: str) -> ProjectsPage:
+def _create_project(window: MainWindow, user: SimulatedUser, **texts: str) -> ProjectsPage:
     page = show_project(window, "Données")
     window.new_record()
     settle(window)
@@ -203,40 +209,42 @@ def _create_project(window: MainWindow, hands: SimulatedUser, **texts: str) -> P
     form.fields["carrier_id"].control.set_value(page.view.project.carrier_id)
     for key, text in {"title": "Hydra", **texts}.items():
         form.fields[key].control.setText(text)
-    hands.press("Ctrl+Return")
+    user.press("Ctrl+Return")
     assert not page.is_editing
     return page
 
 
 def test_a_project_without_a_call_goes_to_a_new_committee_that_asks_who_sits(
-    opened: MainWindow, hands: SimulatedUser
+    demo_window: MainWindow, user: SimulatedUser
 ) -> None:
-    app = opened.context.opened
+    app = demo_window.context.opened
     body_id = app.committees.save_committee(SaveCommittee(kind=CommitteeKind.COMMITTEE, name="Jury"))
-    page = _create_project(opened, hands)
+    page = _create_project(demo_window, user)
     assert (page.view.project.days, page.view.project.due_on) == (None, None)
     for action in (ProjectPageAction.ADMIT, ProjectPageAction.SCHEDULE):
         page.run_project_action(action)
-        settle(opened)
+        settle(demo_window)
     form = page.editor.form
     assert not form.fields["members"].isVisible(), "the usual committee has its members"
     for key, value in (("meeting_id", None), ("body_id", body_id)):
         form.fields[key].control.setCurrentIndex(form.fields[key].control.findData(value))
     form.fields["held_on"].control.set_value(app.today + timedelta(days=7))
-    hands.press("Ctrl+Return")
+    user.press("Ctrl+Return")
     assert form.invalid_keys() == ("members",)
     known = app.committees.person_choices()[0]
     form.fields["members"].control.set_value((known.name, "Inès Experte"))
-    hands.press("Ctrl+Return")
+    user.press("Ctrl+Return")
     assert {seat.person for seat in app.committees.mandates(body_id)} == {known.name, "Inès Experte"}
     assert "appel" not in page.view.project.current_opinion.voted_text
     app.undo()
     assert app.committees.mandates(body_id) == ()
 
 
-def test_a_label_already_given_is_noted_in_one_form_then_followed_up(opened: MainWindow, hands: SimulatedUser) -> None:
-    app = opened.context.opened
-    page = _create_project(opened, hands, granted_on=f"{app.today:%d/%m/%Y}")
+def test_a_label_already_given_is_noted_in_one_form_then_followed_up(
+    demo_window: MainWindow, user: SimulatedUser
+) -> None:
+    app = demo_window.context.opened
+    page = _create_project(demo_window, user, granted_on=f"{app.today:%d/%m/%Y}")
     project = page.view.project
     assert (project.stage, project.labelled_on) == (ProjectStage.FOLLOWED, app.today)
     with app.store.read() as unit:
@@ -244,6 +252,6 @@ def test_a_label_already_given_is_noted_in_one_form_then_followed_up(opened: Mai
     letters = app.service(ProjectsService).build_news_requests(project.id)
     assert letters.build_extra_values(letters.addressees[0])["project_call"] == ""
     page.run_project_action(ProjectPageAction.NEWS)
-    settle(opened)
-    hands.press("Ctrl+Return")
+    settle(demo_window)
+    user.press("Ctrl+Return")
     assert len(page.view.project.follow_ups) == 1

@@ -37,13 +37,13 @@ def shown(window: MainWindow) -> ReportPage:
 
 
 @pytest.fixture
-def page(opened: MainWindow) -> ReportPage:
+def page(demo_window: MainWindow) -> ReportPage:
     """Open the report on its figures."""
-    opened.go_to(YearReportRoute())
-    page = shown(opened)
+    demo_window.go_to(YearReportRoute())
+    page = shown(demo_window)
     page.head.views.choose("figures")
     page.cards.tiles["members"].setFocus()
-    return shown(opened)
+    return shown(demo_window)
 
 
 def choose(menu: QMenu, prefix: str) -> None:
@@ -51,86 +51,86 @@ def choose(menu: QMenu, prefix: str) -> None:
     menu.deleteLater()
 
 
-def test_it_is_reached_from_its_sub_tab_and_from_the_agenda(opened: MainWindow, hands: SimulatedUser) -> None:
-    opened.show_page("report")
-    assert shown(opened).detail is not None
-    app = get_app(opened)
+def test_it_is_reached_from_its_sub_tab_and_from_the_agenda(demo_window: MainWindow, user: SimulatedUser) -> None:
+    demo_window.show_page("report")
+    assert shown(demo_window).detail is not None
+    app = get_app(demo_window)
     held = next(row for row in app.meetings.meetings() if "AGO" in row.reference and row.is_past)
-    opened.go_to(MeetingRoute(held.id))
-    settle(opened)
+    demo_window.go_to(MeetingRoute(held.id))
+    settle(demo_window)
     item = next(row for row in app.meetings.detail(held.id).agenda if row.subject is AgendaSubject.ACTIVITY)
-    choose(opened.current_page().view.agenda.items.build_item_menu(item), "Ouvrir le rapport d’activité")  # type: ignore[attr-defined]
-    head = shown(opened).head
+    choose(demo_window.current_page().view.agenda.items.build_item_menu(item), "Ouvrir le rapport d’activité")  # type: ignore[attr-defined]
+    head = shown(demo_window).head
     assert (head.title.text(), head.pill.text.split()[0]) == (f"Rapport d’activité {held.held_on.year - 1}", "Approuvé")
 
 
 def test_the_keyboard_opens_the_rows_of_a_figure_and_one_of_them(
-    opened: MainWindow, page: ReportPage, hands: SimulatedUser
+    demo_window: MainWindow, page: ReportPage, user: SimulatedUser
 ) -> None:
     assert page.detail is not None
     kinds = page.detail.report.get_card_figures(ReportCard.KINDS)
     lines = page.cards.cards[ReportCard.KINDS].lines
-    hands.press(*["Tab"] * 6, "Return", "Down")
+    user.press(*["Tab"] * 6, "Return", "Down")
     assert (page.key, lines.hasFocus()) == (kinds[1].key, True)
     assert page.panel.table is not None
     assert sum(row.value for row in page.panel.table.shown_rows()) == kinds[1].value
-    hands.press("Return", "Esc")
+    user.press("Return", "Esc")
     assert (page.panel.isVisible(), lines.hasFocus()) == (False, True)
-    hands.press("Return", "Return", "Return")
-    assert isinstance(opened.current_page(), EventsPage)
+    user.press("Return", "Return", "Return")
+    assert isinstance(demo_window.current_page(), EventsPage)
 
 
-def test_escape_keeps_the_typed_sentence(page: ReportPage, hands: SimulatedUser) -> None:
+def test_escape_keeps_the_typed_sentence(page: ReportPage, user: SimulatedUser) -> None:
     card = page.cards.cards[ReportCard.KINDS]
     card.lines.setFocus()
-    hands.press("F2", "Ctrl+A")
-    hands.type("Oui")
-    hands.press("Esc")
+    user.press("F2", "Ctrl+A")
+    user.type("Oui")
+    user.press("Esc")
     assert page.detail is not None
     assert page.detail.report.sentences[ReportCard.KINDS] == ("Oui", True)
     assert card.sentence.pencil.hasFocus()
 
 
-def test_a_sentence_is_typed_kept_given_up_and_proposed_again(page: ReportPage, hands: SimulatedUser) -> None:
+def test_a_sentence_is_typed_kept_given_up_and_proposed_again(page: ReportPage, user: SimulatedUser) -> None:
     card = page.cards.cards[ReportCard.KINDS]
     proposed = card.sentence.text_label.text()
     card.lines.setFocus()
-    hands.press("F2", "Ctrl+A")
-    hands.type("Oui")
-    hands.press("Return", "F2")
-    hands.type(" non")
-    hands.press("Tab", "Tab", "Space")  # « Effacer la saisie »
+    user.press("F2", "Ctrl+A")
+    user.type("Oui")
+    user.press("Return", "F2")
+    user.type(" non")
+    user.press("Tab", "Tab", "Space")  # « Effacer la saisie »
     assert (card.sentence.text_label.text(), card.sentence.pencil.hasFocus()) == ("Oui", True)
-    hands.press("F2")
+    user.press("F2")
     card.sentence.field.text.setPlainText("a" * 601)
-    hands.press("Return")
+    user.press("Return")
     assert card.sentence.field.foot.isVisible()
     card.sentence.field.text.setPlainText("Oui !")
-    hands.click(page.cards.tiles["jobs"])
+    user.click(page.cards.tiles["jobs"])
     assert page.detail is not None
     assert page.detail.report.sentences[ReportCard.KINDS] == ("Oui !", True)
     card.sentence.start_editing()
-    hands.type("!")
+    user.type("!")
     theirs = SaveReportSentence(year=page.detail.report.year, card=ReportCard.KINDS, text="De Basile")
     page.context.opened.reports.save_sentence(theirs)
-    hands.press("Return")
-    hands.click(page.cards.tiles["jobs"])
+    user.press("Return")
+    user.click(page.cards.tiles["jobs"])
     assert (card.sentence.text_label.text(), card.sentence.field.foot.isVisible()) == ("De Basile", True)
     card.sentence.start_editing()
-    hands.press("Return")
+    user.press("Return")
     assert card.sentence.text_label.text() == "Oui !!"
     card.sentence.start_editing()
-    hands.press("Tab", "Space")
+    user.press("Tab", "Space")
     assert card.sentence.text_label.text() == proposed
 
 
 def test_joined_it_is_frozen_tells_what_changed_and_is_made_again(
-    opened: MainWindow, page: ReportPage, hands: SimulatedUser
+    demo_window: MainWindow, page: ReportPage, user: SimulatedUser
 ) -> None:
-    app = get_app(opened)
+    app = get_app(demo_window)
     head = page.head
-    opened.context.ask = lambda *_question, **_options: True
-    hands.double_click(head.attach_button)
+    demo_window.context.ask = lambda *_question, **_options: True
+    user.double_click(head.attach_button)
     assert (head.pill.text.split()[0], head.attach_button.isVisible()) == ("Finalisé", False)
     assert [document.title for document in app.meetings.detail(assembly(app)).documents if document.digest] == [
         "Rapport d’activité"
@@ -138,19 +138,19 @@ def test_joined_it_is_frozen_tells_what_changed_and_is_made_again(
     assert page.detail is not None
     events = page.cards.tiles["events"].figure.whole_text()
     app.events.cancel_event(page.detail.lines["events"][0].lead_id or 0)
-    hands.wait()
+    user.wait()
     assert page.cards.tiles["events"].figure.whole_text() == events
-    hands.click(head.changed)
-    opened.resize(911, 512)
-    walk(opened)
-    hands.click(page.cards.tiles["events"])
+    user.click(head.changed)
+    demo_window.resize(911, 512)
+    walk(demo_window)
+    user.click(page.cards.tiles["events"])
     assert f"{int(events) - 1}." in page.panel.today.text()
     choose(page.build_more_menu(page.detail), "Créer une nouvelle version")
-    hands.wait()
+    user.wait()
     assert (head.pill.text, page.cards.tiles["events"].figure.whole_text()) == ("Brouillon", str(int(events) - 1))
-    walk(opened)
+    walk(demo_window)
     choose(page.build_years_menu(page.detail), "Version 1")
-    hands.wait()
+    user.wait()
     assert page.cards.tiles["events"].figure.whole_text() == events
 
 
@@ -161,96 +161,96 @@ def _export(page: ReportPage, choice: str) -> None:
 
 
 def test_its_papers_are_shown_and_those_who_never_came_are_written_to(
-    opened: MainWindow, page: ReportPage, tmp_path: Path
+    demo_window: MainWindow, page: ReportPage, tmp_path: Path
 ) -> None:
-    opened.context.ask_save = lambda *_args: tmp_path / "bilan.xlsx"
+    demo_window.context.ask_save = lambda *_args: tmp_path / "bilan.xlsx"
     _export(page, "Les chiffres, pour Excel")
     page.show_pdf()
-    settle(opened)
+    settle(demo_window)
     preview_shown().reject()
     assert (tmp_path / "bilan.xlsx").is_file()
-    page.show_year(get_app(opened).today.year - 6)
-    settle(opened)
+    page.show_year(get_app(demo_window).today.year - 6)
+    settle(demo_window)
     assert page.cards.empty.isVisible()
     assert {tile.figure.whole_text() for tile in page.cards.tiles.values()} == {NOTHING}
-    page.show_year(get_app(opened).today.year - 1)
-    settle(opened)
+    page.show_year(get_app(demo_window).today.year - 1)
+    settle(demo_window)
     page.cards.cards[ReportCard.COMERS].link.click()
-    settle(opened)
-    assert isinstance(opened.current_page(), MailComposerPage)
+    settle(demo_window)
+    assert isinstance(demo_window.current_page(), MailComposerPage)
 
 
-def test_the_tile_of_the_hours_stays_only_in_a_frozen_report_while_volunteering_is_off(opened: MainWindow) -> None:
-    app = get_app(opened)
+def test_the_tile_of_the_hours_stays_only_in_a_frozen_report_while_volunteering_is_off(demo_window: MainWindow) -> None:
+    app = get_app(demo_window)
     year = app.reports.reporting_year()
     if app.reports.report(year).frozen_on is None:
         app.reports.freeze(year)
     app.association.set_feature_enabled("volunteering", False)
-    settle(opened)
-    opened.go_to(YearReportRoute())
-    page = shown(opened)
+    settle(demo_window)
+    demo_window.go_to(YearReportRoute())
+    page = shown(demo_window)
     page.head.views.choose("figures")
     hours = page.findChild(ReportCardGrid).tiles["hours"]
     hours.click()
     assert hours.isVisible()
     assert not page.findChild(DrillDownPanel).open_button.isVisible()
     app.reports.start_new_version(year)
-    settle(opened)
+    settle(demo_window)
     assert not hours.isVisible()
 
 
 def test_a_chapter_just_typed_is_in_the_word_file_with_its_photo(
-    opened: MainWindow, hands: SimulatedUser, tmp_path: Path
+    demo_window: MainWindow, user: SimulatedUser, tmp_path: Path
 ) -> None:
-    opened.go_to(YearReportRoute())
-    page = shown(opened)
+    demo_window.go_to(YearReportRoute())
+    page = shown(demo_window)
     Image.new("RGB", (90, 60)).save(tmp_path / "photo.png")
-    opened.context.ask_open = lambda *_args: tmp_path / "photo.png"
-    opened.context.ask_save = lambda *_args: tmp_path / "rapport.docx"
-    hands.click(page.editor.add_button)
-    hands.type("Cap")
-    hands.press("Return")
-    hands.type("Oui")
-    hands.click(page.editor.photo_button)
+    demo_window.context.ask_open = lambda *_args: tmp_path / "photo.png"
+    demo_window.context.ask_save = lambda *_args: tmp_path / "rapport.docx"
+    user.click(page.editor.add_button)
+    user.type("Cap")
+    user.press("Return")
+    user.type("Oui")
+    user.click(page.editor.photo_button)
     (line,) = page.editor.photo_lines.values()
-    hands.click(line.caption)
-    hands.type("Vue")
+    user.click(line.caption)
+    user.type("Vue")
     page.editor.text.setFocus()
-    hands.type(" !")
+    user.type(" !")
     _export(page, "Le rapport, pour Word")
-    settle(opened)
+    settle(demo_window)
     paragraphs = [paragraph.text for paragraph in docx.Document(str(tmp_path / "rapport.docx")).paragraphs]
     assert paragraphs[paragraphs.index("Cap") :][:4] == ["Cap", "Oui !", "", "Vue"]
-    assert not [name for name in opened.context.drafts.names() if name.startswith("report:")]
+    assert not [name for name in demo_window.context.drafts.names() if name.startswith("report:")]
 
 
-def test_a_chapter_is_left_out_of_the_report_with_its_check_box(opened: MainWindow) -> None:
-    opened.go_to(YearReportRoute())
-    shown(opened).editor.included.click()
-    settle(opened)
-    service = get_app(opened).reports
+def test_a_chapter_is_left_out_of_the_report_with_its_check_box(demo_window: MainWindow) -> None:
+    demo_window.go_to(YearReportRoute())
+    shown(demo_window).editor.included.click()
+    settle(demo_window)
+    service = get_app(demo_window).reports
     first_chapter = service.chapters(service.report(service.reporting_year()))[0]
     assert not first_chapter.is_included
 
 
-def test_the_text_of_a_chapter_does_not_look_read_only(opened: MainWindow) -> None:
-    opened.go_to(YearReportRoute())
-    image = shown(opened).editor.text.grab().toImage()
-    assert image.pixelColor(image.width() // 2, image.height() - 4) == opened.context.theme.color("surface")
+def test_the_text_of_a_chapter_does_not_look_read_only(demo_window: MainWindow) -> None:
+    demo_window.go_to(YearReportRoute())
+    image = shown(demo_window).editor.text.grab().toImage()
+    assert image.pixelColor(image.width() // 2, image.height() - 4) == demo_window.context.theme.color("surface")
 
 
 def test_a_chapter_changed_by_a_colleague_keeps_both_texts_until_one_is_chosen(
-    opened: MainWindow, hands: SimulatedUser
+    demo_window: MainWindow, user: SimulatedUser
 ) -> None:
-    opened.go_to(YearReportRoute())
-    editor = shown(opened).editor
-    service = get_app(opened).reports
+    demo_window.go_to(YearReportRoute())
+    editor = shown(demo_window).editor
+    service = get_app(demo_window).reports
     report = service.report(service.reporting_year())
     editor.text.selectAll()
     editor.text.insertPlainText("De moi")
     service.save_chapter(SaveReportChapter(year=report.year, key="president", text="De Basile"))
     editor.save_pending()
-    settle(opened)
+    settle(demo_window)
     assert (editor.text.markdown(), service.chapters(report)[0].text) == ("De moi", "De Basile")
-    hands.click(editor.keep_button)
+    user.click(editor.keep_button)
     assert (editor.conflict_bar.isVisible(), service.chapters(report)[0].text) == (False, "De moi")

@@ -16,10 +16,10 @@ pytestmark = pytest.mark.leaves_home
 
 
 @pytest.fixture
-def typo(opened: MainWindow) -> tuple[str, str]:
+def typo(demo_window: MainWindow) -> tuple[str, str]:
     """Return a search term with one letter missing, and the payer name it should match."""
-    assert opened.context.app is not None
-    payers = opened.context.app.dues.payers()
+    assert demo_window.context.app is not None
+    payers = demo_window.context.app.dues.payers()
     for payer in payers:
         typed = payer.name.split()[0].lower()
         typed = typed[:3] + typed[4:]
@@ -45,18 +45,18 @@ def offered(page: QWidget) -> list[QPushButton]:
 
 @pytest.mark.parametrize("route", [MembersRoute(), DuesRoute()], ids=["members", "dues"])
 def test_a_list_without_a_result_offers_the_nearest_names(
-    opened: MainWindow, hands: SimulatedUser, typo: tuple[str, str], route: Route
+    demo_window: MainWindow, user: SimulatedUser, typo: tuple[str, str], route: Route
 ) -> None:
     typed, name = typo
-    opened.go_to(route)
-    settle(opened)
-    page = opened.current_page()
+    demo_window.go_to(route)
+    settle(demo_window)
+    page = demo_window.current_page()
     search = page.search_field()  # type: ignore[attr-defined]
-    hands.type(typed, into=search)
+    user.type(typed, into=search)
     names = offered(page)
     assert name in [widget.text() for widget in names]
     assert_no_cut_text(page)
-    hands.click(next(widget for widget in names if widget.text() == name))
+    user.click(next(widget for widget in names if widget.text() == name))
     assert search.text() == name
     assert not [
         widget for widget in page.findChildren(QLabel) if widget.isVisible() and "Noms proches" in widget.text()
@@ -64,29 +64,29 @@ def test_a_list_without_a_result_offers_the_nearest_names(
 
 
 def test_the_search_over_everything_says_that_a_name_is_only_near(
-    opened: MainWindow, hands: SimulatedUser, typo: tuple[str, str]
+    demo_window: MainWindow, user: SimulatedUser, typo: tuple[str, str]
 ) -> None:
     typed, name = typo
-    hands.press("Ctrl+K")
-    hands.type(typed)
-    palette = opened.search_palette
+    user.press("Ctrl+K")
+    user.type(typed)
+    palette = demo_window.search_palette
     assert palette is not None
     assert name in [hit.title.text for hit in palette.results_view.hits]
     assert palette.message.isVisible()
     assert palette.message.text().startswith(f"Aucun résultat pour «\u00a0{typed}\u00a0». Voici")
-    opened.find_everywhere(name)
+    demo_window.find_everywhere(name)
     assert (palette.results_view.hits[0].title.text, palette.message.isVisible()) == (name, False)
 
 
 def test_a_member_is_found_by_somebody_who_belongs_to_it_and_nobody_is_said(
-    opened: MainWindow, hands: SimulatedUser
+    demo_window: MainWindow, user: SimulatedUser
 ) -> None:
     """One knows people, not firms: « gaillard » found nobody, and nothing said so."""
-    assert opened.context.app is not None
-    payer = next(row for row in opened.context.app.dues.payers() if row.people)
+    assert demo_window.context.app is not None
+    payer = next(row for row in demo_window.context.app.dues.payers() if row.people)
     person = payer.people[0]
     field = build_payer_picker()
-    field.set_choices(map(describe_payer, opened.context.app.dues.payers()))
+    field.set_choices(map(describe_payer, demo_window.context.app.dues.payers()))
     field.insert(person)
     assert field.suggestions.stringList()[0] == f"{person} — {payer.name} · {payer.number}"
     field.insert("xyzxyzxyz")

@@ -16,19 +16,19 @@ from tests.helpers.ui.windows import settle
 pytestmark = pytest.mark.leaves_home
 
 
-def test_switching_a_feature_off_removes_its_results_and_commands_at_once(opened: MainWindow) -> None:
-    app = opened.context.opened
-    palette = ask(opened, "charte")
+def test_switching_a_feature_off_removes_its_results_and_commands_at_once(demo_window: MainWindow) -> None:
+    app = demo_window.context.opened
+    palette = ask(demo_window, "charte")
     assert titles(palette, SearchGroup.WORKS)
     assert titles(palette, SearchGroup.ACTIONS)
     palette.hide()
     app.association.set_feature_enabled("charters", False)
-    settle(opened)
-    opened.find_everywhere()
-    assert opened.search_palette is not None
-    before_indexing = opened.search_palette.controller.build_results("charte", None).counts
+    settle(demo_window)
+    demo_window.find_everywhere()
+    assert demo_window.search_palette is not None
+    before_indexing = demo_window.search_palette.controller.build_results("charte", None).counts
     assert not before_indexing.keys() & {SearchGroup.WORKS, SearchGroup.ACTIONS}
-    palette = ask(opened, "charte")
+    palette = ask(demo_window, "charte")
     assert not titles(palette, SearchGroup.WORKS)
     assert not titles(palette, SearchGroup.ACTIONS)
 

@@ -27,19 +27,19 @@ RGB = QImage.Format.Format_RGB32
 
 
 @long_timeout
-def test_the_right_answer_is_among_the_first_three(window: MainWindow, home: Path, hands: SimulatedUser) -> None:
+def test_the_right_answer_is_among_the_first_three(window: MainWindow, home: Path, user: SimulatedUser) -> None:
     file = home / "archive.secretariat"
     write_archive(file, members=rounds(200, 5_000), years=rounds(2, 20))
     window.open_target(str(file))
     settle(window)
-    hands.press("Ctrl+K")
+    user.press("Ctrl+K")
     palette = window.search_palette
     missed = {}
     assert palette is not None
     for question, answer in QUESTIONS:
         by_hand = rounds(0, len(question))
         palette.field.setText(question[by_hand:])
-        hands.type(question[:by_hand])
+        user.type(question[:by_hand])
         first = [" ".join(f"{hit.title.text} / {hit.detail.text}".split()) for hit in palette.results_view.hits[:3]]
         if not any(answer in result for result in first):
             missed[question] = first

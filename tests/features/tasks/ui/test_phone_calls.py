@@ -34,89 +34,94 @@ def shown_member(window: MainWindow) -> int:
     return row.id
 
 
-def test_a_prospect_is_typed_on_the_first_screen_and_called_so(opened: MainWindow, hands: SimulatedUser) -> None:
-    opened.go_to(NewMemberRoute(phone="04 65 71 00 99", is_prospect=True))
-    settle(opened)
-    page = opened.current_page()
+def test_a_prospect_is_typed_on_the_first_screen_and_called_so(demo_window: MainWindow, user: SimulatedUser) -> None:
+    demo_window.go_to(NewMemberRoute(phone="04 65 71 00 99", is_prospect=True))
+    settle(demo_window)
+    page = demo_window.current_page()
     editor = page.editing.editor
     assert (editor.title.text(), editor.record.text()) == ("Nouveau prospect", "Créer le prospect")
     for key in ("name", "phone", "rep_last_name", "notes"):
         assert not editor.form.fields[key].control.visibleRegion().isEmpty(), key
-    hands.type("Lumen")
+    user.type("Lumen")
     editor.form.fields["rep_last_name"].control.setText("Roy")
-    hands.press("Ctrl+Return")
-    settle(opened)
+    user.press("Ctrl+Return")
+    settle(demo_window)
     row = page.view.current_row()
     assert (row.name, row.state, row.phone) == ("Lumen", State.PROSPECT, "+33465710099")
     assert [contact.last_name for contact in page.app.members.member(row.id).contacts] == ["Roy"]
-    assert "Prospect Lumen ajouté" in [label.text() for label in opened.overlay.notice.findChildren(QLabel)]
+    assert "Prospect Lumen ajouté" in [label.text() for label in demo_window.overlay.notice.findChildren(QLabel)]
     assert " candidats et 1 prospect" in " ".join(format_print_summary(page.view.shown_rows())[0].split())
     assert cell_values.format_dues_cell(row, "EUR") == "adhésion non demandée"
     assert page.view.visualRect(page.view.currentIndex()).bottom() < page.view.height() * 2 / 3, "not under the message"
     page.go_to(ApplicantsRoute())
-    settle(opened)
+    settle(demo_window)
     assert {member.state for member in page.view.shown_rows()} == {State.CANDIDATE}
 
 
 def test_the_record_in_hand_answers_the_words_of_users(
-    opened: MainWindow, hands: SimulatedUser, tmp_path: Path
+    demo_window: MainWindow, user: SimulatedUser, tmp_path: Path
 ) -> None:
-    assert titles(ask(opened, "deces"), SearchGroup.ACTIONS) == [
+    assert titles(ask(demo_window, "deces"), SearchGroup.ACTIONS) == [
         "Décès d’un contact",
         "Changer l’état d’un adhérent",
     ]
-    opened.search_palette.dismiss()
-    party_id = shown_member(opened)
+    demo_window.search_palette.dismiss()
+    party_id = shown_member(demo_window)
     for text in ("demission", "radier"):
-        assert ask(opened, text).results_view.hits[0].title.text == "Changer l’état", text
-    hands.press("Return")
+        assert ask(demo_window, text).results_view.hits[0].title.text == "Changer l’état", text
+    user.press("Return")
     state = QApplication.activeModalWidget().form.fields["state"].control
     assert (state.value(), state.hasFocus()) == (None, True), "nothing grave is chosen for the user"
-    before = get_app(opened).history()
-    hands.press("Ctrl+Return")
-    assert (QApplication.activeModalWidget().form.invalid_keys(), get_app(opened).history()) == (("state",), before)
-    hands.press("Escape")
+    before = get_app(demo_window).history()
+    user.press("Ctrl+Return")
+    assert (QApplication.activeModalWidget().form.invalid_keys(), get_app(demo_window).history()) == (
+        ("state",),
+        before,
+    )
+    user.press("Escape")
     (file := tmp_path / "plan.txt").write_text("Stand 12", encoding="utf-8")
-    opened.context.ask_open = lambda *_args: file
-    ask(opened, "joindre")
-    hands.press("Return")
-    settle(opened)
-    journal = get_app(opened).overview.load_record(party_id).journal
+    demo_window.context.ask_open = lambda *_args: file
+    ask(demo_window, "joindre")
+    user.press("Return")
+    settle(demo_window)
+    journal = get_app(demo_window).overview.load_record(party_id).journal
     assert "plan.txt" in [attachment.name for line in journal for attachment in line.files]
 
 
-def test_a_death_at_a_firm_is_that_of_a_contact(opened: MainWindow, hands: SimulatedUser, qtbot: Any) -> None:
-    app = get_app(opened)
+def test_a_death_at_a_firm_is_that_of_a_contact(demo_window: MainWindow, user: SimulatedUser, qtbot: Any) -> None:
+    app = get_app(demo_window)
     firm = next(
         member for member in app.overview.rows() if member.kind is PartyKind.ORGANISATION and member.representative
     )
-    opened.go_to(MemberRoute(firm.id))
-    page = opened.current_page()
-    until(opened, lambda: page.member is not None and page.member.detail.id == firm.id, qtbot)
+    demo_window.go_to(MemberRoute(firm.id))
+    page = demo_window.current_page()
+    until(demo_window, lambda: page.member is not None and page.member.detail.id == firm.id, qtbot)
     she = next(contact for contact in page.member.detail.contacts if contact.is_present(app.today))
     for text in ("mort", "deces"):
-        action_titles = titles(ask(opened, text), SearchGroup.ACTIONS)
+        action_titles = titles(ask(demo_window, text), SearchGroup.ACTIONS)
         assert (action_titles[0], "Changer l’état" in action_titles) == (
             f"Décès d’un contact\xa0: {she.name}",
             False,
         )
-    hands.press("Return")
-    until(opened, lambda: QApplication.activeModalWidget() is not None, qtbot)
-    hands.press("Ctrl+Return")
-    until(opened, lambda: app.history(limit=1)[0].label == f"Décès de {she.name} enregistré", qtbot)
+    user.press("Return")
+    until(demo_window, lambda: QApplication.activeModalWidget() is not None, qtbot)
+    user.press("Ctrl+Return")
+    until(demo_window, lambda: app.history(limit=1)[0].label == f"Décès de {she.name} enregistré", qtbot)
     assert she.id not in [
         contact.id for contact in app.members.member(firm.id).contacts if contact.is_present(app.today)
     ]
 
 
 @pytest.mark.parametrize("is_wanted", [True, False])
-def test_what_is_promised_in_the_notes_of_a_record_is_a_task(opened: MainWindow, qtbot: Any, is_wanted: bool) -> None:
-    opened.go_to(NewMemberRoute(is_prospect=True))
-    app = get_app(opened)
-    page = opened.current_page()
+def test_what_is_promised_in_the_notes_of_a_record_is_a_task(
+    demo_window: MainWindow, qtbot: Any, is_wanted: bool
+) -> None:
+    demo_window.go_to(NewMemberRoute(is_prospect=True))
+    app = get_app(demo_window)
+    page = demo_window.current_page()
 
     def record(notes: str) -> list[str]:
-        until(opened, lambda: page.editing.is_open, qtbot)
+        until(demo_window, lambda: page.editing.is_open, qtbot)
         editor = page.editing.editor
         editor.form.fields["name"].control.setText("Lumen")
         editor.form.fields["notes"].control.setPlainText(notes)
@@ -124,7 +129,7 @@ def test_what_is_promised_in_the_notes_of_a_record_is_a_task(opened: MainWindow,
         if not is_wanted:
             editor.note_tasks.dismiss_button.click()
         editor.submit()
-        until(opened, lambda: not page.editing.is_open and page.view.current_row().name == "Lumen", qtbot)
+        until(demo_window, lambda: not page.editing.is_open and page.view.current_row().name == "Lumen", qtbot)
         return sorted(task.text for task in app.overview.load_record(page.view.current_row().id).tasks)
 
     assert record("Rappeler mercredi") == ["Rappeler Lumen"] * is_wanted
@@ -132,49 +137,49 @@ def test_what_is_promised_in_the_notes_of_a_record_is_a_task(opened: MainWindow,
     assert record("Rappeler mercredi. Envoyer le plan demain") == ["Envoyer le plan", "Rappeler Lumen"] * is_wanted
 
 
-def test_no_passage_scrolls_above_an_empty_panel(opened: MainWindow, hands: SimulatedUser) -> None:
-    palette = ask(opened, "demission")
+def test_no_passage_scrolls_above_an_empty_panel(demo_window: MainWindow, user: SimulatedUser) -> None:
+    palette = ask(demo_window, "demission")
     for _hit in palette.results_view.hits:
         text = palette.preview.text
         assert not text.isVisible() or text.height() < text.maximumHeight() or not text.verticalScrollBar().maximum()
-        hands.press("Down")
+        user.press("Down")
 
 
-def test_the_next_call_loses_neither_a_form_nor_the_call_before(opened: MainWindow, hands: SimulatedUser) -> None:
-    first = shown_member(opened)
-    page = opened.current_page()
+def test_the_next_call_loses_neither_a_form_nor_the_call_before(demo_window: MainWindow, user: SimulatedUser) -> None:
+    first = shown_member(demo_window)
+    page = demo_window.current_page()
     page.actions_.record_headcount()
-    hands.wait()
-    hands.type("37")
-    hands.press("Ctrl+K")
-    assert (QApplication.activeModalWidget(), opened.search_palette.isVisible()) == (None, True)
-    assert f"headcount:{first}" in opened.context.drafts.names()
-    opened.search_palette.dismiss()
-    opened.go_to(LogCallRoute(first))
-    opened.activateWindow()
-    hands.wait()
-    hands.type("Rappeler jeudi")
-    opened.go_to(MemberRoute(next(row.id for row in page.view.shown_rows() if row.id != first)))
-    settle(opened)
-    assert any("pas encore enregistrée" in label.text() for label in opened.overlay.notice.findChildren(QLabel))
+    user.wait()
+    user.type("37")
+    user.press("Ctrl+K")
+    assert (QApplication.activeModalWidget(), demo_window.search_palette.isVisible()) == (None, True)
+    assert f"headcount:{first}" in demo_window.context.drafts.names()
+    demo_window.search_palette.dismiss()
+    demo_window.go_to(LogCallRoute(first))
+    demo_window.activateWindow()
+    user.wait()
+    user.type("Rappeler jeudi")
+    demo_window.go_to(MemberRoute(next(row.id for row in page.view.shown_rows() if row.id != first)))
+    settle(demo_window)
+    assert any("pas encore enregistrée" in label.text() for label in demo_window.overlay.notice.findChildren(QLabel))
 
 
-def test_a_click_on_an_address_writes_to_that_address(opened: MainWindow) -> None:
-    app = get_app(opened)
-    party_id = shown_member(opened)
+def test_a_click_on_an_address_writes_to_that_address(demo_window: MainWindow) -> None:
+    app = get_app(demo_window)
+    party_id = shown_member(demo_window)
     version = app.members.member(party_id).version
     app.members.edit_member(EditMember(party_id=party_id, version=version, channel=Channel.PAPER))
-    settle(opened)
-    opened.current_page().inspector._mail.click()
-    settle(opened)
-    composer = opened.current_page()
+    settle(demo_window)
+    demo_window.current_page().inspector._mail.click()
+    settle(demo_window)
+    composer = demo_window.current_page()
     assert [composer.recipients.get_channels(recipient) for recipient in composer.list.table.shown_rows()] == [
         (Channel.EMAIL,)
     ]
 
 
-def test_checks_tell_that_a_shared_address_gets_one_email(opened: MainWindow) -> None:
-    app = get_app(opened)
+def test_checks_tell_that_a_shared_address_gets_one_email(demo_window: MainWindow) -> None:
+    app = get_app(demo_window)
     ids = tuple(
         app.members.add_member(
             AddMember(
@@ -190,34 +195,40 @@ def test_checks_tell_that_a_shared_address_gets_one_email(opened: MainWindow) ->
         (ids, "1 adresse partagée par plusieurs adhérents recevra un seul e-mail"),
         (ids[:1], "Un message par personne"),
     ):
-        opened.go_to(WriteToMembersRoute(chosen))
-        settle(opened)
-        assert opened.current_page().options.duplicates_check.text.text() == expected
+        demo_window.go_to(WriteToMembersRoute(chosen))
+        settle(demo_window)
+        assert demo_window.current_page().options.duplicates_check.text.text() == expected
 
 
-def test_an_ampersand_in_the_title_of_a_field_is_no_mark_of_a_key(opened: MainWindow) -> None:
-    assert [FieldRow(text, QLabel(), parent=opened).title.buddy() is None for text in ("R&D", "Nom")] == [True, False]
+def test_an_ampersand_in_the_title_of_a_field_is_no_mark_of_a_key(demo_window: MainWindow) -> None:
+    assert [FieldRow(text, QLabel(), parent=demo_window).title.buddy() is None for text in ("R&D", "Nom")] == [
+        True,
+        False,
+    ]
 
 
-def test_one_who_is_registered_does_not_hide_his_namesakes(opened: MainWindow) -> None:
-    app = get_app(opened)
+def test_one_who_is_registered_does_not_hide_his_namesakes(demo_window: MainWindow) -> None:
+    app = get_app(demo_window)
     coming = app.events.rows(app.today, app.today.replace(year=app.today.year + 1, day=1))
-    opened.go_to(
+    demo_window.go_to(
         EventRoute(next(event.id for event in coming if event.starts_on > app.today and event.counts.taken > 1))
     )
-    settle(opened)
-    door = opened.current_page().panel.check_in
+    settle(demo_window)
+    door = demo_window.current_page().panel.check_in
     assert not door.namesake_hint.isVisible()
     door.field.setText(door.model.rows[0].name)
     assert door.namesake_hint.isVisible()
-    assert ask(opened, "helloasso").results_view.hits[0].detail.text == opened.current_page().panel.detail.row.title
+    assert (
+        ask(demo_window, "helloasso").results_view.hits[0].detail.text
+        == demo_window.current_page().panel.detail.row.title
+    )
 
 
-def test_who_clicks_the_section_of_one_person_types_the_name(opened: MainWindow, hands: SimulatedUser) -> None:
-    opened.go_to(DataRequestsRoute())
-    hands.wait()
+def test_who_clicks_the_section_of_one_person_types_the_name(demo_window: MainWindow, user: SimulatedUser) -> None:
+    demo_window.go_to(DataRequestsRoute())
+    user.wait()
     dialog = QApplication.activeModalWidget()
-    hands.click(dialog._buttons["people"])
-    hands.type("roy")
+    user.click(dialog._buttons["people"])
+    user.type("roy")
     assert dialog.section("people").search.text() == "roy"
     dialog.reject()

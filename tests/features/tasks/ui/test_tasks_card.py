@@ -13,23 +13,23 @@ from tests.helpers.ui.windows import settle
 
 
 @pytest.mark.quick
-def test_all_tasks_are_grouped_by_objective_or_by_term(opened: MainWindow) -> None:
-    opened.go_to(AllTasksRoute())
-    settle(opened)
-    (card,) = opened.findChildren(TasksCard)
+def test_all_tasks_are_grouped_by_objective_or_by_term(demo_window: MainWindow) -> None:
+    demo_window.go_to(AllTasksRoute())
+    settle(demo_window)
+    (card,) = demo_window.findChildren(TasksCard)
     first, *_others, last = card.groups()
     assert (first.title.text(), last.title.text()) == ("Faire travailler les adhérents ensemble", "Sans objectif")
     assert "Salon du numérique" in [line.task.text for line in first.list.lines()]
     assert first.count.text == "4 tâches"
     assert all(line.progress.isVisible() == bool(line.task.progress) for line in first.list.lines())
     next(line for line in first.list.lines() if line.task.progress).edit()
-    settle(opened)
-    (dialog,) = opened.findChildren(FormDialog)
+    settle(demo_window)
+    (dialog,) = demo_window.findChildren(FormDialog)
     assert not dialog.form.fields["progress"].control.visibleRegion().isEmpty()
     dialog.reject()
     card.grouping.set_value("term")
     card.scope.set_value("done")
-    settle(opened)
+    settle(demo_window)
     group, without_term = card.groups()
     assert [line.task.text for line in without_term.list.lines()] == ["Rédiger la charte des clubs"]
     assert group.title.text() == "Court terme"
@@ -39,10 +39,10 @@ def test_all_tasks_are_grouped_by_objective_or_by_term(opened: MainWindow) -> No
     }
 
 
-def test_the_objective_of_a_new_task_is_hidden_until_asked_for(opened: MainWindow) -> None:
-    opened.go_to(NewTaskRoute("Poster"))
-    settle(opened)
-    (dialog,) = opened.findChildren(FormDialog)
+def test_the_objective_of_a_new_task_is_hidden_until_asked_for(demo_window: MainWindow) -> None:
+    demo_window.go_to(NewTaskRoute("Poster"))
+    settle(demo_window)
+    (dialog,) = demo_window.findChildren(FormDialog)
     assert [key for key, field in dialog.form.fields.items() if field.isVisible()] == ["text", "due_on", "assignee"]
     next(link for link in dialog.findChildren(QPushButton) if link.text() == "Objectif et horizon…").click()
     assert dialog.focusWidget() is dialog.form.fields["objective"].control

@@ -37,59 +37,59 @@ def choose(window: MainWindow, menu: Any, text: str) -> None:
 
 
 def test_one_click_notes_the_hours_that_presences_give_and_the_annex_tells_them(
-    opened: MainWindow, hands: SimulatedUser
+    demo_window: MainWindow, user: SimulatedUser
 ) -> None:
-    app = get_app(opened)
-    hours = page_at(opened, VolunteerHoursRoute()).hours
+    app = get_app(demo_window)
+    hours = page_at(demo_window, VolunteerHoursRoute()).hours
     year = app.today.year
     waiting = app.service(VolunteeringService).occasions(year)
     before = len(app.service(VolunteeringService).hours(year))
     if not waiting:
         pytest.skip("in the first days of a year nothing was held yet")
-    hands.click(hours.add)
+    user.click(hours.add)
     assert not hours.proposal.isVisible(), "its button could be taken for the form’s"
-    hands.press("Esc")
+    user.press("Esc")
     assert hours.proposal.isVisible()
-    hands.click(hours.proposal.record_all_button)
-    settle(opened)
+    user.click(hours.proposal.record_all_button)
+    settle(demo_window)
     assert len(hours.model.rows) == before + sum(len(proposal.people) for proposal in waiting if proposal.minutes)
     assert hours.proposal.isVisible() == any(not proposal.minutes for proposal in waiting), "no length is guessed"
-    hands.click(hours.documents_button)
-    choose(opened, QApplication.activePopupWidget(), "Annexe")
+    user.click(hours.documents_button)
+    choose(demo_window, QApplication.activePopupWidget(), "Annexe")
     assert "864000" in texts(preview_shown()._content)[0]
     preview_shown().reject()
 
 
 def test_the_ties_are_reached_from_the_preparation_of_an_assembly_and_printed(
-    opened: MainWindow, hands: SimulatedUser
+    demo_window: MainWindow, user: SimulatedUser
 ) -> None:
-    page = page_at(opened, MeetingRoute(assembly(get_app(opened))))
+    page = page_at(demo_window, MeetingRoute(assembly(get_app(demo_window))))
     assert not page.view.quorum.tool_link.isVisible()
     page.view.quorum.compute.click()
     assert page.view.quorum.tool_link.isVisible()
     page.view.quorum.tool_link.click()
-    settle(opened)
-    (dialog,) = opened.findChildren(RelatedVotersDialog)
+    settle(demo_window)
+    (dialog,) = demo_window.findChildren(RelatedVotersDialog)
     assert any("Même groupe déclaré" in widget.text() for widget in dialog.findChildren(QLabel))
-    hands.click(dialog.print_button)
-    settle(opened)
+    user.click(dialog.print_button)
+    settle(demo_window)
     assert "Groupe A : 3 adhérents" in flat(texts(preview_shown()._content)[0])
     preview_shown().reject()
 
 
-def test_a_threshold_reached_is_a_point_to_check_that_opens_the_links(opened: MainWindow) -> None:
-    service = get_app(opened).service(RelatedMembersService)
+def test_a_threshold_reached_is_a_point_to_check_that_opens_the_links(demo_window: MainWindow) -> None:
+    service = get_app(demo_window).service(RelatedMembersService)
     limits = SetRelatedMembersLimits(group_percent=100, newcomers_percent=100, days=1, sponsored=50, proxies=50)
     service.set_limits(limits)
-    card = page_at(opened, MeetingRoute(assembly(get_app(opened)))).view.rules
+    card = page_at(demo_window, MeetingRoute(assembly(get_app(demo_window)))).view.rules
     assert not card.tool_link.isVisible()
 
     service.set_limits(replace(limits, group_percent=1))
-    settle(opened)
+    settle(demo_window)
 
     assert card.tool_link.isVisible()
     assert "d’alerte atteint" in card.tool_alert.text()
     card.tool_link.click()
-    settle(opened)
-    (dialog,) = opened.findChildren(RelatedVotersDialog)
+    settle(demo_window)
+    (dialog,) = demo_window.findChildren(RelatedVotersDialog)
     dialog.reject()
