@@ -60,13 +60,11 @@ class MailAccountStorage:
     def list_confirmed(self) -> tuple[MailAccount, ...]:
         """Return the accounts that this computer may use; one whose mailbox was not confirmed here only sends."""
         confirmed = self._get_choices().get("confirmed", ())
-        return self._build_accounts(
-            [
-                entry if _hash_connection(entry) in confirmed else entry | {"incoming": ""}
-                for entry in self._entries
-                if _hash_connection(entry | {"incoming": ""}) in confirmed
-            ]
-        )
+        entries = []
+        for entry in self._entries:
+            if _hash_connection(_without_mailbox(entry)) in confirmed:
+                entries.append(entry if _hash_connection(entry) in confirmed else _without_mailbox(entry))
+        return self._build_accounts(entries)
 
     def is_confirmed(self, account: MailAccount) -> bool:
         """Return whether this computer may send from an account's address."""
@@ -79,7 +77,8 @@ class MailAccountStorage:
         """
         confirmed = self.list_confirmed()
         without_password = [account for account in confirmed if not account.has_credentials]
-        return next(iter(without_password or confirmed or self.list_all() or self._list_unclaimed()), None)
+        candidates = without_password or confirmed or self.list_all() or self._list_unclaimed()
+        return candidates[0] if candidates else None
 
     def find_known_account(self, address: str) -> MailAccount | None:
         """Return the account with this address that this computer has used for any association, or None."""
@@ -129,6 +128,7 @@ class MailAccountStorage:
                 unit.add(StoredMailAccount(address=account.address, options=_drop_address(entry)))
             else:
                 unit.edit(StoredMailAccount, stored.id).options = _drop_address(entry)
+
         self._confirm(entry)
         if any(account.address == unclaimed.address for unclaimed in self._list_unclaimed()):
             self._update_choices(adopted=[*self._get_choices().get("adopted", ()), account.address])
@@ -139,6 +139,7 @@ class MailAccountStorage:
         with self._store.write(N_("Sending address removed")) as unit:
             if (stored := _find_stored(unit.session, address)) is not None:
                 unit.delete(stored)
+
         used = self._get_choices().get("used", {})
         self._update_choices(used={key: entry for key, entry in used.items() if key != address})
 
@@ -154,12 +155,14 @@ class MailAccountStorage:
                 continue
             if not (valid := self._build_accounts([entry])):
                 continue
+
             complete = _serialize(valid[0])
             with self._store.write_upkeep("") as unit:
                 if _find_stored(unit.session, address) is None:
                     # Not journaled, so that « Annuler » does not take away what the user never did.
                     values = {"version": 1, "address": address, "options": _drop_address(complete)}
                     unit.session.connection().execute(insert(StoredMailAccount), values)
+
             self._reload()
             self._confirm(complete)
             self._update_choices(adopted=[*adopted, address])
@@ -180,14 +183,15 @@ class MailAccountStorage:
 
         accounts = []
         for entry in entries:
-            options = {field.name: entry[field.name] for field in fields(MailAccount) if field.name in entry}
+            options = _select_valid_options(entry, [field.name for field in fields(MailAccount)])
             with suppress(TypeError, ValueError):  # no address or no server
-                accounts.append(MailAccount(**{key: value for key, value in options.items() if _is_valid(key, value)}))
+                accounts.append(MailAccount(**options))
+
         return tuple(sorted(accounts, key=lambda account: account.address != self.chosen_sender))
 
     def _confirm(self, entry: dict[str, Any]) -> None:
         # Earlier confirmations are kept, so that undoing a change gives back a working account.
-        digests = {_hash_connection(entry), _hash_connection(entry | {"incoming": ""})}
+        digests = {_hash_connection(entry), _hash_connection(_without_mailbox(entry))}
         choices = self._get_choices()
         self._update_choices(
             confirmed=sorted(digests.union(choices.get("confirmed", ()))),
@@ -209,6 +213,7 @@ class MailAccountStorage:
         with self._store.read() as unit:
             if self._store.is_read_only and not inspect(unit.session.connection()).has_table(_TABLE):
                 return  # the backup of an older version
+
             self._association_key = load_association_key(unit.session)
             rows = unit.session.scalars(select(StoredMailAccount).order_by(StoredMailAccount.id.desc()))
             self._entries = [row.options | {"address": row.address} for row in rows if isinstance(row.options, dict)]
@@ -222,6 +227,7 @@ def save_mail_account(storage: MailAccountStorage, account: MailAccount, passwor
     for previous in storage.list_confirmed():
         if previous.address == account.address and previous.client_id not in ("", account.client_id):
             previous.create_sign_in().forget()
+
     is_stored = save_password(account.keyring_key, password)  # first, since saving the account may start a delivery
     storage.save(account)
     return is_stored
@@ -235,6 +241,10 @@ def remove_mail_account(storage: MailAccountStorage, account: MailAccount) -> No
         forget_password(account.keyring_key)
         if account.client_id:
             account.create_sign_in().forget()
+
+
+def _select_valid_options(entry: Mapping[str, Any], names: Iterable[str]) -> dict[str, Any]:
+    return {name: entry[name] for name in names if name in entry and _is_valid(name, entry[name])}
 
 
 def _is_valid(key: str, value: object) -> bool:
@@ -263,6 +273,11 @@ def _serialize(account: MailAccount) -> dict[str, Any]:
 
 def _drop_address(entry: Mapping[str, Any]) -> dict[str, Any]:
     return {key: value for key, value in entry.items() if key != "address"}
+
+
+def _without_mailbox(entry: dict[str, Any]) -> dict[str, Any]:
+    """Return a copy of an account's entry that only sends, and reads no bounces."""
+    return entry | {"incoming": ""}
 
 
 def _hash_connection(entry: Mapping[str, Any]) -> str:

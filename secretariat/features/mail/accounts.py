@@ -47,6 +47,11 @@ DEFAULT_CLIENT_ID = ""
 """Client id proposed for Microsoft accounts. A distributor may register one; never use another program's."""
 _CLIENT_ID = re.compile(r"[\da-f]{8}(-[\da-f]{4}){3}-[\da-f]{12}", re.ASCII)
 _PROBE_TIMEOUT_S = 3.0
+_SMTP_TLS_PORT = 465
+_SMTP_STARTTLS_PORT = 587
+_HTTPS_PORT = 443
+_PASSWORDS_DISABLED_CODES = ("5.7.139", "5.7.30")
+"""Status codes of a server that has turned off logging in with a password."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -94,7 +99,7 @@ class MailAccount:
     @property
     def is_personal(self) -> bool:
         """Return whether this is a Hotmail, Outlook.com or Live mailbox."""
-        by_domain = find_provider_by_domain(self.address.rpartition("@")[2].lower())
+        by_domain = find_provider_by_domain(_extract_domain(self.address))
         return OUTLOOK_COM in (by_domain, find_provider_by_smtp_server(self.server))
 
     def create_sign_in(self) -> MicrosoftSignIn:
@@ -130,6 +135,10 @@ class MailAccount:
         return (get_password(self.keyring_key) or "") if typed is None else typed
 
 
+def _extract_domain(address: str) -> str:
+    return address.rpartition("@")[2].lower()
+
+
 def parse_client_id(text: str) -> str:
     """Return a pasted Microsoft client id in its usual form. Raises ``UserError``."""
     client_id = text.strip().strip("{}").lower()
@@ -147,13 +156,13 @@ def build_microsoft_account(
     address: str, provider: MailProvider | None, *, client_id: str, name: str, reply_to: str
 ) -> MailAccount:
     """Build an account that signs in with Microsoft. Raises ``UserError`` for a malformed client id."""
-    host = OUTLOOK_COM if provider is OUTLOOK_COM else MICROSOFT_365
+    microsoft = OUTLOOK_COM if provider is OUTLOOK_COM else MICROSOFT_365
     return MailAccount(
         address=address,
         name=name,
-        server=host.server,
-        port=host.port,
-        encryption=host.encryption,
+        server=microsoft.server,
+        port=microsoft.port,
+        encryption=microsoft.encryption,
         reply_to=reply_to,
         client_id=parse_client_id(client_id),
     )
@@ -198,8 +207,8 @@ def get_keyring_label() -> str:
     """Return the name of this computer's password store as an ``N_`` message; empty if it has none."""
     import keyring
 
-    kind = type(keyring.get_keyring()).__module__.rpartition(".")[2].lower()
-    return {"windows": N_("Windows"), "macos": N_("macOS"), "fail": "", "null": ""}.get(kind, N_("your session"))
+    backend = type(keyring.get_keyring()).__module__.rpartition(".")[2].lower()
+    return {"windows": N_("Windows"), "macos": N_("macOS"), "fail": "", "null": ""}.get(backend, N_("your session"))
 
 
 def detect_mail_provider(address: str) -> MailProvider | None:
@@ -207,21 +216,25 @@ def detect_mail_provider(address: str) -> MailProvider | None:
 
     Returns None if unknown. Only the domain name leaves the computer. May block for seconds.
     """
-    domain = address.rpartition("@")[2].lower()
-    provider = find_provider_by_domain(domain) or next(
-        (match for mx_host in _resolve_mx_hosts(domain) if (match := find_provider_by_mx(mx_host))), None
-    )
-    if provider is not None:
+    domain = _extract_domain(address)
+    if provider := find_provider_by_domain(domain):
         return provider
-    for port, name in product((465, 587), ("smtp", "mail")):
+    for mx_host in _resolve_mx_hosts(domain):
+        if provider := find_provider_by_mx(mx_host):
+            return provider
+    return _probe_smtp_servers(domain)
+
+
+def _probe_smtp_servers(domain: str) -> MailProvider | None:
+    """Try the usual server names and ports of a domain, and return the first that accepts a connection."""
+    for port, name in product((_SMTP_TLS_PORT, _SMTP_STARTTLS_PORT), ("smtp", "mail")):
         server = f"{name}.{domain}"
         try:
             socket.create_connection((server, port), timeout=_PROBE_TIMEOUT_S).close()
         except (OSError, UnicodeError):
             continue
-        return MailProvider(
-            name=domain, server=server, port=port, encryption=Encryption.TLS if port == 465 else Encryption.STARTTLS
-        )
+        encryption = Encryption.TLS if port == _SMTP_TLS_PORT else Encryption.STARTTLS
+        return MailProvider(name=domain, server=server, port=port, encryption=encryption)
     return None
 
 
@@ -232,6 +245,7 @@ def _resolve_mx_hosts(domain: str) -> list[str]:
         from dns.resolver import resolve
     except ImportError:
         return []
+
     try:
         return [str(record.exchange) for record in resolve(domain, "MX", lifetime=_PROBE_TIMEOUT_S)]
     except (DNSException, OSError):
@@ -244,8 +258,9 @@ def detect_imap_server(account: MailAccount) -> str:
 
     Providers usually name it like the SMTP server, with « imap » for « smtp ».
     """
-    domain = account.address.rpartition("@")[2].lower()
-    for server in dict.fromkeys((re.sub(r"^smtp\.", "imap.", account.server), f"imap.{domain}", f"mail.{domain}")):
+    domain = _extract_domain(account.address)
+    candidates = (re.sub(r"^smtp\.", "imap.", account.server), f"imap.{domain}", f"mail.{domain}")
+    for server in dict.fromkeys(candidates):
         with suppress(MailConnectionError, UnicodeError), replace(account, incoming=server).create_mailbox("") as box:
             box.connect(_PROBE_TIMEOUT_S)
             return server
@@ -300,6 +315,7 @@ def verify_microsoft_account(
             user = sign_in.sign_in(open_browser, progress)
         except MailConnectionError as fault:
             raise build_account_error(account, fault) from None
+
         other_user = user.login if user.login.lower() != account.address.lower() else ""
         if other_user and (user.is_personal or account.is_personal):  # Microsoft would silently replace the sender
             sign_in.forget()
@@ -307,6 +323,7 @@ def verify_microsoft_account(
             raise _build_field_error("address", message, user=other_user, address=account.address)
         on_behalf = _("{user}, to send from {address}", user=other_user, address=account.address)
         on_step(AccountTestStep.SIGN_IN, on_behalf if other_user else account.address)
+
     try:
         with account.create_connection() as connection:
             send_test(account, connection, _build_test_message(account))
@@ -347,12 +364,13 @@ def _verify_mailbox(account: MailAccount, password: str | None) -> None:
 def build_mailbox_error(account: MailAccount, fault: MailConnectionError) -> MailAccountError:
     """Build the error for an account that can send mail but whose mailbox cannot be read."""
     if fault.fault is MailConnectionFault.PASSWORD:
-        host = find_provider_by_smtp_server(account.server)
+        provider = find_provider_by_smtp_server(account.server)
         message = N_(
             "{name} does not allow this mailbox to be read. Turn on “IMAP” in your webmail settings, or untick this "
             "box."
         )
-        return _build_field_error("refusals", message, name=host.name if host else account.incoming)
+        return _build_field_error("refusals", message, name=provider.name if provider else account.incoming)
+
     error = build_account_error(replace(account, port=PORT), fault)
     error.field = "incoming"
     return error
@@ -388,60 +406,64 @@ def _build_test_message(account: MailAccount) -> bytes:
 
 def build_account_error(account: MailAccount, fault: MailConnectionError) -> MailAccountError:
     """Convert a connection failure to an error that explains the remedy in plain words."""
-    host = find_provider_by_smtp_server(account.server)
-    name = host.name if host else account.server
+    provider = find_provider_by_smtp_server(account.server)
+    name = provider.name if provider else account.server
+
     match fault.fault:
         case MailConnectionFault.SIGN_IN:
             message = N_("The sign-in with Microsoft did not succeed. Try again. {reply}")
-            error = _build_field_error("sign_in", message, reply=fault.reply)
-        case MailConnectionFault.SENDER if account.client_id and "ErrorSendAsDenied" in fault.reply:
-            message = N_("The person who signed in may not send from {address}. Sign in with that address.")
-            error = _build_field_error("address", message, address=account.address)
-        case MailConnectionFault.SENDER if account.client_id:
-            message = N_("Microsoft refuses to send from this mailbox: {reply}")
-            error = _build_field_error("address", message, reply=fault.reply)
-        case MailConnectionFault.PASSWORD if host is BREVO:
-            message = N_("Brevo refuses this login or key. Copy both from its page “SMTP & API”.")
-            error = _build_field_error("password", message)
-        case MailConnectionFault.PASSWORD if (
-            (host and host.wants_sign_in) or "5.7.139" in fault.reply or "5.7.30" in fault.reply
-        ):
-            error = _build_field_error("password", N_("Your mail service no longer accepts passwords."))
-            error.wants_sign_in = True
-        case MailConnectionFault.PASSWORD if host and host.wants_app_password:
-            error = _build_field_error(
-                "password",
-                N_("{name} rejected this password. Follow the steps on the right to get another one."),
-                name=name,
-            )
-            error.wants_app_password = True
+            return _build_field_error("sign_in", message, reply=fault.reply)
+        case MailConnectionFault.SENDER:
+            return _build_sender_error(account, fault.reply)
         case MailConnectionFault.PASSWORD:
-            message = N_(
-                "{name} rejected this password. Enter the mailbox password, not the one for your customer account."
-            )
-            error = _build_field_error("password", message, name=name)
+            return _build_password_error(provider, name, fault.reply)
         case MailConnectionFault.UNREACHABLE:
-            port = 443 if account.client_id else account.port
+            port = _HTTPS_PORT if account.client_id else account.port
             message = N_("Check your Internet connection. If it works, a firewall may be blocking port {port}.")
             error = _build_field_error("server", message, port=port)
             error.is_unreachable = True
+            return error
         case MailConnectionFault.UNPROVEN:
             message = N_("The identity of this server could not be verified. Nothing was sent. {reason}")
-            error = _build_field_error("server", message, reason=fault.reply)
+            return _build_field_error("server", message, reason=fault.reply)
         case MailConnectionFault.OPEN:
-            error = _build_field_error(
-                "server", N_("The connection is not secure, so nothing was sent. Check the port.")
-            )
-        case MailConnectionFault.SENDER:
-            error = _build_field_error(
-                "address",
-                N_("This mailbox is not allowed to send from this address. Check the address and the user name."),
-            )
+            message = N_("The connection is not secure, so nothing was sent. Check the port.")
+            return _build_field_error("server", message)
         case _:
-            error = _build_field_error(
-                "server", N_("{name} is temporarily unavailable. Try again in a few minutes."), name=name
-            )
-    return error
+            message = N_("{name} is temporarily unavailable. Try again in a few minutes.")
+            return _build_field_error("server", message, name=name)
+
+
+def _build_sender_error(account: MailAccount, reply: str) -> MailAccountError:
+    """Build the error for a server that refuses to send from the account's address."""
+    if not account.client_id:
+        message = N_("This mailbox is not allowed to send from this address. Check the address and the user name.")
+        return _build_field_error("address", message)
+    if "ErrorSendAsDenied" in reply:
+        message = N_("The person who signed in may not send from {address}. Sign in with that address.")
+        return _build_field_error("address", message, address=account.address)
+    return _build_field_error("address", N_("Microsoft refuses to send from this mailbox: {reply}"), reply=reply)
+
+
+def _build_password_error(provider: MailProvider | None, provider_name: str, reply: str) -> MailAccountError:
+    """Build the error for a refused password, with the remedy that suits the provider."""
+    if provider is BREVO:
+        message = N_("Brevo refuses this login or key. Copy both from its page “SMTP & API”.")
+        return _build_field_error("password", message)
+
+    if (provider and provider.wants_sign_in) or any(code in reply for code in _PASSWORDS_DISABLED_CODES):
+        error = _build_field_error("password", N_("Your mail service no longer accepts passwords."))
+        error.wants_sign_in = True
+        return error
+
+    if provider and provider.wants_app_password:
+        message = N_("{name} rejected this password. Follow the steps on the right to get another one.")
+        error = _build_field_error("password", message, name=provider_name)
+        error.wants_app_password = True
+        return error
+
+    message = N_("{name} rejected this password. Enter the mailbox password, not the one for your customer account.")
+    return _build_field_error("password", message, name=provider_name)
 
 
 def _build_field_error(field: str, message: str, **values: object) -> MailAccountError:

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 
 from sqlalchemy import select
 
@@ -22,21 +22,17 @@ def build_mailing_notices(unit: WriteUnit) -> Iterator[str]:
     """
     corrected = [*unit.find_changed_rows(Party, "email").values(), *unit.find_changed_rows(Contact, "email").values()]
     # Somebody who changes employer does not take the former one's mail along.
-    left = {change.before["email"] for change in unit.find_deleted_rows(Contact)}
+    former_contact_emails = {change.before["email"] for change in unit.find_deleted_rows(Contact)}
+
     for old, new in {(before.get("email"), after.get("email")) for before, after in corrected}:
-        if not old or not new or old in left:
+        if not old or not new or old in former_contact_emails:
             continue
-        waiting = select(Message).where(Message.address == old, Message.state.in_(QUEUED_STATES)).with_for_update()
-        messages = unit.session.scalars(waiting).all()
-        if messages and any(_is_email_in_use(unit, kind, old) for kind in (Party, Contact)):
-            party_ids = [message.party_id for message in messages if message.party_id and message.relative_ids]
-            readers = load_addressees(unit.session, unit.now.date(), party_ids=party_ids)
-            moved_ids = {party_id for party_id, reader in readers.items() if reader.email == new}
-            staying = {message.number for message in messages if message.party_id not in moved_ids}
-            messages = [message for message in messages if message.number not in staying]
+
+        messages = _lock_messages_to_redirect(unit, old, new)
         for message in messages:
             message.address = new
         unit.session.flush()
+
         if messages:
             yield ngettext(
                 "{count} pending e-mail will be sent to {address}.",
@@ -44,6 +40,22 @@ def build_mailing_notices(unit: WriteUnit) -> Iterator[str]:
                 len({message.number for message in messages}),
                 address=new,
             )
+
+
+def _lock_messages_to_redirect(unit: WriteUnit, old: str, new: str) -> Sequence[Message]:
+    """Lock the queued e-mails to the ``old`` address, and return those that must go to the ``new`` one."""
+    waiting = select(Message).where(Message.address == old, Message.state.in_(QUEUED_STATES)).with_for_update()
+    messages = unit.session.scalars(waiting).all()
+    if not messages or not any(_is_email_in_use(unit, kind, old) for kind in (Party, Contact)):
+        return messages
+
+    party_ids = [message.party_id for message in messages if message.party_id and message.relative_ids]
+    addressees = load_addressees(unit.session, unit.now.date(), party_ids=party_ids)
+    moved_ids = {party_id for party_id, addressee in addressees.items() if addressee.email == new}
+
+    # Messages with the same number are one e-mail, which stays where it is unless all its recipients have moved.
+    staying_numbers = {message.number for message in messages if message.party_id not in moved_ids}
+    return [message for message in messages if message.number not in staying_numbers]
 
 
 def _is_email_in_use(unit: WriteUnit, kind: type[Party] | type[Contact], email: str) -> bool:

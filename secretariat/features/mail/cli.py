@@ -8,7 +8,7 @@ from argparse import BooleanOptionalAction, Namespace
 from collections.abc import Sequence
 from dataclasses import asdict
 from pathlib import Path
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, NoReturn
 
 from secretariat.cli.command_context import (
     CommandContext,
@@ -35,7 +35,7 @@ from secretariat.hookspecs.cli import Subparsers
 if TYPE_CHECKING:
     from secretariat.application import Application
     from secretariat.features.mail.account_advice import AccountAdvice
-    from secretariat.features.mail.accounts import MailAccount
+    from secretariat.features.mail.accounts import MailAccount, MailProvider
     from secretariat.features.mail.correspondence import Correspondence
     from secretariat.features.mail.rows import Addressee
 
@@ -47,26 +47,37 @@ def add_commands(commands: Subparsers) -> None:
     mail = add_command_group(commands, "mail", _("e-mails and letters"))
     list_parser = add_command(mail, "list", list_mailings, _("list the mailings, newest first"), has_json=True)
     list_parser.add_argument("--search", default="", metavar="TEXT", help=_("a title or a recipient"))
+
     show_parser = add_command(
         mail, "show", show_mailing, _("the recipients of a mailing and the status of each message"), has_json=True
     )
+
     send_parser = add_command(mail, "send", send_queued_mail, _("send the e-mails that are due"), has_json=True)
     send_parser.add_argument("--dry-run", action="store_true", help=_("list the e-mails without sending them"))
+
     post_parser = add_command(mail, "post", mark_as_sent, _("mark letters as posted, or drafts as sent"))
     post_parser.add_argument("--on", default="", metavar=_("DATE"), help=_("the date of sending (default: today)"))
     post_parser.add_argument("--letters", action="store_true", help=_("the letters were posted"))
     post_parser.add_argument("--drafts", action="store_true", help=_("the drafts were sent"))
+
     resend_parser = add_command(mail, "again", send_again, _("resend the undelivered messages"), has_json=True)
     resend_parser.add_argument("--dry-run", action="store_true", help=_("list the recipients without sending anything"))
     resend_parser.add_argument("--letters", default="", metavar="TARGET.pdf", help=_("print the letters to post"))
+
     forget_parser = add_command(mail, "forget", forget_refusals, _("dismiss the bounces of a mailing"))
     release_parser = add_command(mail, "release", release_mailing, _("let this computer send e-mails that are held"))
     release_parser.add_argument("--yes", action="store_true", help=_("accept the risk that the command describes"))
+
     for parser in (show_parser, release_parser, post_parser, resend_parser, forget_parser):
         parser.add_argument("mailing", metavar=_("NUMBER"), type=parse_positive_int)
+
     report = add_command(mail, "report", read_report, _("read a bounce or a request to unsubscribe"))
     report.add_argument("file", metavar="REPORT.eml")
     add_command(mail, "refusals", read_bounces, _("look for bounces in the mailbox"), has_json=True)
+    _add_account_command(mail)
+
+
+def _add_account_command(mail: Subparsers) -> None:
     account = add_command(mail, "account", set_up_mail_account, _("test a sending address, then save it"))
     account.add_argument("address", metavar=_("ADDRESS"))
     account.add_argument("--name", default="", help=_("the sender’s name"))
@@ -90,6 +101,7 @@ def list_mailings(context: CommandContext, arguments: Namespace) -> None:
             rows, "id kind title sender created_at created_by held_until is_paused reader_count emails letters"
         )
         return
+
     zone = context.app.zone
     echo_table(
         ("n°", _("Date"), _("Title"), _("Recipients"), _("State")),
@@ -122,6 +134,7 @@ def show_mailing(context: CommandContext, arguments: Namespace) -> None:
             "returned_on return_reason present_address is_ready",
         )
         return
+
     zone = context.app.zone
 
     def format_state_time(row: MessageRow) -> str:
@@ -151,25 +164,12 @@ def send_queued_mail(context: CommandContext, arguments: Namespace) -> None:
     """
     app = context.app
     if arguments.dry_run:
-        _echo_holds(app)
-        active = [row for row in app.outbox.mailings() if not (row.is_paused or row.hold)]
-        waiting = [row for row in active if row.emails.get(MessageState.WAITING)]
-        if arguments.json:
-            echo_json([{"id": row.id, "waiting": row.emails[MessageState.WAITING]} for row in waiting])
-            return
-        for row in waiting:
-            count = row.emails[MessageState.WAITING]
-            echo(
-                ngettext(
-                    "{title}: {count} e-mail would be sent",
-                    "{title}: {count} e-mails would be sent",
-                    count,
-                    title=row.title,
-                )
-            )
+        _echo_waiting_emails(app, as_json=arguments.json)
         return
+
     _ask_passwords(app)
     result = app.deliver(ConsoleProgress())
+
     if arguments.json:
         report = {"sent": result.sent, "until": result.until, "halt": result.halt, "said": result.halt_detail}
         echo_json(report | {"undelivered": [asdict(email) for email in result.undelivered]})
@@ -179,6 +179,7 @@ def send_queued_mail(context: CommandContext, arguments: Namespace) -> None:
             reason = email.reply or _("Connection lost while sending")
             echo(_("{name}: {reason}", name=f"{email.name} <{email.address}>", reason=reason))
     _echo_holds(app)
+
     if result.halt is SendingHaltReason.SIGN_IN:
         echo_error(_("To sign in with Microsoft again, run “mail account {address}”.", address=result.halt_detail))
     if result.halt is not None:
@@ -190,6 +191,26 @@ def send_queued_mail(context: CommandContext, arguments: Namespace) -> None:
         raise InfrastructureError(N_("E-mails that the server did not accept: {count}."), count=len(result.undelivered))
 
 
+def _echo_waiting_emails(app: Application, *, as_json: bool) -> None:
+    """Print how many e-mails each mailing would send."""
+    _echo_holds(app)
+    active = [row for row in app.outbox.mailings() if not (row.is_paused or row.hold)]
+    waiting = [row for row in active if row.emails.get(MessageState.WAITING)]
+    if as_json:
+        echo_json([{"id": row.id, "waiting": row.emails[MessageState.WAITING]} for row in waiting])
+        return
+
+    for row in waiting:
+        echo(
+            ngettext(
+                "{title}: {count} e-mail would be sent",
+                "{title}: {count} e-mails would be sent",
+                row.emails[MessageState.WAITING],
+                title=row.title,
+            )
+        )
+
+
 def _echo_holds(app: Application) -> None:
     for row in app.outbox.mailings():
         if row.hold is not None:
@@ -198,15 +219,22 @@ def _echo_holds(app: Application) -> None:
 
 
 def release_mailing(context: CommandContext, arguments: Namespace) -> None:
-    """Tell the risk of sending a mailing's held e-mails and, with ``--yes``, queue them on this computer."""
+    """Print the risk of sending a mailing's held e-mails and, with ``--yes``, queue them on this computer.
+
+    Raises ``UserError`` if the mailing is held and ``--yes`` is missing.
+    """
     app = context.app
     if hold := app.outbox.mailing(arguments.mailing).hold:
         echo_error(f"{_(hold.label)}. {hold.format_risk(app.today)}")
         if not arguments.yes:
             raise UserError(N_("Add --yes to send them from this computer."))
-    count = app.outbox.release(arguments.mailing)
+
+    echo(_format_queued_count(app.outbox.release(arguments.mailing)))
+
+
+def _format_queued_count(count: int) -> str:
     waiting = ngettext("{count} e-mail in the outbox", "{count} e-mails in the outbox", count)
-    echo(_("{waiting}: “mail send” sends what is due.", waiting=waiting))
+    return _("{waiting}: “mail send” sends what is due.", waiting=waiting)
 
 
 def _ask_passwords(app: Application) -> None:
@@ -219,7 +247,10 @@ def _ask_passwords(app: Application) -> None:
 
 
 def mark_as_sent(context: CommandContext, arguments: Namespace) -> None:
-    """Record that a mailing's letters were posted or its drafts were sent."""
+    """Record that a mailing's letters were posted or its drafts were sent.
+
+    Raises ``UserError`` if both kinds are waiting and none is named, or if the named kind is not waiting.
+    """
     app = context.app
     sent_on = parse_date(arguments.on, DateTense.PAST, app.today) if arguments.on else None
     waiting = {row.state for row in app.outbox.messages(arguments.mailing)} & MANUAL_SEND_STATES
@@ -241,12 +272,14 @@ def send_again(context: CommandContext, arguments: Namespace) -> None:
     outbox = context.app.outbox
     rows = outbox.messages(arguments.mailing)
     ready = [row for row in rows if row.is_ready] or [row for row in rows if row.is_resendable_refusal]
+
     if not arguments.dry_run:
         outbox.resend([row.id for row in ready], held_s=0)
     if arguments.letters and not arguments.dry_run:
         from secretariat.features.mail.letter_reprinting import print_resent_letters
 
         print_resent_letters(context.app, arguments.mailing, check_document_path(arguments.letters, ending=".pdf"))
+
     if arguments.json:
         echo_json_rows(ready, "party_id name address=present_address")
         return
@@ -264,11 +297,15 @@ def forget_refusals(context: CommandContext, arguments: Namespace) -> None:
 
 
 def read_report(context: CommandContext, arguments: Namespace) -> None:
-    """Process an .eml file that holds a bounce or an unsubscribe request."""
+    """Process an .eml file that holds a bounce or an unsubscribe request.
+
+    Raises ``UserError`` if the file cannot be read, or is not about an e-mail sent from here.
+    """
     try:
         content = read_user_file(Path(arguments.file), _MAX_REPORT_BYTES)
     except OSError as error:
         raise UserError(N_("“{name}” cannot be read: {reason}"), name=arguments.file, reason=error.strerror) from error
+
     row = context.app.outbox.import_bounce_report(content)
     if row is None and (notice := context.app.outbox.import_unsubscribe_reply(content)):
         echo(notice)
@@ -283,12 +320,18 @@ def _echo_bounce_reason(row: MessageRow) -> None:
 
 
 def read_bounces(context: CommandContext, arguments: Namespace) -> None:
-    """Fetch bounces and unsubscribe requests from the mailboxes and print them."""
+    """Fetch bounces and unsubscribe requests from the mailboxes and print them.
+
+    Raises ``UserError`` if bounce detection is off, and ``InfrastructureError`` after the report if a mailbox could not
+    be read.
+    """
     app = context.app
     if not any(account.incoming for account in app.accounts()):
         raise UserError(N_("Bounce detection is off. Turn it on with “mail account ADDRESS --refusals”."))
+
     _ask_passwords(app)
     result = app.mail_reader.read(ConsoleProgress())
+
     if arguments.json:
         echo_json_rows(result.messages, "id mailing_id party_id name address reply trouble")
     else:
@@ -297,6 +340,7 @@ def read_bounces(context: CommandContext, arguments: Namespace) -> None:
         for notice in result.opt_outs:
             echo(notice)
         echo(ngettext("{count} e-mail bounced", "{count} e-mails bounced", len(result.messages)))
+
     for address, trouble in result.errors.items():
         raise InfrastructureError(N_("{name}: {reason}"), name=address, reason=trouble)
 
@@ -305,6 +349,8 @@ def set_up_mail_account(context: CommandContext, arguments: Namespace) -> None:
     """Test a sender account and save it.
 
     The password is prompted for, or read from standard input. For Microsoft, the link of the sign-in page is printed.
+
+    Raises ``UserError`` if a setting is missing, and ``MailAccountError`` if the test fails.
     """
     from secretariat.features.mail import accounts
     from secretariat.features.mail.account_advice import describe_microsoft_bounces, describe_unreadable_mailbox
@@ -319,6 +365,7 @@ def set_up_mail_account(context: CommandContext, arguments: Namespace) -> None:
 
     context.app.store.check_permission(Permission.COMMON)  # before a test message leaves
     account = _build_account(context, arguments)
+
     password = ""
     if account.client_id:
         accounts.verify_microsoft_account(account, echo_link, echo_step, ConsoleProgress())
@@ -333,10 +380,10 @@ def set_up_mail_account(context: CommandContext, arguments: Namespace) -> None:
         if reads_bounces is None and not account.incoming:
             echo_error(describe_unreadable_mailbox())
 
-    is_kept = save_mail_account(context.app.mail_accounts, account, password)
+    is_password_stored = save_mail_account(context.app.mail_accounts, account, password)
     if account.client_id and not accounts.get_keyring_label():
         echo_error(_("This computer has no keyring: the sign-in is forgotten when this command ends."))
-    elif not account.client_id and not is_kept:
+    elif not account.client_id and not is_password_stored:
         echo_error(_("This computer has no keyring: the password is asked for again at the next start."))
 
 
@@ -350,28 +397,27 @@ def _build_account(context: CommandContext, arguments: Namespace) -> MailAccount
     if arguments.reply_to:
         check_email(arguments.reply_to)
     common = {"name": arguments.name, "reply_to": arguments.reply_to}
+
     if arguments.relay:
         if not arguments.login:
             _echo_advice(account_advice.build_relay_advice(RELAYS[arguments.relay]))
             raise UserError(N_("Give the Brevo login or the Infomaniak address after --login."))
         return accounts.build_relay_account(address, RELAYS[arguments.relay], login=arguments.login, **common)
+
     provider = accounts.detect_mail_provider(address)
     previous = [account for account in saved if account.client_id and account.address == address]
-    if arguments.client_id or (not arguments.server and (previous or (provider and provider.wants_sign_in))):
-        if client_id := arguments.client_id or accounts.choose_client_id([*previous, *saved]):
-            if previous:  # signing in again keeps what was set
-                common = {key: value or getattr(previous[0], key) for key, value in common.items()}
-            return accounts.build_microsoft_account(address, provider, client_id=client_id, **common)
-        if provider is not None and provider.is_personal:
-            echo_error(account_advice.describe_personal_microsoft_mailbox())
-        else:
-            _echo_advice(account_advice.build_registration_advice())
-        raise UserError(
-            N_(
-                "To sign in with Microsoft, give the application ID after --client-id. "
-                "Otherwise, send through a relay: --relay brevo or --relay infomaniak."
-            )
-        )
+    is_microsoft_address = bool(previous) or (provider is not None and provider.wants_sign_in)
+    if arguments.client_id or (is_microsoft_address and not arguments.server):
+        client_id = arguments.client_id or accounts.choose_client_id([*previous, *saved])
+        if not client_id:
+            _refuse_missing_client_id(provider)
+        if previous:  # signing in again keeps what was set
+            common = {
+                "name": arguments.name or previous[0].name,
+                "reply_to": arguments.reply_to or previous[0].reply_to,
+            }
+        return accounts.build_microsoft_account(address, provider, client_id=client_id, **common)
+
     server = arguments.server or (provider.server if provider else "")
     if not server:
         raise UserError(N_("The outgoing server of this address was not found. Give it after --server."))
@@ -382,6 +428,22 @@ def _build_account(context: CommandContext, arguments: Namespace) -> MailAccount
             "username": provider.derive_username(address),
         }
     return accounts.MailAccount(address=address, server=server, **common)
+
+
+def _refuse_missing_client_id(provider: MailProvider | None) -> NoReturn:
+    """Print how to get a client id from Microsoft, and raise ``UserError``."""
+    from secretariat.features.mail import account_advice
+
+    if provider is not None and provider.is_personal:
+        echo_error(account_advice.describe_personal_microsoft_mailbox())
+    else:
+        _echo_advice(account_advice.build_registration_advice())
+    raise UserError(
+        N_(
+            "To sign in with Microsoft, give the application ID after --client-id. "
+            "Otherwise, send through a relay: --relay brevo or --relay infomaniak."
+        )
+    )
 
 
 def _echo_advice(advice: AccountAdvice) -> None:
@@ -416,7 +478,6 @@ def send_letters(
     sender = next((account.address for account in app.accounts()), "")
     channels = {addressee.party_id: (addressee.channel,) for addressee in recipients}
     pdf_path = target if any(addressee.channel is not Channel.EMAIL for addressee in recipients) else None
-    count = sum(group[0].channel is Channel.EMAIL for group in group_addressees(recipients))
     mailing_id = queue_mailing(
         app,
         letters,
@@ -427,12 +488,15 @@ def send_letters(
         held_s=0,
         progress=ConsoleProgress(),
     )
+
     for row in app.outbox.messages(mailing_id):
         if row.trouble is not None:  # refused without asking a server: the address is malformed, or the files too large
             echo_error(_("{name}: {reason}", name=row.name, reason=_(row.trouble.label)))
+
+    count = sum(group[0].channel is Channel.EMAIL for group in group_addressees(recipients))
     if sender or not count:
-        waiting = ngettext("{count} e-mail in the outbox", "{count} e-mails in the outbox", count)
-        return _("{waiting}: “mail send” sends what is due.", waiting=waiting)
+        return _format_queued_count(count)
+
     folder = find_unused_path((target.parent if target else Path.cwd()) / safe_file_name(letters.mailing_title))
     app.draft_files.write(mailing_id, folder)
     return ngettext(

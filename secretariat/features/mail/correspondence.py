@@ -10,7 +10,6 @@ from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass, replace
 from datetime import date
 from functools import cached_property
-from itertools import chain
 from typing import Any, ClassVar, Self
 
 from secretariat.core.file_names import safe_file_name
@@ -83,7 +82,7 @@ class Correspondence(ABC):
 
     Attributes:
         letter_key: Enclosure key of the letter itself.
-        wording: Template type; ``kinds`` lists the alternatives.
+        template: Template type; ``kinds`` lists the alternatives.
         body: Current text in the composer, like ``subject``.
         title: Heading of the composer, above ``subtitle``.
         called: Name in the list of mailings.
@@ -91,6 +90,7 @@ class Correspondence(ABC):
         detail_title: Heading of the addressees' details.
         versions_title: Heading of the names of the text variants.
         obstacle: Error sentence; nothing can be sent unless it is empty.
+        remedy: What the user must edit to remove the ``obstacle``.
         is_erratum: Whether this mail replaces an earlier one.
         stamp: Fingerprint that changes with the record that the mail is about.
         attached_files: Files added in the composer, the same for all addressees.
@@ -176,10 +176,11 @@ class Correspondence(ABC):
     def list_signer_choices(self) -> list[tuple[str, str]]:
         """List the possible signatures as (key for ``with_sole_signer``, label); the empty key is the default."""
         defaults = [signer for signer in self.signers if signer.is_default]
-        return [
-            ("", format_list([signer.name for signer in defaults]) or _("Nobody")),
-            *((signer.name, f"{signer.name} · {signer.title}") for signer in self.signers if [signer] != defaults),
-        ]
+        choices = [("", format_list([signer.name for signer in defaults]) or _("Nobody"))]
+        for signer in self.signers:
+            if [signer] != defaults:  # the only default signatory is already the first choice
+                choices.append((signer.name, f"{signer.name} · {signer.title}"))
+        return choices
 
     def with_sole_signer(self, name: str) -> Self:
         """Return a copy signed only by the named signatory, or self if the name is unknown."""
@@ -200,6 +201,7 @@ class Correspondence(ABC):
         def reroute(addressee: Addressee) -> Addressee:
             if addressee.family and addressee.family.second_parent_email.casefold() in bounce_dates:
                 addressee = replace(addressee, family=replace(addressee.family, second_parent_email=""))
+
             day = bounce_dates.get(addressee.email.casefold())
             if day is None or addressee.channel is not Channel.EMAIL:
                 return addressee
@@ -229,16 +231,12 @@ class Correspondence(ABC):
 
         ``keys`` selects enclosures by key and added files by name.
         """
-        generated = (
-            enclosure.make(addressee.record_id)
-            for enclosure in self.enclosures
-            if enclosure.make and enclosure.key in keys
-        )
-        return (
-            *self.build_enclosures(addressee, keys),
-            *chain(*generated),
-            *(file for file in self.attached_files if file.name in keys),
-        )
+        attachments = list(self.build_enclosures(addressee, keys))
+        for enclosure in self.enclosures:
+            if enclosure.make and enclosure.key in keys:
+                attachments.extend(enclosure.make(addressee.record_id))
+        attachments.extend(file for file in self.attached_files if file.name in keys)
+        return tuple(attachments)
 
     def filter_printed_keys(self, keys: Collection[str]) -> set[str]:
         """Return those of the enclosure keys whose files are printed after a paper letter."""
@@ -362,7 +360,8 @@ class LetterCorrespondence(Correspondence):
     def has_member_details(self) -> bool:
         """Return whether the text quotes a field of one member's record, which a joint letter could not fill."""
         text = f"{self.subject} {self.body}"
-        names = {name for tag in re.findall(r"\{[{%].*?[%}]\}", text) for name in re.findall(r"\w+", tag)}
+        tags = re.findall(r"\{[{%].*?[%}]\}", text)  # {{ … }} and {% … %}
+        names = set(re.findall(r"\w+", " ".join(tags)))
         return bool(find_custom_merge_fields(text)) or not names.isdisjoint(("member", "number", *MEMBER_FACT_FIELDS))
 
     def is_member(self, addressee: Addressee) -> bool:
@@ -416,12 +415,15 @@ class LetterCorrespondence(Correspondence):
         """Render the template for one addressee, with subject, address, references and signatories."""
         stationery = self.stationery
         reader = self.readers[addressee.party_id]
+
         values = {**self.build_merge_values(addressee), "by_email": by_email}
         if by_email and addressee.family is None and addressee.email.casefold() in self._shared_addresses:
             values |= build_recipient_values(replace(reader, civility=""), (), is_member=self.is_member(addressee))
             values["greeting"] = _("Hello,")
         values = guard_empty_values(self.template, values)
+
         number = reader.number if addressee.family is None or len(addressee.family.members) == 1 else ""
+
         return Letter(
             subject=render_subject(self.subject, values),
             subtitle=join_details(self.format_subtitle(addressee), addressee.delivery_mention),
@@ -433,13 +435,19 @@ class LetterCorrespondence(Correspondence):
             ),
             place_and_date=format_place_and_date(stationery.association.city, stationery.on),
             address_lines=addressee.address_lines or (addressee.name,),
-            reference_lines=(
-                *((_("Handled by {name}", name=stationery.actor),) if stationery.actor else ()),
-                *((_("Member no. {number}", number=number),) if number else ()),
-                *filter(None, (addressee.envelope_note,)),
-            ),
+            reference_lines=self._build_reference_lines(addressee, number),
             sender_lines=(stationery.association.name, *self.head.address_lines),
         )
+
+    def _build_reference_lines(self, addressee: Addressee, member_number: str) -> tuple[str, ...]:
+        lines = []
+        if self.stationery.actor:
+            lines.append(_("Handled by {name}", name=self.stationery.actor))
+        if member_number:
+            lines.append(_("Member no. {number}", number=member_number))
+        if addressee.envelope_note:
+            lines.append(addressee.envelope_note)
+        return tuple(lines)
 
     def _build_page(self, addressee: Addressee) -> Letter:
         return add_children_note(self.build_letter(addressee, by_email=False), addressee.family)
@@ -460,9 +468,11 @@ class LetterCorrespondence(Correspondence):
             return ()
         if addressee.party_id not in self._prerendered:
             self.prerender_attachments((addressee,), keys)
-        title = (
-            f"{_(self.template.label)} {addressee.document_number}" if addressee.document_number else self.mailing_title
-        )
+
+        if addressee.document_number:
+            title = f"{_(self.template.label)} {addressee.document_number}"
+        else:
+            title = self.mailing_title
         name = safe_file_name(f"{title} - {addressee.name}")
         return (MailAttachment(name=f"{name}.pdf", content=self._prerendered.pop(addressee.party_id)),)
 
@@ -479,7 +489,7 @@ class LetterCorrespondence(Correspondence):
         self, target: Target, addressees: Sequence[Addressee], keys: Collection[str], progress: Progress | None = None
     ) -> None:
         """Write the letters to one printable PDF; the selected PDF enclosures follow the last one of each envelope."""
-        from secretariat.pdf.enclosures import is_pdf, write_with_enclosures
+        from secretariat.pdf.enclosures import write_with_enclosures
 
         printed_keys = self.filter_printed_keys(keys)
         printed: list[Addressee] = []
@@ -488,14 +498,21 @@ class LetterCorrespondence(Correspondence):
             letters = number_envelope_letters(self.address_envelope(group), rank)
             printed += letters
             if printed_keys:
-                files = (file for addressee in group for file in self.build_attachments(addressee, printed_keys))
                 enclosures += [[] for _letter in letters[1:]]
-                enclosures.append([*dict.fromkeys((file.name, file.content) for file in files if is_pdf(file.content))])
+                enclosures.append(self._build_printed_enclosures(group, printed_keys))
+
         write_with_enclosures(
             target,
             lambda file, pages_of: self._write(file, printed, progress, pages_of),
             enclosures,
         )
+
+    def _build_printed_enclosures(self, group: Sequence[Addressee], keys: Collection[str]) -> list[tuple[str, bytes]]:
+        """Build the PDFs that go in one envelope, as (name, content), each only once."""
+        from secretariat.pdf.enclosures import is_pdf
+
+        files = (file for addressee in group for file in self.build_attachments(addressee, keys))
+        return list(dict.fromkeys((file.name, file.content) for file in files if is_pdf(file.content)))
 
     def _write(
         self,
@@ -524,6 +541,8 @@ class LetterCorrespondence(Correspondence):
                 is_boxed = placeholder == BOX
             elif placeholder is not None and (part := self.build_placeholder_part(placeholder, addressee)) is not None:
                 parts.append(part)
+
+            # Consecutive paragraphs form one part, unless a box starts or ends between them.
             last = parts[-1] if parts else None
             if isinstance(last, LetterParagraphs) and last.is_boxed == is_boxed:
                 parts[-1] = replace(last, paragraphs=(*last.paragraphs, *paragraphs))
@@ -548,12 +567,13 @@ class LetterCorrespondence(Correspondence):
         These recipients get a neutral greeting, so that their e-mails merge into one.
         """
         uses_first_name = "greeting" in self.body
-        readers = ((addressee, self.readers[addressee.party_id]) for addressee in self.addressees)
-        people = {
-            (addressee.email.casefold(), reader.first_name if uses_first_name else infer_gender(reader.civility))
-            for addressee, reader in readers
-            if addressee.family is None
-        }
+        people = set()
+        for addressee in self.addressees:
+            reader = self.readers[addressee.party_id]
+            if addressee.family is None:
+                greeting = reader.first_name if uses_first_name else infer_gender(reader.civility)
+                people.add((addressee.email.casefold(), greeting))
+
         counts = Counter(address for address, _greeting in people if address)
         return frozenset(address for address, count in counts.items() if count > 1)
 
@@ -568,6 +588,7 @@ class LetterCorrespondence(Correspondence):
         conditions = find_personal_conditions(self.body)
         if not conditions:
             return []
+
         all_values = [self.build_merge_values(addressee) for addressee in self.addressees]
         return [
             condition
