@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from collections import defaultdict
 from collections.abc import Collection, Iterator, Mapping, Sequence
 from datetime import date
 from decimal import Decimal
@@ -82,10 +81,12 @@ def move_to_account(unit: WriteUnit, transaction: Transaction, account_id: int, 
     """
     if transaction.account_id == account_id:
         return None
+
     transaction.deposit_from = None  # a cheque no longer awaits a slip
     if transaction.booked_on and transaction.booked_on >= load_first_unlocked_date(unit.session):
         transaction.account_id = account_id
         return None
+
     transfer = Transaction(account_id=account_id, paid_on=on, amount=transaction.amount, is_cleared=True)
     transfer.description = transaction.number or transaction.description
     return add_transaction(unit, transfer, [SplitDraft(transaction.amount, account_id=transaction.account_id)])
@@ -101,14 +102,19 @@ def redate_transaction(unit: WriteUnit, transaction: Transaction, day: date) -> 
     before = transaction.booked_on
     if before is None or day == before or min(day, before) < load_first_unlocked_date(session):
         return None
+
     payment = unit.get(Transaction, transaction.payment_id or transaction.id)
     cheques = select(Transaction.id).where(Transaction.slip_id == transaction.id)
     is_related = is_of_payments([payment.id]) | is_of_payments(cheques) | (Transaction.id == payment.slip_id)
     steps = select(Transaction.booked_on, Transaction.id).where(is_related, Transaction.id != transaction.id)
-    for on, step_id in session.execute(steps.where(is_booked())):
-        is_earlier = (on, step_id) < (before, transaction.id)
-        if on is not None and (day < on if is_earlier else day > on):
+    for step_on, step_id in session.execute(steps.where(is_booked())):
+        if step_on is None:
+            continue
+        is_earlier_step = (step_on, step_id) < (before, transaction.id)
+        would_change_places = day < step_on if is_earlier_step else day > step_on
+        if would_change_places:
             return None
+
     transaction.paid_on = day
     set_booking_date(unit, transaction, day)
     return before
@@ -130,9 +136,12 @@ def bring_forward(unit: WriteUnit, transaction: Transaction, day: date) -> date 
         if isinstance(transaction, Reversal) and payment.slip_id is not None:
             steps.append(unit.get(Transaction, payment.slip_id))
 
-    moved = [step for step in steps if bring_forward(unit, step, day)]
+    has_moved_step = False
+    for step in steps:
+        if bring_forward(unit, step, day):
+            has_moved_step = True
     notice = _("Cheques dated after this bank line now bear its date: {day}.", day=format_short_date(day))
-    if moved and notice not in unit.notices:
+    if has_moved_step and notice not in unit.notices:
         unit.notices.append(notice)
 
     transaction.paid_on = min(transaction.paid_on, day)
@@ -178,9 +187,12 @@ def revert_matches(unit: WriteUnit, matches: Sequence[BankMatch]) -> None:
         unit.delete(match)
         if transaction_id is None:
             continue
+
         transaction = unit.get(Transaction, transaction_id)
         tick_transaction(unit, transaction, line.account_id, is_cleared=False)
-        if (other_side := unit.session.scalar(select(BankMatch).filter_by(transaction_id=transaction_id))) is not None:
+        other_side = unit.session.scalar(select(BankMatch).filter_by(transaction_id=transaction_id))
+        if other_side is not None:
+            # Another line still explains the transaction, so it stays until that line is unmatched too.
             other_side.is_recorded |= is_recorded
         elif is_recorded:
             _withdraw(unit, transaction)
@@ -203,24 +215,36 @@ def _return_cheque_to_hand(unit: WriteUnit, payment: Transaction) -> None:
 
 def _withdraw(unit: WriteUnit, transaction: Transaction) -> None:
     """Delete a transaction that a line recorded; a payment is numbered, so it is cancelled instead."""
-    if not isinstance(transaction, Payment):
-        on = transaction.paid_on
-        is_reversal = isinstance(transaction, Reversal)
-        payment_id = transaction.payment_id
-        if isinstance(transaction, Refund) and (payment := unit.get(Transaction, payment_id)).cancelled_on:
+    if isinstance(transaction, Payment):
+        _cancel_recorded_payment(unit, transaction)
+        return
+
+    on = transaction.paid_on
+    is_reversal = isinstance(transaction, Reversal)
+    payment_id = transaction.payment_id
+    if isinstance(transaction, Refund):
+        payment = unit.get(Transaction, payment_id)
+        if payment.cancelled_on:
             message = N_("The rest of payment {number} was reversed after this refund. Undo that first.")
             raise PaymentReversedError(message, number=payment.number)
-        delete_transaction(unit, transaction)
-        if is_reversal and payment_id is not None:
-            _reinstate(unit, unit.get(Payment, payment_id), on)
-    elif transaction.booked_on is not None:
-        for reversal in unit.session.scalars(select(Reversal).filter_by(payment_id=transaction.id)).all():
-            matched = select(BankLine.booked_on).join(BankMatch).where(BankMatch.transaction_id == reversal.id)
-            if day := unit.session.scalar(matched):
-                message = N_("The bank line of {day} shows that this payment bounced. Unmatch that line first.")
-                raise PaymentReversedError(message, day=format_short_date(day))
-            delete_transaction(unit, reversal)
-        reverse_payment(unit, transaction, _("Entered by mistake"), load_today(unit))
+
+    delete_transaction(unit, transaction)
+    if is_reversal and payment_id is not None:
+        _reinstate(unit, unit.get(Payment, payment_id), on)
+
+
+def _cancel_recorded_payment(unit: WriteUnit, payment: Payment) -> None:
+    """Cancel a payment as a mistake, after deleting its reversals. Does nothing if it is no longer booked."""
+    if payment.booked_on is None:
+        return
+
+    for reversal in unit.session.scalars(select(Reversal).filter_by(payment_id=payment.id)).all():
+        matched = select(BankLine.booked_on).join(BankMatch).where(BankMatch.transaction_id == reversal.id)
+        if day := unit.session.scalar(matched):
+            message = N_("The bank line of {day} shows that this payment bounced. Unmatch that line first.")
+            raise PaymentReversedError(message, day=format_short_date(day))
+        delete_transaction(unit, reversal)
+    reverse_payment(unit, payment, _("Entered by mistake"), load_today(unit))
 
 
 def _reinstate(unit: WriteUnit, payment: Payment, on: date) -> None:
@@ -228,6 +252,7 @@ def _reinstate(unit: WriteUnit, payment: Payment, on: date) -> None:
     payment.cancelled_on = None
     payment.cancel_reason = ""
     payment.ending = None
+
     for allocation in load_allocations(unit.session, is_of_payments([payment.id])):
         if allocation.receivable_id is not None and not allocation.is_credit:
             amount, paid = load_amount_and_paid(unit.session, allocation.receivable_id)
@@ -236,7 +261,10 @@ def _reinstate(unit: WriteUnit, payment: Payment, on: date) -> None:
 
 
 def undo_matches(unit: WriteUnit, values: Mapping[str, Any]) -> None:
-    """Undo matches by reverting them; their payments are numbered, so they are cancelled rather than deleted."""
+    """Undo matches by reverting them; their payments are numbered, so they are cancelled rather than deleted.
+
+    Raises ``NothingToUndoError`` if the matches are gone, and the errors of :func:`revert_matches`.
+    """
     acquire_bank_lock(unit)
     query = select(BankMatch).where(BankMatch.id.between(values["first_id"], values["last_id"]))
     if not (matches := unit.session.scalars(query).all()):
@@ -245,14 +273,15 @@ def undo_matches(unit: WriteUnit, values: Mapping[str, Any]) -> None:
 
 
 def release_lines(unit: WriteUnit, transaction_ids: Collection[int]) -> None:
-    """Make the bank lines of transactions that are withdrawn wait again: the bank still has that money."""
+    """Unmatch the bank lines of withdrawn transactions, so that they wait for a match: the bank still has that money."""
     for condition in iter_id_filters(BankMatch.transaction_id, transaction_ids):
         for line in unit.session.scalars(select(BankLine).join(BankMatch).where(condition)).unique().all():
             matches = unit.session.scalars(select(BankMatch).filter_by(line_id=line.id)).all()
             others = [match for match in matches if match.transaction_id not in transaction_ids]
-            for match in (match for match in matches if match not in others):
-                unit.get(Transaction, match.transaction_id).is_cleared = False
-                unit.delete(match)
+            for match in matches:
+                if match not in others:
+                    unit.get(Transaction, match.transaction_id).is_cleared = False
+                    unit.delete(match)
             revert_matches(unit, others)
             unit.session.info.setdefault(_RELEASED, []).append(line.booked_on)
 
@@ -261,8 +290,10 @@ def follow_changes(unit: WriteUnit) -> None:
     """Release the lines of payments cancelled as mistakes, and put lines back on their dates after an unlocking."""
     if unit.kind != "do":
         return
+
     changed = unit.find_changed_rows(Transaction, "booked_on")
     release_lines(unit, {id_ for id_, (before, after) in changed.items() if before and not after["booked_on"]})
+
     if any(after["unlocked_on"] for _before, after in unit.find_changed_rows(PeriodLock, "unlocked_on").values()):
         open_on = load_first_unlocked_date(unit.session)
         query = select(Transaction, BankLine.booked_on).select_from(BankMatch).join(Transaction).join(BankLine)
@@ -297,29 +328,46 @@ def check_not_after_lines(unit: WriteUnit) -> None:
 
 def check_matches_add_up(unit: WriteUnit) -> None:
     """Raise ``BankMatchConflictError`` unless each matched line's transactions move its account by its amount."""
-    transaction_ids = set[int]()
+    match_ids, transaction_ids = _find_changed_ids(unit)
+    changed = (*iter_id_filters(BankMatch.id, match_ids), *iter_id_filters(BankMatch.transaction_id, transaction_ids))
+    for condition in changed:
+        for line, amount in _sum_matched_amounts(unit, condition).items():
+            if amount != line.amount:
+                message = N_("This transaction is matched with the bank line of {day}. Unmatch that line first.")
+                error = BankMatchConflictError(message, day=format_short_date(line.booked_on))
+                raise add_switch_hint(unit.session, "bank", error)
+
+
+def _find_changed_ids(unit: WriteUnit) -> tuple[set[int], set[int]]:
+    """Return the ids of the matches that an action changed, and of the transactions whose money it moved."""
     match_ids = set[int]()
+    transaction_ids = set[int]()
     for change in unit.row_changes:
         if change.table == BankMatch.__tablename__:
             match_ids.update(range(change.first_id, change.last_id + 1))
         elif change.table == Transaction.__tablename__ and change.operation == "update":
             if not _MOVING_COLUMNS.isdisjoint(change.after):
                 transaction_ids.add(change.first_id)
-        elif change.table == Split.__tablename__ and (values := change.before or change.after or {}).get("account_id"):
-            transaction_ids.add(values.get("transaction_id", 0))
-    changed = (*iter_id_filters(BankMatch.id, match_ids), *iter_id_filters(BankMatch.transaction_id, transaction_ids))
-    for condition in changed:
-        is_affected = BankLine.id.in_(select(BankMatch.line_id).where(condition).correlate(None))
-        transferred = select(func.sum(Split.amount)).where(
-            Split.transaction_id == Transaction.id, Split.account_id == BankLine.account_id
-        )
-        query = select(BankLine, Transaction, transferred.scalar_subquery()).select_from(BankLine).join(BankMatch)
-        moved: defaultdict[BankLine, Decimal] = defaultdict(Decimal)
-        query = query.join(Transaction, Transaction.id == BankMatch.transaction_id).where(is_affected)
-        for line, transaction, other_side in unit.session.execute(query):
-            own = transaction.amount if transaction.account_id == line.account_id else ZERO
-            moved[line] += own - (other_side or ZERO) if transaction.booked_on else ZERO
-        for line in (line for line, amount in moved.items() if amount != line.amount):
-            message = N_("This transaction is matched with the bank line of {day}. Unmatch that line first.")
-            error = BankMatchConflictError(message, day=format_short_date(line.booked_on))
-            raise add_switch_hint(unit.session, "bank", error)
+        elif change.table == Split.__tablename__:
+            values = change.before or change.after or {}
+            if values.get("account_id"):
+                transaction_ids.add(values.get("transaction_id", 0))
+    return match_ids, transaction_ids
+
+
+def _sum_matched_amounts(unit: WriteUnit, match_condition: ColumnElement[bool]) -> dict[BankLine, Decimal]:
+    """Return, for each line with a match that meets a condition, by how much all its transactions move its account."""
+    is_affected = BankLine.id.in_(select(BankMatch.line_id).where(match_condition).correlate(None))
+    transferred = select(func.sum(Split.amount)).where(
+        Split.transaction_id == Transaction.id, Split.account_id == BankLine.account_id
+    )
+    query = select(BankLine, Transaction, transferred.scalar_subquery()).select_from(BankLine).join(BankMatch)
+    query = query.join(Transaction, Transaction.id == BankMatch.transaction_id).where(is_affected)
+
+    totals: dict[BankLine, Decimal] = {}
+    for line, transaction, transferred_out in unit.session.execute(query):
+        totals.setdefault(line, ZERO)
+        if transaction.booked_on:
+            entered = transaction.amount if transaction.account_id == line.account_id else ZERO
+            totals[line] += entered - (transferred_out or ZERO)
+    return totals

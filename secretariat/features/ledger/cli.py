@@ -40,12 +40,14 @@ Named = TypeVar("Named", AccountRow, FinanceCategoryRow)
 def add_commands(commands: Subparsers) -> None:
     """Register the ``finance`` subcommands."""
     finance = add_command_group(commands, "finance", _("accounts, income, expenses and the financial report"))
+
     accounts = add_command_group(finance, "account", _("manage the accounts: bank, savings, cash"))
     add_command(accounts, "list", print_accounts, _("list the accounts with their balances"), has_json=True)
     account = add_command(accounts, "add", add_account, _("add an account"), has_json=True)
     kinds = [kind.value for kind in AccountKind if kind is not AccountKind.CHEQUES]
     account.add_argument("--kind", choices=kinds, default=AccountKind.BANK.value)
     account.add_argument("--opening", metavar=_("AMOUNT"), default="", help=_("its balance on the morning of that day"))
+
     categories = add_command_group(finance, "category", _("the categories of income and expenses"))
     add_command(categories, "list", print_categories, _("list the categories"), has_json=True)
     category = add_command(categories, "add", add_category, _("add a category"), has_json=True)
@@ -53,12 +55,14 @@ def add_commands(commands: Subparsers) -> None:
     for parser in (account, category):
         parser.add_argument("name", metavar="NAME")
         parser.add_argument("--number", default="", help=_("the account number for the accountant"))
+
     income = add_command(finance, "income", record_income_or_expense, _("record an income"), has_json=True)
     expense = add_command(finance, "expense", record_income_or_expense, _("record an expense"), has_json=True)
     for parser, kind in ((income, CategoryKind.INCOME), (expense, CategoryKind.EXPENSE)):
         parser.set_defaults(kind=kind)
         parser.add_argument("--account", metavar="NAME", required=True)
         parser.add_argument("--category", metavar="NAME", required=True)
+
     transfer = add_command(finance, "transfer", record_transfer, _("move money between two accounts"), has_json=True)
     transfer.add_argument("--from", dest="source", metavar="NAME", required=True)
     transfer.add_argument("--to", dest="target", metavar="NAME", required=True)
@@ -66,6 +70,7 @@ def add_commands(commands: Subparsers) -> None:
         parser.set_defaults(again=False)
         parser.add_argument("amount", metavar=_("AMOUNT"))
         parser.add_argument("--label", metavar="TEXT", default="")
+
     refund = add_command(
         finance, "refund", record_refund, _("record the refund of an expense or a gift"), has_json=True
     )
@@ -73,6 +78,7 @@ def add_commands(commands: Subparsers) -> None:
     refund.add_argument("amount", metavar=_("AMOUNT"))
     refund.add_argument("--account", metavar="NAME", required=True)
     refund.add_argument("--category", metavar="NAME")
+
     for parser in (income, refund):
         parser.add_argument("--again", action="store_true", help=_("the same amount was received a second time"))
     for parser in (account, income, expense, transfer, refund):
@@ -112,8 +118,8 @@ def add_category(context: CommandContext, arguments: Namespace) -> None:
     """Add a category; one that exists already under that name is kept and shown."""
     ledger = context.app.ledger
     kind = CategoryKind(arguments.kind)
-    same = (row for row in ledger.categories() if (row.kind, name_key(row.name)) == (kind, name_key(arguments.name)))
-    existing = next(same, None)
+    wanted = (kind, name_key(arguments.name))
+    existing = next((row for row in ledger.categories() if (row.kind, name_key(row.name)) == wanted), None)
     command = SaveFinanceCategory(
         id=existing.id if existing else None, name=arguments.name, kind=kind, ledger_number=arguments.number
     )
@@ -121,14 +127,17 @@ def add_category(context: CommandContext, arguments: Namespace) -> None:
 
 
 def record_income_or_expense(context: CommandContext, arguments: Namespace) -> None:
+    """Record a transaction with one category. Raises ``UserError`` for an expense in an income category."""
     app = context.app
     amount = _parse_positive_amount(context.app, arguments.amount)
+
     # A supplier's refund is an income in an expense category, but a namesake of the same side comes first.
     categories = sorted(app.ledger.categories(), key=lambda row: row.kind is not arguments.kind)
     category = find_by_name(categories, arguments.category)
     if arguments.kind is CategoryKind.EXPENSE and category.kind is CategoryKind.INCOME:
         message = N_("“{name}” is an income category. To give money back, use “finance refund”.")
         raise UserError(message, name=category.name)
+
     split = SplitDraft(amount if arguments.kind is CategoryKind.INCOME else -amount, category_id=category.id)
     _save_transaction(app, arguments, arguments.account, split)
 

@@ -33,8 +33,8 @@ class SplitDraft(NamedTuple):
 
 def clean_cheque_number(text: str) -> str:
     """Strip the prefix and spaces of a cheque number (« n° 12 345 » gives 12345), so that duplicates are detected."""
-    match = re.fullmatch(r"(?:n[°ºo]?\.?)?\s*([\d\s]+)", text, re.IGNORECASE)
-    return "".join(match[1].split()) if match else text
+    match = re.fullmatch(r"(?:n[°ºo]?\.?)?\s*(?P<digits>[\d\s]+)", text, re.IGNORECASE)
+    return "".join(match["digits"].split()) if match else text
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -170,7 +170,7 @@ class SaveReceivable:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class SaveTreasurerComment:
-    """Set the comment on the financial report of the year whose key is ``year``; an empty text removes it."""
+    """Set the comment on the report of the financial year whose key is ``year``; an empty text removes it."""
 
     year: int
     text: str

@@ -61,17 +61,19 @@ _UPGRADE_SENTENCES = {
     "upgrade_charters": N_("The dates “Charter signed on” are now in the page “Charters”."),
     "upgrade_book": N_("Payments are now transactions of your accounts."),
 }
-"""Sentences by the codes of ``db/upgrade_notes.py``. They are said once, at the opening."""
+"""Sentences by the codes of ``db/upgrade_notes.py``. They are shown once, when the association is opened."""
 
 
 def take_upgrade_notice(store: Store) -> list[str]:
-    """Return the sentences about the last upgrade and mark them as read; empty if they were said already."""
+    """Return the sentences about the last upgrade and mark them as read; empty if they were shown already."""
     if store.is_read_only:
         return []
+
     is_wanted = ~ConversionNote.is_read & ConversionNote.code.startswith("upgrade_")
     with store.read() as reading:
         if reading.session.scalar(select(ConversionNote.id).where(is_wanted).limit(1)) is None:
             return []
+
     with store.write_upkeep("") as unit:
         unit.is_undoable = False
         unit.workstation = ""
@@ -85,7 +87,7 @@ def take_upgrade_notice(store: Store) -> list[str]:
             for describe in UPGRADE_NOTICES.all():
                 sentences.extend(describe(unit, note.code))
 
-    # Said for every file, since one may be passed round on a stick or a network drive.
+    # Shown for every file, since one may be passed round on a stick or a network drive.
     return [*sentences, _("If colleagues also open this association, they must install this version of Secrétariat.")]
 
 

@@ -70,6 +70,7 @@ def choose_change_date(unit: WriteUnit, fact_on: date, changed_on: date | None =
     """
     today = load_today(unit)
     fact_on = min(fact_on, today)
+
     if changed_on is None:
         changed_on = today if is_new_fact(unit, fact_on) else fact_on
     elif not fact_on <= changed_on <= today:
@@ -88,6 +89,7 @@ def load_first_changeable_date(unit: WriteUnit, receivable: Receivable) -> date:
     today = load_today(unit)
     query = select(Invoice).join(InvoiceItem).where(InvoiceItem.receivable_id == receivable.id)
     last = unit.session.scalar(query.order_by(Invoice.id.desc()).limit(1))
+
     if last is None:
         return min(receivable.called_on, _load_renewal_date(unit, receivable) or today)
     if last.cancels_id is None:

@@ -64,44 +64,53 @@ _CLUSTER_ITEMS = (
     _YearlyItem("Intérêts du livret", CategoryKey.INTEREST, 7, (0,), "", AccountKind.SAVINGS),
 )
 _OPENING_SHARES = {AccountKind.BANK: 620, AccountKind.SAVINGS: 900, AccountKind.CASH: 2}
+_YEARLY_GROWTH_PERCENT = 4
 
 
 def create_demo_book(app: Application, *, is_club: bool) -> None:
     """Add the sample money, scaled to the dues already received."""
     ledger = app.ledger
     today = app.today
+
     payments = ledger.transactions(TransactionFilter())
     if not payments:
         return
+
+    # Every amount is a share of the dues of an average year.
     years = list_years_since(app.association.financial_years(), payments[-1].booked_on, today)
     categories = {row.key: row.id for row in ledger.categories()}
     dues = ledger.transactions(TransactionFilter(category_id=categories[CategoryKey.DUES]))
-    unit = sum((row.share for row in dues), ZERO) / len(years) / 1000
+    thousandth = sum((row.share for row in dues), ZERO) / len(years) / 1000
+
     names = {AccountKind.BANK: "Banque", AccountKind.SAVINGS: "Livret A", AccountKind.CASH: "Caisse"}
     ledger.save_accounts(
         SaveAccount(
-            name=names[kind], kind=kind, opening_balance=Decimal(round(share * unit)), opened_on=years[-1].first_on
+            name=names[kind],
+            kind=kind,
+            opening_balance=Decimal(round(share * thousandth)),
+            opened_on=years[-1].first_on,
         )
         for kind, share in _OPENING_SHARES.items()
     )
+
     accounts = {row.kind: row.id for row in reversed(ledger.accounts())}
     items = _CLUB_ITEMS if is_club else _CLUSTER_ITEMS
     with app.store.write(N_("Sample transactions added")) as write:
         for age, year in enumerate(years):
-            commands = _iter_items(items, year, unit * (100 - 4 * age) / 100, categories, accounts)
+            year_thousandth = thousandth * (100 - _YEARLY_GROWTH_PERCENT * age) / 100
+            commands = _iter_items(items, year, year_thousandth, categories, accounts)
             for command in (*commands, *_iter_cash_deposits(payments, year, accounts)):
                 if command.paid_on <= today:
                     record_transaction(write, command)
-            budget: defaultdict[CategoryKey, int] = defaultdict(int, {CategoryKey.DUES: 1000})
-            for item in items:
-                budget[item.category] += abs(item.share) * len(item.months)
-            for key, share in budget.items():
-                amount = Decimal(f"{share * unit:.2g}").quantize(ZERO)
+
+            for key, share in _sum_budget_shares(items).items():
+                amount = Decimal(f"{share * thousandth:.2g}").quantize(ZERO)
                 write.add(Budget(category_id=categories[key], year=year.first_on.year, amount=amount))
+
     ledger.save_receivable(
         SaveReceivable(
             called_on=today - timedelta(days=6),
-            amount=-Decimal(max(1, round(unit * (19 if is_club else 1)))),
+            amount=-Decimal(max(1, round(thousandth * (19 if is_club else 1)))),
             category_id=categories[CategoryKey.TRAVEL],
             description="Note de frais",
             counterparty="Paul Garnier",
@@ -117,10 +126,18 @@ def clear_demo_transactions(app: Application) -> None:
     app.ledger.set_cleared([row.id for row in rows if row.account_id not in online_ids], True)
 
 
+def _sum_budget_shares(items: Sequence[_YearlyItem]) -> dict[CategoryKey, int]:
+    """Return a year's budget by category, in thousandths of the dues."""
+    shares: defaultdict[CategoryKey, int] = defaultdict(int, {CategoryKey.DUES: 1000})
+    for item in items:
+        shares[item.category] += abs(item.share) * len(item.months)
+    return shares
+
+
 def _iter_items(
     items: Sequence[_YearlyItem],
     year: AccountingPeriod,
-    unit: Decimal,
+    thousandth: Decimal,
     categories: Mapping[CategoryKey | None, int],
     accounts: Mapping[AccountKind, int],
 ) -> Iterator[SaveTransaction]:
@@ -128,7 +145,9 @@ def _iter_items(
         for month in item.months:
             yield SaveTransaction(
                 paid_on=add_months(year.first_on, month) + timedelta(days=4 + 2 * position),
-                splits=(SplitDraft(Decimal(round(item.share * unit) or -1), category_id=categories[item.category]),),
+                splits=(
+                    SplitDraft(Decimal(round(item.share * thousandth) or -1), category_id=categories[item.category]),
+                ),
                 account_id=accounts[item.account],
                 description=item.label,
                 payer=item.name,

@@ -43,10 +43,12 @@ def check_new_cheques(unit: WriteUnit, cheques: Collection[tuple[str, str]], exc
     keys = {(number.lstrip("0"), name_key(bank)) for number, bank in cheques if number and bank}
     if not keys:
         return
+
     numbers = [number for number, _bank in keys]
     query = _select_received(excluded_id).where(Transaction.cheque_number != "")
     if len(numbers) == 1:  # a file may hold more cheques than a statement takes parameters
         query = query.where(_CHEQUE_NUMBER.in_(numbers))
+
     for payment in unit.session.scalars(query).all():
         if (payment.cheque_number.lstrip("0"), name_key(payment.bank)) in keys:
             raise DuplicateChequeError(
@@ -76,10 +78,12 @@ def check_not_duplicate_payment(
     check_new_cheques(unit, [(money.cheque_number, money.bank)], money.id)
     if is_another:
         return
+
     query = _select_received(money.id).where(_is_similar(unit, money, receivable_ids))
     duplicate = unit.session.scalar(query.limit(1))
     if duplicate is None:
         return
+
     name = get_payer_name(unit, duplicate)
     if not name:
         message = N_("An income of {amount} is already recorded on {date}.")
@@ -143,6 +147,7 @@ def _select_received(excluded_id: int | None) -> Select[Transaction]:
 
 
 def _is_similar(unit: WriteUnit, money: Transaction, receivable_ids: Collection[int]) -> ColumnElement[bool]:
+    """Match the transactions that may be the same money as ``money``, which is to settle ``receivable_ids``."""
     same_payer = _has_same_payer(unit, money)
     same_amount = Transaction.amount == money.amount
     same_day: ColumnElement[bool] = Transaction.paid_on == money.paid_on
@@ -151,15 +156,19 @@ def _is_similar(unit: WriteUnit, money: Transaction, receivable_ids: Collection[
         from_statement = (Transaction.method == money.method) & (Transaction.reference != "")
         same_day |= from_statement & _is_near(money, _TRANSFER_WINDOW)
     similar = same_payer & same_amount & same_day
+
     is_separate = Receivable.kind.in_(_SEPARATELY_PAID_KINDS)
     query = select(Receivable).where(is_separate, Receivable.id.in_(receivable_ids))
-    if receivable_ids and (debts := unit.session.scalars(query).all()):
+    debts = unit.session.scalars(query).all() if receivable_ids else []
+    if debts:
         # A company often pays two places of one price on one day.
         similar &= ~_has_split(Split.receivable_id.in_(select(Receivable.id).where(is_separate)))
         for debt in debts:
             similar |= _settles_likewise(unit, money, debt)
+
     if not money.cheque_number:
         return similar
+
     # The cheque may have been recorded under a namesake, on another date, or without its number.
     has_number = Transaction.cheque_number != ""
     same_number = has_number & (money.cheque_number.lstrip("0") == _CHEQUE_NUMBER)
@@ -187,6 +196,7 @@ def _settles_likewise(unit: WriteUnit, money: Transaction, debt: Receivable) -> 
             return tied & _is_near(money, _GRANT_NOTICE_WINDOW)
         untied = _has_split(same_amount & (Split.category_id == debt.finance_category_id))
         return (tied & _is_near(money, _GRANT_WINDOW)) | (untied & _is_near(money, _GRANT_NOTICE_WINDOW))
+
     settles = _has_split(same_amount & (Split.receivable_id == debt.id))
     owed, paid = load_amount_and_paid(unit.session, debt.id)
     if money.amount > owed - paid:

@@ -23,7 +23,9 @@ def load_exported_years(archive: ExportArchive) -> list[FinancialYear]:
     """Load the financial years from the first to the last date of the book, which may be in the future."""
     days = []
     for column in (Transaction.booked_on, Transaction.paid_on, Receivable.called_on, BankLine.booked_on):
-        days += [day for day in archive.session.execute(select(func.min(column), func.max(column))).one() if day]
+        bounds = archive.session.execute(select(func.min(column), func.max(column))).one()
+        days += [day for day in bounds if day]
+
     if not days:
         return []
     return load_financial_years(archive.session).list_between(min(days), max(*days, archive.today))
@@ -89,6 +91,7 @@ def _export_files(archive: ExportArchive) -> None:
             Receivable.receipt_digest.is_not(None)
         ),
     )
+
     for query in receipts:
         for day, number, name, digest in archive.session.execute(query):
             folder = (*get_year_folder(years.find(day)), _("Supporting documents"))

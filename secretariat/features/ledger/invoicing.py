@@ -20,6 +20,7 @@ from secretariat.features.association.queries import add_switch_hint, load_curre
 from secretariat.features.ledger.models import Invoice, InvoiceItem, Receivable
 from secretariat.features.ledger.queries.invoices import load_invoice_rows
 from secretariat.features.ledger.queries.receivable_balances import load_amount_and_paid
+from secretariat.features.ledger.rows.invoices import InvoiceRow
 from secretariat.features.ledger.rules.kinds import ZERO
 from secretariat.features.ledger.rules.numbering import format_serial_number
 
@@ -34,7 +35,10 @@ class InvoiceImmutableError(UserError):
 
 
 def undo_invoices(unit: WriteUnit, values: Mapping[str, Any]) -> None:
-    """Undo invoices by credit notes, after asking; being numbered, they are never deleted."""
+    """Undo invoices by credit notes, after asking; being numbered, they are never deleted.
+
+    Raises ``NothingToUndoError`` if none of them is active, or if the user refuses.
+    """
     active_ids = [row.id for row in load_invoice_rows(unit.session, values["ids"]) if row.is_active]
     if not active_ids:
         raise NothingToUndoError(N_("This invoice was already cancelled."))
@@ -43,11 +47,15 @@ def undo_invoices(unit: WriteUnit, values: Mapping[str, Any]) -> None:
 
     reason = _("Issued by mistake")
     notes = [issue_credit_note(unit, unit.load(Invoice, id_), reason, is_confirmed=True).number for id_ in active_ids]
-    unit.label(N_("Invoicing, by the credit note {notes}"), notes=" … ".join(sorted({notes[0], notes[-1]})))
+    unit.label(N_("Invoicing, by the credit note {notes}"), notes=_format_number_range(notes))
+
+
+def _format_number_range(numbers: Sequence[str]) -> str:
+    return " … ".join(sorted({numbers[0], numbers[-1]}))
 
 
 def check_invoices_preserved(_unit: WriteUnit, changes: Sequence[RowChange]) -> None:
-    """Reject an undo or redo that would delete or recreate an invoice or credit note."""
+    """Raise ``NothingToUndoError`` if an undo or redo would delete or recreate an invoice or credit note."""
     tables = (Invoice.__tablename__, InvoiceItem.__tablename__)
     if any(change.table in tables and change.operation != "update" for change in changes):
         raise NothingToUndoError(N_("A credit note cannot be deleted. Issue a new invoice."))
@@ -77,21 +85,35 @@ def build_credit_note_notices(unit: WriteUnit) -> Iterator[str]:
     """Yield a notice about the credit notes that an action issued, unless its label names them."""
     issued = unit.find_changed_rows(Invoice, "cancels_id")
     numbers = sorted(after["number"] for _before, after in issued.values() if after["cancels_id"])
-    if numbers and numbers[0] not in unit.values.values():
+    if not numbers or numbers[0] in unit.values.values():
+        return
+
+    yield ngettext(
+        "The invoice is cancelled by the credit note {numbers}. Send it from “Invoices”.",
+        "The invoices are cancelled by the credit notes {numbers}. Send them from “Invoices”.",
+        len(numbers),
+        numbers=_format_number_range(numbers),
+    )
+
+    notes = load_invoice_rows(unit.session, issued.keys())
+    if unit.kind == "do" and (count := _count_remaining_places(unit, notes)):
         yield ngettext(
-            "The invoice is cancelled by the credit note {numbers}. Send it from “Invoices”.",
-            "The invoices are cancelled by the credit notes {numbers}. Send them from “Invoices”.",
-            len(numbers),
-            numbers=" … ".join(sorted({numbers[0], numbers[-1]})),
+            "{count} other place was on it and needs a new invoice.",
+            "{count} other places were on it and need a new invoice.",
+            count,
         )
-        notes = load_invoice_rows(unit.session, issued.keys())
-        place_ids = [id_ for note in notes if len(note.receivable_ids) > 1 for id_ in note.receivable_ids]
-        if unit.kind == "do" and (count := sum(load_amount_and_paid(unit.session, id_)[0] > 0 for id_ in place_ids)):
-            yield ngettext(
-                "{count} other place was on it and needs a new invoice.",
-                "{count} other places were on it and need a new invoice.",
-                count,
-            )
+
+
+def _count_remaining_places(unit: WriteUnit, notes: Sequence[InvoiceRow]) -> int:
+    """Count the places that still have a price, on the credit notes that cover several places."""
+    count = 0
+    for note in notes:
+        if len(note.receivable_ids) > 1:
+            for receivable_id in note.receivable_ids:
+                amount, _paid = load_amount_and_paid(unit.session, receivable_id)
+                if amount > 0:
+                    count += 1
+    return count
 
 
 def issue_credit_note(unit: WriteUnit, invoice: Invoice, reason: str, *, is_confirmed: bool = False) -> Invoice:
@@ -110,6 +132,7 @@ def issue_credit_note(unit: WriteUnit, invoice: Invoice, reason: str, *, is_conf
         "reason": reason,
     }
     note = unit.add(Invoice(**Invoice.column_values(invoice) | overrides | {"cancels_id": invoice.id}))
+
     items = select(InvoiceItem).filter_by(invoice_id=invoice.id).order_by(InvoiceItem.id)
     for item in unit.session.scalars(items).all():
         unit.add(InvoiceItem(**InvoiceItem.column_values(item) | {"invoice_id": note.id}))
@@ -117,12 +140,16 @@ def issue_credit_note(unit: WriteUnit, invoice: Invoice, reason: str, *, is_conf
 
 
 def confirm_credit_notes(unit: WriteUnit) -> None:
-    """Ask one question about all the credit notes of an action. A refusal cancels the action, and uses no number."""
+    """Ask one question about all the credit notes of an action.
+
+    Raises ``OperationCancelledError`` on a refusal, which uses no number, and ``InvoiceImmutableError`` if the action
+    comes from a phone.
+    """
     invoice_ids = unit.session.info.get(_UNCONFIRMED_KEY)
     if not invoice_ids:
         return
 
-    if get_current_operation().device:  # a phone at the door cannot be asked
+    if get_current_operation().device:  # a phone used for check-in cannot be asked
         raise InvoiceImmutableError(N_("This would cancel an invoice. Do it on the computer."))
     if not _ask_to_credit(unit, invoice_ids):
         raise OperationCancelledError
