@@ -60,7 +60,9 @@ class Debtor:
     def debited_on(self) -> date | None:
         """Return the date of the latest planned direct debit; None if there is none or it bounced."""
         day = max((due.debited_on for due in self.dues if due.debited_on), default=None)
-        return None if day and self.bounce and self.bounce.on >= day else day
+        if day and self.bounce and self.bounce.on >= day:
+            return None
+        return day
 
     @property
     def owed(self) -> Decimal:
@@ -85,7 +87,7 @@ class Debtor:
         if not self.dues[0].is_due:  # a place can be reminded before the event
             return min(due.called_on for due in self.dues) - timedelta(days=1)
         is_late_at_once = all(due.is_automatic and not due.instalments for due in self.dues)
-        return self.since - timedelta(days=is_late_at_once)
+        return self.since - timedelta(days=1) if is_late_at_once else self.since
 
     def find_hold(self, on: date, *, is_notice: bool) -> ReminderHold | None:
         """Return the reason not to send a reminder or formal notice on a date, or None to send it.
@@ -113,10 +115,14 @@ class Debtor:
 
         Returns None if something other than a waiting period blocks the letter.
         """
-        promised = (due.promised_on + timedelta(days=1) for due in self.dues if due.promised_on)
-        awaited = [self.debited_on + REMINDER_GRACE_PERIOD] if self.debited_on else []
-        steps = (sent_on + self.cycle.every for sent_on in list_reminder_dates(self.reminder_history, self.late_after))
-        day = max([self.since + self.cycle.after, *promised, *awaited, *steps])
+        earliest_days = [self.since + self.cycle.after]
+        earliest_days += [due.promised_on + timedelta(days=1) for due in self.dues if due.promised_on]
+        if self.debited_on:
+            earliest_days.append(self.debited_on + REMINDER_GRACE_PERIOD)
+        for sent_on in list_reminder_dates(self.reminder_history, self.late_after):
+            earliest_days.append(sent_on + self.cycle.every)
+
+        day = max(earliest_days)
         return None if self.find_hold(day, is_notice=is_notice) else day
 
 
@@ -171,7 +177,8 @@ class DebtRow:
     @property
     def party_id(self) -> int | None:
         """Return the debtor's party id, or None for somebody who is not in the directory."""
-        return max(self.dues[0].party_id, 0) or None
+        party_id = self.dues[0].party_id
+        return party_id if party_id > 0 else None
 
     @property
     def collection_status(self) -> CollectionStatus:
@@ -226,7 +233,7 @@ class DebtsDetail:
     @property
     def next_on(self) -> date | None:
         """Return the earliest date on which a debtor now on hold can be sent a letter, or None."""
-        return min(filter(None, (row.next_on for row in self.rows)), default=None)
+        return min((row.next_on for row in self.rows if row.next_on), default=None)
 
     def compute_total(self, status: CollectionStatus) -> DuesTotal:
         """Return the amount owed and the number of debtors for a collection status.

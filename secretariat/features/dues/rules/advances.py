@@ -33,7 +33,11 @@ class HeldCover(NamedTuple):
 
 @dataclass(slots=True, kw_only=True)
 class DueTimeline:
-    """Hold what a due asks over time. It can be paid from ``exists_on``, which may be before it is called."""
+    """Hold what a due asks over time.
+
+    It can be paid from ``exists_on``, which may be before it is called. ``year`` is its season's starting year, and
+    ``changes`` holds (day, signed amount) pairs.
+    """
 
     id: int
     year: int
@@ -55,17 +59,21 @@ class DueTimeline:
         return sum((cover.amount for cover in self.covers if cover.handed_on <= on < cover.deposited_on), ZERO)
 
     def compute_lowest_amount(self, first_on: date, last_on: date) -> Decimal:
+        """Return the lowest amount from ``first_on`` to the day before ``last_on``."""
         days = [day for day in self.list_days() if first_on < day < last_on]
-        return min(map(self.compute_amount, (first_on, *days)))
+        return min(self.compute_amount(day) for day in (first_on, *days))
 
     def list_days(self) -> list[date]:
-        """List the days on which what it asks changes."""
+        """List the days on which the due's amount changes."""
         return [self.exists_on, self.cancelled_on or self.exists_on, *(day for day, _change in self.changes)]
 
 
 @dataclass(slots=True, kw_only=True)
 class AdvanceSource:
-    """Hold a payment with the dues of its member, and its reservation as in ``Transaction``."""
+    """Hold a payment with the dues of its member, and its reservation as in ``Transaction``.
+
+    Seasons are given by their starting year.
+    """
 
     id: int
     paid_on: date
@@ -104,7 +112,7 @@ def plan_automatic_moves(
 
     ``fixed`` holds all other moves: payments, refunds, reversals and what users chose.
     """
-    return sum_daily_moves(_play(dues, payments, fixed, open_on, date.max).moves)
+    return sum_daily_moves(_replay_until(dues, payments, fixed, open_on, date.max).moves)
 
 
 def compute_position_before(
@@ -114,7 +122,7 @@ def compute_position_before(
     fixed: Iterable[MoneyMove],
     open_on: date,
 ) -> Position:
-    """Work out what a payment's form should have shown: where the money was that had been paid and typed before."""
+    """Work out what a payment's form should have shown, counting only the payments made and entered before it."""
     # The replacement of a locked payment has a new id, and the first open day.
     known = [other for other in payments.values() if other.id < payment.id or other.paid_on <= open_on]
     earlier_ids = {other.id for other in known if other.rank < payment.rank}
@@ -125,10 +133,10 @@ def compute_position_before(
         covers = [cover for cover in due.covers if cover.payment_id in earlier_ids]
         earlier_dues[due.id] = replace(due, covers=covers)
 
-    return _play(earlier_dues, payments, earlier, open_on, payment.paid_on).compute_position(payment)
+    return _replay_until(earlier_dues, payments, earlier, open_on, payment.paid_on).compute_position(payment)
 
 
-def _play(
+def _replay_until(
     dues: Mapping[int, DueTimeline],
     payments: Mapping[int, AdvanceSource],
     fixed: Iterable[MoneyMove],
@@ -189,7 +197,7 @@ class _Replay:
         for due_id in sorted(due_ids):
             self._release_excess(self._dues[due_id])
 
-        payments = [self._payments[id_] for id_, advance in self._advances.items() if advance]
+        payments = [self._payments[payment_id] for payment_id, advance in self._advances.items() if advance]
         payments.sort(key=lambda payment: payment.rank)
         for payment in payments:
             self._take_back_shortfall(payment)
@@ -211,20 +219,20 @@ class _Replay:
         paid = self._paid[due.id]
         for payment_id, amount in paid.items():
             # A reversal names the dues that its payment paid when it was entered, which may since be corrected.
-            self._use(payment_id, due.id, max(-amount, ZERO))
+            self._move_to_due(payment_id, due.id, max(-amount, ZERO))
 
         payments = [self._payments[payment_id] for payment_id in paid]
         payments.sort(key=lambda payment: (payment.is_reserved(self._day), payment.paid_on, payment.id))
         for payment in reversed(payments):
             excess = max(-self._compute_balance(due), ZERO)
-            self._use(payment.id, due.id, -min(excess, paid[payment.id]))
+            self._move_to_due(payment.id, due.id, -min(excess, paid[payment.id]))
 
     def _take_back_shortfall(self, payment: AdvanceSource) -> None:
         """Reopen the dues that a payment pays, its own season last, if more has left its advance than was there."""
         latest_first = reversed(self._list_dues(payment))
         for due in sorted(latest_first, key=lambda due: due.year == payment.season_year):
             shortfall = max(-self._advances[payment.id], ZERO)
-            self._use(payment.id, due.id, -min(shortfall, self._paid[due.id][payment.id]))
+            self._move_to_due(payment.id, due.id, -min(shortfall, self._paid[due.id][payment.id]))
 
     def _pay_open_dues(self, payment: AdvanceSource) -> None:
         for due in self._list_dues(payment):
@@ -232,7 +240,7 @@ class _Replay:
             if due.id in payment.limits:
                 part = min(part, payment.limits[due.id] - self._paid[due.id][payment.id])
             if part > 0 and payment.may_pay(due, self._day):
-                self._use(payment.id, due.id, part)
+                self._move_to_due(payment.id, due.id, part)
 
     def _list_dues(self, payment: AdvanceSource) -> list[DueTimeline]:
         dues = (self._dues[due_id] for due_id in (*payment.due_ids, *payment.limits))
@@ -241,7 +249,8 @@ class _Replay:
     def _compute_balance(self, due: DueTimeline) -> Decimal:
         return due.compute_amount(self._day) - sum(self._paid[due.id].values(), ZERO)
 
-    def _use(self, payment_id: int, due_id: int, amount: Decimal) -> None:
+    def _move_to_due(self, payment_id: int, due_id: int, amount: Decimal) -> None:
+        """Move an amount from a payment's advance to a due, or back if it is negative."""
         if amount:
             self._advances[payment_id] -= amount
             self._paid[due_id][payment_id] += amount

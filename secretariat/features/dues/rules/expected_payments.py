@@ -27,7 +27,8 @@ def build_monthly_instalments(
 ) -> tuple[ScheduledInstalment, ...]:
     """Split a balance into equal monthly instalments; the first one takes the rounding remainder."""
     share = (balance / count).quantize(Decimal(1).scaleb(-currency.decimals), ROUND_DOWN)
-    amounts = (balance - share * (count - 1), *[share] * (count - 1))
+    first_amount = balance - share * (count - 1)
+    amounts = [first_amount] + [share] * (count - 1)
     return tuple(
         ScheduledInstalment(due_on=add_months(first, index), amount=amount)
         for index, amount in enumerate(amounts)
@@ -70,14 +71,19 @@ def compute_expected_amounts(
 
     Places and sales are expected only from somebody who owes no dues.
     """
-    owed = [(due, plans.get(due.id, ())) for due in dues if due.balance > 0]
-    owed = [(due, parts) for due, parts in owed if due.is_due] or owed
-    first = min((find_next_due_date(parts, due.balance, due.due_on) for due, parts in owed), default=on)
+    open_debts = [(due, plans.get(due.id, ())) for due in dues if due.balance > 0]
+    open_dues = [(due, parts) for due, parts in open_debts if due.is_due]
+    owed = open_dues or open_debts
+
+    first_due_on = min((find_next_due_date(parts, due.balance, due.due_on) for due, parts in owed), default=on)
     # An amount is overdue only from the day after its date.
-    cutoff = max(first, on) + timedelta(days=1)
-    return {
-        due.id: part for due, parts in owed if (part := compute_overdue_amount(parts, due.balance, due.due_on, cutoff))
-    }
+    cutoff = max(first_due_on, on) + timedelta(days=1)
+
+    expected = {}
+    for due, parts in owed:
+        if amount := compute_overdue_amount(parts, due.balance, due.due_on, cutoff):
+            expected[due.id] = amount
+    return expected
 
 
 def compare_control_total(
@@ -97,7 +103,9 @@ def compare_control_total(
         return ControlTotalStatus.UNDER_WAY
     if -remaining in entered:
         return ControlTotalStatus.TWICE
-    return ControlTotalStatus.GAP if remaining * 100 % 9 else ControlTotalStatus.SWAPPED
+
+    is_multiple_of_nine = remaining * 100 % 9 == 0
+    return ControlTotalStatus.SWAPPED if is_multiple_of_nine else ControlTotalStatus.GAP
 
 
 def get_last_day_to_pay(due_on: date, origin: DuesOrigin) -> date:

@@ -76,6 +76,7 @@ class DueBasis:
         formula = copy_fields(PriceFormula, self, late_joining=late_joining, currency=currency)
         new = formula.compute(full_amount, self.enrollees, self.reduction_percent)
         old = formula.compute(self.full_amount, self.enrollees, self.reduction_percent)
+
         net = self.called - self.tax
         change = ZERO if new - old == self.by_hand else max(new - old, -net)
         return change, compute_tax_change(net, self.tax, change, currency)
@@ -110,5 +111,5 @@ def get_headcount_date(starts_on: date, called_on: date) -> date:
 
 def is_suspicious_headcount(previous: int, declared: int) -> bool:
     """Return whether two headcounts differ fivefold or more, which suggests a typo; zero counts as one."""
-    few, many = sorted((previous, declared))
-    return many >= _SUSPICIOUS_RATIO * max(few, 1)
+    smaller, larger = sorted((previous, declared))
+    return larger >= _SUSPICIOUS_RATIO * max(smaller, 1)

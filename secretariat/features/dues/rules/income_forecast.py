@@ -65,6 +65,7 @@ class Tariff:
         """
         line = find_scale_line(self._lines.get(member.category_id, ()), member.headcount, member.category)
         rule = find_best_reduction(self.reductions, member.circumstances, self.starts_on, line.amount)
+
         formula = PriceFormula(
             late_joining=LateJoining(),
             starts_on=self.starts_on,
@@ -72,6 +73,7 @@ class Tariff:
             currency=currency,
             never_reduced=self.never_reduced,
         )
+
         before = formula.compute(line.amount, member.enrollees)
         amount = formula.compute(line.amount, member.enrollees, rule.percent) if rule else before
         if amount == before:
@@ -109,9 +111,10 @@ class Forecast:
 def compute_forecast(members: Iterable[LiableMember], tariff: Tariff, currency: Currency) -> Forecast:
     """Price every member and total the results; the brackets must be valid."""
     prices: list[DuesPrice] = []
-    in_line = Counter[ScaleLineRow]()
+    line_counts = Counter[ScaleLineRow]()
     without_line = Counter[str]()
     without_headcount = 0
+
     for member in members:
         try:
             price = tariff.compute_price(member, currency)
@@ -121,14 +124,17 @@ def compute_forecast(members: Iterable[LiableMember], tariff: Tariff, currency: 
         except UserError:
             without_line[member.category] += 1
             continue
-        in_line[price.line] += 1
+
+        line_counts[price.line] += 1
+        # A line without an amount is left out, and so is a free line whose member pays for nothing else.
         if price.line.amount > 0 or (price.line.amount == 0 and price.amount):
             prices.append(price)
+
     return Forecast(
         tariff=tariff,
         currency=currency.code,
         total=ForecastTotal(count=len(prices), amount=sum((price.amount for price in prices), ZERO)),
-        line_counts=tuple(in_line[line] for line in tariff.lines),
+        line_counts=tuple(line_counts[line] for line in tariff.lines),
         rules=tuple(_compute_rule_total(rule, prices, tariff.starts_on) for rule in tariff.reductions),
         without_line=without_line,
         without_headcount=without_headcount,

@@ -1,5 +1,8 @@
 """Turn the amount that an imported list asks into the discount or the surcharge that gives it."""
 
+_MAX_CENTS = 2**31 - 1
+
+
 from bisect import bisect_left
 from collections.abc import Callable, Sequence
 from dataclasses import replace
@@ -28,25 +31,28 @@ def fit_to_amount(
     """
     if price(members) == amount:
         return list(members)
-    plain = remove_discounts(members)
-    if amount >= price(plain):
-        return [replace(plain[0], surcharge=amount - price(plain)), *plain[1:]]
+
+    undiscounted = remove_discounts(members)
+    if amount >= price(undiscounted):
+        return [replace(undiscounted[0], surcharge=amount - price(undiscounted)), *undiscounted[1:]]
 
     def with_percent(percent: int) -> list[Enrollee]:
-        return [replace(member, discount=Discount(percent=percent)) for member in plain]
+        return [replace(member, discount=Discount(percent=percent)) for member in undiscounted]
 
     # No discount touches a price that is never reduced, so only a negative surcharge can go below it.
     lowest = with_percent(100)
     if amount < price(lowest):
         return [replace(lowest[0], surcharge=amount - price(lowest)), *lowest[1:]]
 
-    fitted = with_percent(bisect_left(range(101), True, key=lambda percent: price(with_percent(percent)) <= amount))
+    lowest_percent = bisect_left(range(101), True, key=lambda percent: price(with_percent(percent)) <= amount)
+    fitted = with_percent(lowest_percent)
     if price(fitted) == amount:
         return fitted
-    for index in range(len(plain)):
-        if price(plain) > amount:
-            plain = _deduct_sum(plain, index, amount, price, currency)
-    return plain
+
+    for index in range(len(undiscounted)):
+        if price(undiscounted) > amount:
+            undiscounted = _deduct_sum(undiscounted, index, amount, price, currency)
+    return undiscounted
 
 
 def _deduct_sum(
@@ -63,5 +69,7 @@ def _deduct_sum(
     free = with_discount(Discount(percent=100))
     if price(free) >= amount:
         return free
+
     # The sum is searched for, not subtracted, because late joining applies after it.
-    return with_cents(bisect_left(range(2**31 - 1), True, key=lambda cents: price(with_cents(cents)) <= amount))
+    cents_off = bisect_left(range(_MAX_CENTS), True, key=lambda cents: price(with_cents(cents)) <= amount)
+    return with_cents(cents_off)

@@ -1,4 +1,4 @@
-"""Tell the name on a cheque from a mere search for the member whom it pays for."""
+"""Distinguish the name on a cheque from a text typed to search for the member whom it pays for."""
 
 from collections.abc import Iterable
 from difflib import get_close_matches

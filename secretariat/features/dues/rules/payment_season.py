@@ -14,8 +14,8 @@ EARLY_PAYMENT = timedelta(days=92)
 EARLIEST_RENEWAL = timedelta(days=183)
 """Limit how long before a season a payment can renew for it, since the day on which renewals opened is not stored."""
 
-_SEASON = re.compile(r"(?<![\d/-])20(\d\d) ?[-/ ] ?(?:20)?(\d\d)(?![-/.,]?\d)")
-_DUE_REFERENCE = re.compile(r"\bCOT-(20\d\d)-\d", re.IGNORECASE)
+_SEASON = re.compile(r"(?<![\d/-])20(?P<first>\d\d) ?[-/ ] ?(?:20)?(?P<last>\d\d)(?![-/.,]?\d)")
+_DUE_REFERENCE = re.compile(r"\bCOT-(?P<year>20\d\d)-\d", re.IGNORECASE)
 
 
 def find_named_season(text: str) -> int | None:
@@ -27,7 +27,7 @@ def find_named_season(text: str) -> int | None:
 def find_labelled_year(text: str) -> int | None:
     """Return the starting year of the due or of the season that a payment's label names, or None."""
     if reference := _DUE_REFERENCE.search(text):
-        return int(reference[1])
+        return int(reference["year"])
     return find_named_season(text)
 
 
@@ -40,7 +40,7 @@ def was_too_far_ahead(starts_on: date, paid_on: date, today: date) -> bool:
 class PaymentSeason:
     """Hold the season that the user named or has on screen; ``year`` is None if there is none.
 
-    ``running_year`` is the season of ``paid_on``, and ``current_year`` that of today.
+    ``running_year`` is the season of ``paid_on``, and ``current_year`` that of today. All three are starting years.
     """
 
     today: date
@@ -68,9 +68,10 @@ class PaymentSeason:
         If no season is named and the running one is settled, that is the next. Rolling years follow on likewise.
         """
         dues = [charge for charge in charges if charge.is_due]
-        named = [due for due in dues if due.year == self.year]
-        if not self.is_running or (self.year is not None and not self.is_rolling):
-            return named
+        is_season_named = self.year is not None
+        if not self.is_running or (is_season_named and not self.is_rolling):
+            return [due for due in dues if due.year == self.year]
+
         coming = [due for due in dues if due.ends_on >= self.paid_on]
         coming = [due for due in coming if due.is_stored or not self.is_too_far_ahead(due)]
         first_year = min((due.year for due in coming), default=None)
@@ -84,12 +85,16 @@ class PaymentSeason:
 
         rivals = [debt for debt in charges if debt.is_stored and (self.year is None or not debt.is_due)]
         rivals = [debt for debt in rivals if not self.is_too_far_ahead(debt)]
+
         exact = [debt for debt in (*dues, *rivals) if debt.balance == amount]
         return split_payment(amount, exact[:1] or dues).parts
 
 
 def find_ticked_year(split: PaymentSplit, dues: Sequence[Charge]) -> int | None:
-    """Return the season that a split pays first among a member's dues, or None if it was shared out by hand."""
+    """Return the starting year of the season that a split pays first, or None if it was shared out by hand.
+
+    ``dues`` are those of one member.
+    """
     by_id = {due.id: due for due in dues}
     parts = {due_id: part for due_id, part in split.parts.items() if due_id in by_id}
     if not parts:

@@ -56,6 +56,7 @@ class LateJoining:
             return Fraction(1)
         if joined_on > ends_on:
             return Fraction(0)
+
         months_elapsed = (joined_on.year - starts_on.year) * 12 + joined_on.month - starts_on.month
         if self.prorata is Prorata.MONTH:
             return Fraction(12 - months_elapsed, 12)
@@ -63,6 +64,7 @@ class LateJoining:
             return Fraction(4 - months_elapsed // 3, 4)
         if self.prorata is Prorata.DAY:
             return Fraction((ends_on - joined_on).days + 1, (ends_on - starts_on).days + 1)
+
         first_on = self.find_first_date(starts_on)
         if first_on is None or joined_on < first_on:
             return Fraction(1)
@@ -135,7 +137,7 @@ class PriceFormula:
             self.late_joining.compute_share(member.joined_on, self.starts_on, self.ends_on) for member in enrollees
         ]
         lines = {}
-        for member, own_part in zip(enrollees, parts, strict=True):
+        for member, member_part in zip(enrollees, parts, strict=True):
             prices: dict[int | None, Decimal] = {None: rate} if member is enrollees[0] else {}
             prices.update(member.activities.items())
             reducible = {id_: price for id_, price in prices.items() if not self.never_reduced.covers(member, id_)}
@@ -149,7 +151,7 @@ class PriceFormula:
                 amount = price
                 if full and activity_id in reducible:
                     # A household owes its rate from the day on which its first member joined.
-                    part = max(parts) if activity_id is None else own_part
+                    part = max(parts) if activity_id is None else member_part
                     amount = price * reduced * part.numerator / (full * part.denominator)
                 lines[ShareKey(member.party_id, activity_id)] = amount
         return lines

@@ -16,6 +16,8 @@ _FREE_PRICE = re.compile(r"\b(?:prix|tarif|montant|participation|adhesion|cotisa
 
 
 class PurchaseKind(enum.Enum):
+    """Say what a line of an order pays for."""
+
     RATE = enum.auto()
     ACTIVITY = enum.auto()
     REPEAT = enum.auto()  # it adds money and no debt: the rest of a deposit, or an advance
@@ -26,7 +28,7 @@ class Purchase:
     """Hold one line of an order.
 
     Attributes:
-        written: Its rate, as the list writes it.
+        listed_rate: Its rate, as the list writes it.
         name: The association's rate or activity for it; empty if there is none.
         price: Its amount without options or promotion code.
         total: Its amount with them.
@@ -35,7 +37,7 @@ class Purchase:
         displaced: The class that was taken for the member's rate until this membership came.
     """
 
-    written: str
+    listed_rate: str
     name: str
     ordered_on: date
     price: Decimal
@@ -59,25 +61,26 @@ def is_free_price(rate: str) -> bool:
     return bool(_FREE_PRICE.search(normalize(rate)))
 
 
-def names_membership(rate: str) -> bool:
+def is_membership_rate(rate: str) -> bool:
+    """Return whether a rate is called a membership or dues."""
     return bool(_MEMBERSHIP.search(normalize(rate)))
 
 
-def names_part(rate: str) -> bool:
+def is_deposit_or_balance(rate: str) -> bool:
     """Return whether a rate is called a deposit or the rest of one."""
     return bool(_PART.search(normalize(rate)))
 
 
 def is_repeat(purchase: Purchase, earlier: Sequence[Purchase], usual_price: Decimal | None) -> bool:
     """Return whether a line pays again, or pays the rest of, what its member has ordered already."""
-    if earlier and names_part(purchase.written):
+    if earlier and is_deposit_or_balance(purchase.listed_rate):
         return True
 
     for other in earlier:
-        if other.written != purchase.written and group_key(other.name) != group_key(purchase.name):
+        if other.listed_rate != purchase.listed_rate and group_key(other.name) != group_key(purchase.name):
             continue
         # Two campaigns may both call their rate « Adulte ». Only the prices then tell them apart.
         was_deposit = other.price < (usual_price or ZERO)
-        if other.price == purchase.price or was_deposit or is_free_price(purchase.written):
+        if other.price == purchase.price or was_deposit or is_free_price(purchase.listed_rate):
             return True
     return False

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import enum
+from collections import Counter
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import date
@@ -110,9 +111,10 @@ def compute_group_ranks(members: Iterable[int], head_ids: Mapping[int, int]) -> 
 
     ``members`` must be in order of joining. ``head_ids`` gives the head of the group of those that have one.
     """
-    counts: dict[int, int] = {}
+    counts = Counter[int]()
     ranks = {}
-    for member in members:
-        head = head_ids.get(member, member)
-        ranks[member] = counts[head] = counts.get(head, 0) + 1
+    for party_id in members:
+        head_id = head_ids.get(party_id, party_id)
+        counts[head_id] += 1
+        ranks[party_id] = counts[head_id]
     return ranks

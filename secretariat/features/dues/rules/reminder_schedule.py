@@ -20,8 +20,9 @@ OTHER_REMINDER = "payment_reminder"
 
 REMINDER_GRACE_PERIOD = timedelta(days=15)
 """Minimum interval between two letters, and the time allowed for an answer or a direct debit."""
+
 SEASON_TOPIC = "season"
-"""What renewal letters are about, with its starting year as the id: it may have no campaign yet."""
+"""Topic of renewal letters. Its id is the season's starting year, because the season may have no campaign yet."""
 
 
 class ReminderLevel(TextChoices):
@@ -98,7 +99,8 @@ class ReminderHold:
 
     @property
     def text(self) -> str:
-        return _(self.hold.label, **self.reason[1])
+        message, values = self.reason
+        return _(message, **values)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -159,9 +161,9 @@ def find_reminder_hold(
         return ReminderHold(ReminderHoldReason.CHEQUE, kept_until)
     if has_credit:
         return ReminderHold(ReminderHoldReason.CREDIT)
-    return _find_schedule_hold(
-        since, [letter for letter in history if (letter.sent_on or letter.created_on) > since], on, cycle, is_notice
-    )
+
+    letters_since = [letter for letter in history if (letter.sent_on or letter.created_on) > since]
+    return _find_schedule_hold(since, letters_since, on, cycle, is_notice)
 
 
 def _find_schedule_hold(
@@ -175,6 +177,7 @@ def _find_schedule_hold(
     ]
     if any(letter.sent_on is None for letter in history):
         return ReminderHold(ReminderHoldReason.UNSENT, max(letter.created_on for letter in history))
+
     sent = list_reminder_dates(history, since)
     if sent and on < sent[-1] + REMINDER_GRACE_PERIOD:
         return ReminderHold(ReminderHoldReason.REMINDED, sent[-1])
@@ -182,9 +185,11 @@ def _find_schedule_hold(
         return ReminderHold(ReminderHoldReason.RECENT, since)
     if any(letter.is_notice for letter in history):
         return ReminderHold(ReminderHoldReason.NOTICE_GIVEN, sent[-1])
-    if is_notice and cycle.get_next_level(len(sent)) is not ReminderLevel.NOTICE:
+
+    is_notice_next = cycle.get_next_level(len(sent)) is ReminderLevel.NOTICE
+    if is_notice and not is_notice_next:
         return ReminderHold(ReminderHoldReason.REMINDERS_FIRST)
-    if not is_notice and cycle.get_next_level(len(sent)) is ReminderLevel.NOTICE:
+    if not is_notice and is_notice_next:
         return ReminderHold(ReminderHoldReason.NOTICE_NEXT)
     if sent and on < sent[-1] + cycle.every:
         return ReminderHold(ReminderHoldReason.NEXT, sent[-1] + cycle.every)

@@ -28,7 +28,7 @@ class MissingScaleLineError(UserError):
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class ScaleLineRow:
-    """An amount for a category between two headcounts, both included; the last bracket has no upper bound."""
+    """Hold a category's amount between two headcounts, both included; the last bracket has no upper bound."""
 
     category_id: int
     category: str = ""
@@ -46,6 +46,9 @@ class ScaleLineRow:
     def bracket(self) -> str:
         """Return the bracket code stored with a due: ``10-25``, ``51+``, or empty for a flat amount."""
         return "" if self.is_flat else encode_bracket(self.from_headcount, self.to_headcount)
+
+    def covers(self, headcount: int) -> bool:
+        return self.from_headcount <= headcount and (self.to_headcount is None or headcount <= self.to_headcount)
 
 
 def encode_bracket(from_headcount: int, to_headcount: int | None) -> str:
@@ -78,16 +81,13 @@ def find_scale_line(lines: Iterable[ScaleLineRow], headcount: int | None, catego
     Raises ``MissingScaleLineError`` or ``MissingHeadcountError``.
     """
     candidates = list(lines)
-    if not candidates:
-        raise MissingScaleLineError(
-            N_("The category “{category}” has no rate. Add it to the scale."), category=category
-        )
     if len(candidates) == 1 and candidates[0].is_flat:
         return candidates[0]
-    if headcount is None:
-        raise MissingHeadcountError(N_("The headcount is not known: enter it on the member's sheet."))
+
     for line in candidates:
-        if line.from_headcount <= headcount and (line.to_headcount is None or headcount <= line.to_headcount):
+        if headcount is None:
+            raise MissingHeadcountError(N_("The headcount is not known: enter it on the member's sheet."))
+        if line.covers(headcount):
             return line
     raise MissingScaleLineError(N_("The category “{category}” has no rate. Add it to the scale."), category=category)
 
@@ -110,16 +110,17 @@ def _group_indices_by_category(lines: Sequence[ScaleLineRow]) -> Mapping[int, li
 
 
 def _find_category_errors(lines: Sequence[ScaleLineRow], indices: Sequence[int]) -> dict[int, UserError]:
-    expected = 0
+    expected_start = 0
     previous: ScaleLineRow | None = None
     for index in indices:
         line = lines[index]
-        error = _find_line_error(line, previous, expected)
+        error = _find_line_error(line, previous, expected_start)
         if error is not None:
             return {index: error}
         if line.to_headcount is not None:
-            expected = max(expected, line.to_headcount + 1)
+            expected_start = max(expected_start, line.to_headcount + 1)
         previous = line
+
     if previous is None or previous.to_headcount is None:
         return {}
     unbounded = InvalidBracketError(
@@ -139,6 +140,7 @@ def _find_line_error(line: ScaleLineRow, previous: ScaleLineRow | None, expected
             category=line.category,
             bracket=bracket,
         )
+
     if previous is None:
         if line.from_headcount == 0:
             return None
@@ -147,6 +149,7 @@ def _find_line_error(line: ScaleLineRow, previous: ScaleLineRow | None, expected
             category=line.category,
             start=line.from_headcount,
         )
+
     if previous.to_headcount is None or line.from_headcount < expected:
         return BracketStartError(
             N_("“{category}”: the brackets {previous} and {bracket} overlap. Correct one of their bounds."),

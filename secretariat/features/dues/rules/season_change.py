@@ -1,4 +1,4 @@
-"""Tell when it is time to prepare a season."""
+"""Decide when it is time to prepare the next season."""
 
 from datetime import date, timedelta
 

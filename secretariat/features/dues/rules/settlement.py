@@ -15,7 +15,9 @@ from secretariat.features.ledger.rules.kinds import ZERO
 
 MIN_PAYMENT_TERM = timedelta(days=30)
 """Minimum time allowed to pay a call for dues."""
+
 Reason = tuple[str, Mapping[str, object]]
+"""An ``N_`` message and the values of its placeholders."""
 
 
 class Prorata(enum.StrEnum):
@@ -69,7 +71,7 @@ class Charge:
     """Hold an uncancelled due, or another debt such as a place or a sale, with the amount paid so far."""
 
     id: int
-    year: int
+    year: int  # the season's starting year
     amount: Decimal
     called_on: date
     due_on: date
@@ -102,9 +104,10 @@ class Charge:
 class DuesStatusResult:
     """Hold a member's dues status on a date, with the reason.
 
-    ``year`` is the year of the deciding due. ``called`` and ``paid`` concern the current year; ``balance`` covers all
-    years that have begun. ``reason`` is an ``N_`` message and its raw values. ``renewal`` is the amount expected
-    from a current member who is not enrolled, or from her household; she may also be late for an earlier season.
+    ``year`` is the starting year of the deciding due's season. ``called`` and ``paid`` concern the current season;
+    ``balance`` covers all those that have begun. ``reason`` is an ``N_`` message and its raw values. ``renewal`` is
+    the amount expected from a current member who is not enrolled, or from her household; she may also be late for an
+    earlier season.
     """
 
     standing: DuesStatus
@@ -160,22 +163,32 @@ def split_payment(
     """
     ordered = sorted(dues, key=lambda due: (not due.is_due, due.due_on, due.id))
     open_dues = {due.id: due for due in ordered if due.balance > 0}
-    parts: dict[int, Decimal] = {}
     if chosen is None:
-        remaining = amount
-        # The sort is stable, so ties keep the order above.
-        for due in sorted(open_dues.values(), key=lambda due: (due.id not in first_ids, due.balance != amount)):
-            if remaining <= 0:
-                break
-            parts[due.id] = min(remaining, due.balance)
-            remaining -= parts[due.id]
-        return PaymentSplit(parts=parts, rest=remaining)
+        return _split_in_order(amount, open_dues.values(), first_ids)
+    return _split_as_chosen(amount, open_dues, chosen)
+
+
+def _split_in_order(amount: Decimal, open_dues: Iterable[Charge], first_ids: Collection[int]) -> PaymentSplit:
+    parts: dict[int, Decimal] = {}
+    remaining = amount
+    # The sort is stable, so ties keep the given order.
+    for due in sorted(open_dues, key=lambda due: (due.id not in first_ids, due.balance != amount)):
+        if remaining <= 0:
+            break
+        parts[due.id] = min(remaining, due.balance)
+        remaining -= parts[due.id]
+    return PaymentSplit(parts=parts, rest=remaining)
+
+
+def _split_as_chosen(amount: Decimal, open_dues: Mapping[int, Charge], chosen: Mapping[int, Decimal]) -> PaymentSplit:
+    parts: dict[int, Decimal] = {}
     for due_id, part in chosen.items():
         if part <= 0:
             continue
         if due_id not in open_dues or part > open_dues[due_id].balance:
             raise OverAllocationError(N_("One of the chosen dues has just been paid or changed. Check the amounts."))
         parts[due_id] = part
+
     rest = amount - sum(parts.values(), ZERO)
     if rest < 0:
         raise OverAllocationError(N_("The allocated total exceeds the payment. Lower one of the amounts."))
@@ -192,11 +205,13 @@ def compute_dues_status(
 ) -> DuesStatusResult:
     """Compute a member's dues status on a date, from dues whose ``paid`` runs through that date.
 
-    Settled dues of earlier years may be omitted; ``settled_year`` then names the last of those years.
+    Settled dues of earlier seasons may be omitted; ``settled_year`` then names the last of those seasons, by its label
+    or its starting year.
     """
     all_called = sorted((due for due in dues if due.called_on <= on), key=lambda due: (due.due_on, due.id))
     # A call for a future year decides the status only if it is the member's first.
     called = [due for due in all_called if due.starts_on <= on or due.due_on < on] or all_called
+
     # A held cheque is no income yet, but its payer has nothing more to do, and is not late (decision 042).
     held = {due.id: min(due.held, due.balance) for due in called if due.held and due.balance > 0}
     held_total = sum(held.values(), ZERO)
@@ -218,26 +233,30 @@ def compute_dues_status(
     late = [due for due in unpaid if due.due_on < on]
     if late:
         return build_result(DuesStatus.LATE, _build_late_reason(late), late[0].year)
+
     if unpaid:
         first = next((due for due in unpaid if due.paid > 0), unpaid[0])
         if first.paid > 0:
             return build_result(DuesStatus.PARTLY, (N_("partly paid: {balance} left"), {"balance": owed}), first.year)
         return build_result(DuesStatus.DUE, (N_("due on {due_on}"), {"due_on": first.due_on}), first.year)
+
     if held:
         year = max(due.year for due in called if due.id in held)
         return build_result(DuesStatus.CHEQUES_HELD, (N_("cheques handed in"), {}), year)
+
+    # Nothing is owed from here on.
     if running:
         due = running[-1]
         if due.amount == 0 and not due.was_settled:
             return build_result(DuesStatus.EXEMPT, (N_("exempt from dues"), {}), due.year)
         return build_result(DuesStatus.UP_TO_DATE, (N_("{year} dues paid"), {"year": due.year_label}), due.year)
+
     if is_exempt:
         return build_result(DuesStatus.EXEMPT, (N_("exempt from dues"), {}))
-    last = called[-1].year_label if called else settled_year
-    if last is not None:
-        return build_result(
-            DuesStatus.NOT_CALLED, (N_("dues paid for {year}, none requested since"), {"year": str(last)})
-        )
+    last_season = called[-1].year_label if called else settled_year
+    if last_season is not None:
+        reason = (N_("dues paid for {year}, none requested since"), {"year": str(last_season)})
+        return build_result(DuesStatus.NOT_CALLED, reason)
     return build_result(DuesStatus.NOT_CALLED, (N_("no dues requested"), {}))
 
 
@@ -265,5 +284,5 @@ def _build_late_reason(late: Sequence[Charge]) -> Reason:
 
 
 def format_year_label(year: int, label: str | None) -> str:
-    """Return the name of a dues year: its label if it has one, else its number."""
+    """Return the name of a season: its label if it has one, else its starting year."""
     return label or str(year)

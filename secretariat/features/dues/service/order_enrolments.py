@@ -227,18 +227,20 @@ class OrderedEnrolments(ListedEnrolments):
 
     def _choose_amount(self, purchase: Purchase, ordered: Decimal, usual: Decimal) -> Decimal:
         """Return the amount ordered, or the usual one if that was only a deposit."""
-        key = build_rate_key(purchase.written)
+        key = build_rate_key(purchase.listed_rate)
         if ordered >= usual or key in self._purchases.full_price_keys:
             return ordered
 
-        is_full_price = self._full_prices.get(key, is_free_price(purchase.written) or is_free_price(purchase.name))
+        is_full_price = self._full_prices.get(key, is_free_price(purchase.listed_rate) or is_free_price(purchase.name))
         text = _(
             "{name}: {after} instead of {before}",
-            name=purchase.written or _("Rate"),
+            name=purchase.listed_rate or _("Rate"),
             after=self._format(ordered),
             before=self._format(usual),
         )
-        self.questions.setdefault(key, DepositQuestion(rate=purchase.written, text=text, is_full_price=is_full_price))
+        self.questions.setdefault(
+            key, DepositQuestion(rate=purchase.listed_rate, text=text, is_full_price=is_full_price)
+        )
         return ordered if is_full_price else usual
 
     def date_back_dues(self, unit: WriteUnit) -> None:

@@ -29,7 +29,7 @@ from secretariat.features.dues.queries.online_orders import (
 from secretariat.features.dues.queries.rates import load_season
 from secretariat.features.dues.queries.season_prices import load_season_terms
 from secretariat.features.dues.rows.enrolment_plans import SeasonTerms
-from secretariat.features.dues.rules.purchases import Purchase, PurchaseKind, names_part
+from secretariat.features.dues.rules.purchases import Purchase, PurchaseKind, is_deposit_or_balance
 from secretariat.features.dues.service.member_list_dues import ListedSeason
 from secretariat.features.dues.service.member_list_enrolments import ListedEnrolments
 from secretariat.features.dues.service.member_list_payment_import import DuesPaymentImporter, ListedClaim
@@ -213,7 +213,7 @@ class OrderListImporter(DuesPaymentImporter):
         for item in self._list_season_items():
             ref = item.party_id or 0
             purchase = Purchase(
-                written=item.rate,
+                listed_rate=item.rate,
                 name=rates.find_name(item.rate) or item.rate or self._enrolled_rates.get(ref, ""),
                 ordered_on=item.ordered_on,
                 price=item.amount if item.price is None else item.price,
@@ -247,7 +247,7 @@ class OrderListImporter(DuesPaymentImporter):
         entry = self._read_entry(line.cells)
         rate = line.values.get("category", "")
         purchase = Purchase(
-            written=rate or columns.get_cell(line.cells, "rate"),
+            listed_rate=rate or columns.get_cell(line.cells, "rate"),
             name=rates.find_name(rate) or rate,
             ordered_on=(entry.paid_on if entry else None) or self._today,
             price=columns.read_amount(line.cells, "price") or ZERO,
@@ -286,19 +286,19 @@ class OrderListImporter(DuesPaymentImporter):
         price = self.rate_amounts.get(rate)
         typed = sum(paid.amount for paid in recorded if paid.year == entry.year and paid.payment.cancelled_on is None)
         if price and typed >= price and not purchases.known[line.ref]:
-            known = Purchase(written="", name=rate, ordered_on=date.min, price=price, total=price)
+            known = Purchase(listed_rate="", name=rate, ordered_on=date.min, price=price, total=price)
             purchases.known[line.ref].append(known)
 
     def _build_choice(self, line: ListedMember, purchase: Purchase, rates: RateMatcher) -> OrderedChoice:
         own = [*self._purchases.known[line.ref], *self._purchases.new[line.ref]]
-        is_duplicate = purchase.kind is PurchaseKind.REPEAT and not names_part(purchase.written)
+        is_duplicate = purchase.kind is PurchaseKind.REPEAT and not is_deposit_or_balance(purchase.listed_rate)
         if is_duplicate and any(other is not purchase and other.price == purchase.price for other in own):
             self._duplicate_positions.add(line.position)
 
         is_rate = purchase.kind is PurchaseKind.RATE
         if line.ref in self._purchases.later_refs:
             if is_rate and purchase.name:
-                purchase.name = rates.resolve(purchase.written, asks=self._is_club, price=purchase.price)
+                purchase.name = rates.resolve(purchase.listed_rate, asks=self._is_club, price=purchase.price)
             return OrderedChoice(is_duplicate=is_duplicate)
 
         if self._purchases.new[line.ref] and purchase not in own:
@@ -493,12 +493,12 @@ class OrderListImporter(DuesPaymentImporter):
     def _add_purchase(self, member: ListedMember, entry: ParsedDuesEntry) -> OrderItem:
         purchase = self._by_position[member.position]
         item = self._add_item(self._get_reference(member), entry, member.ref)
-        item.rate = purchase.written
+        item.rate = purchase.listed_rate
         item.price = purchase.price
         item.is_activity = purchase.kind is PurchaseKind.ACTIVITY
         item.has_enrolled = bool(entry.year) and self._is_enrolled_by_orders(member, entry.year)
 
-        if self._ordered and (question := self._ordered.questions.get(build_rate_key(purchase.written))):
+        if self._ordered and (question := self._ordered.questions.get(build_rate_key(purchase.listed_rate))):
             item.is_full_price = question.is_full_price
         return item
 

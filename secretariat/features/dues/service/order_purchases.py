@@ -5,7 +5,13 @@ from collections.abc import Collection, Mapping, Sequence
 from decimal import Decimal
 from statistics import mode
 
-from secretariat.features.dues.rules.purchases import Purchase, PurchaseKind, is_repeat, names_membership, names_part
+from secretariat.features.dues.rules.purchases import (
+    Purchase,
+    PurchaseKind,
+    is_deposit_or_balance,
+    is_membership_rate,
+    is_repeat,
+)
 from secretariat.features.member_import.rate_matching import RateMatcher
 
 
@@ -60,14 +66,16 @@ class PurchaseMatcher:
 
     def _displaces(self, purchase: Purchase, rate: Purchase) -> bool:
         """Return whether a membership comes after a class that was ordered, so that the order of files is no matter."""
-        is_class = bool(rate.written) and not (names_membership(rate.written) or names_membership(rate.name))
-        return self._activities is not None and is_class and names_membership(purchase.written)
+        is_class = bool(rate.listed_rate) and not (
+            is_membership_rate(rate.listed_rate) or is_membership_rate(rate.name)
+        )
+        return self._activities is not None and is_class and is_membership_rate(purchase.listed_rate)
 
     def _is_activity(self, purchase: Purchase, taken: Collection[str]) -> bool:
         if self._activities is None:
             return False
         name = self._activities.find_name(purchase.name)
-        is_rate = self._rates.find_name(purchase.written) is not None
+        is_rate = self._rates.find_name(purchase.listed_rate) is not None
         return name in self._activities.names and (name in taken or not is_rate)
 
     def _make_activity(self, purchase: Purchase) -> None:
@@ -84,4 +92,8 @@ class PurchaseMatcher:
 
 
 def _rank(purchase: Purchase) -> tuple[bool, int, bool]:
-    return not names_membership(purchase.written), purchase.ordered_on.toordinal(), names_part(purchase.written)
+    return (
+        not is_membership_rate(purchase.listed_rate),
+        purchase.ordered_on.toordinal(),
+        is_deposit_or_balance(purchase.listed_rate),
+    )
