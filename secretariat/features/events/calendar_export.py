@@ -15,7 +15,7 @@ from secretariat.core.i18n import _
 from secretariat.db.change_journal import journal_change, journal_entry
 from secretariat.features.events.models import Event
 from secretariat.features.events.queries.events import load_zone_and_currency
-from secretariat.features.events.rules.events import EventState, local_time_to_utc
+from secretariat.features.events.rules.events import CALLED_OFF_STATES, EventState, local_time_to_utc
 from secretariat.formats.icalendar_writer import CalendarEvent, write_calendar
 
 
@@ -44,13 +44,15 @@ def build_calendar_events(session: Session, events: Sequence[Event]) -> tuple[Ca
         .where(change.table_name == Event.__tablename__, change.operation == "update", entry.kind != "do")
         .group_by(change.first_id)
     )
-    replays = {event_id: (undo_count, at) for event_id, undo_count, at in session.execute(query)}
+    # By event id: how many of its updates were undone, and when one was last undone or redone.
+    replays = {event_id: (undo_count, replayed_at) for event_id, undo_count, replayed_at in session.execute(query)}
 
     entries = []
     for event in events:
-        # An undo takes one off the stored number, which a calendar may have seen.
-        undo_count, at = replays.get(event.id, (0, event.changed_at))
-        entries.append(_build_calendar_event(event, event.sequence + 2 * undo_count, max(at, event.changed_at)))
+        undo_count, replayed_at = replays.get(event.id, (0, event.changed_at))
+        # An undo takes one off the stored number, which a calendar may have seen: adding two makes it rise by one.
+        sequence = event.sequence + 2 * undo_count
+        entries.append(_build_calendar_event(event, sequence, max(replayed_at, event.changed_at)))
     return tuple(entries)
 
 
@@ -68,7 +70,7 @@ def _build_calendar_event(event: Event, sequence: int, changed_at: datetime) -> 
         zone=event.time_zone,
         place=place,
         url=event.link,
-        is_cancelled=event.state in {EventState.CANCELLED, EventState.POSTPONED},
+        is_cancelled=event.state in CALLED_OFF_STATES,
     )
 
 

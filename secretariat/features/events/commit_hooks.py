@@ -2,11 +2,11 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from datetime import time
 from zoneinfo import ZoneInfo
 
-from sqlalchemy import func, or_, select, tuple_
+from sqlalchemy import ColumnElement, func, or_, select, tuple_
 
 from secretariat.core.i18n import ngettext
 from secretariat.core.locale_formatting import format_short_date
@@ -16,6 +16,7 @@ from secretariat.features.association.date_warnings import format_date_warning
 from secretariat.features.events.models import Event, Registration
 from secretariat.features.events.queries.events import load_registration_states
 from secretariat.features.events.rules.events import (
+    CALLED_OFF_STATES,
     EXPECTED,
     OCCUPYING_STATES,
     EventState,
@@ -28,7 +29,7 @@ from secretariat.features.ledger.queries.receivable_balances import BalanceSql
 from secretariat.features.ledger.rules.kinds import LATEST
 from secretariat.features.members.commit_hooks import find_departures
 
-_CALLED_OFF = frozenset({EventState.CANCELLED, EventState.POSTPONED})
+# The columns of a registration, then of an event, on which the receivable of a place depends.
 _BOOKED_COLUMNS = frozenset(
     column.key
     for column in (
@@ -49,35 +50,52 @@ _STATES_TO_NOTIFY = EXPECTED | {RegistrationState.WAITING}
 
 def update_tickets_before_commit(unit: WriteUnit) -> None:
     """Correct what places owe after an action, an undo or a redo that changed registrations, events or payments."""
-    first = len(unit.row_changes)
-    session = unit.session
-    spans = []
-    for change in unit.row_changes:
-        if change.table == Registration.__tablename__ and (
-            change.operation == "block" or not _BOOKED_COLUMNS.isdisjoint(change.after or ())
-        ):
-            spans.append(Registration.id.between(change.first_id, change.last_id))
-    events = unit.find_changed_rows(Event, *_BOOKED_EVENT_COLUMNS)
-    event_ids = [id_ for id_, (before, _after) in events.items() if before]
-    if len(spans) > _MAX_SPANS:
-        ids = unit.list_changed_ids(Registration)
-        spans = [Registration.id.between(min(ids), max(ids))]
-    changed = or_(Registration.event_id.in_(event_ids), *spans)
-    priced = select(Registration.id).where(changed, (Registration.price > 0) | Registration.receivable_id.is_not(None))
-    has_changed_places = bool(spans or event_ids) and session.scalar(priced.limit(1)) is not None
+    first_new_change = len(unit.row_changes)
+    changed_places = _find_changed_places(unit)
     paid_ids = _find_places_with_moved_money(unit)
-    if not (has_changed_places or paid_ids):
+    if changed_places is None and not paid_ids:
         return
+
     from secretariat.features.events.ticket_ledger import TicketLedger  # every action comes here, and few need it
 
     ledger = TicketLedger(unit)
-    if has_changed_places:
-        ledger.sync(changed)
+    if changed_places is not None:
+        ledger.sync(changed_places)
     if paid_ids:
         ledger.date_debts(paid_ids)
         ledger.limit_kept_amounts(_find_receivables_with_kept_amounts(unit, paid_ids))
+
+    # The corrections belong to the same undo step as the action.
     if unit.journal_entry_id is not None:
-        unit.append_to_journal(unit.journal_entry_id, unit.row_changes[first:])
+        unit.append_to_journal(unit.journal_entry_id, unit.row_changes[first_new_change:])
+
+
+def _find_changed_places(unit: WriteUnit) -> ColumnElement[bool] | None:
+    """Return a filter on the registrations that an action affected, or None if none has a price or a receivable."""
+    spans = []
+    for change in unit.row_changes:
+        if change.table != Registration.__tablename__:
+            continue
+        if change.operation == "block" or not _BOOKED_COLUMNS.isdisjoint(change.after or ()):
+            spans.append(Registration.id.between(change.first_id, change.last_id))
+    event_ids = _list_updated_event_ids(unit, _BOOKED_EVENT_COLUMNS)
+    if not (spans or event_ids):
+        return None
+
+    if len(spans) > _MAX_SPANS:
+        ids = unit.list_changed_ids(Registration)
+        spans = [Registration.id.between(min(ids), max(ids))]
+
+    changed = or_(Registration.event_id.in_(event_ids), *spans)
+    priced = select(Registration.id).where(changed, (Registration.price > 0) | Registration.receivable_id.is_not(None))
+    if unit.session.scalar(priced.limit(1)) is None:
+        return None
+    return changed
+
+
+def _list_updated_event_ids(unit: WriteUnit, columns: Iterable[str]) -> list[int]:
+    """List the events that existed before the action and in which it changed one of ``columns``."""
+    return [event_id for event_id, (before, _after) in unit.find_changed_rows(Event, *columns).items() if before]
 
 
 def _find_places_with_moved_money(unit: WriteUnit) -> set[int]:
@@ -105,6 +123,7 @@ def _find_receivables_with_kept_amounts(unit: WriteUnit, ids: set[int]) -> list[
     )
     query = query.where(TicketReceivable.id.between(min(ids), max(ids)), ~ReceivableAdjustment.is_automatic)
     kept = query.group_by(TicketReceivable.id).having(func.sum(ReceivableAdjustment.amount) > 0).subquery()
+
     balances = BalanceSql(TicketReceivable, LATEST, TicketReceivable.id.in_(select(kept.c.id)))
     return list(unit.session.scalars(balances.select(TicketReceivable.id).where(balances.balance > 0)))
 
@@ -116,17 +135,19 @@ def build_events_notices(unit: WriteUnit) -> Iterator[str]:
     """
     yield from _build_date_notices(unit)
     yield from _build_late_booking_notices(unit)
-    moved = {
-        id_
-        for id_, (before, _after) in unit.find_changed_rows(Event, *Event.list_announced_columns()).items()
-        if before
-    }
-    moved |= {
-        id_
-        for id_, (before, after) in unit.find_changed_rows(Event, "state").items()
-        if before and not _CALLED_OFF.isdisjoint((before["state"], after["state"]))
-    }
-    for event_id in sorted(moved):
+    yield from _build_notification_reminders(unit)
+    yield from _build_overbooking_notices(unit)
+    yield from _build_departure_notices(unit)
+
+
+def _build_notification_reminders(unit: WriteUnit) -> Iterator[str]:
+    """Yield a reminder for each coming event that was moved, called off or reinstated while people are registered."""
+    changed_ids = set(_list_updated_event_ids(unit, Event.list_announced_columns()))
+    for event_id, (before, after) in unit.find_changed_rows(Event, "state").items():
+        if before and (before["state"] in CALLED_OFF_STATES or after["state"] in CALLED_OFF_STATES):
+            changed_ids.add(event_id)
+
+    for event_id in sorted(changed_ids):
         count = sum(state in _STATES_TO_NOTIFY for state in load_registration_states(unit.session, event_id))
         if count and unit.get(Event, event_id).ends_at > unit.now:
             yield ngettext(
@@ -134,6 +155,9 @@ def build_events_notices(unit: WriteUnit) -> Iterator[str]:
                 "Remember to notify the {count} registered people.",
                 count,
             )
+
+
+def _build_overbooking_notices(unit: WriteUnit) -> Iterator[str]:
     for event_id in unit.find_changed_rows(Event, "capacity"):
         capacity = unit.get(Event, event_id).capacity
         count = sum(state in OCCUPYING_STATES for state in load_registration_states(unit.session, event_id))
@@ -144,7 +168,6 @@ def build_events_notices(unit: WriteUnit) -> Iterator[str]:
                 count,
                 places=ngettext("{count} place", "{count} places", capacity),
             )
-    yield from _build_departure_notices(unit)
 
 
 def _build_late_booking_notices(unit: WriteUnit) -> Iterator[str]:
@@ -156,6 +179,7 @@ def _build_late_booking_notices(unit: WriteUnit) -> Iterator[str]:
     ]
     if not blocks:
         return
+
     query = select_splits(func.count(), func.min(Transaction.booked_on))
     query = query.join(Registration, Registration.receivable_id == Split.receivable_id)
     count, day = unit.session.execute(query.where(or_(*blocks), Transaction.booked_on > Transaction.paid_on)).one()
@@ -179,9 +203,11 @@ def _build_date_notices(unit: WriteUnit) -> Iterator[str]:
 
 
 def _build_departure_notices(unit: WriteUnit) -> Iterator[str]:
+    """Yield a notice if members or contacts who leave are still registered for later events."""
     departures = find_departures(unit)
     if departures is None:
         return
+
     since = local_time_to_utc(departures.on, time(), association_queries.load_time_zone(unit.session))
     query = (
         select(func.count())
@@ -198,6 +224,7 @@ def _build_departure_notices(unit: WriteUnit) -> Iterator[str]:
             ),
         )
     )
+
     if count := unit.session.scalar(query):
         yield ngettext(
             "{count} registration for a coming event remains.", "{count} registrations for coming events remain.", count

@@ -32,16 +32,20 @@ from secretariat.hookspecs.dashboard import (
 
 _IGNORED_EVENT_STATUSES = frozenset({EventStatus.CANCELLED, EventStatus.POSTPONED, EventStatus.DRAFT})
 _MAX_EVENTS_TO_PREPARE = 2  # the others appear under the upcoming dates
+_MAX_NAMES_SHOWN = 2
+_MID_MONTH_DAY = 15  # after this day, the chart counts the month as past
 
 
 def iter_event_todos(events: Iterable[EventRow], today: date) -> Iterator[TodoItem]:
     """Yield to-do items for today's events and for the first ones of the coming week."""
-    week = today + timedelta(days=7)
-    prepared = 0
+    next_week = today + timedelta(days=7)
+    prepared_count = 0
     for event in sorted(events, key=lambda row: row.starts_at):
-        if event.status in _IGNORED_EVENT_STATUSES or event.ends_on < today or event.starts_on > week:
+        if event.status in _IGNORED_EVENT_STATUSES or event.ends_on < today or event.starts_on > next_week:
             continue
+
         is_today = event.starts_on <= today <= event.ends_on
+        has_participants = event.counts.expected + event.counts.waiting > 0
         if is_today and event.status is not EventStatus.HELD:
             yield TodoItem(
                 key=f"event:{event.id}",
@@ -54,8 +58,8 @@ def iter_event_todos(events: Iterable[EventRow], today: date) -> Iterator[TodoIt
                 verb=_("Check people in"),
                 route=EventRoute(event.id),
             )
-        elif not is_today and event.counts.expected + event.counts.waiting and prepared < _MAX_EVENTS_TO_PREPARE:
-            prepared += 1
+        elif not is_today and has_participants and prepared_count < _MAX_EVENTS_TO_PREPARE:
+            prepared_count += 1
             yield TodoItem(
                 key=f"event:{event.id}",
                 urgency=Urgency.WEEK,
@@ -73,17 +77,20 @@ def iter_refund_todos(refunds_due: Iterable[RegistrationBalanceRow], today: date
     """Yield a to-do item for each event with registrations to refund."""
     for event_id, group in groupby(refunds_due, key=lambda registration: registration.event_id):
         registrations = list(group)
-        amount = locale_formatting.format_money(
-            -sum((registration.left for registration in registrations), ZERO), registrations[0].currency
-        )
-        names = ", ".join(registration.name for registration in registrations[:2]) + ("…" if registrations[2:] else "")
+        first = registrations[0]
+        total = -sum((registration.left for registration in registrations), ZERO)
+        amount = locale_formatting.format_money(total, first.currency)
+        names = ", ".join(registration.name for registration in registrations[:_MAX_NAMES_SHOWN])
+        if len(registrations) > _MAX_NAMES_SHOWN:
+            names += "…"
+
         yield TodoItem(
             key=f"refund:{event_id}",
             urgency=Urgency.TODAY,
             icon="euro",
             tone="warn",
-            title=_("Refund {amount}: {title}", amount=amount, title=registrations[0].title),
-            detail=join_details(names, locale_formatting.format_short_day_month(registrations[0].held_on, today)),
+            title=_("Refund {amount}: {title}", amount=amount, title=first.title),
+            detail=join_details(names, locale_formatting.format_short_day_month(first.held_on, today)),
             verb=_("Open"),
             route=EventRoute(event_id),
         )
@@ -113,47 +120,54 @@ def _format_upcoming_date(day: date, today: date) -> str:
 def _format_event_summary(event: EventRow, *, with_time: bool = False) -> str:
     """Format an event's location and attendance on one line, optionally after its start time."""
     location = _("by video") if event.mode is EventMode.REMOTE and not event.place else event.place
+    start_time = locale_formatting.format_time(event.starts_at.time()) if with_time else ""
+
     counts = event.counts
-    people = ""
-    if counts.registered:
-        if counts.present:
-            people = ngettext(
-                "{count} present of {registered}",
-                "{count} present of {registered}",
-                counts.present,
-                registered=counts.registered,
-            )
-        else:
-            people = ngettext("{count} registered", "{count} registered", counts.registered)
-    return join_details(locale_formatting.format_time(event.starts_at.time()) if with_time else "", location, people)
+    if not counts.registered:
+        people = ""
+    elif counts.present:
+        people = ngettext(
+            "{count} present of {registered}",
+            "{count} present of {registered}",
+            counts.present,
+            registered=counts.registered,
+        )
+    else:
+        people = ngettext("{count} registered", "{count} registered", counts.registered)
+    return join_details(start_time, location, people)
 
 
-def build_events_figure(events: Iterable[EventRow], today: date, year: MembershipPeriod) -> KeyFigure:
-    """Count this year's events and attendance, ignoring cancelled, postponed and draft events."""
-    year_events = [
+def build_events_figure(events: Iterable[EventRow], today: date, season: MembershipPeriod) -> KeyFigure:
+    """Count a season's events and attendance, ignoring cancelled, postponed and draft events."""
+    season_events = [
         event
         for event in events
-        if year.starts_on <= event.starts_on <= year.ends_on and event.status not in _IGNORED_EVENT_STATUSES
+        if season.starts_on <= event.starts_on <= season.ends_on and event.status not in _IGNORED_EVENT_STATUSES
     ]
-    months = [0] * 12
-    for event in year_events:
-        months[event.starts_on.month - year.starts_on.month] += 1
-    held = [event for event in year_events if event.status is EventStatus.HELD]
+    held = [event for event in season_events if event.status is EventStatus.HELD]
     attendance_count = sum(event.counts.present for event in held)
+
+    monthly_counts = [0] * 12
+    for event in season_events:
+        monthly_counts[(event.starts_on.month - season.starts_on.month) % 12] += 1
+    first_days = (add_months(season.starts_on, rank) for rank in range(12))
+    past_month_count = (today.month - season.starts_on.month) % 12
+    if today.day > _MID_MONTH_DAY:
+        past_month_count += 1
+
     number = locale_formatting.format_number
-    first_days = (add_months(year.starts_on, rank) for rank in range(12))
     return KeyFigure(
         title=_("Events held"),
-        figure=_("{held} of {total}", held=number(len(held)), total=number(len(year_events))),
+        figure=_("{held} of {total}", held=number(len(held)), total=number(len(season_events))),
         sentence=ngettext(
             "{count} attendance", "{count} attendances", attendance_count, shown=number(attendance_count)
         ),
         chart=MonthChart(
-            values=tuple(months),
+            values=tuple(monthly_counts),
             labels=tuple(locale_formatting.format_month_year(day)[0].upper() for day in first_days),
-            past_count=(today.month - year.starts_on.month) % 12 + (today.day > 15),
+            past_count=past_month_count,
             description=_(
-                "{held} events held of {total} in {year}", held=len(held), total=len(year_events), year=year.label
+                "{held} events held of {total} in {year}", held=len(held), total=len(season_events), year=season.label
             ),
         ),
         route=EventsRoute(),
@@ -174,11 +188,12 @@ def _load_event_todos(app: Application, now: datetime) -> Iterable[TodoItem]:
 @UPCOMING_DATES.implement(FEATURE, order=20)
 def _load_event_dates(app: Application, now: datetime) -> Iterable[UpcomingDate]:
     today = now.date()
-    last_on = app.association.period(today + timedelta(days=31)).ends_on  # next year's too in the last month
+    # In the last month of a season, the next season's events are included.
+    last_on = app.association.period(today + timedelta(days=31)).ends_on
     return iter_event_dates(app.events.rows(today, last_on), today)
 
 
 def load_events_figure(app: Application, today: date) -> KeyFigure:
-    """Load the card of this year's events."""
-    year = app.association.period(today)
-    return build_events_figure(app.events.year_rows(year.year), today, year)
+    """Load the card of this season's events."""
+    season = app.association.period(today)
+    return build_events_figure(app.events.year_rows(season.year), today, season)

@@ -6,6 +6,7 @@ from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from datetime import UTC, date, datetime, time, timedelta
 from decimal import Decimal
+from operator import itemgetter
 from random import Random
 from typing import NamedTuple
 from zoneinfo import ZoneInfo
@@ -24,6 +25,19 @@ from secretariat.hookspecs.demo import DEMO_STEPS
 _LOOKAHEAD = timedelta(days=50)
 _GUEST_PRICES = {"breakfast": 15, "afterwork": 10, "workshop": 45}
 """Guest prices in euros for the kinds of event that are free for members."""
+_FRANCS_PER_EURO = 120
+_SEED = 39
+_EVENT_RATIOS = (1, 0.945, 0.86)
+"""Number of events relative to the report year, indexed by the number of years before it."""
+
+# Thresholds on an organisation's affinity, which is its tendency to attend, from 0 to 1.
+_NEVER = 0.12
+_SELDOM = 0.3
+_FAITHFUL = 0.75
+
+_PAST_EXCUSED_SHARE = 0.17
+_FEATURED_COUNT = 60
+_POOL_SIZE = 600
 
 
 class DemoAttendee(NamedTuple):
@@ -40,24 +54,36 @@ def generate_demo_events(
     random: Random, profile: DemoProfile, today: date, guests: Sequence[DemoAttendee], city: str, *, has_one_today: bool
 ) -> list[BulkEvent]:
     """Generate ``profile.events`` events for this year and, near its end, the first ones of the next."""
-    dates = schedule_events(profile, today.year, profile.events)
-    if has_one_today:  # so that check-in and the dashboard have something to show
-        dates.remove(min((entry for entry in dates if entry[1] is SERIES[0]), key=lambda entry: abs(entry[0] - today)))
-        dates = sorted([(today, SERIES[0]), *dates], key=lambda entry: entry[0])
-    dates += (
-        entry for entry in schedule_events(profile, today.year + 1, profile.events) if entry[0] <= today + _LOOKAHEAD
-    )
-    return [_generate_event(random, profile, index, *entry, today, guests, city) for index, entry in enumerate(dates)]
+    schedule = schedule_events(profile, today.year, profile.events)
+    if has_one_today:
+        # Move the nearest breakfast to today, so that check-in and the dashboard have something to show.
+        breakfast = SERIES[0]
+        breakfast_days = [day for day, series in schedule if series is breakfast]
+        nearest_day = min(breakfast_days, key=lambda day: abs(day - today))
+        schedule.remove((nearest_day, breakfast))
+        schedule = sorted([(today, breakfast), *schedule], key=itemgetter(0))
+
+    next_schedule = schedule_events(profile, today.year + 1, profile.events)
+    schedule += [(day, series) for day, series in next_schedule if day <= today + _LOOKAHEAD]
+    return [
+        _generate_event(random, profile, index, day, series, today, guests, city)
+        for index, (day, series) in enumerate(schedule)
+    ]
 
 
 def record_last_training_attendance(app: Application, today: date) -> None:
     """Record full attendance at the year's last training, except for one person who left at noon."""
     past_events = [row for row in app.events.year_rows(today.year) if row.starts_on < today and row.counts.present > 1]
-    for event in [row for row in past_events if row.kind is EventKind.TRAINING][-1:]:
-        detail = app.attendance.detail(event.id)
-        present_ids = [row.id for row in detail.people if row.state is RegistrationState.PRESENT]
-        for rank, hours in enumerate(detail.begun):
-            app.attendance.record_attendance(event.id, present_ids[bool(rank) :], [hours], is_present=True)
+    trainings = [row for row in past_events if row.kind is EventKind.TRAINING]
+    if not trainings:
+        return
+
+    training_id = trainings[-1].id
+    detail = app.attendance.detail(training_id)
+    present_ids = [row.id for row in detail.people if row.state is RegistrationState.PRESENT]
+    for rank, hours in enumerate(detail.begun):
+        attending_ids = present_ids if rank == 0 else present_ids[1:]
+        app.attendance.record_attendance(training_id, attending_ids, [hours], is_present=True)
 
 
 def build_series_event(profile: DemoProfile, series: DemoEventSeries, day: date, city: str) -> EventFields:
@@ -69,6 +95,7 @@ def build_series_event(profile: DemoProfile, series: DemoEventSeries, day: date,
         mode = EventMode.ON_SITE
     else:
         mode = EventMode.REMOTE
+
     return EventFields(
         title=series.format_title(day),
         kind=series.kind,
@@ -105,10 +132,11 @@ def _generate_event(
     is_euro = profile.currency == "EUR"
     if is_free:
         member_price = Decimal(0)
-        guest_price = Decimal(guest_price_euros if is_euro else 120 * guest_price_euros)
+        guest_price = Decimal(guest_price_euros if is_euro else _FRANCS_PER_EURO * guest_price_euros)
     else:
         member_price = Decimal(25 if is_euro else 3000)
         guest_price = Decimal(60 if is_euro else 7000)
+
     details = replace(
         build_series_event(profile, series, day, city), member_price=member_price, guest_price=guest_price
     )
@@ -130,26 +158,20 @@ def _generate_registrations(
     count = max(2, int(max_count * nearness * random.uniform(0.45, 0.95)))
     attendees = random.sample(list(guests), k=min(count, len(guests)))
     registered = datetime.combine(min(day, today) - timedelta(days=random.randint(3, 30)), time(10), zone)
+
     rows = []
     for position, guest in enumerate(attendees):
-        state = RegistrationState.REGISTERED
+        state = _draw_registration_state(random, is_past=day < today)
         arrived = None
-        chance = random.random()
-        if day < today:
-            if chance < 0.84:
-                state = RegistrationState.PRESENT
-            elif chance < 0.91:
-                state = RegistrationState.EXCUSED
-            else:
-                state = RegistrationState.ABSENT
-        elif chance < 0.05:
-            state = RegistrationState.EXCUSED
-        has_meal_option = details.kind is EventKind.TRAINING and position % 5 == 2
         if state is RegistrationState.PRESENT:
             arrived = datetime.combine(day, details.starts, zone) - timedelta(minutes=random.randint(0, 20))
+
         options = None
-        if has_meal_option:
+        if details.kind is EventKind.TRAINING and position % 5 == 2:
             options = {"Repas": "sans gluten" if position % 3 else "végétarien"}
+
+        # One person in four has not yet paid for a coming event.
+        has_paid = state in CHARGED_STATES and (day < today or position % 4 != 0)
         rows.append(
             copy_fields(
                 BulkRegistration,
@@ -157,22 +179,22 @@ def _generate_registrations(
                 state=state,
                 registered_at=(registered + timedelta(minutes=7 * position)).astimezone(UTC),
                 arrived_at=arrived.astimezone(UTC) if arrived else None,
-                paid_on=registered.date() if state in CHARGED_STATES and (day < today or position % 4) else None,
+                paid_on=registered.date() if has_paid else None,
                 options=options,
             )
         )
     return tuple(rows)
 
 
-_SEED = 39
-_EVENT_RATIOS = (1, 0.945, 0.86)
-"""Number of events relative to the report year, indexed by the number of years before it."""
-_NEVER = 0.12
-_SELDOM = 0.3
-_FAITHFUL = 0.75
-_EXCUSED = 0.17
-_FEATURED_COUNT = 60
-_POOL_SIZE = 600
+def _draw_registration_state(random: Random, *, is_past: bool) -> RegistrationState:
+    chance = random.random()
+    if not is_past:
+        return RegistrationState.EXCUSED if chance < 0.05 else RegistrationState.REGISTERED
+    if chance < 0.84:
+        return RegistrationState.PRESENT
+    if chance < 0.91:
+        return RegistrationState.EXCUSED
+    return RegistrationState.ABSENT
 
 
 def apply_attendance_habits(events: Sequence[BulkEvent], guests: Sequence[DemoAttendee]) -> list[BulkEvent]:
@@ -190,14 +212,18 @@ def apply_attendance_habits(events: Sequence[BulkEvent], guests: Sequence[DemoAt
         for registration in event.registrations:
             assert registration.organisation_id is not None  # every demo attendee has an employer
             chance = affinity[registration.organisation_id]
+            available = []
             if chance < _NEVER or (chance < _SELDOM and random.random() < 0.8):
                 available = [guest for guest in faithful if guest.person_id not in registered_ids]
-                if available := available or [guest for guest in others if guest.person_id not in registered_ids]:
-                    guest = random.choice(available)
-                    registered_ids.add(guest.person_id)
-                    yield replace(registration, **guest._asdict())
-                    continue
-            yield registration
+                if not available:
+                    available = [guest for guest in others if guest.person_id not in registered_ids]
+
+            if available:
+                guest = random.choice(available)
+                registered_ids.add(guest.person_id)
+                yield replace(registration, **guest._asdict())
+            else:
+                yield registration
 
     return [
         replace(event, registrations=tuple(iter_registrations(event))) if event.state is EventState.HELD else event
@@ -222,16 +248,20 @@ def generate_past_events(
     random = Random(_SEED)
     affinity = _compute_affinities(guests)
     joined = {member.name: member.joined_on or date.max for member in members}
+
     events: list[BulkEvent] = []
     for years_back in (1, 2):
         year = today.year - years_back
+
+        # Attendees are drawn from a pool in which each guest appears as many times as her weight.
         pool: list[DemoAttendee] = []
         for guest in guests[:_POOL_SIZE]:
             has_joined = joined.get(guest.organisation_name, date.max) < date(year, 5, 1)
-            pool += [guest] * _compute_draw_weight(
-                affinity[guest.organisation_id] - 0.04 * years_back, has_joined=has_joined
-            )
-        dates = schedule_events(profile, year, round(profile.events * _EVENT_RATIOS[compute_report_year(today) - year]))
+            past_affinity = affinity[guest.organisation_id] - 0.04 * years_back
+            pool += [guest] * _compute_draw_weight(past_affinity, has_joined=has_joined)
+
+        event_count = round(profile.events * _EVENT_RATIOS[compute_report_year(today) - year])
+        dates = schedule_events(profile, year, event_count)
         events += (
             _generate_past_event(random, profile, build_series_event(profile, series, day, city), rank, pool)
             for rank, (day, series) in enumerate(dates)
@@ -249,7 +279,7 @@ def _compute_affinities(guests: Sequence[DemoAttendee]) -> dict[int, float]:
 
 def _compute_draw_weight(affinity: float, *, has_joined: bool) -> int:
     if not has_joined:
-        return int(affinity > _SELDOM)
+        return 1 if affinity > _SELDOM else 0
     if affinity < _NEVER:
         return 0
     if affinity < _SELDOM:
@@ -264,7 +294,10 @@ def _generate_past_event(
 ) -> BulkEvent:
     day = details.starts_on
     count = round(estimate_max_attendance(profile, details) * random.uniform(0.55, 0.82))
-    attendees = list(dict.fromkeys(random.choices(pool, k=3 * count) if pool else ()))[:count]
+    # The same guest may be drawn several times, so more are drawn than needed.
+    drawn = random.choices(pool, k=3 * count) if pool else []
+    attendees = list(dict.fromkeys(drawn))[:count]
+
     begins = datetime.combine(day, details.starts, ZoneInfo(profile.time_zone)).astimezone(UTC)
     return BulkEvent(
         details=details,
@@ -279,7 +312,7 @@ def _generate_past_registrations(
 ) -> Iterator[BulkRegistration]:
     registered = begins - timedelta(days=random.randint(3, 20))
     for guest in guests:
-        is_present = random.random() > _EXCUSED
+        is_present = random.random() > _PAST_EXCUSED_SHARE
         yield copy_fields(
             BulkRegistration,
             guest,
@@ -302,6 +335,7 @@ def create_demo_events(demo: DemoContext) -> dict[int, BulkEvent]:
     commission = [by_id[person.person_id] for person in demo.commission]
     former_names = {member.name for member in demo.members if member.left_on}  # former members attended no event
     guests = [guest for guest in guests if guest.organisation_name not in former_names or guest is guests[-1]]
+
     # Once the year's programme is over, the full demo must have held all the events that its profile announces.
     has_one_today = not (demo.is_full and is_year_end_break(today))
     events = generate_demo_events(demo.random, profile, today, guests, profile.city, has_one_today=has_one_today)
@@ -310,6 +344,7 @@ def create_demo_events(demo: DemoContext) -> dict[int, BulkEvent]:
         *generate_past_events(profile, today, profile.city, guests, demo.members),
     ]
     events = [restrict_to_commission(event, commission) for event in events]
+
     saved = dict(zip(demo.app.events.add_events_in_bulk(events), events, strict=True))
     record_last_training_attendance(demo.app, today)
     return saved

@@ -13,6 +13,7 @@ from secretariat.features.events import FEATURE
 from secretariat.features.events.documents.event_phrases import format_event_venue
 from secretariat.features.events.models import Event, HalfDay, HalfDayAttendance
 from secretariat.features.events.queries.events import load_event_detail
+from secretariat.features.events.rows.events import RegistrationRow
 from secretariat.features.events.rules.events import EventState
 
 _UNUSUAL_STATES = {
@@ -65,15 +66,17 @@ def _export_events(archive: ExportArchive) -> None:
             N_("State"): lambda row: row.state,
             N_("Half-days attended"): lambda row: ", ".join(half_days.get(row.id, ())),
             N_("Rate"): lambda row: row.tariff,
-            N_("Options"): lambda row: "\n".join(
-                _("{name}: {value}", name=name, value=value) for name, value in row.options
-            ),
+            N_("Options"): _format_options,
             N_("Price"): lambda row: row.price,
             N_("Paid"): lambda row: row.paid,
             N_("Left to pay"): lambda row: row.left,
             N_("Note"): lambda row: row.note,
         },
     )
+
+
+def _format_options(row: RegistrationRow) -> str:
+    return "\n".join(_("{name}: {value}", name=name, value=value) for name, value in row.options)
 
 
 def _format_state(state: EventState) -> str:
@@ -88,6 +91,7 @@ def _load_signed_half_days(session: Session) -> dict[int, list[str]]:
         .join(HalfDay)
         .join(Event)
     )
+
     signed = defaultdict(list)
     for registration_id, half_day, event in session.execute(query.order_by(HalfDay.days_after, HalfDay.starts)):
         day = event.first_day + timedelta(days=half_day.days_after)

@@ -296,14 +296,14 @@ def test_a_file_whose_headers_tell_nothing_is_read_as_its_columns_are_said(app: 
         prepare_workshop(app), "Nadia Nasri;Cobalt;nadia@cobalt.example", "Paul Martin;Marais;paul@a.example"
     )
     assert command.file is not None
-    assert (command.file.has_known_headers, command.file.held) == (
+    assert (command.file.has_known_headers, command.file.roles) == (
         False,
         (ParticipantColumn.NAME, ParticipantColumn.NOTHING, ParticipantColumn.EMAIL),
     )
     mapped_command = replace(
         command,
         file=replace(
-            command.file, held=(ParticipantColumn.NAME, ParticipantColumn.ORGANISATION, ParticipantColumn.EMAIL)
+            command.file, roles=(ParticipantColumn.NAME, ParticipantColumn.ORGANISATION, ParticipantColumn.EMAIL)
         ),
     )
     assert [step.participant.organisation_name for step in plan_list_import(app, mapped_command).steps] == [

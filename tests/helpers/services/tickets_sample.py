@@ -158,7 +158,7 @@ def build_list_import(event_id: int, *lines: str, **more: Any) -> ImportParticip
     return ImportParticipants(
         event_id=event_id,
         file=ParticipantFile(
-            name="a.csv", table=table, held=column_roles, has_known_headers=is_recognised, doubtful=doubtful
+            name="a.csv", table=table, roles=column_roles, has_known_headers=is_recognised, doubtful=doubtful
         ),
         **more,
     )

@@ -60,11 +60,13 @@ class EventFields:
                 check.add_error(name, N_("A price cannot be negative."))
         check.check_years()
         check.finish()
-        self.list_repeat_dates()
+        self.list_repeat_dates()  # raises if the repetition is invalid
 
     def list_repeat_dates(self) -> list[date]:
         """List the dates of the copies to create, which follow ``starts_on``."""
-        return list_series_dates(self.starts_on, self.frequency, self.repeat_until)[1:] if self.frequency else []
+        if not self.frequency:
+            return []
+        return list_series_dates(self.starts_on, self.frequency, self.repeat_until)[1:]
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -109,6 +111,7 @@ class PostponeEvent:
             raise ValidationError(
                 {"starts_on": UserError(N_("Enter the new date with its times, or leave them all empty."))}
             )
+
         check = FieldValidator(self)
         check.check_years()
         check.finish()
@@ -137,6 +140,7 @@ class RegisterParticipant:
             raise ValidationError(
                 {"name": UserError(N_("“{text}” is not a name. Enter the person’s name."), text=self.name)}
             )
+
         if self.email.strip():
             try:
                 check_email(self.email)

@@ -19,7 +19,7 @@ from secretariat.features.ledger.rules.kinds import PaymentMethod
 from secretariat.formats.table_types import ParsedTable
 from secretariat.importing.values import ValueAnswers
 
-_NEGATIVE = N_("A price cannot be negative.")
+_NEGATIVE_PRICE_ERROR = N_("A price cannot be negative.")
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -31,7 +31,7 @@ class ParticipantFile:
 
     name: str
     table: ParsedTable = field(repr=False)
-    held: tuple[ParticipantColumn, ...]
+    roles: tuple[ParticipantColumn, ...]
     has_known_headers: bool = True
     doubtful: tuple[int, ...] = ()
 
@@ -86,13 +86,15 @@ class EditRegistration:
             check.add_error("name", N_("Give the name of the person."))
         check.parse("email", check_email)
         if self.price is not None and self.price < 0:
-            check.add_error("price", _NEGATIVE)
+            check.add_error("price", _NEGATIVE_PRICE_ERROR)
+
         answered = {
             collapse_spaces(question): collapse_spaces(answer)
             for question, answer in self.options.items()
             if answer.strip()
         }
         object.__setattr__(self, "options", answered)
+
         check.check_years()
         check.finish()
 
@@ -136,14 +138,15 @@ class SetTicketTypes:
 
     def __post_init__(self) -> None:
         check = FieldValidator(self)
-        names = [name_key(ticket_type.name) for ticket_type in self.ticket_types]
+        name_keys = [name_key(ticket_type.name) for ticket_type in self.ticket_types]
         for index, ticket_type in enumerate(self.ticket_types):
-            if not names[index] and ticket_type.price:
+            key = name_keys[index]
+            if not key and ticket_type.price:
                 check.add_error(f"name_{index}", N_("Enter a name for this ticket type or option."))
-            elif names[index] and names[index] in names[:index]:
+            elif key and key in name_keys[:index]:
                 check.add_error(
                     f"name_{index}", N_("“{name}” already exists. Choose another name."), name=ticket_type.name
                 )
             if ticket_type.price < 0:
-                check.add_error(f"price_{index}", _NEGATIVE)
+                check.add_error(f"price_{index}", _NEGATIVE_PRICE_ERROR)
         check.finish()

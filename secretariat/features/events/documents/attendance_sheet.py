@@ -46,24 +46,25 @@ def build_event_attendance_sheet(
     if event.ends_on != event.starts_on:
         days = f"{days} – {format_long_date(event.ends_on)}"
     venue = format_event_venue(detail)
+
     people = sorted((row for row in detail.registrations if row.state in OCCUPYING_STATES), key=last_name_sort_key)
     if members and not people:
         headcount = (_("Members"), str(len(members)))
+        rows = [AttendanceSheetRow(number=str(number), name=name) for number, name in enumerate(members, start=1)]
     else:
         headcount = (pgettext("events", "Registered"), str(len(people)))
+        rows = [
+            _build_row(number, person, detail.currency, shows_arrival=not signing)
+            for number, person in enumerate(people, start=1)
+        ]
+
     return AttendanceSheetContent(
         letterhead=build_letterhead(association, logo),
         title=_("Attendance sheet: {meeting}", meeting=event.title),
         running_title=f"{days} · {event.title}",
         facts=tuple(fact for fact in (f"{days}, {hours}", venue) if fact),
-        rows=tuple(
-            _build_row(
-                number, row, format_money(row.price, detail.currency) if row.price else "", shows_arrival=not signing
-            )
-            for number, row in enumerate(people, start=1)
-        )
-        or tuple(AttendanceSheetRow(number=str(number), name=name) for number, name in enumerate(members, start=1)),
-        spare_line_count=max(SPARE_LINES, FIRST_PAGE_LINES - len(people or members)),
+        rows=tuple(rows),
+        spare_line_count=max(SPARE_LINES, FIRST_PAGE_LINES - len(rows)),
         totals=(
             headcount,
             (pgettext("events", "Present"), str(event.counts.present or "")),
@@ -78,9 +79,10 @@ def build_event_attendance_sheet(
     )
 
 
-def _build_row(number: int, row: RegistrationRow, price: str, *, shows_arrival: bool) -> AttendanceSheetRow:
+def _build_row(number: int, row: RegistrationRow, currency: str, *, shows_arrival: bool) -> AttendanceSheetRow:
     """Build a participant's line with the price and, if there is one signature column, the arrival time."""
     arrival = format_time(row.arrived_at.time()) if row.arrived_at is not None and shows_arrival else ""
+    price = format_money(row.price, currency) if row.price else ""
     detail = join_details(row.organisation_name, price)
     return AttendanceSheetRow(number=str(number), name=row.name, detail=detail, note=arrival)
 
@@ -94,7 +96,8 @@ def _build_signature_headings(event: EventRow, half_days: Sequence[HalfDayHours]
             f"{format_time_range(half_day.starts, half_day.ends)}"
             for half_day in half_days
         )
-    days = [
-        event.starts_on + timedelta(days=offset) for offset in range(count_event_days(event.starts_at, event.ends_at))
-    ]
-    return tuple(format_short_day_month(day) for day in days) if 1 < len(days) <= MAX_SIGNING_COLUMNS else ()
+
+    day_count = count_event_days(event.starts_at, event.ends_at)
+    if not 1 < day_count <= MAX_SIGNING_COLUMNS:
+        return ()
+    return tuple(format_short_day_month(event.starts_on + timedelta(days=offset)) for offset in range(day_count))

@@ -27,7 +27,8 @@ from secretariat.pdf.text_wrapping import fit_line, fit_lines
 from secretariat.pdf.writer import PdfWriter, create_pdf
 
 DEFAULT_BADGE_SHEET = "L7418"
-_FULL_HEIGHT = 55.0
+_FULL_HEIGHT = 55.0  # mm: the height of a cell in which nothing shrinks
+_DEMONSTRATION_TAG_WIDTH = 17.0
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -72,6 +73,7 @@ def write_badges(
     """
     label_sheet = get_label_sheet(sheet)
     check_label_placement(label_sheet, start_cell, offset_mm)
+
     with create_pdf(target, title=_("Badges: {title}", title=document.title), author=document.issuer.name) as pdf:
         return fill_card_sheets(
             pdf,
@@ -90,76 +92,85 @@ class _BadgePainter:
 
     def __init__(self, pdf: PdfWriter, document: EventBadges, sheet: LabelSheet) -> None:
         self._accent = document.issuer.accent
-        self._wide = sheet.width - 2 * CARD_PADDING
+        self._width = sheet.width - 2 * CARD_PADDING
         self._bottom = sheet.height - CARD_PADDING
         self._scale = min(1.0, (sheet.height - 2 * CARD_PADDING) / (_FULL_HEIGHT - 2 * CARD_PADDING))
+        self._header = pdf.share(self._draw_header(pdf, document))
+
+    def _draw_header(self, pdf: PdfWriter, document: EventBadges) -> PdfCanvas:
+        """Draw on a new canvas what all badges share: the emblem, the event's title, the association and the date."""
         issuer = document.issuer
         canvas = pdf.new_canvas()
         scale = self._scale
-        left = (
-            CARD_PADDING
-            + 2.0
-            + draw_emblem(
-                pdf,
-                canvas,
-                name=issuer.name,
-                logo=issuer.logo,
-                accent=issuer.accent,
-                x=CARD_PADDING,
-                y=CARD_PADDING,
-                side=7.0 * scale,
-            )
+        emblem_width = draw_emblem(
+            pdf,
+            canvas,
+            name=issuer.name,
+            logo=issuer.logo,
+            accent=issuer.accent,
+            x=CARD_PADDING,
+            y=CARD_PADDING,
+            side=7.0 * scale,
         )
-        max_width = CARD_PADDING + self._wide - left
+
+        left = CARD_PADDING + 2.0 + emblem_width
+        right = CARD_PADDING + self._width
+        max_width = right - left
         _draw_fitted_line(
             canvas, left, CARD_PADDING + 2.8 * scale, document.title, Face.SEMIBOLD, 7.5 * scale, max_width
         )
+
         if issuer.is_demonstration:
-            draw_demonstration_tag(
-                canvas, x=CARD_PADDING + self._wide, y=CARD_PADDING + 4.2 * scale, size=4.0, align="right"
-            )
-            max_width -= 17.0
-        _draw_fitted_line(
-            canvas,
-            left,
-            CARD_PADDING + 6.2 * scale,
-            f"{issuer.name} · {document.day}",
-            Face.REGULAR,
-            6 * scale,
-            max_width,
-        )
-        self._head = pdf.share(canvas)
+            draw_demonstration_tag(canvas, x=right, y=CARD_PADDING + 4.2 * scale, size=4.0, align="right")
+            max_width -= _DEMONSTRATION_TAG_WIDTH
+        subtitle = f"{issuer.name} · {document.day}"
+        _draw_fitted_line(canvas, left, CARD_PADDING + 6.2 * scale, subtitle, Face.REGULAR, 6 * scale, max_width)
+        return canvas
 
     def draw_badge(self, canvas: PdfCanvas, badge: Badge, x: float, y: float) -> None:
-        canvas.draw_shared(self._head, dx=x, dy=y, is_under=True)
+        """Draw a badge in the cell whose top left corner is (x, y). A blank badge has only the header."""
+        canvas.draw_shared(self._header, dx=x, dy=y, is_under=True)
         if not badge.token:
             return
+
         left = x + CARD_PADDING
         bottom = y + self._bottom
         scale = self._scale
         code = qr_code(badge.token)
         code_top = bottom - QR_SIDE
-        quiet = QR_SIDE / code.size * QUIET_MODULES
-        beside = self._wide - QR_SIDE - quiet
+        quiet_zone = QR_SIDE / code.size * QUIET_MODULES
+        width_beside_code = self._width - QR_SIDE - quiet_zone
+
+        # A name takes the whole width unless it reaches down to the QR code's quiet zone.
         baseline = y + CARD_PADDING + 17.5 * scale
         for text, face, size in ((badge.first_name, Face.BOLD, 26.0), (badge.last_name, Face.SEMIBOLD, 15.0)):
-            max_width = self._wide if baseline + size * scale * 0.08 < code_top - quiet else beside
+            is_above_code = baseline + size * scale * 0.08 < code_top - quiet_zone
+            max_width = self._width if is_above_code else width_beside_code
             _draw_fitted_line(canvas, left, baseline, text, face, size * scale, max_width)
             baseline += 7.3 * scale
+
         if badge.organisation:
-            lines = fit_lines(badge.organisation, Face.REGULAR, 10.0 * scale, 6.5 * scale, beside, 2)
+            lines = fit_lines(badge.organisation, Face.REGULAR, 10.0 * scale, 6.5 * scale, width_beside_code, 2)
             canvas.tag(PARAGRAPH)
             for rank, line in enumerate(lines.lines):
                 canvas.draw_spans(left, baseline + rank * lines.size * 0.42, line, size=lines.size)
-        high = 5.5 * scale
-        canvas.draw_rect(left, bottom - high, beside, high, radius=1.2, fill=self._accent if badge.is_member else PANEL)
-        text_colour = WHITE if badge.is_member else INK
-        _draw_fitted_line(
-            canvas, left + 2.0, bottom - high * 0.32, badge.role, Face.SEMIBOLD, 8.0 * scale, beside - 4.0, text_colour
-        )
-        code_left = left + self._wide - QR_SIDE
+
+        self._draw_role_band(canvas, badge, left, bottom, width_beside_code)
+
+        code_left = left + self._width - QR_SIDE
         canvas.tag(picture_mark(_("QR code of this badge"), code_left, PAGE_HEIGHT - bottom, QR_SIDE))
         canvas.add_operators(code.operators(code_left, code_top, QR_SIDE, PAGE_HEIGHT), is_read=True)
+
+    def _draw_role_band(self, canvas: PdfCanvas, badge: Badge, left: float, bottom: float, width: float) -> None:
+        height = 5.5 * self._scale
+        fill = self._accent if badge.is_member else PANEL
+        canvas.draw_rect(left, bottom - height, width, height, radius=1.2, fill=fill)
+
+        baseline = bottom - height * 0.32
+        colour = WHITE if badge.is_member else INK
+        _draw_fitted_line(
+            canvas, left + 2.0, baseline, badge.role, Face.SEMIBOLD, 8.0 * self._scale, width - 4.0, colour
+        )
 
 
 def _draw_fitted_line(
@@ -181,12 +192,15 @@ def build_badges(
     association: AssociationDetail, logo: bytes | None, detail: EventDetail, *, only: int | None = None, blank: int = 0
 ) -> EventBadges:
     """Build the badges of an event, or of the registration id ``only``, plus ``blank`` empty badges."""
-    named = (_build_badge(association.card_key, row) for row in list_badge_holders(detail) if only in (None, row.id))
+    named_badges = [
+        _build_badge(association.card_key, row) for row in list_badge_holders(detail) if only in (None, row.id)
+    ]
+    blank_badges = [Badge()] * blank
     return EventBadges(
         issuer=copy_fields(CardIssuer, association, logo=logo),
         title=detail.row.title,
         day=format_date(detail.row.starts_on),
-        badges=(*named, *(Badge(),) * blank),
+        badges=(*named_badges, *blank_badges),
     )
 
 
@@ -194,6 +208,7 @@ def _build_badge(key: str, row: RegistrationRow) -> Badge:
     name = split_full_name(row.name)
     is_organisation = row.person_id is None and row.organisation_id is not None and not row.organisation_name
     is_split = bool(name.first_name) and not is_organisation
+
     member = pgettext("she", "Member") if row.is_feminine else _("Member")
     guest = pgettext("she", "Guest") if row.is_feminine else _("Guest")
     return Badge(

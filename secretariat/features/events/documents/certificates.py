@@ -23,7 +23,7 @@ from secretariat.pdf.styles import MARGIN, PANEL, TEXT_WIDTH
 from secretariat.pdf.table_layout import PdfColumn, PdfTableLayout, add_background
 from secretariat.pdf.writer import PdfWriter, create_pdf
 
-__all__ = ["TraineeCertificate", "TrainingCertificates", "PdfColumn", "write_certificates"]
+_BLANK_LINE = "." * 40
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -71,8 +71,10 @@ def _build_blocks(pdf: PdfWriter, document: TrainingCertificates, certificate: T
     for label, value in certificate.facts:
         facts += paragraph(label, size=9.0, pitch=4.6, keeps_with_next=True)
         facts += [*paragraph(value, size=11.5, pitch=5.6, face=Face.SEMIBOLD), gap(2.2)]
-    shape = PdfTableLayout(document.columns, size=9.0, pitch=4.4)
-    header = add_background(shape.build_header(document.columns), left=MARGIN, wide=TEXT_WIDTH, fill=PANEL)
+
+    table = PdfTableLayout(document.columns, size=9.0, pitch=4.4)
+    header = add_background(table.build_header(document.columns), left=MARGIN, wide=TEXT_WIDTH, fill=PANEL)
+
     ending = (
         gap(6.0),
         *paragraph(document.undertaking, size=8.5, pitch=4.2, keeps_with_next=True),
@@ -80,15 +82,13 @@ def _build_blocks(pdf: PdfWriter, document: TrainingCertificates, certificate: T
         *paragraph(document.dated, keeps_with_next=True),
         *build_signature_strips(pdf, (document.signatory,), signing_height=22.0),
     )
+
     return (
         Block((*build_heading_strips(document.title, wide=TEXT_WIDTH), *paragraph(document.opening), gap(4.0), *facts)),
         Block((gap(2.0),)),
-        Block(tuple(strip for cells in certificate.half_days for strip in shape.build_row(cells)), header=header),
+        Block(tuple(strip for cells in certificate.half_days for strip in table.build_row(cells)), header=header),
         Block(ending),
     )
-
-
-_BLANK_LINE = "." * 40
 
 
 def format_total_duration(half_days: Sequence[HalfDayHours]) -> str:
@@ -101,12 +101,14 @@ def build_completion_certificates(
 ) -> TrainingCertificates:
     """Build one training certificate per person for the hours attended, sorted by family name."""
     association = stationery.association
+    # The default signatory if there is one, otherwise the first.
     signer = min(stationery.signatories, key=lambda signatory: not signatory.is_default, default=None)
     day = format_date(stationery.on)
     if signer:
         signatory = DocumentSignatory(role=signer.title, name=signer.name, image=signer.signature)
     else:
         signatory = DocumentSignatory(role=_("Name, capacity, stamp and signature"), name="")
+
     return TrainingCertificates(
         letterhead=build_letterhead(association, stationery.logo),
         title=_("Certificate of completion"),
@@ -142,6 +144,7 @@ def _build_certificate(detail: HalfDaysDetail, row: RegistrationRow) -> TraineeC
             attended=length,
             planned=format_total_duration(detail.half_days),
         )
+
     count = ngettext("{count} half-day", "{count} half-days", len(attended))
     facts = (
         (_("Trainee"), row.name),
@@ -156,8 +159,9 @@ def _build_certificate(detail: HalfDaysDetail, row: RegistrationRow) -> TraineeC
         ),
         (_("for a duration of"), f"{length} ({count})"),
     )
+
     return TraineeCertificate(
-        facts=[fact for fact in facts if fact[1]],
+        facts=[(label, value) for label, value in facts if value],
         half_days=[
             (
                 format_long_date(half_day.compute_date(first_day)),

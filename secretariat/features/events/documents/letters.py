@@ -15,7 +15,13 @@ from secretariat.features.events.documents.event_phrases import (
 )
 from secretariat.features.events.letter_templates import LINK
 from secretariat.features.events.rows.events import EventDetail, RegistrationRow
-from secretariat.features.events.rules.events import EventState, EventStatus, PlaceStanding, get_place_standing
+from secretariat.features.events.rules.events import (
+    CALLED_OFF_STATES,
+    EventState,
+    EventStatus,
+    PlaceStanding,
+    get_place_standing,
+)
 from secretariat.features.events.rules.tickets import ZERO
 from secretariat.features.mail.correspondence import LetterCorrespondence
 from secretariat.features.mail.rows import Addressee, MailAttachment
@@ -24,8 +30,6 @@ from secretariat.pdf.letter_content import LetterLink, LetterPart
 
 CALENDAR = "date"
 """Enclosure key of the event's calendar file."""
-CALLED_OFF_STATES = frozenset({EventState.CANCELLED, EventState.POSTPONED})
-"""States of an event that will not take place as announced."""
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -46,7 +50,7 @@ class EventLetters(LetterCorrespondence):
         return LetterLink(label=_("To take part remotely:"), address=link)
 
     def _get_standing(self, addressee: Addressee) -> PlaceStanding:
-        """Return where the addressee stands; an invited member is given all that a participant is."""
+        """Return whether the addressee has a place. An invited member, who has no registration, counts as confirmed."""
         person = self.people.get(addressee.party_id)
         if person is None:
             return PlaceStanding.CONFIRMED
@@ -63,6 +67,7 @@ class EventLetters(LetterCorrespondence):
         left = person.uncovered if person is not None else ZERO
         standing = self._get_standing(addressee)
         reader = self.readers[addressee.party_id]
+
         return {
             "event": event.title,
             "event_when": format_event_schedule(event),

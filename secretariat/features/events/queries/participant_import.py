@@ -177,7 +177,7 @@ def _parse_lines(
 ) -> tuple[list[ParticipantLine], list[ValueQuestion]]:
     file = command.file
     text = command.text
-    lines, questions = parse_participant_table(file.table, file.held, context) if file else ([], [])
+    lines, questions = parse_participant_table(file.table, file.roles, context) if file else ([], [])
     if (cells := parse_pasted_cells(text)) is None:
         return lines + parse_participant_text(text, index), questions
     ends = [0, *accumulate(len(line) + 1 for line in text.split("\n"))]

@@ -62,6 +62,10 @@ class EventState(enum.StrEnum):
     CANCELLED = "cancelled"
 
 
+CALLED_OFF_STATES = frozenset({EventState.CANCELLED, EventState.POSTPONED})
+"""States of an event that will not take place as announced."""
+
+
 class EventStatus(enum.StrEnum):
     """List the statuses of an event at a given time, computed from its state, hours and capacity."""
 

@@ -14,7 +14,7 @@ from secretariat.core.i18n import N_, Reason, _, document_language
 from secretariat.core.locale_formatting import format_money
 from secretariat.db.change_journal import load_journal_history
 from secretariat.features.events.calendar_export import build_calendar_events
-from secretariat.features.events.documents.letters import CALENDAR, CALLED_OFF_STATES, EventLetters
+from secretariat.features.events.documents.letters import CALENDAR, EventLetters
 from secretariat.features.events.letter_templates import CHANGE, INVITATION, REGISTRATION, REMINDER, TEMPLATES, THANKS
 from secretariat.features.events.models import Event, Registration
 from secretariat.features.events.queries.event_members import load_event_members
@@ -22,6 +22,7 @@ from secretariat.features.events.queries.events import load_event_detail
 from secretariat.features.events.queries.letter_recipients import load_participant_recipients
 from secretariat.features.events.rows.events import EventDetail, RegistrationRow
 from secretariat.features.events.rules.events import (
+    CALLED_OFF_STATES,
     EXPECTED,
     OCCUPYING_STATES,
     EventState,

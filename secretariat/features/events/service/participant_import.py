@@ -78,7 +78,7 @@ class ParticipantImportActions(BaseService):
         table = restore_first_data_row(open_table(source, progress=progress))
         roles, has_name_header, doubtful = detect_participant_columns(table)
         return ParticipantFile(
-            name=source.name, table=table, held=roles, has_known_headers=has_name_header, doubtful=doubtful
+            name=source.name, table=table, roles=roles, has_known_headers=has_name_header, doubtful=doubtful
         )
 
     def guess_events_for_file(self, source: Path, progress: Progress | None = None) -> tuple[EventRow, ...]:
@@ -89,10 +89,10 @@ class ParticipantImportActions(BaseService):
         """
         file = self.read_participant_file(source, progress)
         with self._store.read() as unit:
-            return self._rank_events(unit, extract_event_hints(file.name, file.table, file.held))
+            return self._rank_events(unit, extract_event_hints(file.name, file.table, file.roles))
 
     def _find_better_event(self, unit: ReadUnit, file: ParticipantFile, event: EventRow) -> EventRow | None:
-        hints = extract_event_hints(file.name, file.table, file.held)
+        hints = extract_event_hints(file.name, file.table, file.roles)
         current_score = score_event_match(hints, event.title, event.starts_on)
         named = (row for row in self._rank_events(unit, hints) if mentions_event_title(hints, row.title))
         return next((row for row in named if score_event_match(hints, row.title, row.starts_on) > current_score), None)
@@ -151,7 +151,7 @@ class ParticipantImportActions(BaseService):
                 context=context,
                 named_event=self._find_better_event(unit, command.file, row) if command.file else None,
                 elsewhere=find_event_with_same_tickets(session, row.id, context),
-                unread_money=find_unread_money(command.file.table, command.file.held) if command.file else "",
+                unread_money=find_unread_money(command.file.table, command.file.roles) if command.file else "",
             )
 
     @pause_gc()

@@ -552,7 +552,7 @@ class ParticipantImportDialog(ParticipantImportFrame):
         """Show the page on which the user gives a field to each column of the file, or else of the pasted cells."""
         if file := self._command.file:
             table = file.table
-            roles = file.held
+            roles = file.roles
             doubtful = file.doubtful
         elif cells := parse_pasted_cells(self.pasted.edit.toPlainText()):
             table = cells
@@ -589,7 +589,7 @@ class ParticipantImportDialog(ParticipantImportFrame):
             self.show_problem(_("Choose the column that contains the names or e-mail addresses."))
             return
         if file := self._command.file:
-            self._command = replace(self._command, file=replace(file, held=roles, doubtful=()))
+            self._command = replace(self._command, file=replace(file, roles=roles, doubtful=()))
         else:
             self._command = replace(self._command, pasted_roles={self._mapped_table.headers: roles})
         self._previewed_command = None
