@@ -1,4 +1,4 @@
-"""Every rule id is explained in docs/rules.md, and nothing cites a working document outside the repository."""
+"""Test that the documents list every rule, renamed table and decision, and cite nothing outside the repository."""
 
 from __future__ import annotations
 
@@ -6,6 +6,8 @@ import re
 
 import pytest
 
+from secretariat.core.registry import import_models
+from secretariat.db.model_base import Base
 from tests.helpers.project_files import read_project_files
 
 RULES_PAGE = "docs/rules.md"
@@ -44,3 +46,25 @@ def test_the_rules_page_lists_exactly_the_cited_rules_each_with_a_source(texts: 
 def test_nothing_cites_a_document_outside_the_repository(texts: dict[str, str]) -> None:
     found = [f"{name}: {reference}" for name, text in texts.items() for reference in OUTSIDE_REFERENCE.findall(text)]
     assert not found, "\n".join(found)
+
+
+def test_the_models_page_lists_exactly_the_tables_named_unlike_their_class(texts: dict[str, str]) -> None:
+    import_models()
+    renamed = set()
+    for mapper in Base.registry.mappers:
+        class_name = mapper.class_.__name__
+        usual_name = re.sub(r"(?<!^)(?=[A-Z])", "_", class_name).lower()
+        if not mapper.single and mapper.local_table.name != usual_name:
+            renamed.add((mapper.local_table.name, class_name))
+
+    listed = re.findall(r"^\| `(\w+)` \| `(\w+)` \| \w+ \|$", texts["docs/models.md"], re.MULTILINE)
+
+    assert set(listed) == renamed
+
+
+def test_the_index_of_decisions_links_to_each_record_once(texts: dict[str, str]) -> None:
+    records = [name.removeprefix("docs/decisions/") for name in texts if name.startswith("docs/decisions/0")]
+
+    linked = re.findall(r"\]\((\d{3}-.+\.md)\)", texts["docs/decisions/README.md"])
+
+    assert sorted(linked) == sorted(records)
