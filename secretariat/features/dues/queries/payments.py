@@ -29,7 +29,13 @@ from secretariat.features.dues.queries.expected_dues import (
 from secretariat.features.dues.queries.household_dues import is_due_of, is_shared_due, load_covered_members
 from secretariat.features.dues.queries.other_debts import build_charge, is_owed_by, load_other_debts
 from secretariat.features.dues.queries.rates import load_period
-from secretariat.features.dues.rows.deposits import PayerAccount, PayerKey, PaymentDestinations, get_payer_key
+from secretariat.features.dues.rows.deposits import (
+    PayerAccount,
+    PayerKey,
+    PaymentDestinations,
+    ReceivingAccount,
+    get_payer_key,
+)
 from secretariat.features.dues.rows.dues import OpenDue, PaymentDraft, PaymentPart, PaymentRow, RefundRow
 from secretariat.features.dues.rows.enrolment_plans import FullPaymentChoices
 from secretariat.features.dues.rules.expected_payments import compute_expected_amounts
@@ -414,7 +420,10 @@ def load_payment_destinations(session: Session, today: date) -> PaymentDestinati
     is_rolling = load_payment_season(session, today).is_rolling
     return PaymentDestinations(
         same_season_from=today if is_rolling else load_period(session, today).starts_on,
-        accounts=tuple((row.id, row.display_name, row.kind) for row in session.scalars(accounts.order_by(Account.id))),
+        accounts=tuple(
+            ReceivingAccount(row.id, row.display_name, row.kind)
+            for row in session.scalars(accounts.order_by(Account.id))
+        ),
         categories=tuple(row for row in load_category_rows(session) if row.key is not CategoryKey.DUES),
         banks=load_bank_names(session),
         currency=currency,

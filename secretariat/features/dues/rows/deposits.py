@@ -6,6 +6,7 @@ from collections.abc import Mapping
 from dataclasses import dataclass, field
 from datetime import date
 from decimal import Decimal
+from typing import NamedTuple
 
 from secretariat.core.text_normalization import name_key
 from secretariat.features.dues.rows.dues import PaymentPart
@@ -18,6 +19,7 @@ PayerKey = int | str
 
 
 def get_payer_key(party_id: int | None, name: str) -> PayerKey:
+    """Return a payer's party id or, for somebody who is not in the directory, the key of her name."""
     return party_id if party_id is not None and party_id > 0 else name_key(name)
 
 
@@ -156,11 +158,33 @@ class PaymentBatchDetail:
     on: date
 
 
+class ReceivingAccount(NamedTuple):
+    """Hold an open account into which a payment can go."""
+
+    id: int
+    name: str
+    kind: AccountKind
+
+
+_USUAL_METHODS = {
+    AccountKind.CASH: PaymentMethod.CASH,
+    AccountKind.CHEQUES: PaymentMethod.CHEQUE,
+    AccountKind.ONLINE: PaymentMethod.CARD,
+    AccountKind.VOUCHERS: PaymentMethod.VOUCHER,
+}
+_REACHABLE_KINDS = {
+    PaymentMethod.TRANSFER: [AccountKind.BANK, AccountKind.SAVINGS],
+    PaymentMethod.CASH: [AccountKind.CASH],
+    PaymentMethod.CARD: [AccountKind.BANK, AccountKind.ONLINE],
+    PaymentMethod.VOUCHER: [],  # its account is chosen with the means
+}
+
+
 @dataclass(frozen=True, slots=True, kw_only=True)
 class PaymentDestinations:
-    """Hold the open accounts as (id, name, kind), oldest first, the categories other than dues, and known banks."""
+    """Hold the open accounts, oldest first, the categories other than dues, and known banks."""
 
-    accounts: tuple[tuple[int, str, AccountKind], ...] = ()
+    accounts: tuple[ReceivingAccount, ...] = ()
     categories: tuple[FinanceCategoryRow, ...] = ()
     banks: tuple[str, ...] = ()
     same_season_from: date = date.min  # an earlier payment may be for another season than one of today
@@ -171,26 +195,14 @@ class PaymentDestinations:
 
     def find_method(self, account_id: int | None) -> PaymentMethod | None:
         """Return the usual means of payment into an account, or None without one."""
-        methods = {
-            AccountKind.CASH: PaymentMethod.CASH,
-            AccountKind.CHEQUES: PaymentMethod.CHEQUE,
-            AccountKind.ONLINE: PaymentMethod.CARD,
-            AccountKind.VOUCHERS: PaymentMethod.VOUCHER,
-        }
-        kinds = (kind for id_, _name, kind in self.accounts if id_ == account_id)
-        return next((methods.get(kind, PaymentMethod.TRANSFER) for kind in kinds), None)
+        for account in self.accounts:
+            if account.id == account_id:
+                return _USUAL_METHODS.get(account.kind, PaymentMethod.TRANSFER)
+        return None
 
     def list_accounts(self, method: PaymentMethod) -> list[tuple[int, str]]:
         """List the accounts that a means of payment can reach as (id, name), the default one first."""
-        kinds = {
-            PaymentMethod.TRANSFER: [AccountKind.BANK, AccountKind.SAVINGS],
-            PaymentMethod.CASH: [AccountKind.CASH],
-            PaymentMethod.CARD: [AccountKind.BANK, AccountKind.ONLINE],
-            PaymentMethod.VOUCHER: [],  # its account is chosen with the means
-        }
-        return [
-            (id_, name)
-            for wanted in kinds.get(method, [AccountKind.BANK])
-            for id_, name, kind in self.accounts
-            if kind is wanted
-        ]
+        accounts = []
+        for kind in _REACHABLE_KINDS.get(method, [AccountKind.BANK]):
+            accounts += [(account.id, account.name) for account in self.accounts if account.kind is kind]
+        return accounts

@@ -60,8 +60,8 @@ class DueRow:
     name: str
     sort_key: str
     reference: str
-    year: int
-    label: str  # of the year, « 2026-2027 »
+    year: int  # the season's starting year
+    label: str  # of the season, « 2026-2027 »
     category: str
     bracket: str
     headcount: int | None
@@ -130,10 +130,12 @@ class DueRow:
     @property
     def reduction(self) -> str:
         """Return the name of the reduction rule applied when the due was called; empty if none."""
+        if not (self.reduction_percent and self.lines):
+            return ""
+
         # The rule leaves no line if the member's discount was better. Its name ends with its percentage.
-        if self.reduction_percent and self.lines and self.lines[0].is_automatic and self.lines[0].reason.endswith("%"):
-            return self.lines[0].reason
-        return ""
+        first = self.lines[0]
+        return first.reason if first.is_automatic and first.reason.endswith("%") else ""
 
     @property
     def corrections(self) -> tuple[DueChange, ...]:
@@ -177,7 +179,7 @@ class CampaignRow:
 
     id: int
     version: int
-    year: int
+    year: int  # the season's starting year
     label: str
     starts_on: date
     ends_on: date
@@ -314,7 +316,7 @@ class PaymentRow:
     refunds: tuple[RefundRow, ...] = ()
     had_credit: bool = False  # even if it has since been used
     is_reserved: bool = False  # its credit is kept for the season ``reserved_year``, or else to be refunded
-    reserved_year: int | None = None
+    reserved_year: int | None = None  # a starting year
     is_waiting: bool = False  # a cheque ready for deposit and on no slip yet
     parts: tuple[PaymentPart, ...] = ()
     payer_name: str = ""  # of somebody else who paid for the member
@@ -334,7 +336,9 @@ class PaymentRow:
         """Return the amount net of refunds; zero for a cancelled payment or a held cheque."""
         if self.cancelled_on or self.kept_until:
             return ZERO
-        return self.amount - sum(refund.amount for refund in self.refunds) if self.refunds else self.amount
+        if not self.refunds:
+            return self.amount
+        return self.amount - sum(refund.amount for refund in self.refunds)
 
     @property
     def is_received(self) -> bool:
@@ -389,7 +393,7 @@ class PaymentDraft:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class ScaleRow:
-    """A scale with its lines in the order of the categories, and the years it was used for."""
+    """Hold a scale with its lines in the order of the categories, and the starting years of its seasons."""
 
     id: int
     version: int
@@ -432,7 +436,7 @@ class CampaignPreview:
 class CampaignDraft:
     """Hold the default values of a new campaign; ``scale_id`` is None if there is no scale."""
 
-    year: int
+    year: int  # the season's starting year
     label: str
     starts_on: date
     ends_on: date

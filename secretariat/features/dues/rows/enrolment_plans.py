@@ -52,7 +52,7 @@ class PlannedDue:
 
     enrollees: tuple[Enrollee, ...]
     holder: Enrollee
-    year: int
+    year: int  # the season's starting year
     label: str
     category: str
     headcount: int | None
@@ -113,10 +113,11 @@ class EnrolmentPlan:
 
     def build_preview(self) -> CampaignPreview:
         """Summarise the planned dues as counts and totals, overall and by category."""
-        by_name: dict[str, tuple[Decimal, int]] = {}
+        by_category: dict[str, DuesTotal] = {}
         for due in self.dues:
-            amount, count = by_name.get(due.category, (ZERO, 0))
-            by_name[due.category] = (amount + due.owed, count + 1)
+            total = by_category.get(due.category, DuesTotal())
+            by_category[due.category] = DuesTotal(amount=total.amount + due.owed, count=total.count + 1)
+
         taken_off = [due.taken_off for due in self.dues if due.taken_off]
         return copy_fields(
             CampaignPreview,
@@ -126,7 +127,7 @@ class EnrolmentPlan:
             total=sum((due.owed for due in self.dues), ZERO),
             reductions=DuesTotal(amount=sum(taken_off, ZERO), count=len(taken_off)),
             reduced_count=sum(due.amount < due.full_amount for due in self.dues),
-            by_category={name: DuesTotal(amount=amount, count=count) for name, (amount, count) in by_name.items()},
+            by_category=by_category,
         )
 
 
@@ -151,7 +152,7 @@ class FullPaymentChoices:
 
     left_out_ids: frozenset[int] = frozenset()
     kept_ids: frozenset[int] = frozenset()  # housemates who were ticked when a date changed the season
-    debt_years: frozenset[int] = frozenset()
+    debt_years: frozenset[int] = frozenset()  # starting years
     with_season: bool = True  # false to pay only earlier debts
     with_housemates: bool = False
     for_debts: bool = False
@@ -163,7 +164,10 @@ DEBT_CHOICES = FullPaymentChoices(for_debts=True)
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class FullPaymentPlan:
-    """Hold the payments and enrolments to record, and what the user may tick or untick."""
+    """Hold the payments and enrolments to record, and what the user may tick or untick.
+
+    Seasons are given by their starting year.
+    """
 
     charges: Mapping[int, Sequence[Charge]]  # by payer; a household's due is under one of its members
     renewals: Sequence[ExpectedDue]

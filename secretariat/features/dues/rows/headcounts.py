@@ -64,15 +64,22 @@ class HeadcountDetail:
         return tuple(row for row in self.rows if row.outcome in BULK_CORRECTABLE)
 
     def apply_headcount(self, row: DueHeadcountRow, declared: int) -> DueHeadcountRow:
-        """Return a copy of the row with bracket, price and outcome recomputed for a declared headcount."""
+        """Return a copy of the row with bracket, price and outcome recomputed for a declared headcount.
+
+        Raises ``MissingScaleLineError`` if no bracket covers it.
+        """
         basis = row.basis
         assert basis is not None
         line = find_scale_line(self.lines[row.category_id], declared, "")
         change, tax = basis.compute_change(line.amount, get_currency(self.currency))
+
         if line.amount == basis.full_amount:
             outcome = HeadcountOutcome.SAME
+        elif self.is_open:
+            outcome = basis.classify_change(change + tax)
         else:
-            outcome = basis.classify_change(change + tax) if self.is_open else HeadcountOutcome.NEXT_CALL
+            outcome = HeadcountOutcome.NEXT_CALL
+
         return replace(
             row,
             declared=declared,

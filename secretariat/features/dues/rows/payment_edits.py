@@ -9,7 +9,11 @@ from secretariat.features.members.rows import PayerRow
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class PaymentEditDraft:
-    """Hold a payment and the choices of its form. ``year`` is the season that it pays, if exactly one."""
+    """Hold a payment and the choices of its form.
+
+    ``year`` is the starting year of the season that it pays, if exactly one. ``seasons`` holds (starting year, label)
+    pairs.
+    """
 
     payment: PaymentRow
     account_id: int
@@ -24,7 +28,7 @@ class PaymentEditDraft:
 class PaymentEditPreview:
     """Hold a payment as an edit would leave it, and sentences on its slip, bank line and receipt.
 
-    ``season`` is the (year, label) of the season that it would pay, if exactly one.
+    ``season`` is the (starting year, label) of the season that it would pay, if exactly one.
     """
 
     payment: PaymentRow

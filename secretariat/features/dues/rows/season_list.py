@@ -103,6 +103,7 @@ class SeasonList:
 
     @property
     def year(self) -> int:
+        """Return the season's starting year."""
         return self.totals.year
 
     @property
@@ -126,12 +127,12 @@ class SeasonList:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class SeasonTotals:
-    """Hold what a season's enrolled members were asked, have paid and owe, and the amounts that are no part of it.
+    """Hold what a season's enrolled members were asked, have paid and owe.
 
-    Those are zero for a season that is over.
+    ``earlier``, ``expected``, ``advances`` and ``credit`` are no part of that, and are zero for a season that is over.
     """
 
-    year: int
+    year: int  # the season's starting year
     label: str
     currency: str
     figures: CampaignFigures

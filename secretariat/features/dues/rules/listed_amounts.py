@@ -1,8 +1,5 @@
 """Turn the amount that an imported list asks into the discount or the surcharge that gives it."""
 
-_MAX_CENTS = 2**31 - 1
-
-
 from bisect import bisect_left
 from collections.abc import Callable, Sequence
 from dataclasses import replace
@@ -12,6 +9,8 @@ from secretariat.core.money import Currency
 from secretariat.features.dues.rules.pricing import Enrollee
 from secretariat.features.ledger.rules.kinds import ZERO
 from secretariat.features.members.rules.discounts import Discount
+
+_MAX_CENTS = 2**31 - 1
 
 PriceFunction = Callable[[Sequence[Enrollee]], Decimal]
 """Return the amount of the due of some enrollees, holder first."""

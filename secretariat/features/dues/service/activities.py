@@ -23,21 +23,22 @@ from secretariat.features.members.queries.dues_options import load_activity_name
 
 
 def write_activities(
-    unit: WriteUnit, activities: Sequence[PricedActivity], year: int, kept: MembershipPeriod | None = None
+    unit: WriteUnit, activities: Sequence[PricedActivity], year: int, unchanged_from: MembershipPeriod | None = None
 ) -> None:
     """Make ``activities`` the whole list of the season that starts in ``year``; earlier seasons keep their prices.
 
     One without ``activity_id`` takes the activity of its name, or a new one. Raises ``ValidationError`` with keys such
     as ``activities.2`` (third activity), or ``UserError`` if members are enrolled for one that is left out.
-    From the later season ``kept`` on, nothing changes.
+    From the later season ``unchanged_from`` on, nothing changes.
     """
     session = unit.session
     names = load_activity_names(session)
     ids_by_name = {normalize(name): activity_id for activity_id, name in names.items()}
     activities = [replace(activity, name=" ".join(activity.name.split())) for activity in activities]
     _check_activities(session, activities, ids_by_name)
-    if kept is not None:
-        _pin_prices(unit, names, kept.year)
+
+    if unchanged_from is not None:
+        _pin_prices(unit, names, unchanged_from.year)
 
     former_prices = load_activity_prices(session, year)
     position = session.scalar(select(func.max(Activity.position))) or 0
@@ -51,13 +52,14 @@ def write_activities(
         if activity_id is None:
             position += 1
             activity_id = unit.add(Activity(name=activity.name, position=position)).id
-            if kept is not None:
-                _set_price(unit, activity_id, kept.year, None)
+            if unchanged_from is not None:
+                _set_price(unit, activity_id, unchanged_from.year, None)
         listed_ids.add(activity_id)
         _set_price(unit, activity_id, year, activity.amount, is_never_reduced=activity.is_never_reduced)
+
     for activity_id in sorted(former_prices.keys() - listed_ids):
         removed = unit.get(Activity, activity_id)
-        if kept is None:
+        if unchanged_from is None:
             _end_activity(unit, removed, year)
         else:
             _check_not_taken(session, removed, Enrolment.year == year)
@@ -67,11 +69,13 @@ def write_activities(
 def _pin_prices(unit: WriteUnit, activity_ids: Iterable[int], year: int) -> None:
     """Give a season its own copy of the prices that it takes from earlier ones."""
     prices = load_activity_prices(unit.session, year)
-    whole_ids = load_never_reduced(unit.session, year).activity_ids
-    own_ids = {price.activity_id for price in load_records_by(unit.session, ActivityPrice.year, year)}
+    never_reduced_ids = load_never_reduced(unit.session, year).activity_ids
+    priced_ids = {price.activity_id for price in load_records_by(unit.session, ActivityPrice.year, year)}
     for activity_id in activity_ids:
-        if activity_id not in own_ids:
-            _set_price(unit, activity_id, year, prices.get(activity_id), is_never_reduced=activity_id in whole_ids)
+        if activity_id not in priced_ids:
+            _set_price(
+                unit, activity_id, year, prices.get(activity_id), is_never_reduced=activity_id in never_reduced_ids
+            )
 
 
 def _check_not_taken(session: Session, activity: Activity, of_seasons: ColumnElement[bool]) -> None:
@@ -85,9 +89,11 @@ def _check_activities(session: Session, activities: Sequence[PricedActivity], id
     listed_ids = {activity.activity_id for activity in activities}
     seen = set()
     errors = {}
+
     for index, activity in enumerate(activities):
         key = normalize(activity.name)
         namesake_id = ids_by_name.get(key, activity.activity_id)
+        # A new activity may take over its namesake, unless that one is also in the list.
         is_taken = namesake_id != activity.activity_id and (activity.activity_id or namesake_id in listed_ids)
         try:
             if not activity.name:
@@ -99,6 +105,7 @@ def _check_activities(session: Session, activities: Sequence[PricedActivity], id
         except UserError as error:
             errors[f"activities.{index}"] = error
         seen.add(key)
+
     if errors:
         raise ValidationError(errors)
 
@@ -118,14 +125,17 @@ def _end_activity(unit: WriteUnit, activity: Activity, year: int) -> None:
     session = unit.session
     _check_not_taken(session, activity, Enrolment.year >= year)
     prices = load_records_by(session, ActivityPrice.activity_id, activity.id)
+
     for price in prices:
         if price.year >= year:
             unit.delete(price)
+
     # A due may still charge for an activity that was stopped.
     is_charged = bool(load_records_by(session, StoredShare.activity_id, activity.id))
     if is_charged or any(price.year < year for price in prices):
         _set_price(unit, activity.id, year, None)
         return
+
     for link in load_records_by(session, MemberActivity.activity_id, activity.id):
         unit.delete(link)
     message = N_("Some events are meant for “{name}”. Choose another activity in these events first.")

@@ -33,7 +33,8 @@ def redo_allocations(unit: WriteUnit, party_ids: Collection[int]) -> None:
 
     for key in sorted(stored.keys() | planned.keys()):
         if stored.get(key) != planned.get(key):
-            _replace_moves(unit, *key, planned.get(key, {}))
+            day, payment_id = key
+            _replace_moves(unit, day, payment_id, planned.get(key, {}))
 
     if used := _sum_newly_used(stored, planned):
         amount = format_money(used, load_currency(unit.session))

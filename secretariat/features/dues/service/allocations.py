@@ -47,16 +47,20 @@ def allocate_credit(unit: WriteUnit, credit: Allocation, parts: Mapping[int, Dec
     credit_on = load_unspent_credit_date(unit.session, credit.payment_id) or date.min
     days = {}
     for debt_id in parts:
-        reopened = select_splits(func.max(Transaction.booked_on)).where(
-            Split.receivable_id == debt_id, Split.amount < 0
-        )
-        raised = select(func.max(ReceivableAdjustment.noted_on)).filter_by(receivable_id=debt_id)
-        raised = raised.where(ReceivableAdjustment.amount > 0)
-        changed_on = max(unit.session.scalar(reopened) or date.min, unit.session.scalar(raised) or date.min)
-        days[debt_id] = min(max(credit_on, unit.get(Receivable, debt_id).called_on, changed_on), load_today(unit))
+        changed_on = _load_last_increase_date(unit, debt_id)
+        called_on = unit.get(Receivable, debt_id).called_on
+        days[debt_id] = min(max(credit_on, called_on, changed_on), load_today(unit))
 
-    for debt_id in sorted(parts, key=lambda id_: days[id_]):
+    for debt_id in sorted(parts, key=lambda debt_id: days[debt_id]):
         reallocate(unit, credit, {debt_id: parts[debt_id]}, find_correction_date(unit, days[debt_id]))
+
+
+def _load_last_increase_date(unit: WriteUnit, debt_id: int) -> date:
+    """Return the last day on which a debt was raised or lost a payment; ``date.min`` if there is none."""
+    reopened = select_splits(func.max(Transaction.booked_on)).where(Split.receivable_id == debt_id, Split.amount < 0)
+    raised = select(func.max(ReceivableAdjustment.noted_on)).filter_by(receivable_id=debt_id)
+    raised = raised.where(ReceivableAdjustment.amount > 0)
+    return max(unit.session.scalar(reopened) or date.min, unit.session.scalar(raised) or date.min)
 
 
 def keep_as_credit(unit: WriteUnit, due: Due, excess: Decimal, on: date, *, is_to_refund: bool = False) -> None:

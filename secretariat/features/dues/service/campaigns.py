@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Sequence
 from datetime import date, timedelta
 
 from sqlalchemy import select
@@ -35,6 +36,9 @@ from secretariat.features.dues.service.enrolling import enrol
 from secretariat.features.ledger.rules.kinds import LATEST
 from secretariat.features.mail.models import Mailing, Message
 
+_MONTHS_TO_PAY = 2
+"""Default time to pay a call, from the start of its season."""
+
 
 class YearAlreadyCalledError(UserError):
     """The dues of the year were called already."""
@@ -58,39 +62,35 @@ class CampaignActions(BaseService):
     refresh_season_list = query_method(refresh_season_list)
 
     def campaign_detail(self, year: int | None = None, on: date | None = None) -> CampaignDetail:
-        """Load the campaign of a year (default: the latest) as of a date (default: today)."""
+        """Load the campaign of the season that starts in ``year`` (default: the latest) as of a date or today."""
         with self._store.read() as unit:
             return queries.load_campaign_detail(unit.session, year, on or self._today(unit))
 
     def campaign_draft(self, year: int | None = None) -> CampaignDraft:
-        """Return the default dates and scale for a new campaign, by default of the year after the latest.
+        """Return the default dates and scale of the campaign for the season that starts in ``year``.
 
-        Without ``year``, raises ``YearAlreadyCalledError`` if the latest campaign has not started yet.
+        By default that is the season after the latest campaign; ``YearAlreadyCalledError`` is then raised if that
+        campaign has not started yet.
         """
         with self._store.read() as unit:
             session = unit.session
             campaigns = queries.load_campaign_rows(session)
             scales = queries.load_scale_rows(session)
-            kind, month = session.execute(select(Association.year_kind, Association.year_start_month)).first() or (
-                MembershipYearKind.CIVIL,
-                1,
-            )
-            now = self._today(unit)
-            if year is None and campaigns and campaigns[0].starts_on > now:
-                raise _build_already_called_error(campaigns[0])
-            if year is not None:
-                day = date(year, 12, 31)
-            else:
-                day = campaigns[0].ends_on + timedelta(days=1) if campaigns else now
-            period = compute_membership_period(kind, month, day)
+            calendar = session.execute(select(Association.year_kind, Association.year_start_month)).first()
+            kind, month = calendar or (MembershipYearKind.CIVIL, 1)
+            today = self._today(unit)
+            period = compute_membership_period(kind, month, _find_day_in_season_to_call(year, campaigns, today))
+
             in_force = (row for row in scales if row.effective_on <= period.starts_on)
-            scale = next(in_force, scales[-1] if scales else None)
-            due_on = add_months(period.starts_on, 2) - timedelta(days=1)
+            oldest_scale = scales[-1] if scales else None
+            scale = next(in_force, oldest_scale)
+
+            due_on = add_months(period.starts_on, _MONTHS_TO_PAY) - timedelta(days=1)
             return copy_fields(
                 CampaignDraft,
                 period,
-                called_on=now,
-                due_on=max(due_on, now + MIN_PAYMENT_TERM),
+                called_on=today,
+                due_on=max(due_on, today + MIN_PAYMENT_TERM),
                 scale_id=scale.id if scale else None,
                 prorata=scale.prorata if scale else Prorata.NONE,
                 scales=scales,
@@ -98,20 +98,21 @@ class CampaignActions(BaseService):
             )
 
     def campaign_drafts(self, year: int | None = None) -> list[CampaignDraft]:
-        """Return the drafts of the years that can be called, the proposed one first.
+        """Return the drafts of the seasons that can be called, the proposed one first.
 
-        That is ``year``, or else the running year, or the next during its last months. Raises
+        That is the one that starts in ``year``, or else the running one, or the next during its last months. Raises
         ``YearAlreadyCalledError`` if all were called.
         """
         with self._store.read() as unit:
             today = self._today(unit)
             running = load_period(unit.session, today)
             campaigns = queries.load_campaign_rows(unit.session)
+
         if year is None:
             year = running.year + 1 if is_ending(running.ends_on, today) else running.year
         called_years = {campaign.year for campaign in campaigns}
         years = dict.fromkeys((year, running.year, running.year + 1))
-        drafts = [self.campaign_draft(each) for each in years if each not in called_years]
+        drafts = [self.campaign_draft(candidate) for candidate in years if candidate not in called_years]
         if not drafts:
             raise _build_already_called_error(campaigns[0])
         return drafts
@@ -140,7 +141,8 @@ class CampaignActions(BaseService):
             campaign = unit.session.scalar(select(Campaign).where(Campaign.year == command.year))
             if campaign is not None and campaign.origin is not DuesOrigin.UNCALLED:
                 raise _build_already_called_error(queries.build_campaign_row(campaign))
-            unit.get(Scale, command.scale_id)
+
+            unit.get(Scale, command.scale_id)  # fails if the scale no longer exists
             terms = _build_terms(command, self._today(unit))
             if campaign is None:
                 campaign = unit.save(Campaign, None, command)
@@ -159,15 +161,12 @@ class CampaignActions(BaseService):
             campaign = _load_open_campaign(unit, command.campaign_id)
             plan = enrol(unit, build_late_call_terms(campaign, command, self._today(unit)), progress=progress)
             _check_somebody_called(plan)
+
             if len(plan.dues) == 1:
                 message = N_("Dues {year} requested from one more member")
             else:
                 message = N_("Dues {year} requested from {count} more members")
-            unit.label(
-                message,
-                year=campaign.year_label,
-                count=len(plan.dues),
-            )
+            unit.label(message, year=campaign.year_label, count=len(plan.dues))
             return len(plan.dues)
 
     def mark_calls_sent(self, command: MarkCallsSent) -> None:
@@ -199,25 +198,50 @@ def on_calls_sent(unit: WriteUnit, mailing: Mailing) -> None:
 
     The campaign can no longer be undone, and is marked as sent once every debtor has been sent one or the other.
     """
-    if mailing.about_id is None or (campaign := unit.session.get(Campaign, mailing.about_id)) is None:
+    if mailing.about_id is None:
         return
+    campaign = unit.session.get(Campaign, mailing.about_id)
+    if campaign is None:
+        return
+
+    sent_dates = _load_sent_dates(unit, campaign)
+    if not sent_dates:
+        return
+    unit.touch(campaign)
+
+    ledger = DuesBalanceSql(LATEST, Due.campaign_id == campaign.id)
+    debtor_ids = ledger.select_dues(Due.party_id).where(is_due_active(), ledger.amount > ledger.paid)
+    if campaign.sent_on is None and sent_dates.keys() >= set(unit.session.scalars(debtor_ids)):
+        campaign.sent_on = max(sent_dates.values())
+
+
+def _load_sent_dates(unit: WriteUnit, campaign: Campaign) -> dict[int | None, date]:
+    """Load by party id the day on which each member was sent a campaign's call or, failing that, its invoice."""
     messages = (
         select(Message.party_id, Message.sent_on)
         .join(Mailing, Mailing.id == Message.mailing_id)
         .where(Mailing.kind == CALL, Mailing.about_id == campaign.id)
     )
     sent_dates = {party_id: sent_on for party_id, sent_on in unit.session.execute(messages) if sent_on is not None}
+
     invoice_dates = load_invoice_mail_dates(unit.session)
     for due_id, party_id in unit.session.execute(select(Due.id, Due.party_id).where(Due.campaign_id == campaign.id)):
         if invoice_sent_on := invoice_dates.get(due_id):
             sent_dates.setdefault(party_id, invoice_sent_on)
-    ledger = DuesBalanceSql(LATEST, Due.campaign_id == campaign.id)
-    debtor_ids = ledger.select_dues(Due.party_id).where(is_due_active(), ledger.amount > ledger.paid)
-    if not sent_dates:
-        return
-    unit.touch(campaign)
-    if campaign.sent_on is None and sent_dates.keys() >= set(unit.session.scalars(debtor_ids)):
-        campaign.sent_on = max(sent_dates.values())
+    return sent_dates
+
+
+def _find_day_in_season_to_call(year: int | None, campaigns: Sequence[CampaignRow], today: date) -> date:
+    """Return a day of the season that starts in ``year``, or else of the one after the latest campaign."""
+    if year is not None:
+        return date(year, 12, 31)
+    if not campaigns:
+        return today
+
+    latest = campaigns[0]
+    if latest.starts_on > today:
+        raise _build_already_called_error(latest)
+    return latest.ends_on + timedelta(days=1)
 
 
 def _mark_called(unit: WriteUnit, campaign: Campaign, command: CallDues) -> None:
@@ -227,6 +251,7 @@ def _mark_called(unit: WriteUnit, campaign: Campaign, command: CallDues) -> None
         del values["called_on"], values["starts_on"]
     for name, value in values.items():
         setattr(campaign, name, value)
+
     # The call asks them too, so they stay enrolled even if their payment turns out to be a mistake.
     for enrolment in load_records_by(unit.session, Enrolment.year, campaign.year):
         enrolment.is_from_payment = False

@@ -126,20 +126,10 @@ class DueActions(BaseService):
             currency = load_currency(unit.session)
             amount = check_field_amount(unit, "amount", command.amount)
             called, paid = load_amount_and_paid(unit, due)
+
             # Saving the same amount is how the user corrects the reason of the last change.
             if amount == called:
-                last = (
-                    select(ReceivableAdjustment)
-                    .where(ReceivableAdjustment.receivable_id == due.id)
-                    .order_by(ReceivableAdjustment.id.desc())
-                    .limit(1)
-                )
-                last_change = unit.session.scalar(last) or due
-                if not last_change.reason:
-                    raise ValidationError(
-                        {"amount": UserError(N_("This is already the amount owed. Enter another amount."))}
-                    )
-                last_change.reason = command.reason
+                _correct_last_reason(unit, due, command.reason)
                 return
 
             if not (command.keep_credit or command.is_to_refund):
@@ -167,15 +157,18 @@ class DueActions(BaseService):
             currency = load_currency(unit.session)
             changed_on = _ask_line_date(unit, due, command.changed_on)
             on = _choose_line_date(unit, due, changed_on, command.amounts.get(AdjustmentKind.REDUCTION, ZERO))
+
             amounts = {kind: check_field_amount(unit, "amounts", amount) for kind, amount in command.amounts.items()}
             for kind, amount in amounts.items():
                 change = -amount if kind is AdjustmentKind.REDUCTION else amount
                 _add_line(unit, due, kind, change, command.reason, on, is_new=on == changed_on)
+
             called, paid = load_amount_and_paid(unit, due)
             if command.vat_rate is not None:
                 tax = compute_vat(called, command.vat_rate, currency)
                 _add_line(unit, due, AdjustmentKind.VAT, tax, command.reason, on)
                 called += tax
+
             _check_not_below_paid(due, called, paid, currency)
             unit.label(
                 N_("Due of {name} changed to {amount}"),
@@ -206,6 +199,7 @@ class DueActions(BaseService):
             unit.label(N_("Instalments of {name} agreed"), name=_get_debtor_name(unit, due))
             currency = load_currency(unit.session)
             today = self._today(unit)
+
             called, paid = load_amount_and_paid(unit, due)
             if command.parts and sum(part.amount for part in command.parts) != called - paid:
                 error = UserError(
@@ -213,6 +207,7 @@ class DueActions(BaseService):
                     amount=format_money(called - paid, currency),
                 )
                 raise ValidationError({"parts": error})
+
             agreed = select(Instalment).where(Instalment.due_id == due.id, Instalment.ended_on.is_(None))
             for instalment in unit.session.scalars(agreed).all():
                 instalment.ended_on = today
@@ -232,7 +227,8 @@ class DueActions(BaseService):
                 if command.ends_enrolment:
                     is_paid = has_own_payment(unit, due)
                 else:
-                    is_paid = load_amount_and_paid(unit, due)[1] > 0
+                    _called, paid = load_amount_and_paid(unit, due)
+                    is_paid = paid > 0
                 if is_paid:
                     raise DuePaidError(
                         N_("A payment was received for {name}. To write off the rest, choose “Change the amount due”."),
@@ -241,7 +237,7 @@ class DueActions(BaseService):
                 if len(commands) == 1:
                     unit.label(N_("Due of {name} cancelled"), name=_get_debtor_name(unit, due))
 
-            # One answer serves for all of them.
+            # The user is asked only once whether the cancellations date from today or correct a mistake.
             first_days = [load_first_changeable_date(unit, due) for due in dues]
             is_undated = any(command.changed_on is None for command in commands)
             is_from_today = is_undated and is_new_fact(unit, min(first_days))
@@ -279,18 +275,28 @@ class DueActions(BaseService):
                 raise ValidationError(
                     {"promised_on": UserError(N_("This date has passed. Enter the promised payment date."))}
                 )
+
             if command.is_about_dues:
                 owed = queries.load_unpaid_dues(unit.session, today, is_due_of([command.party_id]))
             else:
                 owed = load_other_debts(unit.session, today, Receivable.party_id == command.party_id)
             if not owed:
                 raise DuePaidError(N_("This member owes nothing any more."))
+
             unit.label(N_("Exchange with {name} noted"), name=owed[0].name)
             unit.save(Note, None, command, at=unit.now, author=unit.actor)
             if promised_on:
                 overdue = [unpaid for unpaid in owed if unpaid.overdue]
                 for due in overdue or owed:
                     unit.load(Receivable, due.id).promised_on = promised_on
+
+
+def _correct_last_reason(unit: WriteUnit, due: Due, reason: str) -> None:
+    adjustments = select(ReceivableAdjustment).where(ReceivableAdjustment.receivable_id == due.id)
+    last_change = unit.session.scalar(adjustments.order_by(ReceivableAdjustment.id.desc()).limit(1)) or due
+    if not last_change.reason:
+        raise ValidationError({"amount": UserError(N_("This is already the amount owed. Enter another amount."))})
+    last_change.reason = reason
 
 
 def _end_enrolments(unit: WriteUnit, due_ids: Sequence[int]) -> None:
@@ -308,7 +314,10 @@ def _ask_line_date(unit: WriteUnit, due: Due, changed_on: date | None) -> date |
 
 
 def _choose_line_date(unit: WriteUnit, due: Due, changed_on: date | None, decrease: Decimal) -> date:
-    """Date a change of amount. A typed date may precede the due's other changes, unless it would then go below zero."""
+    """Return the date of a change of amount.
+
+    A typed date may precede the due's other changes, unless the due would then go below zero.
+    """
     if changed_on is not None:
         lines = unit.session.scalars(select(ReceivableAdjustment).filter_by(receivable_id=due.id)).all()
         days = {changed_on, *(line.noted_on for line in lines if line.noted_on > changed_on)}
@@ -395,14 +404,17 @@ def merge_dues(unit: WriteUnit, survivor: Due, other: Due, on: date | None = Non
         if row.is_active:
             issue_credit_note(unit, unit.get(Invoice, row.id), reason)
 
-    paid = load_allocations(unit.session, Split.receivable_id == survivor.id)
-    balance = load_amount_and_paid(unit, survivor)[0] - sum((allocation.amount for allocation in paid), ZERO)
+    survivor_allocations = load_allocations(unit.session, Split.receivable_id == survivor.id)
+    called, _paid = load_amount_and_paid(unit, survivor)
+    balance = called - sum((allocation.amount for allocation in survivor_allocations), ZERO)
     moving = load_allocations(unit.session, Split.receivable_id == other.id)
     balance -= _merge_settlements(unit, survivor, other, balance - sum(part.amount for part in moving), on)
+
     for allocation in moving:
         part = max(ZERO, min(balance, allocation.amount))
         reallocate(unit, allocation, {survivor.id: part} if part else {}, on)
         balance -= part
+
     unit.session.flush()
     other.cancelled_on = on
     other.reason = reason
